@@ -16,7 +16,7 @@ import (
 
 	"github.com/rogpeppe/go-internal/testscript"
 
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -258,15 +258,15 @@ func TestDerivedCommandsPlan(t *testing.T) {
 		for _, flags := range []string{"", "--notes --repeat=2", "--hardware local", "--disk 0s", "--fsync 0s", "--node-cores 1", "--reads stale --label 'a=b c'"} {
 			command := "benchctl " + start + " --store etcd,nats " + flags
 			derived := []string{
-				rerun.WithRepeats(command, 6),
-				rerun.WithSettings(command, "sequential", map[string]string{"etcd.connections": "2"}),
-				rerun.OnSlowerDisks(command),
-				rerun.WithNodeCores(command, 2),
-				rerun.OnRemoteHosts(command, 3),
-				rerun.AsComparisonSuite(command),
+				nextcommand.WithRepeats(command, 6),
+				nextcommand.WithSettings(command, "sequential", map[string]string{"etcd.connections": "2"}),
+				nextcommand.OnSlowerDisks(command),
+				nextcommand.WithNodeCores(command, 2),
+				nextcommand.OnRemoteHosts(command, 3),
+				nextcommand.AsComparisonSuite(command),
 			}
-			if strings.Contains(start, rerun.ComparisonSuite) {
-				derived = append(derived, rerun.WithBudget(command, time.Hour))
+			if strings.Contains(start, nextcommand.ComparisonSuite) {
+				derived = append(derived, nextcommand.WithBudget(command, time.Hour))
 			}
 			for _, line := range derived {
 				if line == "" {

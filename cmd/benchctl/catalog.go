@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/commands/catalog"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/workloads"
@@ -119,13 +119,13 @@ func (a *app) checkFile(ctx context.Context, ref string, asJSON bool) error {
 func (a *app) joinLibraries(ctx context.Context, spec experiment.Spec) {
 	for _, setup := range spec.Setups {
 		for store, options := range setup.Options {
-			values := options[libraries.Option]
+			values := options[libraryoption.Option]
 			if len(values) < 2 {
 				continue
 			}
 			plugins := a.describeAll(ctx, []string{storename.Driver(store)})
-			if !slices.ContainsFunc(plugins, libraries.DeclaredBy) {
-				options[libraries.Option] = []string{strings.Join(values, ",")}
+			if !slices.ContainsFunc(plugins, libraryoption.DeclaredBy) {
+				options[libraryoption.Option] = []string{strings.Join(values, ",")}
 			}
 		}
 	}

@@ -22,8 +22,8 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/commands/drivergaps"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/commands/reviewrows"
 	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
@@ -99,7 +99,7 @@ type checked struct {
 	Plugin  string               `json:"plugin"`
 	Results []conformance.Result `json:"results"`
 	// Unfilled is nil unless every case ran and none failed.
-	Unfilled []reviewrows.Gap `json:"unfilled,omitzero"`
+	Unfilled []drivergaps.Gap `json:"unfilled,omitzero"`
 
 	declared comparison.DeclaredSetup
 }
@@ -234,7 +234,7 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 	if err != nil || len(f.cases) > 0 || len(conformance.Violations(c.Results)) > 0 {
 		return err
 	}
-	c.Unfilled, err = f.findUnfilled(ctx, reviewrows.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster})
+	c.Unfilled, err = f.findUnfilled(ctx, drivergaps.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster})
 	return err
 }
 

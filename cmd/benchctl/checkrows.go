@@ -7,11 +7,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/commands/reviewrows"
+	"github.com/benchctl/benchctl/internal/commands/drivergaps"
 )
 
 // findUnfilled returns the rows of the review that a checked driver cannot fill in the suites.
-func (f *checkFlags) findUnfilled(ctx context.Context, s reviewrows.Subject) ([]reviewrows.Gap, error) {
+func (f *checkFlags) findUnfilled(ctx context.Context, s drivergaps.Subject) ([]drivergaps.Gap, error) {
 	_, spec, err := findSuite("sizing", false)
 	if err != nil {
 		return nil, err
@@ -28,7 +28,7 @@ func (f *checkFlags) findUnfilled(ctx context.Context, s reviewrows.Subject) ([]
 		}
 		return flags.of(s.Description, f.timeout)
 	}
-	return reviewrows.Examine(ctx, s, plan.Runs[0])
+	return drivergaps.Examine(ctx, s, plan.Runs[0])
 }
 
 func (a *app) printUnfilled(c checked) {

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/deployment/leftover"
+	"github.com/benchctl/benchctl/internal/deployment/leftoverkeys"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -33,7 +33,7 @@ type cleanFlags struct {
 
 // cleanedRun is a run's directory, and whether `clean` has removed it.
 type cleanedRun struct {
-	leftover.Run
+	leftoverkeys.Run
 	Removed bool `json:"removed"`
 }
 
@@ -119,7 +119,7 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 	runs := make([]cleanedRun, len(found))
 	for i, run := range found {
 		runs[i].Run = run
-		if !f.remove || run.State == leftover.Live || run.State == leftover.Unknown && len(named) == 0 {
+		if !f.remove || run.State == leftoverkeys.Live || run.State == leftoverkeys.Unknown && len(named) == 0 {
 			continue
 		}
 		err := plugin.Clean(ctx, setup, run.Prefix+"/")
@@ -159,29 +159,29 @@ func reachOneHost(ctx context.Context, pool *host.Pool, name string) (host.Host,
 }
 
 // findLeftovers returns the named runs, or all runs, with their states.
-func (a *app) findLeftovers(ctx context.Context, plugin *client.Client, setup driver.Setup, named []string) ([]leftover.Run, error) {
-	reader, hangUp, err := leftover.Connect(ctx, plugin, setup)
+func (a *app) findLeftovers(ctx context.Context, plugin *client.Client, setup driver.Setup, named []string) ([]leftoverkeys.Run, error) {
+	reader, hangUp, err := leftoverkeys.Connect(ctx, plugin, setup)
 	if err != nil {
 		return nil, err
 	}
 	defer hangUp()
-	runs, err := leftover.List(ctx, reader, setup)
+	runs, err := leftoverkeys.List(ctx, reader, setup)
 	if err != nil {
 		return nil, err
 	}
 	chosen := map[string]bool{}
 	for _, name := range named {
 		prefix := path.Clean(name)
-		if !slices.ContainsFunc(runs, func(run leftover.Run) bool { return run.Prefix == prefix }) {
+		if !slices.ContainsFunc(runs, func(run leftoverkeys.Run) bool { return run.Prefix == prefix }) {
 			return nil, usagef("%.80q is not the directory of a run below %s: omit it to list them", name, setup.Root())
 		}
 		chosen[prefix] = true
 	}
-	runs = slices.DeleteFunc(runs, func(run leftover.Run) bool { return len(named) > 0 && !chosen[run.Prefix] })
+	runs = slices.DeleteFunc(runs, func(run leftoverkeys.Run) bool { return len(named) > 0 && !chosen[run.Prefix] })
 	if len(runs) > 0 {
-		fmt.Fprintf(a.stderr, "waiting up to %s for the heartbeats of %s\n", format.ExactDuration(leftover.Silence), format.Count(len(runs), "run"))
+		fmt.Fprintf(a.stderr, "waiting up to %s for the heartbeats of %s\n", format.ExactDuration(leftoverkeys.Silence), format.Count(len(runs), "run"))
 	}
-	return runs, leftover.Watch(ctx, reader, runs)
+	return runs, leftoverkeys.Watch(ctx, reader, runs)
 }
 
 func (a *app) printLeftovers(runs []cleanedRun, root string) error {
@@ -190,7 +190,7 @@ func (a *app) printLeftovers(runs []cleanedRun, root string) error {
 		return nil
 	}
 	table := report.Table{Columns: []report.Column{{Name: "directory"}, {Name: "keys"}, {Name: "state"}}}
-	left := map[leftover.State]int{}
+	left := map[leftoverkeys.State]int{}
 	for _, run := range runs {
 		state := string(run.State)
 		if run.Removed {
@@ -203,10 +203,10 @@ func (a *app) printLeftovers(runs []cleanedRun, root string) error {
 	if err := table.Write(a.stdout); err != nil {
 		return err
 	}
-	if n := left[leftover.Dead]; n > 0 {
+	if n := left[leftoverkeys.Dead]; n > 0 {
 		fmt.Fprintf(a.stdout, "\nTo remove the keys and leases of %s, add --remove.\n", format.Count(n, "dead run"))
 	}
-	if left[leftover.Unknown] > 0 {
+	if left[leftoverkeys.Unknown] > 0 {
 		fmt.Fprintln(a.stdout, "\nA directory in the state unknown has no heartbeat from benchctl, and may belong to another application. If you are sure that a dead run wrote it, add --remove DIRECTORY.")
 	}
 	return nil

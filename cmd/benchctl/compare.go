@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
-	"github.com/benchctl/benchctl/internal/commands/screens"
+	"github.com/benchctl/benchctl/internal/commands/shortanswer"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -285,7 +285,7 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
 	again := q
-	again.Versus, err = relevance.Baseline(ctx, from, q, r)
+	again.Versus, err = workloadchoice.Baseline(ctx, from, q, r)
 	if err != nil {
 		return err
 	}
@@ -320,8 +320,8 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	default:
 		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
 		if !a.allNotes {
-			report.Notes(a.stderr, "!", screens.Focus(ctx, from, q, r))
-			relevance.OmitUnused(r)
+			report.Notes(a.stderr, "!", shortanswer.Focus(ctx, from, q, r))
+			workloadchoice.OmitUnused(r)
 		}
 		var experiments []int64
 		experiments, err = from.NewestExperiments(ctx)
@@ -329,17 +329,17 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 			return err
 		}
 		if len(experiments) > len(r.Experiments()) {
-			screens.NameExperiments(q, r)
+			shortanswer.NameExperiments(q, r)
 		}
 		page := a.page(wantsTables)
-		if !wantsTables && q.Versus == "" && screens.IsOneTable(r) {
+		if !wantsTables && q.Versus == "" && shortanswer.IsOneTable(r) {
 			return errors.Join(r.Err(), a.terminal().Print(page, r.Comparison))
 		}
 		if !wantsTables && r.Verdict == nil {
 			for _, d := range r.Differences {
-				screens.OmitUncompared(d)
+				shortanswer.OmitUncompared(d)
 				if q.Versus == "" {
-					screens.OmitRepeatedThroughput(d)
+					shortanswer.OmitRepeatedThroughput(d)
 				}
 			}
 		}
@@ -379,7 +379,7 @@ func (a *app) terminalForSides(ctx context.Context, from *archive.Archive, q res
 	if q.Baseline != nil {
 		return t
 	}
-	report.Notes(a.stderr, "!", screens.ReadConditions(ctx, from, r.Comparison))
+	report.Notes(a.stderr, "!", shortanswer.ReadConditions(ctx, from, r.Comparison))
 	ids := r.Experiments()
 	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
 		t.Plot = fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())

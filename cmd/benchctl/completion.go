@@ -26,7 +26,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -307,7 +307,7 @@ func (a *app) options(cmd *cobra.Command, args []string, begun string) ([]string
 	defer cancel()
 	var found []string
 	for _, d := range a.describeAll(ctx, names) {
-		for _, o := range libraries.AllOptions(d) {
+		for _, o := range libraryoption.AllOptions(d) {
 			name := d.Name + "." + o.Name + "="
 			if strings.HasSuffix(o.Name, ".*") { // the user types the rest of the option's name
 				name = strings.TrimSuffix(name, "*=")

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -275,15 +275,15 @@ func formatRunCount(runs, of int) string {
 func describeStoppingRule(plan *experiment.Plan) string {
 	rule := plan.Kind().Rule
 	repeats := repeatsOf(plan)
-	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	fewest := experimentplan.FirstStop(plan.Paired, plan.Precision)
 	if strings.Contains(rule, "REPEATS") && repeats <= fewest {
 		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
 	}
 	focused := slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return run.WarmUpFactor > 0 })
 	if focused && plan.Precision > 0 && strings.Contains(rule, "GOAL") {
-		rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(0)) + "\n" + design.DescribeRefinement(plan.Precision, plan.Budget)
+		rule = strings.ReplaceAll(rule, "GOAL", experimentplan.DescribeGoal(0)) + "\n" + experimentplan.DescribeRefinement(plan.Precision, plan.Budget)
 	}
 	rule = strings.ReplaceAll(rule, "REPEATS", fmt.Sprintf("%d to %d", fewest, repeats))
-	rule = strings.ReplaceAll(rule, "GOAL", design.DescribeGoal(plan.Precision))
+	rule = strings.ReplaceAll(rule, "GOAL", experimentplan.DescribeGoal(plan.Precision))
 	return strings.ReplaceAll(rule, "BUDGET", format.ExactDuration(budgetOf(plan)))
 }

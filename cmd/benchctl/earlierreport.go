@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
 )
@@ -48,7 +48,7 @@ func ownReportFiles(dir string) (files []string) {
 			file := filepath.Join(sub, entry.Name())
 			_, err := chart.ParseFormat(file)
 			ofReport := err == nil || strings.HasPrefix(file, "index.") || strings.HasPrefix(file, "report.")
-			if ofReport && ownfile.Owns(filepath.Join(dir, file)) {
+			if ofReport && outputfile.Owns(filepath.Join(dir, file)) {
 				files = append(files, file)
 			}
 		}

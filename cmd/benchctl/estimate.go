@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // This file says how long a plan takes, for the dry run and for the progress display.
@@ -126,7 +126,7 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	if !awaitsFirstRepeat(plan, needed) {
 		return ""
 	}
-	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	fewest := experimentplan.FirstStop(plan.Paired, plan.Precision)
 	if plan.Adaptive() {
 		fewest = stats.FirstLookEach
 	}
@@ -140,7 +140,7 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	allowed := simulateBudget(plan, plan.Runs, false)
 	switch {
 	case len(firstRepeats(allowed, fewest)) < len(required):
-		enough := design.BudgetFor(fewest, slowestRepeat(plan, required))
+		enough := experimentplan.BudgetFor(fewest, slowestRepeat(plan, required))
 		return text + ", and will probably stop before that: use --budget " + format.ExactDuration(enough)
 	case len(allowed) > len(required):
 		return text + ", and up to " + roughly(plan.Estimate(allowed)) + " if it goes on"

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 )
 
 func (a *app) exportCommand() *cobra.Command {
@@ -193,7 +193,7 @@ func (e *export) warnOfUnknownTimes(ctx context.Context, from *archive.Archive, 
 		if err != nil {
 			return err
 		}
-		clock, err := turns.ReadClock(ctx, from, &run)
+		clock, err := wallclock.ReadClock(ctx, from, &run)
 		if err != nil {
 			return err
 		}

@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/testing/gittest"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
@@ -26,9 +26,9 @@ func shellArguments(t *testing.T, line string) []string {
 
 func TestSuggestedBisectCommandParses(t *testing.T) {
 	const odd = "it's `a`, $(b) \"c\" *"
-	b := rerun.Bisection{
+	b := nextcommand.Bisection{
 		Workload: "read-write@1", Store: "etcd", Metric: "set p99", Nodes: 3, Threads: 7, Paired: true,
-		Good: rerun.Server{Version: "etcd 3.5.15"}, Bad: rerun.Server{Commit: "-" + odd},
+		Good: nextcommand.Server{Version: "etcd 3.5.15"}, Bad: nextcommand.Server{Commit: "-" + odd},
 		Params:  map[string]string{"duration": "7s", "faults": "kill:leader@1s pause:any@2s+1s"},
 		Options: map[string]string{"flag.x": odd}, Env: map[string]string{"GOGC": odd, "PGPASSWORD": secret.Mask},
 		Dimensions: map[string]string{"reads": "stale", "distance": "2ms", "node-hosts": "network"},

@@ -99,7 +99,7 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 var flagsLeft = []string{
 	"core/plugin/serve.go", // the plugin's own command line
 	"core/launch/lock.go",  // a lock file names the command that created it
-	"internal/execution/rerun",
+	"internal/execution/nextcommand",
 	"internal/values/dimension",
 	"internal/values/secret",  // masks command lines
 	"internal/values/warning", // the texts of `benchctl explain`

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -53,8 +53,8 @@ func lastVersions(ctx context.Context, from *archive.Archive, command string) (k
 	if err != nil {
 		return kept, err
 	}
-	exact := rerun.Fingerprint(command)
-	withoutOptions := rerun.FingerprintWithoutOptions(command)
+	exact := nextcommand.Fingerprint(command)
+	withoutOptions := nextcommand.FingerprintWithoutOptions(command)
 	matches := func(v record.Invocation) bool { return v.Command == exact }
 	// A job's own versions come first, so that another job cannot change what it measures.
 	if !slices.ContainsFunc(invocations, matches) {

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -33,7 +33,7 @@ func (s shell) expectVersion(t *testing.T, command, ref string, noted bool) {
 func TestABareNameKeepsTheArchivedVersion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	newest, err := suites.Find(rerun.ComparisonSuite)
+	newest, err := suites.Find(nextcommand.ComparisonSuite)
 	orFatal(t, err)
 	job := nightlyJobs(t)["0.6.0"][1]
 	s := nightsShell(t, "0.6.0")
@@ -46,7 +46,7 @@ func TestABareNameKeepsTheArchivedVersion(t *testing.T) {
 func TestACommandWithOtherOptionsKeepsTheVersion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	newest, err := suites.Find(rerun.ComparisonSuite)
+	newest, err := suites.Find(nextcommand.ComparisonSuite)
 	orFatal(t, err)
 	const option = " --option etcd.heartbeat=50ms"
 	job := nightlyJobs(t)["0.7.0"][1]
@@ -102,13 +102,13 @@ func TestTheFingerprintKnowsTheFlagsOfRun(t *testing.T) {
 		if flag.NoOptDefVal == "" {
 			written += " value"
 		}
-		before := rerun.Fingerprint("benchctl suite run " + written + " sizing")
-		if after := rerun.Fingerprint("benchctl suite run sizing " + written); before != after {
+		before := nextcommand.Fingerprint("benchctl suite run " + written + " sizing")
+		if after := nextcommand.Fingerprint("benchctl suite run sizing " + written); before != after {
 			t.Errorf("the position of --%s changes the fingerprint", flag.Name)
 		}
 		keepsPlan := flag.Name != "repeat" && slices.Contains(resumeFlags, flag.Name)
 		onlyResumes := slices.Contains([]string{"resume", "trust-plan", "allow-changed-plugin"}, flag.Name)
-		if keepsPlan && !onlyResumes && before != rerun.Fingerprint("benchctl suite run sizing") {
+		if keepsPlan && !onlyResumes && before != nextcommand.Fingerprint("benchctl suite run sizing") {
 			t.Errorf("--%s changes the fingerprint", flag.Name)
 		}
 	})

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // libraryMachine has plugins that claim library clients. It serves only plans.
@@ -96,7 +96,7 @@ func TestLibrariesInThePlan(t *testing.T) {
 		if with.ExpectedSeconds <= without.ExpectedSeconds {
 			t.Errorf("expected %v s with libraries, and %v s without", with.ExpectedSeconds, without.ExpectedSeconds)
 		}
-		if rerun.Fingerprint("benchctl "+plain) != rerun.Fingerprint("benchctl "+extended) {
+		if nextcommand.Fingerprint("benchctl "+plain) != nextcommand.Fingerprint("benchctl "+extended) {
 			t.Error("the option starts a new history")
 		}
 	})

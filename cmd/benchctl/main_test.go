@@ -22,7 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
-	"github.com/benchctl/benchctl/internal/testing/planted"
+	"github.com/benchctl/benchctl/internal/testing/buggystore"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
@@ -67,7 +67,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-deaf":      func() { plugin.Serve(newFaulty("deaf", deaf)) },
 		"benchctl-plugin-panicking": func() { plugin.Serve(newFaulty("panicking", panicking)) },
 		"benchctl-plugin-aging":     func() { plugin.Serve(newAging()) },
-		"benchctl-plugin-planted":   func() { plugin.Serve(planted.Driver()) },
+		"benchctl-plugin-planted":   func() { plugin.Serve(buggystore.Driver()) },
 
 		"benchctl-plugin-small": func() { plugin.Serve(newLimited("small")) },
 

@@ -11,8 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // This file lets the suite compare-stores go on with more threads until the stores are at their limit.
@@ -29,7 +29,7 @@ func continuableSpec(plan *experiment.Plan, specs []experiment.Spec) *experiment
 	}
 	name, number, _ := strings.Cut(plan.Suite.Ref, "@")
 	version, _ := strconv.Atoi(number) // a plan always names the version
-	if name != rerun.ComparisonSuite || version < firstToAddThreads {
+	if name != nextcommand.ComparisonSuite || version < firstToAddThreads {
 		return nil
 	}
 	// Others may depend on an existing cluster, and more load could miss a target that the first experiment met.
@@ -65,19 +65,19 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 		highest = max(highest, run.Threads)
 		rounds = max(rounds, run.Repeat+1)
 	}
-	threads := rerun.MoreThreads(highest)
+	threads := nextcommand.MoreThreads(highest)
 	left := max(result.Plan.Budget-took, 0).Truncate(time.Second)
-	fewest := design.FirstStop(result.Plan.Paired, result.Plan.Precision)
+	fewest := experimentplan.FirstStop(result.Plan.Paired, result.Plan.Precision)
 	needed := took / time.Duration(rounds) * time.Duration(min(rounds, fewest))
 	switch {
-	case len(threads) == 0 || slices.Max(threads) > rerun.SafeThreads:
-		fmt.Fprintf(x.stderr, "not going on, because the suite chooses at most %d threads\n", rerun.SafeThreads)
+	case len(threads) == 0 || slices.Max(threads) > nextcommand.SafeThreads:
+		fmt.Fprintf(x.stderr, "not going on, because the suite chooses at most %d threads\n", nextcommand.SafeThreads)
 		return nil
 	case left < needed:
 		fmt.Fprintf(x.stderr, "not going on, because more threads need about %s, and the budget has %s left\n", roughly(needed), roughly(left))
 		return nil
 	}
-	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), rerun.WithThreads(x.runner.Command, threads)}
+	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), nextcommand.WithThreads(x.runner.Command, threads)}
 }
 
 // continueSpec returns a spec that continues an experiment with other thread counts and a fixed budget.

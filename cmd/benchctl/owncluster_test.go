@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
-	"github.com/benchctl/benchctl/internal/deployment/leftover"
+	"github.com/benchctl/benchctl/internal/deployment/leftoverkeys"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/etcd/etcdtest"
 )
@@ -82,7 +82,7 @@ func (c *ownCluster) expectCleanAfterKill() {
 	if diff := cmp.Diff([]string{"dead true", "live false"}, got); diff != "" {
 		t.Fatalf("clean (-want +got):\n%s", diff)
 	}
-	expectMentions(t, c.exits(exitDone, "clean", "--remove", listed.Runs[1].Prefix).stdout.String(), string(leftover.Live)+"\n")
+	expectMentions(t, c.exits(exitDone, "clean", "--remove", listed.Runs[1].Prefix).stdout.String(), string(leftoverkeys.Live)+"\n")
 	orFatal(t, live.cmd.Process.Signal(os.Interrupt))
 	live.ends("the live run", exitInterrupted)
 	expectMentions(t, live.stderr.String(), "benchctl clean")
@@ -97,7 +97,7 @@ func TestCleanKeepsKeysWithoutAHeartbeat(t *testing.T) {
 	_, err := bystanderEtcdClient(t, []string{c.address}).Put(t.Context(), directory+"/key", "value")
 	orFatal(t, err)
 	for range 2 {
-		expectMentions(t, c.exits(exitDone, "clean", "--remove").stdout.String(), directory, string(leftover.Unknown)+"\n")
+		expectMentions(t, c.exits(exitDone, "clean", "--remove").stdout.String(), directory, string(leftoverkeys.Unknown)+"\n")
 	}
 	for _, foreign := range []string{"/benchctl/theirs", "/benchctl", "/other", "/"} {
 		c.exits(exitUsage, "clean", "--remove", foreign)

@@ -6,7 +6,7 @@ import (
 	"io"
 	"strings"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 	"github.com/benchctl/benchctl/core/report"
 )
 
@@ -53,11 +53,11 @@ func (a *app) writerFor(given string) fileWriter {
 
 // claim chooses the path for the content that write produces, and lists it as benchctl's own.
 func (a *app) claim(path string, write func(io.Writer) error) (string, error) {
-	sum, err := ownfile.Checksum(write)
+	sum, err := outputfile.Checksum(write)
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", path, err)
 	}
-	claim, err := ownfile.Prepare(path, sum)
+	claim, err := outputfile.Prepare(path, sum)
 	if err != nil {
 		return "", fmt.Errorf("write %s: %w", path, err)
 	}
@@ -69,7 +69,7 @@ func (a *app) claim(path string, write func(io.Writer) error) (string, error) {
 	if claim.Backup != "" {
 		a.ownFiles.backups = append(a.ownFiles.backups, claim.Backup)
 	}
-	err = ownfile.Record(claim.Path, sum)
+	err = outputfile.Record(claim.Path, sum)
 	if err != nil {
 		notes = append(notes, fmt.Sprintf("cannot list %s as benchctl's own file: %v", claim.Path, err))
 	}
@@ -88,7 +88,7 @@ func (o *ownFiles) notes() []string {
 	if len(o.backups) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("kept a copy of each replaced file that was edited, or not listed in %s: %s", ownfile.Manifest, strings.Join(o.backups, ", "))}
+	return []string{fmt.Sprintf("kept a copy of each replaced file that was edited, or not listed in %s: %s", outputfile.Manifest, strings.Join(o.backups, ", "))}
 }
 
 // failure returns an error if a user's file was in the way, because a pipeline would take it for the

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 )
 
 func (a *app) pluginCommand() *cobra.Command {
@@ -37,7 +37,7 @@ func (a *app) pluginCommand() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			d.Options = libraries.AllOptions(d.Description)
+			d.Options = libraryoption.AllOptions(d.Description)
 			if asJSON {
 				return report.WriteJSON(a.json, d)
 			}

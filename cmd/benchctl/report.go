@@ -11,15 +11,15 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
-	"github.com/benchctl/benchctl/internal/commands/screens"
+	"github.com/benchctl/benchctl/internal/commands/shortanswer"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -103,7 +103,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 					r.Review = nil
 				}
 				if !asJSON && !a.allNotes {
-					report.Notes(a.stderr, "!", screens.Focus(cmd.Context(), from, q, r))
+					report.Notes(a.stderr, "!", shortanswer.Focus(cmd.Context(), from, q, r))
 				}
 				err = a.printReport(cmd.Context(), from, r, q.Needs.Metrics, asJSON)
 			}
@@ -128,7 +128,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 
 // leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
 func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) ([]string, error) {
-	missing, err := relevance.Lead(ctx, from, q, r)
+	missing, err := workloadchoice.Lead(ctx, from, q, r)
 	w := a.stderr
 	if printed {
 		w = a.stdout
@@ -204,7 +204,7 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		return fmt.Errorf("create the report directory: %w", err)
 	}
 	out := reportDirectory{app: a, dir: dir}
-	out.unlisted = ownfile.AdoptReport(dir)
+	out.unlisted = outputfile.AdoptReport(dir)
 	addresses := map[string]string{}
 	for _, file := range append(chartFiles(charts), drawing.SlideFiles()...) {
 		if file.Content == nil {

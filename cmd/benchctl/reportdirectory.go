@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/ownfile"
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 	"github.com/benchctl/benchctl/core/report"
 )
 
@@ -35,7 +35,7 @@ func (d *reportDirectory) write(name string, content func(io.Writer) error) (str
 		return "", err
 	}
 	d.written = append(d.written, written)
-	err = ownfile.MarkReport(written)
+	err = outputfile.MarkReport(written)
 	d.unlisted = cmp.Or(d.unlisted, err)
 	return path.Join(path.Dir(name), filepath.Base(written)), nil
 }
@@ -61,12 +61,12 @@ func (d *reportDirectory) removeOutdated() error {
 		report.Notes(d.app.stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
 		return nil
 	}
-	kept, err := ownfile.RemoveOutdated(d.dir, d.written)
+	kept, err := outputfile.RemoveOutdated(d.dir, d.written)
 	if err != nil {
 		return fmt.Errorf("remove the files of the previous report: %w", err)
 	}
 	for _, file := range d.omitted {
-		if ownfile.Owns(file) && !slices.Contains(d.written, file) && !slices.Contains(kept, file) {
+		if outputfile.Owns(file) && !slices.Contains(d.written, file) && !slices.Contains(kept, file) {
 			kept = append(kept, file)
 		}
 	}

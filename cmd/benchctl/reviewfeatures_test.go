@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
@@ -31,11 +31,11 @@ func TestBundledDriversDeclareTheirFeatures(t *testing.T) {
 		}
 		g, _ := d.Guarantees(t.Context(), setup) // a missing server changes no feature
 		f := g.Features
-		old := bundled.Features(&record.Run{Store: info.Name}, driver.Features{})
+		old := provenance.Features(&record.Run{Store: info.Name}, driver.Features{})
 		if f != old || f.StrongestReads == "" || f.DefaultReads == "" {
 			t.Errorf("%s declares %+v, and its old runs have %+v", info.Name, f, old)
 		}
-		warmUp := bundled.MinWarmUp(&record.Run{Store: info.Name}, &setup)
+		warmUp := provenance.MinWarmUp(&record.Run{Store: info.Name}, &setup)
 		if warmUp != info.MinWarmUp {
 			t.Errorf("%s asks for the warm-up %+v, and its archived runs for %+v", info.Name, info.MinWarmUp, warmUp)
 		}

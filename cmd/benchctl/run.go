@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/internal/commands/catalog"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // runFlags holds the flags of `run` and `suite run`.
@@ -107,7 +107,7 @@ early, pass a lower number than the one that it was started with.`,
 // workloadOf returns the workload argument, or the default workload.
 func workloadOf(args []string) string {
 	if len(args) == 0 {
-		return rerun.DefaultWorkload
+		return nextcommand.DefaultWorkload
 	}
 	return args[0]
 }

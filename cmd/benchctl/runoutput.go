@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/commands/screens"
+	"github.com/benchctl/benchctl/internal/commands/shortanswer"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -64,7 +64,7 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *compari
 		return t
 	}
 	t.Bars = a.onTerminal()
-	report.Notes(a.stderr, "!", screens.ReadConditions(ctx, from, c))
+	report.Notes(a.stderr, "!", shortanswer.ReadConditions(ctx, from, c))
 	if len(c.Workloads) != 1 {
 		return t
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // readArchive opens the archive read-only. Reads warn about corrupt runs and skip them.
@@ -29,7 +29,7 @@ func (a *app) openToRead(ctx context.Context, path string) (*archive.Archive, er
 	}
 	a.warnOfLostLog(from)
 	from.OnDamage(func(p archive.Problem) {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, rerun.Verify(path))})
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, nextcommand.Verify(path))})
 	})
 	return from, nil
 }

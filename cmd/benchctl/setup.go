@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
@@ -92,10 +92,10 @@ func (f *setupFlags) read(stores int) error {
 
 // of returns the setup of a store with every option filled in.
 func (f *setupFlags) of(plugin protocol.Description, timeout time.Duration) (driver.Setup, error) {
-	_, given := f.byStore[plugin.Name][libraries.Option]
-	if given && !libraries.DeclaredBy(plugin) {
+	_, given := f.byStore[plugin.Name][libraryoption.Option]
+	if given && !libraryoption.DeclaredBy(plugin) {
 		return driver.Setup{}, usagef("option %s.%s applies only to a sizing, whose --dry-run checks the adapters",
-			plugin.Name, libraries.Option)
+			plugin.Name, libraryoption.Option)
 	}
 	nodes := cmp.Or(len(f.endpoints), f.nodes)
 	options, err := driver.FillOptions(plugin.Name, driver.OptionsOn(nodes, plugin.Options), f.byStore[plugin.Name])

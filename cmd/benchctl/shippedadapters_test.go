@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -14,7 +14,7 @@ func needAdapters(t *testing.T, store string, names ...string) {
 	t.Helper()
 	for _, name := range names {
 		testenv.Need(t, testenv.Adapters, func() error {
-			_, err := adapter.Command(t.Context(), store, name, variables.Make(nil))
+			_, err := adapter.Command(t.Context(), store, name, envvars.Make(nil))
 			return err
 		})
 	}

@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -152,7 +152,7 @@ func describeFallback(older, newest string, cause error) string {
 // command. Version 1 of the comparison was released without that.
 func adapts(ref string) bool {
 	name, version, _ := strings.Cut(ref, "@")
-	return name == rerun.ComparisonSuite && version != "1"
+	return name == nextcommand.ComparisonSuite && version != "1"
 }
 
 // adapt lets a suite change the settings that no flag has chosen.
@@ -178,7 +178,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, err
 	case given("store") && len(suite.Binaries) > 0:
 		return spec, usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-	case given("endpoints") && !spec.Kind().Search && suite.Name != rerun.ComparisonSuite:
+	case given("endpoints") && !spec.Kind().Search && suite.Name != nextcommand.ComparisonSuite:
 		return spec, usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 	}
 	err = suite.SetMix(&spec, f.params)
@@ -229,7 +229,7 @@ func (x *execution) prepareNewest(ctx context.Context, spec experiment.Spec, ear
 	switch {
 	case rejection == nil:
 		cause = job.UnmeasuredTarget()
-	case errors.Is(rejection, libraries.ErrUnusable): // no earlier version would help
+	case errors.Is(rejection, libraryoption.ErrUnusable): // no earlier version would help
 	case launcher.IsRejection(rejection), fallsBack(spec) && errors.Is(rejection, runner.ErrRejected) && !asksForOverload(rejection):
 		cause = rejection
 	}

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/deployment/identify"
+	"github.com/benchctl/benchctl/internal/deployment/storeprobe"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/etcd"
@@ -37,7 +37,7 @@ func TestTheStoreAtAnEndpointIsRecognized(t *testing.T) {
 			}
 			drivertest.Needs(t, c.driver)
 			endpoint := drivertest.Deploy(t, c.driver, driver.Setup{Options: c.options}).Endpoints()[0]
-			if got := identify.Store(t.Context(), endpoint); got != c.driver.Info().Name {
+			if got := storeprobe.Store(t.Context(), endpoint); got != c.driver.Info().Name {
 				t.Errorf("the server at %s is taken for %q", endpoint, got)
 			}
 		})

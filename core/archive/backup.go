@@ -12,7 +12,7 @@ import (
 
 	"github.com/mattn/go-sqlite3"
 
-	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -39,8 +39,8 @@ func (a *Archive) writeBackup(path string, replace bool, write func(copied strin
 	if err := a.vacant(path, replace); err != nil {
 		return err
 	}
-	owned.Sweep(filepath.Dir(path)) // remove the leftovers of killed backups
-	directory, err := owned.Make(filepath.Dir(path), "backup")
+	tempdir.Sweep(filepath.Dir(path)) // remove the leftovers of killed backups
+	directory, err := tempdir.Make(filepath.Dir(path), "backup")
 	if err != nil {
 		return fmt.Errorf("back up archive %s: %w", a.path, err)
 	}

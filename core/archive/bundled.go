@@ -7,13 +7,13 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 var publishedRunTable = runTable.only("id", "started_at", "store", "store_version", "nodes", "threads", "workload", "workload_version", "origin")
 
 // publishedRuns returns the runs with published results. It fills in only the fields that
-// package bundled reads.
+// package provenance reads.
 func publishedRuns(ctx context.Context, from queryer) (runs []record.Run, err error) {
 	err = publishedRunTable.each(ctx, from, "where origin is not null and origin like '%published%' order by id", nil, func(r *archivedRun) error {
 		runs = append(runs, r.Run)
@@ -23,11 +23,11 @@ func publishedRuns(ctx context.Context, from queryer) (runs []record.Run, err er
 }
 
 // bundledResults returns the bundled published results of an archive, by run id.
-func bundledResults(ctx context.Context, from queryer) (map[int64]bundled.Result, error) {
+func bundledResults(ctx context.Context, from queryer) (map[int64]provenance.Result, error) {
 	runs, err := publishedRuns(ctx, from)
-	results := map[int64]bundled.Result{}
+	results := map[int64]provenance.Result{}
 	for i := range runs {
-		if result, ok := bundled.ResultOf(&runs[i]); ok {
+		if result, ok := provenance.ResultOf(&runs[i]); ok {
 			results[runs[i].ID] = result
 		}
 	}
@@ -35,7 +35,7 @@ func bundledResults(ctx context.Context, from queryer) (map[int64]bundled.Result
 }
 
 // resultSet is a set of bundled published results.
-type resultSet map[bundled.Result]bool
+type resultSet map[provenance.Result]bool
 
 // read adds the bundled results of an archive to the set.
 func (s resultSet) read(ctx context.Context, from queryer) error {
@@ -59,7 +59,7 @@ func (a *Archive) underAllVersions(ctx context.Context, keys []string, take func
 		return nil, err
 	}
 	others := map[int64][]int{}
-	for i, versions := range bundled.OtherVersions(runs) {
+	for i, versions := range provenance.OtherVersions(runs) {
 		others[runs[i].ID] = versions
 	}
 	return func(run int64, values []string) {

@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/derived"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -237,7 +237,7 @@ func (a *Archive) checkDerived(ctx context.Context, query string, args []any) (w
 
 func (a *Archive) underivedError(of string) error {
 	return queryError(fmt.Sprintf("query: the leads and sizings of %s have not been derived yet: run `%s`, on a copy if the archive is read-only",
-		of, rerun.OnArchive("benchctl archive upgrade", a.path)))
+		of, nextcommand.OnArchive("benchctl archive upgrade", a.path)))
 }
 
 // readsDerived reports whether a query opens one of the tables. It asks SQLite, because the query's text

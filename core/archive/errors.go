@@ -14,7 +14,7 @@ import (
 	"github.com/mattn/go-sqlite3"
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -110,7 +110,7 @@ func explain(path, doing string, err error) error {
 
 func damaged(path, doing string, what error) error {
 	return &archiveError{
-		text:  fmt.Sprintf("%s: archive %s is corrupt (%v); run `%s` for details", doing, path, what, rerun.Verify(path)),
+		text:  fmt.Sprintf("%s: archive %s is corrupt (%v); run `%s` for details", doing, path, what, nextcommand.Verify(path)),
 		kinds: []error{ErrArchive, ErrDamaged},
 		doing: doing,
 		cause: what,

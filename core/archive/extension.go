@@ -7,15 +7,15 @@ import (
 	"encoding/json"
 	"fmt"
 
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // plannedRunSQL selects the entry of a run in its experiment's extension, or null.
 const plannedRunSQL = `(select extension -> ('$.runs[' || (runs.position - (extension ->> 'first')) || ']') from experiments
 	where experiments.id = runs.experiment and extension is not null and runs.position >= extension ->> 'first')`
 
-func parseExtension(document string) (design.Extension, error) {
-	x, err := design.DecodeExtension([]byte(document))
+func parseExtension(document string) (experimentplan.Extension, error) {
+	x, err := experimentplan.DecodeExtension([]byte(document))
 	if err != nil {
 		return x, unreadablef("read the planned runs of an experiment: %w", err)
 	}
@@ -67,7 +67,7 @@ func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, p
 		if err := checkNoResultFrom(ctx, tx, id, longer.Len()); err != nil {
 			return err
 		}
-		text, err := json.Marshal(design.Extension{First: original, Runs: append(current.Runs, longer.Runs[listed:]...), Secrets: longer.Secrets, End: longer.End})
+		text, err := json.Marshal(experimentplan.Extension{First: original, Runs: append(current.Runs, longer.Runs[listed:]...), Secrets: longer.Secrets, End: longer.End})
 		if err != nil {
 			return err
 		}
@@ -137,7 +137,7 @@ func (m *merger) mergeExtensions(ctx context.Context, here *index, tx *sql.Tx) (
 
 // joinExtensions returns the longer of two extensions with the later of their ends, because the
 // runs up to either end may have results.
-func joinExtensions(a, b design.Extension) (string, error) {
+func joinExtensions(a, b experimentplan.Extension) (string, error) {
 	if len(a.Runs) < len(b.Runs) {
 		a, b = b, a
 	}

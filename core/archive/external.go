@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -92,7 +92,7 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 
 // isIn reports whether an archive, which holds the given bundled results, already has the run.
 func (r External) isIn(ctx context.Context, tx *sql.Tx, results resultSet) (known bool, err error) {
-	if result, ok := bundled.ResultOf(&r.Run); ok && results[result] {
+	if result, ok := provenance.ResultOf(&r.Run); ok && results[result] {
 		return true, nil
 	}
 	uids := r.uids()
@@ -116,7 +116,7 @@ func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]in
 	wanted := resultSet{}
 	for _, r := range runs {
 		uids = append(uids, r.uids()...)
-		if result, ok := bundled.ResultOf(&r.Run); ok {
+		if result, ok := provenance.ResultOf(&r.Run); ok {
 			wanted[result] = true
 		}
 	}
@@ -124,7 +124,7 @@ func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]in
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
-	maps.DeleteFunc(archived, func(_ int64, result bundled.Result) bool { return !wanted[result] })
+	maps.DeleteFunc(archived, func(_ int64, result provenance.Result) bool { return !wanted[result] })
 	uidList, uidErr := json.Marshal(uids)
 	idList, idErr := json.Marshal(slices.Collect(maps.Keys(archived)))
 	err = errors.Join(uidErr, idErr)

@@ -7,14 +7,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/importednames"
+	"github.com/benchctl/benchctl/internal/execution/importrenames"
 )
 
 // Up to 0.8.0, an imported row without a phase or an operation was stored with the same name for both.
 // Selections and comparisons get the names that an import gives it now, so that its history continues.
 
 // renamings holds the renamed summaries, by run.
-type renamings map[int64]importednames.Renamings
+type renamings map[int64]importrenames.Renamings
 
 // Renamings returns the names that selections and comparisons give to results that 0.8.0 or earlier
 // imported, for the given runs or for all runs.
@@ -38,7 +38,7 @@ func (r renamings) applyToSummaries(summaries []record.Summary) {
 }
 
 // applyToValues renames a summary in its values of some selection keys.
-func (r renamings) applyToValues(run int64, stored importednames.Name, keys, values []string) {
+func (r renamings) applyToValues(run int64, stored importrenames.Name, keys, values []string) {
 	name, renamed := r[run][stored]
 	if !renamed {
 		return
@@ -70,7 +70,7 @@ func (r renamings) applyToAcceptance(a *record.Acceptance) {
 
 // readRenamings returns the renamings of the given runs, or of all runs.
 func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, error) {
-	if importednames.Complete == nil {
+	if importrenames.Complete == nil {
 		return nil, nil
 	}
 	const doing = "read the phases of imported runs"
@@ -82,7 +82,7 @@ func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, e
 		whereInAnd("r.id", ids) + ` r.origin is not null and r.workload_version > 0
 		and exists (select 1 from summaries where run_id = r.id and warmup = 0 and instr(op, phase)) order by r.id, s.rowid`
 	var r run
-	var name importednames.Name
+	var name importrenames.Name
 	var warmup int64
 	stored := map[run][]record.Summary{}
 	err := eachRow(ctx, a.reader, query, values(ids), []any{&r.id, &r.workload, &r.params, &name.Phase, &name.Op, &warmup}, func() error {
@@ -105,11 +105,11 @@ func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, e
 			continue
 		}
 		completed := slices.Clone(summaries)
-		importednames.Complete(workloads[at], params, completed)
-		all[r.id] = importednames.Renamings{}
+		importrenames.Complete(workloads[at], params, completed)
+		all[r.id] = importrenames.Renamings{}
 		for i, s := range summaries {
-			old := importednames.Name{Phase: s.Phase, Op: s.Op}
-			now := importednames.Name{Phase: completed[i].Phase, Op: completed[i].Op}
+			old := importrenames.Name{Phase: s.Phase, Op: s.Op}
+			now := importrenames.Name{Phase: completed[i].Phase, Op: completed[i].Op}
 			if old != now {
 				all[r.id][old] = now
 			}

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // Invocations returns how each experiment was requested, the oldest first.
@@ -19,15 +19,15 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 			when instr(plan, '"fsync":"') then 'fsync'
 			else '' end,
 		case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.continues' is not null else 0 end
-		from experiments order by created_at, id`, rerun.HardwareFlag)
+		from experiments order by created_at, id`, nextcommand.HardwareFlag)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	all, err := collect(rows, func(v *record.Invocation) error {
 		var command string
 		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues)
-		v.Command = rerun.Fingerprint(command)
-		v.WithoutOptions = rerun.FingerprintWithoutOptions(command)
+		v.Command = nextcommand.Fingerprint(command)
+		v.WithoutOptions = nextcommand.FingerprintWithoutOptions(command)
 		return err
 	})
 	return all, explain(a.path, doing, err)

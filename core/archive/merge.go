@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // Merged describes the result of a merge, or of a dry run.
@@ -51,7 +51,7 @@ func (m Merged) Err() error {
 	if n == 0 {
 		return nil
 	}
-	return archiveErrorf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `%s` for details", m.From, n, rerun.Verify(m.From))
+	return archiveErrorf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `%s` for details", m.From, n, nextcommand.Verify(m.From))
 }
 
 // Merge copies the runs that this archive lacks from another archive, along with all rows
@@ -324,7 +324,7 @@ func (m *merger) leave(run int64, why string) {
 func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
 	dead, err := m.from.gone(ctx, r.owner)
 	if dead {
-		m.leave(r.ID, "benchctl exited without finishing this run: run `"+rerun.OnArchive("benchctl archive upgrade", m.From)+"`, then merge again")
+		m.leave(r.ID, "benchctl exited without finishing this run: run `"+nextcommand.OnArchive("benchctl archive upgrade", m.From)+"`, then merge again")
 	} else {
 		m.leave(r.ID, "it is still running: merge again when it has ended")
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/mattn/go-sqlite3"
 
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // The view `results` holds no data, and its columns follow the table of dimensions, so no migration
@@ -49,7 +49,7 @@ var resultsView = sync.OnceValue(func() string {
 		"{metrics}", strings.Join(metrics, ","+newLine),
 		"{invalid}", invalidResult,
 		"{given connections}", givenConnections,
-		"{connections}", keyColumns[sharing.Key],
+		"{connections}", keyColumns[transport.SharingKey],
 	).Replace(strings.TrimSpace(resultsTemplate))
 })
 

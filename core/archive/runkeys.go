@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/execution/implied"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // GivenKeys returns the sorted keys of all parameters, options, environment variables and
@@ -44,7 +44,9 @@ func (a *Archive) withDerivedValues(ctx context.Context, keys []string, take fun
 
 // withImpliedOptions gives a run the default of an option that its driver gained later, as tables do.
 func (a *Archive) withImpliedOptions(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
-	mayBeImplied := func(key string) bool { return strings.HasPrefix(key, implied.OptionPrefix) && key != sharing.Key }
+	mayBeImplied := func(key string) bool {
+		return strings.HasPrefix(key, optiondefaults.OptionPrefix) && key != transport.SharingKey
+	}
 	if !slices.ContainsFunc(keys, mayBeImplied) {
 		return take, nil
 	}
@@ -52,7 +54,7 @@ func (a *Archive) withImpliedOptions(ctx context.Context, keys []string, take fu
 	if err != nil {
 		return nil, err
 	}
-	defaults, err := implied.Options(ctx, a, runs)
+	defaults, err := optiondefaults.Options(ctx, a, runs)
 	if err != nil {
 		return nil, err
 	}

@@ -10,12 +10,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/implied"
-	"github.com/benchctl/benchctl/internal/execution/importednames"
+	"github.com/benchctl/benchctl/internal/execution/importrenames"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -27,20 +27,20 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by": `case when ` + warned(warning.ReplicationContradicted) + ` then 'not-known'
 		else coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority')) end`,
-	"hosts":      "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
-	"endpoints":  "(select group_concat(value, ',') from (select value from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external' order by value))",
-	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
-	"profile":    "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
-	"without":    "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
-	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
-	"machine":    controllerNumber, // see withTestbeds
-	"controller": controllerNumber,
-	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
-	sharing.Key:  "coalesce(nullif(" + givenConnections + ", ''), '" + sharing.None + "')",
-	"phase":      "s.phase",
-	"op":         "s.op",
-	"group":      "g.client_group",
-	"invalid":    "iif(iif(s.warmup, " + hasInvalidResult + ", " + invalidResult + "), 'true', 'false')",
+	"hosts":              "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
+	"endpoints":          "(select group_concat(value, ',') from (select value from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external' order by value))",
+	"paired":             "iif(r.setup ->> '$.paired', 'true', 'false')",
+	"profile":            "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
+	"without":            "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
+	"promised":           "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
+	"machine":            controllerNumber, // see withTestbeds
+	"controller":         controllerNumber,
+	"filesystem":         "case when r.fsync_ns > 0 or r.origin is not null then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
+	transport.SharingKey: "coalesce(nullif(" + givenConnections + ", ''), '" + transport.NoSharing + "')",
+	"phase":              "s.phase",
+	"op":                 "s.op",
+	"group":              "g.client_group",
+	"invalid":            "iif(iif(s.warmup, " + hasInvalidResult + ", " + invalidResult + "), 'true', 'false')",
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 
@@ -92,7 +92,7 @@ func keyColumn(key string) (expression string, path []any, err error) {
 	if column, ok := keyColumns[key]; ok {
 		return column, nil, nil
 	}
-	prefix, name, _ := strings.Cut(strings.TrimPrefix(key, implied.StoredPrefix), ".")
+	prefix, name, _ := strings.Cut(strings.TrimPrefix(key, optiondefaults.StoredPrefix), ".")
 	document, ok := keyDocuments[prefix]
 	if !ok {
 		return "", nil, fmt.Errorf("the archive has no key %q", key)
@@ -177,7 +177,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		}
 	}
 	var renamed renamings
-	var stored importednames.Name
+	var stored importrenames.Name
 	if count != "" {
 		renamed, err = a.readRenamings(ctx, ids...)
 		if err != nil {

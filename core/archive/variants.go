@@ -10,10 +10,10 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -56,8 +56,8 @@ func variantTables(filter string) string {
 	for _, prefix := range slices.Sorted(maps.Keys(keyDocuments)) {
 		at := keyDocuments[prefix]
 		document := fmt.Sprintf("coalesce(%s -> '%s', '{}')", at.column, strings.TrimSuffix(at.path, "."))
-		if prefix+"." == implied.OptionPrefix {
-			document = fmt.Sprintf("json_set(%s, '$.%s', %s)", document, driver.OptionConnections, keyColumns[sharing.Key])
+		if prefix+"." == optiondefaults.OptionPrefix {
+			document = fmt.Sprintf("json_set(%s, '$.%s', %s)", document, driver.OptionConnections, keyColumns[transport.SharingKey])
 		}
 		planned = append(planned, fmt.Sprintf("'%s', json(%s)", prefix, document))
 	}

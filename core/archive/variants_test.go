@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 )
 
 func TestVariantsCoverTheKeysOfSelections(t *testing.T) {
@@ -22,7 +22,7 @@ func TestVariantsCoverTheKeysOfSelections(t *testing.T) {
 	if !slices.Equal(planned, plannedKeys()) || !slices.Equal(observed, observedKeys) {
 		t.Errorf("selections have the planned keys %q and the observed ones %q", planned, observed)
 	}
-	if implied.OptionPrefix != selection.OptionPrefix {
+	if optiondefaults.OptionPrefix != selection.OptionPrefix {
 		t.Errorf("options have the prefix %q", selection.OptionPrefix)
 	}
 }

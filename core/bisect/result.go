@@ -23,7 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
 	"github.com/benchctl/benchctl/internal/commands/revision"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -319,7 +319,7 @@ func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64)
 			}
 		}
 	}
-	r.Details = rerun.Explain(results.SetupKey, baseline, selected, r.Metric)
+	r.Details = nextcommand.Explain(results.SetupKey, baseline, selected, r.Metric)
 	return nil
 }
 

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
-	"github.com/benchctl/benchctl/internal/deployment/identify"
+	"github.com/benchctl/benchctl/internal/deployment/storeprobe"
 )
 
 // inspectWithin exceeds the sum of the plugin's own timeouts for an inspection.
@@ -36,7 +36,7 @@ func (c *Client) nameOtherStore(ctx context.Context, setup driver.Setup, endpoin
 	if !setup.External || len(setup.Hosts) > 0 || errors.Is(failure, ErrPlugin) {
 		return failure
 	}
-	return identify.Explain(ctx, c.store, endpoints, failure)
+	return storeprobe.Explain(ctx, c.store, endpoints, failure)
 }
 
 func (c *Client) inspect(ctx context.Context, setup driver.Setup, otherData bool) (found protocol.Inspection, err error) {

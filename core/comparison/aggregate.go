@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/execution/importednames"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -56,15 +56,15 @@ type Measured struct {
 	servers  serverReadings
 	designs  map[int64]runDesign // by run
 	required *requirements       // nil if no target is required
-	// impliedOptions holds the result of implied.Options.
+	// impliedOptions holds the result of optiondefaults.Options.
 	impliedOptions map[int64]map[string]string
 	// renamings holds the names of old imported results, by run.
-	renamings map[int64]importednames.Renamings
+	renamings map[int64]importrenames.Renamings
 	// leaderChanges holds the readings of that server metric, by run.
 	leaderChanges map[int64]record.ServerReadings
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
-	requested    basis.Request
+	requested    runchoice.Request
 	gated        bool // the thresholds of a query apply
 	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
 	// and history.NamesSetup.

@@ -12,14 +12,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // mixture holds what a workload with runs of several experiments needs to aggregate some of those
-// runs again. Package basis chooses them.
+// runs again. Package runchoice chooses them.
 type mixture struct {
 	input  *Measured
 	all    *Workload // with every selected run
@@ -31,18 +31,18 @@ type mixture struct {
 
 // survey describes the experiments of a workload.
 type survey struct {
-	*basis.Candidates
+	*runchoice.Candidates
 	metric      Metric
 	setups      []*surveyedSetup
-	settings    basis.Setups // of the same setups
-	experiments []*basis.Experiment
+	settings    runchoice.Setups // of the same setups
+	experiments []*runchoice.Experiment
 	runs        map[*Run]*surveyedRun
 }
 
 type surveyedSetup struct {
 	number  int
 	series  *Series
-	parts   []Part // of basis.Cell.Results
+	parts   []Part // of runchoice.Cell.Results
 	indexes map[surveyedPart]int
 }
 
@@ -60,7 +60,7 @@ func newMixture(input *Measured, l *Workload) *mixture {
 // keys, or by any key if there are none, with every value that the selection names. It returns the
 // workload itself if those are all of its runs. docs/reference/selections.md has the rules.
 func (l *Workload) Basis(keys ...string) *Workload {
-	return l.basisFor(basis.Question{By: keys})
+	return l.basisFor(runchoice.Question{By: keys})
 }
 
 // Charted returns the part of the workload that a chart shows by default, which is its [Workload.Basis].
@@ -90,7 +90,7 @@ func (l *Workload) Current() *Workload {
 func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
 	const most = 20
 	return func(yield func(*Workload) bool) {
-		first := l.basisFor(basis.Question{By: keys, Base: l.valuesOfSide(keys, base)})
+		first := l.basisFor(runchoice.Question{By: keys, Base: l.valuesOfSide(keys, base)})
 		if !yield(first.undivided()) || l.mixture == nil {
 			return
 		}
@@ -134,8 +134,8 @@ func (l *Workload) valuesOfSide(keys []string, name string) map[string]string {
 	return valuesOf(sides[0].runs[0], keys)
 }
 
-func (l *Workload) basisFor(q basis.Question) *Workload {
-	if l.mixture == nil || !basis.AreSettings(q.By) { // sides such as two experiments name their runs themselves
+func (l *Workload) basisFor(q runchoice.Question) *Workload {
+	if l.mixture == nil || !runchoice.AreSettings(q.By) { // sides such as two experiments name their runs themselves
 		return l.Selected()
 	}
 	choice := l.mixture.survey().Choose(q)
@@ -147,20 +147,20 @@ func (l *Workload) basisFor(q basis.Question) *Workload {
 
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
-// surveyExperiments describes the workload's runs to package basis.
-func (l *Workload) surveyExperiments(request basis.Request) *survey {
+// surveyExperiments describes the workload's runs to package runchoice.
+func (l *Workload) surveyExperiments(request runchoice.Request) *survey {
 	found := l.describeExperiments(nil)
 	l.surveyResults(found.metric, found.runs, func(r *Row) bool { return found.metric.fault || l.Answers.Of(r.Phase, r.Op) })
 	found.runs = nil
-	found.Candidates = basis.New(found.settings, found.experiments, request)
+	found.Candidates = runchoice.New(found.settings, found.experiments, request)
 	return found
 }
 
 // describeExperiments returns a survey without results. If `side` is not nil, each side has its own setups.
 func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 	distinct := onePerConfiguration(l.Runs)
-	var setups basis.Setups
-	irrelevant := func(key string) bool { return !basis.IsSetting(key) || !selection.Varies(distinct, key) }
+	var setups runchoice.Setups
+	irrelevant := func(key string) bool { return !runchoice.IsSetting(key) || !selection.Varies(distinct, key) }
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
 	found := &survey{metric: l.Primary()}
 	groups := selection.GroupBy(distinct, setups.Keys...)
@@ -174,7 +174,7 @@ func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 	}
 	setupOf := func(r *Run) *surveyedSetup { return found.setups[groupOf[r.configured()]] }
 	if side != nil {
-		setups = basis.Setups{Keys: append(setups.Keys, basis.SideKey)}
+		setups = runchoice.Setups{Keys: append(setups.Keys, runchoice.SideKey)}
 		known := map[[3]int]*surveyedSetup{}
 		repeated := map[int]time.Time{} // the newest run of each group that its plan repeats
 		for _, r := range l.Runs {
@@ -195,17 +195,17 @@ func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 		}
 	}
 	type place struct {
-		experiment *basis.Experiment
+		experiment *runchoice.Experiment
 		setup      *surveyedSetup
 	}
-	var experiments []*basis.Experiment
-	cells := map[place]*basis.Cell{}
+	var experiments []*runchoice.Experiment
+	cells := map[place]*runchoice.Cell{}
 	runs := make(map[*Run]*surveyedRun, len(l.Runs))
 	ordered := inSessionOrder(l.Runs)
 	for i, r := range ordered {
 		if i == 0 || !r.continues(ordered[i-1]) {
-			next := &basis.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
-			next.FewestRepeats = design.FewestRounds(r.Setup.Paired && r.budget > 0)
+			next := &runchoice.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
+			next.FewestRepeats = experimentplan.FewestRounds(r.Setup.Paired && r.budget > 0)
 			experiments = append(experiments, next)
 		}
 		e := experiments[len(experiments)-1]
@@ -216,7 +216,7 @@ func (l *Workload) describeExperiments(side func(run int64) int) *survey {
 		at := place{e, setupOf(r)}
 		cell := cells[at]
 		if cell == nil {
-			cell = &basis.Cell{Setup: at.setup.number}
+			cell = &runchoice.Cell{Setup: at.setup.number}
 			cells[at] = cell
 			e.Cells = append(e.Cells, cell)
 		}
@@ -251,7 +251,7 @@ func (l *Workload) mixesExperiments() bool {
 
 type surveyedRun struct {
 	ID    int64
-	cell  *basis.Cell
+	cell  *runchoice.Cell
 	setup *surveyedSetup
 }
 
@@ -293,7 +293,7 @@ func (r *surveyedRun) add(part surveyedPart, value float64) {
 		r.setup.parts = append(r.setup.parts, part.Part)
 	}
 	if i >= len(r.cell.Results) {
-		r.cell.Results = append(r.cell.Results, make([]basis.Moments, len(r.setup.parts)-len(r.cell.Results))...)
+		r.cell.Results = append(r.cell.Results, make([]runchoice.Moments, len(r.setup.parts)-len(r.cell.Results))...)
 	}
 	r.cell.Results[i].Add(value)
 }

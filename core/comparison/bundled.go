@@ -5,14 +5,14 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 // alignPublished moves bundled published results to the workload version of the runs that they
 // are selected with, if the results apply to that version and no other run has theirs. It
 // does not modify its argument.
 func alignPublished(runs []record.Run) []record.Run {
-	others := bundled.OtherVersions(runs)
+	others := provenance.OtherVersions(runs)
 	if len(others) == 0 {
 		return runs
 	}
@@ -20,7 +20,7 @@ func alignPublished(runs []record.Run) []record.Run {
 	for i, versions := range others {
 		find := func(versions ...int) int {
 			return slices.IndexFunc(runs, func(r record.Run) bool {
-				_, isBundled := bundled.ResultOf(&r)
+				_, isBundled := provenance.ResultOf(&r)
 				return !isBundled && r.Workload == runs[i].Workload && slices.Contains(versions, r.WorkloadVersion)
 			})
 		}
@@ -34,7 +34,7 @@ func alignPublished(runs []record.Run) []record.Run {
 // matchesOtherVersion reports whether a run is a bundled published result whose values match
 // under any workload version that it applies to. It overwrites the version in `values`.
 func matchesOtherVersion(r *Run, keys, values []string, match func([]string) bool) bool {
-	result, ok := bundled.ResultOf(r.Run)
+	result, ok := provenance.ResultOf(r.Run)
 	if !ok {
 		return false
 	}

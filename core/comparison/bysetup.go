@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hardware"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // This file arranges the series of a workload by setup and store, and chooses the main setup.
@@ -155,22 +155,22 @@ func (g *setupGrid) chooseMain() (planned finding.Position) {
 			}
 		}
 	}
-	describe := func(at size) design.Size {
-		return design.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
+	describe := func(at size) experimentplan.Size {
+		return experimentplan.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
 	}
 	candidates := slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool { return len(g.stores) > 1 && len(testsOf(s.results)) == 0 })
 	if len(candidates) == 0 {
 		return planned
 	}
 	g.main = slices.MinFunc(candidates, func(a, b *setupRow) int {
-		order := design.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
+		order := experimentplan.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
 		return cmp.Or(order, hardware.Compare(a.run.latencies(), b.run.latencies()))
 	})
-	var sizes []design.Size
+	var sizes []experimentplan.Size
 	for at := range stores {
 		sizes = append(sizes, describe(at))
 	}
-	first := slices.MinFunc(sizes, design.MainFirst)
+	first := slices.MinFunc(sizes, experimentplan.MainFirst)
 	return sizeOf(first.Nodes, first.Threads)
 }
 
@@ -245,7 +245,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	}
 	if g.measuresBothWays() && row.run.sharesConnections() {
 		setup.Connections = row.run.Guarantees.SharedConnections
-		setup.Settings = joinNames(setup.Settings, "with "+sharing.Describe(row.run.Value(sharing.Key)))
+		setup.Settings = joinNames(setup.Settings, "with "+transport.DescribeSharing(row.run.Value(transport.SharingKey)))
 		setup.Unplanned = g.unplanned(row)
 	}
 	setup.Shared = joinNames(g.ownSizes, sharedEmulation(row.run, g.Workload.Keys), g.commonSharing())

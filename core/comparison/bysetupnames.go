@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // This file names the operations and the connections behind the findings about setups.
@@ -50,20 +50,20 @@ func (g *setupGrid) subject() string {
 
 // measuresBothWays reports whether the stores were measured with shared connections, and without them.
 func (g *setupGrid) measuresBothWays() bool {
-	return slices.Contains(g.settings, sharing.Key) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
+	return slices.Contains(g.settings, transport.SharingKey) && slices.ContainsFunc(g.Workload.Runs, (*Run).sharesConnections)
 }
 
 // commonSharing names the connections if all runs of several stores shared the same number.
 func (g *setupGrid) commonSharing() string {
 	runs := g.Workload.Runs
-	common := len(g.stores) > 1 && runs[0].sharesConnections() && !selection.Varies(runs, sharing.Key)
-	return nameIf(common, "with "+sharing.Describe(runs[0].Value(sharing.Key)))
+	common := len(g.stores) > 1 && runs[0].sharesConnections() && !selection.Varies(runs, transport.SharingKey)
+	return nameIf(common, "with "+transport.DescribeSharing(runs[0].Value(transport.SharingKey)))
 }
 
 // namedSettings returns the settings that are named by their keys and values.
 func (g *setupGrid) namedSettings() []string {
 	if g.measuresBothWays() {
-		return withoutKeys(g.settings, sharing.Key)
+		return withoutKeys(g.settings, transport.SharingKey)
 	}
 	return g.settings
 }
@@ -72,7 +72,7 @@ func (g *setupGrid) namedSettings() []string {
 func (g *setupGrid) unplanned(row *setupRow) []bool {
 	lacks := make([]bool, len(g.stores))
 	for i, store := range g.stores {
-		shares := func(r *Run) bool { return r.Store == store && r.Value(sharing.Key) != sharing.None }
+		shares := func(r *Run) bool { return r.Store == store && r.Value(transport.SharingKey) != transport.NoSharing }
 		lacks[i] = row.series[i] == nil && !slices.ContainsFunc(g.Workload.selected, shares)
 	}
 	return lacks
@@ -80,7 +80,7 @@ func (g *setupGrid) unplanned(row *setupRow) []bool {
 
 // sharing returns the main setup with shared connections, or nil unless there is exactly one.
 func (g *setupGrid) sharing(described []finding.Setup) *finding.Sharing {
-	both := g.alongside(sharing.Key)
+	both := g.alongside(transport.SharingKey)
 	if !g.measuresBothWays() || len(both) != 2 || both[0] != g.main || g.main.run.sharesConnections() {
 		return nil
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -26,7 +26,7 @@ type DesignSource interface {
 type runDesign struct {
 	cluster int64        // the ID of the first run on the run's cluster; 0 unless clusters were reused
 	planned *plannedSide // nil unless the experiment ran until it was decided
-	looks   []int        // see design.Run.EarlierLooks
+	looks   []int        // see experimentplan.Run.EarlierLooks
 	// adaptive is the most repeats that an experiment with a budget allowed for the run's combination, or 0.
 	adaptive int
 	// budget is set if the experiment repeated until its headline was decided.
@@ -124,7 +124,7 @@ func (m *Measured) experimentsToRead(ids []int64) []int64 {
 
 // markReplaced marks the runs that a later attempt replaces. It must follow readDesigns.
 func (m *Measured) markReplaced() {
-	var attempts design.Attempts
+	var attempts experimentplan.Attempts
 	for i := range m.Runs {
 		attempts.Add(&m.Runs[i])
 	}
@@ -169,16 +169,16 @@ func (d designReader) read(archived record.Design) error {
 	}
 	reached := -1
 	for _, r := range runs {
-		if design.HasResult(r.State) {
+		if experimentplan.HasResult(r.State) {
 			reached = max(reached, r.Position)
 		}
 	}
 	sides, unreached := d.sidesOf(plan, used), plan.UnreachedRepeats(reached)
-	var attempts design.Attempts
+	var attempts experimentplan.Attempts
 	for _, r := range runs {
 		attempts.Add(r)
 	}
-	repeatSize := design.RepeatSize(plan.Runs, func(r design.Run) int { return r.Repeat })
+	repeatSize := experimentplan.RepeatSize(plan.Runs, func(r experimentplan.Run) int { return r.Repeat })
 	clusters := map[string]int64{} // the current cluster, by deployment
 	for _, r := range runs {
 		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks, unreached: unreached[r.Position]}
@@ -206,7 +206,7 @@ func (d designReader) read(archived record.Design) error {
 				of.skippedOn = append(of.skippedOn, skip.Store)
 			}
 		}
-		of.cancelled = r.Position >= plan.Len() && !design.HasResult(r.State)
+		of.cancelled = r.Position >= plan.Len() && !experimentplan.HasResult(r.State)
 		d.into[r.ID] = of
 	}
 	return nil
@@ -251,7 +251,7 @@ func (d designReader) sidesOf(plan parsedPlan, used map[string]bool) []*plannedS
 }
 
 // bind finds the workload of a planned run. After a merge, several workloads can have its name.
-func (d designReader) bind(r design.Run, used map[string]bool) boundLoad {
+func (d designReader) bind(r experimentplan.Run, used map[string]bool) boundLoad {
 	var found record.Workload
 	for _, w := range d.workloads {
 		if !used[found.SHA256] && strings.HasPrefix(r.Workload, w.Name) && r.Workload == fmt.Sprintf("%s@%d", w.Name, w.Version) {

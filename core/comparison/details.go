@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/persecond"
 )
@@ -280,7 +280,7 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 		return nil, err
 	}
 	sumsUpPeriod := func(e record.Event) bool {
-		return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent || e.Kind == turns.Event
+		return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event
 	}
 	c.Events = slices.DeleteFunc(c.Events, sumsUpPeriod)
 	if c.Nodes, err = from.NodeSeconds(ctx, run.ID); err != nil {

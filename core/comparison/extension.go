@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -134,7 +134,7 @@ func (l *Workload) adviseExtension() {
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
 	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !s.lengthens && n <= practicalRepeats {
-		s.extendTo, s.Command = n, rerun.WithRepeats(e.Resume, n)
+		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
 	}
 }
 
@@ -163,7 +163,7 @@ func (s *Summary) repeatsToExtendTo() int {
 
 // adviceToRepeat returns the advice of a summary that has a command.
 func (s *Summary) adviceToRepeat() string {
-	text := nameIf(s.couldBePaired, "A new experiment with "+rerun.Paired+" usually needs fewer repeats. ")
+	text := nameIf(s.couldBePaired, "A new experiment with "+nextcommand.Paired+" usually needs fewer repeats. ")
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // This file lists the results that a gate was asked about, for [gate.Tally.Unaccounted].
@@ -179,7 +179,7 @@ func decidedBy(tests []thresholdTest) map[runPart]bool {
 // conditionsOf numbers the combinations of settings, by the run that stands for a configuration.
 func conditionsOf(runs []*Run) map[*Run]int {
 	distinct := onePerConfiguration(runs)
-	keys := slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !basis.IsSetting(key) })
+	keys := slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !runchoice.IsSetting(key) })
 	numbers := map[*Run]int{}
 	for i, g := range selection.GroupBy(distinct, keys...) {
 		for _, r := range g.Rows {

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
@@ -127,7 +127,7 @@ func (p *resultPairs) canReplace(newer, older sideResult) bool {
 
 // settingsOf is like [resultPairs.caseOf], but is equal for all builds.
 func (p *resultPairs) settingsOf(r sideResult) string {
-	return p.caseOf(r.newest, slices.DeleteFunc(slices.Clone(p.Keys), basis.NamesBuild))
+	return p.caseOf(r.newest, slices.DeleteFunc(slices.Clone(p.Keys), runchoice.NamesBuild))
 }
 
 func (p *resultPairs) isCopy(r sideResult) bool { return r.side > 0 && r.newest.copied }
@@ -137,7 +137,7 @@ func (p *resultPairs) isRepeated(r sideResult) bool { return p.Workload.gatedRes
 
 // closestBuild returns the baseline for a result, or -1. It prefers those that have enough repeats.
 func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
-	settings := slices.DeleteFunc(slices.Clone(p.owned), basis.NamesBuild)
+	settings := slices.DeleteFunc(slices.Clone(p.owned), runchoice.NamesBuild)
 	baselines = slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool {
 		return !p.comparable(own, p.results[i], settings) || !slices.ContainsFunc(own.parts, p.results[i].has)
 	})

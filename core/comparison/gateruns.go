@@ -5,7 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // This file chooses the runs that the thresholds of a query judge, and the baseline of each result.
@@ -37,7 +37,7 @@ func (c *Comparison) forGate(by []string, side func(run int64) int) *Comparison 
 	return current
 }
 
-// surveyForGate returns the result of [basis.ForGate].
+// surveyForGate returns the result of [runchoice.ForGate].
 func (l *Workload) surveyForGate(by []string, side func(run int64) int) map[int64]int {
 	if side == nil {
 		sides := map[int64]int{}
@@ -55,7 +55,7 @@ func (l *Workload) surveyForGate(by []string, side func(run int64) int) map[int6
 			l.surveyResults(m, found.runs, func(*Row) bool { return true })
 		}
 	}
-	return basis.ForGate(found.settings, found.experiments, by)
+	return runchoice.ForGate(found.settings, found.experiments, by)
 }
 
 // sideResult holds the runs of one side that a gate judges together.
@@ -114,7 +114,7 @@ func (d *Differences) pairResults() {
 func newResultPairs(d *Differences) *resultPairs {
 	p := &resultPairs{Differences: d, cases: map[string][]int32{}}
 	for _, key := range d.Keys {
-		if slices.ContainsFunc(d.By, func(by string) bool { return basis.Follows(key, by) }) {
+		if slices.ContainsFunc(d.By, func(by string) bool { return runchoice.Follows(key, by) }) {
 			p.owned = append(p.owned, key)
 		}
 	}

@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -149,7 +149,7 @@ func (u *unpairedResults) extendsSweep(r, judged *Run, experiment, baseline []*R
 // differingSettings returns the keys in which two runs differ, except those that name a build.
 func differingSettings(a, b *Run) []string {
 	return slices.DeleteFunc(selection.KeysOf([]*Run{a, b}), func(key string) bool {
-		return !basis.IsSetting(key) || basis.NamesBuild(key) || a.Value(key) == b.Value(key)
+		return !runchoice.IsSetting(key) || runchoice.NamesBuild(key) || a.Value(key) == b.Value(key)
 	})
 }
 
@@ -159,7 +159,7 @@ func describeDifferences(r *Run, baseline []*Run) string {
 	var differences []string
 	for _, key := range differingSettings(r, closest) {
 		values := []string{r.Value(key), closest.Value(key)}
-		if r.Store != closest.Store && basis.Follows(key, "store") && (key == "store" || slices.Contains(values, "")) {
+		if r.Store != closest.Store && runchoice.Follows(key, "store") && (key == "store" || slices.Contains(values, "")) {
 			continue
 		}
 		values = named(values, false)

@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // An experiment with a budget but without a gate repeats until its headline is decided. sharednoise.go
@@ -46,11 +46,11 @@ func (l *Workload) withRepeats(command string, n int, lengthened bool) string {
 		}
 	}
 	size := l.Runs[0].repeatSize
-	each := design.RepeatTime(runs, size)
+	each := experimentplan.RepeatTime(runs, size)
 	if lengthened {
 		each += time.Duration(size) * lengthenedBy
 	}
-	return rerun.WithRepeatsAndBudget(command, n, each, l.Runs[0].budget)
+	return nextcommand.WithRepeatsAndBudget(command, n, each, l.Runs[0].budget)
 }
 
 // adviseSuite replaces the advice to add repeats if the command that compared the stores had too few
@@ -60,7 +60,7 @@ func (s *Summary) adviseSuite(command string) {
 	if !tooFew || s.unlike || !s.Undecided() || !slices.Equal(s.Differences.By, []string{"store"}) {
 		return
 	}
-	if suite := rerun.AsComparisonSuite(command); suite != "" {
+	if suite := nextcommand.AsComparisonSuite(command); suite != "" {
 		s.Command = suite
 		s.usesSuite = true
 	}

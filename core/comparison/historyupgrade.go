@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -64,11 +64,11 @@ func (h *History) upgradeNotes(series []*HistorySeries) (notes []string) {
 func toContinue(e history.Event, before, after *Run) string {
 	switch {
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
-		return rerun.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+		return nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
 	case e.Key == history.SuiteKey && e.From != "":
-		return rerun.PinSuite(e.From)
+		return nextcommand.PinSuite(e.From)
 	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
-		return rerun.PinWorkload(e.From)
+		return nextcommand.PinWorkload(e.From)
 	}
 	return ""
 }
@@ -135,11 +135,11 @@ func adviceAfter(last *Run, newer record.Invocation) string {
 	old := last.invocation
 	switch {
 	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
-		return toContinue + rerun.PinHardware(last.Setup.Fsync, last.Setup.Distance)
+		return toContinue + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)
 	case old.Suite != newer.Suite && old.Suite != "":
-		return toContinue + rerun.PinSuite(old.Suite)
+		return toContinue + nextcommand.PinSuite(old.Suite)
 	case old.Suite == "" && isSuperseded(last):
-		return "; if that has a newer workload, " + rerun.PinWorkload(last.workload.Ref())
+		return "; if that has a newer workload, " + nextcommand.PinWorkload(last.workload.Ref())
 	}
 	return ""
 }

@@ -4,23 +4,23 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 )
 
 // readImpliedOptions takes the source of the runs, followed by that of a baseline archive if they include its runs.
 func (m *Measured) readImpliedOptions(ctx context.Context, from ...Source) (err error) {
-	m.impliedOptions, err = implied.Options(ctx, planSources(from), m.Runs)
+	m.impliedOptions, err = optiondefaults.Options(ctx, planSources(from), m.Runs)
 	return err
 }
 
 // planSources reads experiments from sources whose IDs are offset by multiples of apartBy.
 type planSources []Source
 
-// Experiments implements [implied.Source].
+// Experiments implements [optiondefaults.Source].
 func (s planSources) Experiments(ctx context.Context, ids ...int64) (all []record.Experiment, _ error) {
 	for _, id := range ids {
 		at := min(max(id/apartBy, 0), int64(len(s)-1))
-		source, ok := s[at].(implied.Source)
+		source, ok := s[at].(optiondefaults.Source)
 		if !ok {
 			continue
 		}

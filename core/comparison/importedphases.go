@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/importednames"
+	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -27,11 +27,11 @@ func (m *Measured) readRenamings(ctx context.Context, from Source, ids []int64) 
 		return nil
 	}
 	all, err := source.Renamings(ctx, ids...)
-	m.renamings = map[int64]importednames.Renamings{}
+	m.renamings = map[int64]importrenames.Renamings{}
 	for run, pairs := range all {
-		m.renamings[run] = importednames.Renamings{}
+		m.renamings[run] = importrenames.Renamings{}
 		for stored, name := range pairs {
-			m.renamings[run][importednames.Name{Phase: stored[0], Op: stored[1]}] = importednames.Name{Phase: name[0], Op: name[1]}
+			m.renamings[run][importrenames.Name{Phase: stored[0], Op: stored[1]}] = importrenames.Name{Phase: name[0], Op: name[1]}
 		}
 	}
 	return err

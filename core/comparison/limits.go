@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -297,7 +297,7 @@ func (s *Summary) suggest(l *Workload, command string) {
 	found := finding.Of(s)
 	if claim, _ := found.Claim.(finding.Setups); len(claim.Rising) > 0 && len(s.Invalid) == 0 {
 		highest, _ := strconv.Atoi(claim.Rising[0].Ahead) // a thread count
-		found.MoreThreads = rerun.WithThreads(command, rerun.MoreThreads(highest))
+		found.MoreThreads = nextcommand.WithThreads(command, nextcommand.MoreThreads(highest))
 		add("To go on with more threads:", found.MoreThreads)
 	}
 	add(l.resembling())
@@ -310,11 +310,11 @@ func (s *Summary) suggest(l *Workload, command string) {
 	})
 	took := time.Duration(medianOf(l.Runs, func(r *Run) float64 { return float64(r.Fsync) }))
 	if syncs && l.writes() && selection.Varies(l.Runs, "store") && took < hardware.FastestCloudDisk/2 {
-		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)), rerun.OnSlowerDisks(command))
+		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)), nextcommand.OnSlowerDisks(command))
 	}
 	cores, nodes := sharedCores(l.Runs), l.mostNodes()
 	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && l.byCondition()[0].saturatesCores() {
-		add("To give each node equally many cores at every cluster size:", rerun.WithNodeCores(command, each))
+		add("To give each node equally many cores at every cluster size:", nextcommand.WithNodeCores(command, each))
 	}
 }
 
@@ -371,5 +371,5 @@ func (l *Workload) resembling() (text, command string) {
 	for i, store := range drivers {
 		drivers[i] = storename.Driver(store)
 	}
-	return text + ". To emulate that locally:", rerun.Resembling(drivers, l.mostNodes(), disk, roundTrip)
+	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, l.mostNodes(), disk, roundTrip)
 }

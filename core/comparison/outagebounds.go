@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -22,7 +22,7 @@ const outageMetric = "outage"
 // removingActions take a node out of its cluster until benchctl brings it back.
 var removingActions = []load.Action{load.Kill, load.Stop, load.Pause, load.Power, load.Partition, load.ReplaceMember}
 
-func (r *Run) noFailover() bool { return bundled.NoFailover(r.Run, r.Setup, r.Guarantees) }
+func (r *Run) noFailover() bool { return provenance.NoFailover(r.Run, r.Setup, r.Guarantees) }
 
 // neededLeader reports whether writes resumed only after benchctl had begun to bring the leader back. A
 // minority that was chosen in another way counts as the leader if writes stopped for a second without it.
@@ -126,7 +126,7 @@ func warnOfNoFailover(l *Workload) []Caveat {
 				down := gate.DownTime(f.FailureDetection, f.All)
 				if down > longest && r.Guarantees.HeldBy != driver.Primary && !r.noFailover() && l.definition != nil && l.united == "" {
 					longest = down
-					flags = rerun.ParamFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
+					flags = nextcommand.ParamFlags(l.definition.LongerFault(r.Params, f.Phase, f.Fault, down))
 				}
 			}
 		}

@@ -5,7 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/memo"
 )
 
@@ -13,7 +13,7 @@ import (
 
 // parsedPlan is a plan with the series key of each run.
 type parsedPlan struct {
-	*design.Plan
+	*experimentplan.Plan
 	series []string
 	err    error
 }
@@ -25,7 +25,7 @@ var (
 
 func parsePlan(document []byte) parsedPlan {
 	return parsedPlans.Get(sha256.Sum256(document), func() (p parsedPlan) {
-		p.Plan, p.err = design.Decode(document)
+		p.Plan, p.err = experimentplan.Decode(document)
 		if p.err != nil {
 			return p
 		}

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -139,11 +139,11 @@ func (s *Summary) adviseFairSettings(id int64, experiments []record.Experiment) 
 	if !s.unlike || i < 0 {
 		return
 	}
-	plan, err := design.Decode(experiments[i].Plan)
+	plan, err := experimentplan.Decode(experiments[i].Plan)
 	if err != nil || plan.FairSettings == nil {
 		return
 	}
-	s.Command = rerun.WithSettings(experiments[i].Command, string(plan.FairSettings.Reads), plan.FairSettings.Options)
+	s.Command = nextcommand.WithSettings(experiments[i].Command, string(plan.FairSettings.Reads), plan.FairSettings.Options)
 	s.makesFair = s.Command != ""
 }
 

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // split says how runs were divided into sides.
@@ -66,20 +66,20 @@ func (d *Differences) judgedOnBasis() *Differences {
 
 // question returns the question that the sides ask. It reports false if they are not the values
 // of some settings.
-func (d *Differences) question() (q basis.Question, keyed bool) {
+func (d *Differences) question() (q runchoice.Question, keyed bool) {
 	switch d.split {
 	case splitByDefault:
 		return q, true
 	case splitByKeys:
-		return basis.Question{By: d.By}, true
+		return runchoice.Question{By: d.By}, true
 	case splitWithBaseline:
-		return basis.Question{By: d.By, Base: valuesOf(d.Sides[0].runs[0], d.By)}, true
+		return runchoice.Question{By: d.By, Base: valuesOf(d.Sides[0].runs[0], d.By)}, true
 	case splitBySelections:
 		for _, key := range selection.KeysOf(slices.Concat(onePerConfiguration(d.Sides[0].runs), onePerConfiguration(d.Sides[1].runs))) {
 			a, b := d.Sides[0].runs, d.Sides[1].runs
 			switch {
 			case !slices.Contains(d.By, key) || slices.Equal(selection.ValuesOf(a, key), selection.ValuesOf(b, key)):
-			case !basis.IsSetting(key) || selection.Varies(a, key) || selection.Varies(b, key):
+			case !runchoice.IsSetting(key) || selection.Varies(a, key) || selection.Varies(b, key):
 				return q, false
 			default:
 				q.By = append(q.By, key)
@@ -93,7 +93,7 @@ func (d *Differences) question() (q basis.Question, keyed bool) {
 // hasBasis reports whether the summary of d may use only some of its runs.
 func (d *Differences) hasBasis() bool {
 	q, keyed := d.question()
-	return keyed && !d.gated && basis.AreSettings(q.By)
+	return keyed && !d.gated && runchoice.AreSettings(q.By)
 }
 
 // nameSidesAsAsked gives the sides of the rankings the names of the two selections, so that they

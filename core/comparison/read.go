@@ -11,10 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/archivekeys"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	_ "github.com/benchctl/benchctl/internal/execution/imported" // gives old imported results the phases of their workloads
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	_ "github.com/benchctl/benchctl/internal/execution/importphases" // gives old imported results the phases of their workloads
 )
 
 // Source is the part of the archive that comparisons read.
@@ -142,7 +141,7 @@ func newestOf(ctx context.Context, from Source, ids []int64, n int) ([]int64, er
 func matching(ctx context.Context, from Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
 	last := int64(0)
 	match := e.Matcher()
-	err = from.Values(ctx, archivekeys.Of(e), func(run int64, values []string) {
+	err = from.Values(ctx, runchoice.ArchiveKeys(e), func(run int64, values []string) {
 		if run != last {
 			runs, last = runs+1, run
 		}
@@ -172,7 +171,7 @@ func Select(ctx context.Context, from Source, e *selection.Expression, needs Nee
 // only to filter their operations.
 func Again(ctx context.Context, from Source, ids []int64, e *selection.Expression, needs Needs) (*Comparison, error) {
 	of := Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
-	of.requested = basis.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated, SinceUpgrade: needs.SinceUpgrade}
+	of.requested = runchoice.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.gated, SinceUpgrade: needs.SinceUpgrade}
 	of.requested.Add(e)
 	of.gated = needs.gated
 	if e.OfOperations() {
@@ -232,7 +231,7 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 		m.dropCorrupt(l.LeftOut(), ids)
 	}
 	m.markReplaced()
-	m.Runs = design.DeleteRepeatedVoids(m.Runs)
+	m.Runs = experimentplan.DeleteRepeatedVoids(m.Runs)
 	return m.readAcceptances(ctx, from)
 }
 

@@ -16,12 +16,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/execution/importednames"
+	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -67,7 +67,7 @@ type Run struct {
 
 	leaderChanges  record.ServerReadings // empty unless the run has faults
 	impliedOptions map[string]string     // by key, the defaults of options that the driver gained later
-	renamings      importednames.Renamings
+	renamings      importrenames.Renamings
 	storedWarnings []record.Warning // as archived, whereas a comparison may revise WarningDetails
 
 	phaseValues []record.PhaseValue // nil unless a metric needs them
@@ -210,7 +210,7 @@ func (r *Run) Value(key string) string {
 }
 
 func (r *Run) sharesConnections() bool {
-	return r.Value(sharing.Key) != sharing.None && r.Guarantees.SharedConnections > 0
+	return r.Value(transport.SharingKey) != transport.NoSharing && r.Guarantees.SharedConnections > 0
 }
 
 // placement says how the run's clients were assigned to its nodes.

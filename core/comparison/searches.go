@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -48,7 +48,7 @@ func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment i
 // selectsSteps reports whether the user has asked for single steps, or for the differences between
 // two experiments.
 func (l *Workload) selectsSteps() bool {
-	if s := l.Summary; s != nil && s.asked != nil && !basis.AreSettings(s.asked.By) && selection.Varies(l.Runs, "experiment") {
+	if s := l.Summary; s != nil && s.asked != nil && !runchoice.AreSettings(s.asked.By) && selection.Varies(l.Runs, "experiment") {
 		return true
 	}
 	keys := []string{"phase"}

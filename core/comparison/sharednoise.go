@@ -8,8 +8,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // This file judges the ratios of an experiment that repeats until its headline is decided. Such an
@@ -27,7 +27,7 @@ type roundRatios struct {
 	limit     time.Duration // of the measured phases, or 0; shorter rows are noisier
 	seconds   float64       // of a measured phase
 	looks     int           // the interim analyses that the experiment could have made
-	estimate  moderated.Estimate
+	estimate  pooledvariance.Estimate
 }
 
 // noteRounds keeps the ratios of the cell's rounds, if there are enough for an interval.
@@ -48,7 +48,7 @@ func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
 		r.rounds = append(r.rounds, before.Block)
 		r.logs = append(r.logs, log)
 	}
-	fewest := design.FewestRounds(r.tookTurns)
+	fewest := experimentplan.FewestRounds(r.tookTurns)
 	r.looks = max(mostRounds(side.rows)-fewest+1, 1)
 	if len(r.logs) < fewest {
 		if len(r.logs) > 0 && r.tookTurns && (baseline.rows[0].once || side.rows[0].once) {
@@ -56,7 +56,7 @@ func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
 		}
 		return
 	}
-	r.estimate = moderated.Estimates([][]float64{r.logs}, r.freedom())[0]
+	r.estimate = pooledvariance.Estimates([][]float64{r.logs}, r.freedom())[0]
 	c.ratios = r
 }
 
@@ -109,7 +109,7 @@ func shareNoise(cells []Compared) {
 		for i, r := range group {
 			rows[i] = r.logs
 		}
-		for i, estimate := range moderated.Estimates(rows, group[0].freedom()) {
+		for i, estimate := range pooledvariance.Estimates(rows, group[0].freedom()) {
 			group[i].estimate = estimate
 		}
 	}
@@ -123,7 +123,7 @@ func lendNoise(lenders, borrowers []Compared) {
 		if c.onlyRound == nil {
 			continue
 		}
-		var alike, scaled []moderated.Estimate
+		var alike, scaled []pooledvariance.Estimate
 		for _, lender := range lenders {
 			switch r := lender.ratios; {
 			case r == nil || lender.onlyRound != nil:
@@ -140,7 +140,7 @@ func lendNoise(lenders, borrowers []Compared) {
 		}
 		if len(alike) > 0 {
 			c.ratios = c.onlyRound
-			c.ratios.estimate = moderated.Borrow(c.ratios.logs, alike)
+			c.ratios.estimate = pooledvariance.Borrow(c.ratios.logs, alike)
 		}
 	}
 }
@@ -167,14 +167,14 @@ func hasRoundRatios(c Compared) bool { return c.ratios != nil }
 // [Significance]. Only the main setup can stop the experiment, so only it pays for the interim analyses.
 // Each of its results that differs passes its part of the rate on to the other setups.
 func judgeLeaders(main, others []Compared) (tests int) {
-	tests = judgeTogether(main, headlineShare*Significance/float64(mostLooks(main)), moderated.Hochberg)
+	tests = judgeTogether(main, headlineShare*Significance/float64(mostLooks(main)), pooledvariance.Hochberg)
 	share := 1 - headlineShare
 	for _, c := range main {
 		if c.Outcome == Differs {
 			share += headlineShare / float64(len(main))
 		}
 	}
-	return tests + judgeTogether(others, share*Significance, moderated.Hochberg)
+	return tests + judgeTogether(others, share*Significance, pooledvariance.Hochberg)
 }
 
 func mostLooks(cells []Compared) int {
@@ -189,11 +189,11 @@ func mostLooks(cells []Compared) int {
 
 // splitMain separates the cells of the main setup from the others.
 func splitMain(cells []Compared) (main, others []Compared) {
-	size := func(c Compared) design.Size {
+	size := func(c Compared) experimentplan.Size {
 		run := c.Row.samples[c.Side].rows[0]
-		return design.Size{Nodes: run.Nodes, Threads: run.Threads}
+		return experimentplan.Size{Nodes: run.Nodes, Threads: run.Threads}
 	}
-	first := slices.MinFunc(cells, func(a, b Compared) int { return design.MainFirst(size(a), size(b)) })
+	first := slices.MinFunc(cells, func(a, b Compared) int { return experimentplan.MainFirst(size(a), size(b)) })
 	shares := func(c Compared) bool { return c.Row.samples[c.Side].rows[0].sharesConnections() }
 	onlyShared := !slices.ContainsFunc(cells, func(c Compared) bool { return !shares(c) })
 	for _, c := range cells {
@@ -245,7 +245,7 @@ func (c Compared) concludeModerated(strictest float64) {
 }
 
 // concludeEstimate sets the cell's difference to an estimate with a given interval, and draws its verdict.
-func (c Compared) concludeEstimate(e moderated.Estimate, low, high float64, significant bool, strictest float64) {
+func (c Compared) concludeEstimate(e pooledvariance.Estimate, low, high float64, significant bool, strictest float64) {
 	d := c.Difference
 	d.Paired = true
 	d.A, d.B = e.Rounds, e.Rounds
@@ -253,11 +253,11 @@ func (c Compared) concludeEstimate(e moderated.Estimate, low, high float64, sign
 	d.Low, d.High = low, high
 	d.P = e.P()
 	d.Enough = true
-	d.Needed = design.FewestRounds(c.ratios.tookTurns)
+	d.Needed = experimentplan.FewestRounds(c.ratios.tookTurns)
 	d.Spread = e.Deviation
 	d.Detectable = math.Expm1(e.Detectable(strictest))
 	c.Confidence = stats.Confidence
-	c.Test = moderated.Test
+	c.Test = pooledvariance.Test
 
 	margin := cmp.Or(c.Of.Margin, stats.DefaultMargin)
 	decision := stats.Undecided

@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // This file applies thresholds to rows that share their noise. A gate uses the same estimates as a
@@ -42,7 +42,7 @@ func weighSetups(cells []Compared) map[*roundRatios]float64 {
 // get the most, because they are the usual ones and have the fewest degrees of freedom.
 func (c Compared) levelOfRound(level float64) float64 {
 	const first, second = 2.0 / 3, 1.0 / 6
-	switch further := len(c.ratios.logs) - design.FewestRounds(c.ratios.tookTurns); {
+	switch further := len(c.ratios.logs) - experimentplan.FewestRounds(c.ratios.tookTurns); {
 	case further <= 0:
 		return first * level
 	case further == 1:

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -86,7 +86,7 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 		var of []string
 		for _, name := range selection.KeysOf(pair) {
 			key, _ := selection.Lookup(name)
-			if !basis.IsSetting(name) || slices.Contains(keys, name) || slices.Contains(asked, name) {
+			if !runchoice.IsSetting(name) || slices.Contains(keys, name) || slices.Contains(asked, name) {
 				continue
 			}
 			if baselineValues[name] == nil {

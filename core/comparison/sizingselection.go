@@ -5,8 +5,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -40,7 +40,7 @@ func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*FinalVerdict,
 func (l *Workload) countNamed(experiment int64) (n int) {
 	own := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *Run) bool { return r.Experiment != experiment })
 	for _, key := range l.named {
-		if basis.IsSetting(key) {
+		if runchoice.IsSetting(key) {
 			n += len(selection.ValuesOf(own, key))
 		}
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -65,8 +65,8 @@ func climbOf(runs, all []*Run, phase string) (rise float64, climbs bool) {
 	if len(own) < climbRuns {
 		return 0, false
 	}
-	estimates := moderated.Estimates([][]float64{own, relative}, len(own)-1)
-	unclear := func(e moderated.Estimate) bool { return e.Mean <= math.Log1p(leastClimb) || e.P() > climbLevel }
+	estimates := pooledvariance.Estimates([][]float64{own, relative}, len(own)-1)
+	unclear := func(e pooledvariance.Estimate) bool { return e.Mean <= math.Log1p(leastClimb) || e.P() > climbLevel }
 	return math.Expm1(estimates[0].Mean), !slices.ContainsFunc(estimates, unclear)
 }
 

@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // Reconciled returns the comparison without the runs that a newer experiment has superseded. It returns
@@ -18,7 +18,7 @@ func (c *Comparison) Reconciled(by ...string) *Comparison {
 	var all *Measured
 	runs := c.selectedRuns()
 	for _, l := range c.Workloads {
-		if l.mixture == nil || l.source != nil || !basis.AreSettings(by) {
+		if l.mixture == nil || l.source != nil || !runchoice.AreSettings(by) {
 			continue
 		}
 		current := l.mixture.survey().Current(by...).Runs()
@@ -64,7 +64,7 @@ func (c *Comparison) restricted(all *Measured, runs map[int64]bool) *Comparison 
 }
 
 // chosen aggregates a choice of runs.
-func (m *mixture) chosen(choice basis.Choice) *Workload {
+func (m *mixture) chosen(choice runchoice.Choice) *Workload {
 	return m.subset(choice.Key(), choice, choice.Runs)
 }
 
@@ -83,7 +83,7 @@ func (m *mixture) experiment(id int64) *Workload {
 }
 
 // subset aggregates some runs as if nothing else were selected, and caches the result under a key.
-func (m *mixture) subset(key string, choice basis.Choice, list func() map[int64]bool) *Workload {
+func (m *mixture) subset(key string, choice runchoice.Choice, list func() map[int64]bool) *Workload {
 	m.mutex.Lock()
 	defer m.mutex.Unlock()
 	if known := m.subsets[key]; known != nil {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -164,8 +164,8 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
 		}
 		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
-			longer := rerun.WithoutShort(command, used.tooShort()...)
-			l.Summary.lengthens = rerun.WithRepeats(longer, n) != rerun.WithRepeats(command, n)
+			longer := nextcommand.WithoutShort(command, used.tooShort()...)
+			l.Summary.lengthens = nextcommand.WithRepeats(longer, n) != nextcommand.WithRepeats(command, n)
 			l.Summary.Command = used.withRepeats(longer, n, l.Summary.lengthens)
 			l.Summary.adviseSuite(command)
 			l.adviseExtension()

@@ -8,9 +8,9 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // This file arranges the series of a workload by the settings that vary within a store.
@@ -61,8 +61,8 @@ func chooseVariants(l *Workload, claim finding.Setups) *variants {
 		v.stores = selection.ValuesOf(all, "store")
 	}
 	settings := varyingInAStore(all, distinguishing(all, l.Keys, slices.Concat(followsNodes, []string{selection.OptionPrefix + "binary"})))
-	rank := func(r *Run) design.Size {
-		size := design.Size{Nodes: r.Nodes, Threads: r.Threads}
+	rank := func(r *Run) experimentplan.Size {
+		size := experimentplan.Size{Nodes: r.Nodes, Threads: r.Threads}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(sizeOf(r.Nodes, r.Threads)) {
 			size.Stores = len(v.stores)
 		}
@@ -70,7 +70,7 @@ func chooseVariants(l *Workload, claim finding.Setups) *variants {
 	}
 	chosen := map[*Run]bool{}
 	for _, g := range selection.GroupBy(all, append([]string{"store"}, settings...)...) {
-		chosen[slices.MinFunc(g.Rows, func(a, b *Run) int { return design.MainFirst(rank(a), rank(b)) })] = true
+		chosen[slices.MinFunc(g.Rows, func(a, b *Run) int { return experimentplan.MainFirst(rank(a), rank(b)) })] = true
 	}
 	v.runs = slices.DeleteFunc(all, func(r *Run) bool { return !chosen[r] })
 	v.keys = slices.Concat(settings, varyingInAStore(v.runs, []string{"nodes", "threads"}))
@@ -79,8 +79,8 @@ func chooseVariants(l *Workload, claim finding.Setups) *variants {
 
 // onlyAddsSharing reports whether the only other variant has the shared connections that a suite adds by itself.
 func (v *variants) onlyAddsSharing() bool {
-	counts := selection.ValuesOf(v.runs, sharing.Key)
-	return slices.Equal(v.keys, []string{sharing.Key}) && len(counts) == 2 && slices.Contains(counts, sharing.None)
+	counts := selection.ValuesOf(v.runs, transport.SharingKey)
+	return slices.Equal(v.keys, []string{transport.SharingKey}) && len(counts) == 2 && slices.Contains(counts, transport.NoSharing)
 }
 
 func varyingInAStore(runs []*Run, keys []string) []string {
@@ -132,10 +132,10 @@ func (v *variants) name(r *Run, nameKey func(string) string) string {
 		switch {
 		case slices.Contains(v.l.emulatedKeys(), key):
 			emulated = append(emulated, key)
-		case key == sharing.Key && value == sharing.None:
+		case key == transport.SharingKey && value == transport.NoSharing:
 			words = append(words, "no shared connections")
-		case key == sharing.Key && r.sharesConnections():
-			words = append(words, sharing.Describe(value))
+		case key == transport.SharingKey && r.sharesConnections():
+			words = append(words, transport.DescribeSharing(value))
 		case value == "":
 			words = append(words, nameKey(key)+" unset")
 		default:

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -83,7 +83,7 @@ func warnCold(l *Workload) (caveats []Caveat) {
 			i := slices.IndexFunc(s.Rows, unwarned)
 			if s.Store == store.Values[0] && i >= 0 && l.wasCold(s.Rows[i].Run) {
 				affects = append(affects, Affected{Series: s.Name})
-				least = bundled.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
+				least = provenance.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
 			}
 		}
 		if affects != nil {
@@ -95,7 +95,7 @@ func warnCold(l *Workload) (caveats []Caveat) {
 
 // wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
 func (l *Workload) wasCold(r *Run) bool {
-	least := bundled.MinWarmUp(r.Run, r.Setup)
+	least := provenance.MinWarmUp(r.Run, r.Setup)
 	if least == (driver.WarmUp{}) {
 		return false
 	}

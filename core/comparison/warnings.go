@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -65,7 +65,7 @@ func enoughRepeats(rows []*Row, geometric bool) int {
 	case !geometric:
 		return stats.Enough
 	case repeatsUntilHeadline(rows):
-		return design.FewestRounds(rows[0].Setup.Paired)
+		return experimentplan.FewestRounds(rows[0].Setup.Paired)
 	}
 	return stats.FewestPaired
 }

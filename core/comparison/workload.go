@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // Workload holds the results of one workload version. Results of different versions are not
@@ -60,11 +60,11 @@ type Workload struct {
 
 	definition *workload.Definition // nil if it cannot be parsed
 
-	mixture *mixture     // nil unless the runs belong to several experiments; see Workload.Basis
-	source  *mixture     // set if the workload has only some of the selected runs, or is reconciled
-	choice  basis.Choice // those runs, if package basis chose them
+	mixture *mixture         // nil unless the runs belong to several experiments; see Workload.Basis
+	source  *mixture         // set if the workload has only some of the selected runs, or is reconciled
+	choice  runchoice.Choice // those runs, if package runchoice chose them
 
-	gatedResults map[int64]int // nil unless a query's thresholds apply; see basis.ForGate
+	gatedResults map[int64]int // nil unless a query's thresholds apply; see runchoice.ForGate
 
 	lead targetLead // empty unless targets are required
 

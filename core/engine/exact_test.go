@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/testing/planted"
+	"github.com/benchctl/benchctl/internal/testing/buggystore"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -68,11 +68,11 @@ func TestOneLostWriteIsFound(t *testing.T) {
 	sharedSequence := inOrder(each, sample.OpCreateSequential)
 	sharedSequence.Keys = shared.Keys
 
-	all := []string{planted.Create, planted.Overwrite, planted.Delete}
+	all := []string{buggystore.Create, buggystore.Overwrite, buggystore.Delete}
 	found := map[string]string{
-		planted.Create:    `^/t/\S+ is missing, though thread \d's write \d+ was acknowledged; checked`,
-		planted.Overwrite: `^/t/\S+ has the value of thread \d's write \d+, though thread \d's write \d+ was acknowledged after it`,
-		planted.Delete:    `^/t/\S+ is present, though its deletion was acknowledged; checked`,
+		buggystore.Create:    `^/t/\S+ is missing, though thread \d's write \d+ was acknowledged; checked`,
+		buggystore.Overwrite: `^/t/\S+ has the value of thread \d's write \d+, though thread \d's write \d+ was acknowledged after it`,
+		buggystore.Delete:    `^/t/\S+ is present, though its deletion was acknowledged; checked`,
 	}
 	for name, c := range map[string]struct {
 		load      *load.Load
@@ -82,15 +82,15 @@ func TestOneLostWriteIsFound(t *testing.T) {
 		"keys of threads":        {load: own, losses: all},
 		"tree after a warm-up":   {load: tree, losses: all},
 		"shared keys":            {load: shared, losses: all},
-		"transactions":           {load: transactions, losses: []string{planted.Overwrite}},
-		"sequential keys":        {load: sequence, losses: []string{planted.Create}},
-		"shared sequential keys": {load: sharedSequence, losses: []string{planted.Create}},
+		"transactions":           {load: transactions, losses: []string{buggystore.Overwrite}},
+		"sequential keys":        {load: sequence, losses: []string{buggystore.Create}},
+		"shared sequential keys": {load: sharedSequence, losses: []string{buggystore.Create}},
 		"pipelined":              {load: own, losses: all, pipelined: true},
 	} {
-		for _, lose := range append([]string{planted.Nothing}, c.losses...) {
+		for _, lose := range append([]string{buggystore.Nothing}, c.losses...) {
 			for _, timeouts := range []string{"0", "37"} {
 				t.Run(fmt.Sprintf("%s/lose %s/timeouts %s", name, lose, timeouts), func(t *testing.T) {
-					d, r := planted.Driver(), verifiedRun(t, c.load, threads)
+					d, r := buggystore.Driver(), verifiedRun(t, c.load, threads)
 					if c.pipelined {
 						d = &distant{Driver: d, ahead: 16, executed: map[int][]string{}}
 					}
@@ -100,12 +100,12 @@ func TestOneLostWriteIsFound(t *testing.T) {
 						if v.Result == record.Held {
 							continue
 						}
-						if lose == planted.Nothing || v.Result != record.Violated || !regexp.MustCompile(found[lose]).MatchString(v.Detail) {
+						if lose == buggystore.Nothing || v.Result != record.Violated || !regexp.MustCompile(found[lose]).MatchString(v.Detail) {
 							t.Errorf("%+v", v)
 						}
 						return
 					}
-					if lose != planted.Nothing || len(verdicts) == 0 {
+					if lose != buggystore.Nothing || len(verdicts) == 0 {
 						t.Errorf("passed: %+v", verdicts)
 					}
 				})

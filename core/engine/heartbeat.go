@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/plugin/beat"
+	"github.com/benchctl/benchctl/internal/plugin/heartbeatkey"
 )
 
 var errKeysRemoved = errors.New("the run's keys were removed from the cluster while it was in progress")
@@ -55,7 +55,7 @@ func (h *heartbeat) beat(ctx context.Context) (removed bool) {
 		h.session = session
 	}
 	h.beats++
-	value := beat.Value(h.prefix, h.beats)
+	value := heartbeatkey.Value(h.prefix, h.beats)
 	if h.created {
 		return errors.Is(h.session.Set(ctx, h.key, value), driver.ErrNotFound)
 	}

@@ -12,7 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -40,8 +40,8 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return laid, fmt.Errorf("create directory %s: %w", dir, cause(err))
 	}
-	owned.Sweep(dir) // remove the leftovers of killed exports
-	begun, err := owned.Make(dir, "export")
+	tempdir.Sweep(dir) // remove the leftovers of killed exports
+	begun, err := tempdir.Make(dir, "export")
 	if err != nil {
 		return laid, fmt.Errorf("write into %s: %w", dir, cause(err))
 	}

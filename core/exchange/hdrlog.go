@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -134,9 +134,9 @@ func (l *hdrLog) head(start time.Time) error {
 }
 
 // logClock returns the wall clock of a run, or its own clock if its turns were not recorded.
-func logClock(ctx context.Context, from source, r *run) (*turns.Clock, error) {
-	clock, err := turns.ReadClock(ctx, from, r.Run)
-	return cmp.Or(clock, turns.OwnClock(r.Run)), err
+func logClock(ctx context.Context, from source, r *run) (*wallclock.Clock, error) {
+	clock, err := wallclock.ReadClock(ctx, from, r.Run)
+	return cmp.Or(clock, wallclock.OwnClock(r.Run)), err
 }
 
 // summaries writes the latencies of each operation in a phase as one interval.

@@ -4,16 +4,16 @@ import (
 	"fmt"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/imported"
+	"github.com/benchctl/benchctl/internal/execution/importphases"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
-// completeParts applies [imported.Complete] to a run. It must be called after the UID is derived.
+// completeParts applies [importphases.Complete] to a run. It must be called after the UID is derived.
 func (c *collector) completeParts(r *importedRun) {
 	if r.Load.Version == 0 { // the workload is unknown
 		return
 	}
-	problems := imported.Complete(r.Load, r.Params, r.Summaries)
+	problems := importphases.Complete(r.Load, r.Params, r.Summaries)
 	r.Phases = nil
 	listed := map[string]bool{}
 	for i, s := range r.Summaries {

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -119,7 +119,7 @@ func (m *metrics) seconds(ctx context.Context, from source, ids []int64) error {
 	for _, family := range ofSeconds {
 		m.family(family.name, "gauge", family.unit, family.help)
 		err := eachRun(ctx, from, ids, m.meter, func(r *run) error {
-			clock, err := turns.ReadClock(ctx, from, r.Run)
+			clock, err := wallclock.ReadClock(ctx, from, r.Run)
 			if err != nil {
 				return err
 			}

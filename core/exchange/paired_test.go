@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 )
 
 // withPairedRun returns an archive whose third run is paired. On that run's clock, the phase mix
@@ -69,7 +69,7 @@ func expectIntervals(t *testing.T, a *archive.Archive, of exchange.Of, zero time
 
 func TestPairedRunsHaveWallClockTimes(t *testing.T) {
 	const detail = `[{"at_ns":600000000,"paused_ns":52000000000},{"at_ns":1100000000,"paused_ns":53000000000}]`
-	a, run := withPairedRun(t, record.Event{Kind: turns.Event, Detail: detail})
+	a, run := withPairedRun(t, record.Event{Kind: wallclock.Event, Detail: detail})
 	expectIntervals(t, a, exchange.Summaries, run.Zero, 52_600, 54_200)
 	expectIntervals(t, a, exchange.Seconds, run.Zero, 52_600, 53_000, 53_000, 54_200)
 
@@ -85,7 +85,7 @@ func TestPairedRunsHaveWallClockTimes(t *testing.T) {
 }
 
 func TestNoTimeIsInventedForUnrecordedTurns(t *testing.T) {
-	for _, event := range []record.Event{{Kind: "slices"}, {Kind: turns.Event, Detail: "[{"}} {
+	for _, event := range []record.Event{{Kind: "slices"}, {Kind: wallclock.Event, Detail: "[{"}} {
 		a, run := withPairedRun(t, event)
 		expectIntervals(t, a, exchange.Summaries, run.Zero, 600, 1200) // on the run's own clock
 		expectIntervals(t, a, exchange.Seconds, run.Zero, 0, 1000, 1000, 2000)

@@ -5,12 +5,12 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // omitReplaced returns the IDs without the runs that a later attempt among them replaces.
 func omitReplaced(ctx context.Context, from *archive.Archive, ids []int64) ([]int64, error) {
-	var attempts design.Attempts
+	var attempts experimentplan.Attempts
 	for some := range slices.Chunk(slices.Compact(slices.Sorted(slices.Values(ids))), batch) {
 		runs, err := from.Compared(ctx, some...)
 		if err != nil {

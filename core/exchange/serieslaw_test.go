@@ -23,7 +23,7 @@ import (
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -75,7 +75,7 @@ func addExperiment(t *testing.T, a *archive.Archive, runs ...[]func(*draft)) {
 	must(t, err)
 	load, _ := shipped("read-write@1")
 	must(t, a.Workload(t.Context(), load))
-	plan, err := json.Marshal(design.Plan{Version: 1, Runs: make([]design.Run, len(runs))})
+	plan, err := json.Marshal(experimentplan.Plan{Version: 1, Runs: make([]experimentplan.Run, len(runs))})
 	must(t, err)
 	experiment, err := a.BeginExperiment(t.Context(), record.Experiment{Plan: plan, Command: "benchctl run"})
 	must(t, err)

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // Adaptable names the settings that are a suite's defaults and not the user's choice, so that they may
@@ -172,7 +172,7 @@ func (p *Plan) FitBudget() {
 	const step = 5 * time.Minute
 	fewest := stats.FewestPaired
 	if p.comparesSizes {
-		fewest = design.FirstStop(p.Paired, p.Precision)
+		fewest = experimentplan.FirstStop(p.Paired, p.Precision)
 	}
 	needed := p.Estimate(slices.DeleteFunc(slices.Clone(p.Runs), func(r Run) bool { return r.Repeat > fewest }))
 	if needed > p.Budget {

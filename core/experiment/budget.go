@@ -7,8 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/kind"
+	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
@@ -22,7 +22,7 @@ type Scheduler interface {
 }
 
 // Adaptive reports whether the experiment is a gate with a time budget.
-func (t Terms) Adaptive() bool { return t.Kind() == kind.AdaptiveGate }
+func (t Terms) Adaptive() bool { return t.Kind() == experimentkind.AdaptiveGate }
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
 func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }
@@ -98,7 +98,7 @@ func (p *Plan) timeSpent(archived []record.Run) (total time.Duration, steps map[
 		}
 	}
 	steps = map[step]time.Duration{}
-	for r, took := range design.TimeSpent(planned) {
+	for r, took := range experimentplan.TimeSpent(planned) {
 		total += took
 		steps[p.Runs[r.Position].step()] += took
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
@@ -60,7 +60,7 @@ func (r Run) CheckFaults(ctx context.Context, plugin protocol.Description, nodes
 }
 
 // needsDisks reports whether nodes need disks that can lose power and fail.
-func (r Run) needsDisks() bool { return design.NeedsDisks(r.load) }
+func (r Run) needsDisks() bool { return experimentplan.NeedsDisks(r.load) }
 
 // whyNotInjectable returns why a fault cannot be injected into a setup, however the nodes are
 // provisioned. It returns "" if there is no such reason.

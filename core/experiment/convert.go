@@ -1,15 +1,15 @@
 package experiment
 
 import (
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/kind"
+	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // The exported types of this package cannot be aliases of internal types, so they are converted
 // to and from the plan document. A test checks that no field is lost.
 
-func (p *Plan) toDocument() *design.Plan {
-	d := &design.Plan{Version: design.PlainVersion, Terms: p.toDesign(), Unshuffled: p.unshuffledPositions()}
+func (p *Plan) toDocument() *experimentplan.Plan {
+	d := &experimentplan.Plan{Version: experimentplan.PlainVersion, Terms: p.toDesign(), Unshuffled: p.unshuffledPositions()}
 	for _, run := range p.Runs {
 		d.Runs = append(d.Runs, run.toDesign())
 	}
@@ -17,7 +17,7 @@ func (p *Plan) toDocument() *design.Plan {
 }
 
 // planFromDocument returns a plan whose runs have no workload definitions yet.
-func planFromDocument(d *design.Plan) *Plan {
+func planFromDocument(d *experimentplan.Plan) *Plan {
 	p := &Plan{Terms: termsFromDesign(d.Terms), secrets: d.Secrets, unshuffled: d.Unshuffled}
 	for _, run := range d.Runs {
 		p.Runs = append(p.Runs, runFromDesign(run))
@@ -26,33 +26,33 @@ func planFromDocument(d *design.Plan) *Plan {
 }
 
 // Kind returns the kind of the experiment. Its type is internal to benchctl.
-func (t Terms) Kind() *kind.Kind { return t.toDesign().Kind() }
+func (t Terms) Kind() *experimentkind.Kind { return t.toDesign().Kind() }
 
-func (t Terms) toDesign() design.Terms {
-	terms := design.Terms{
+func (t Terms) toDesign() experimentplan.Terms {
+	terms := experimentplan.Terms{
 		Name: t.Name, Summary: t.Summary, Source: t.Source, Seed: t.Seed, Labels: t.Labels,
 		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
 		StorageLimit: t.StorageLimit, DataDir: t.DataDir, Hosts: t.Hosts, KeepData: t.KeepData, ReuseClusters: t.ReuseClusters,
-		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*design.Gate)(t.Gate),
-		Budget: t.Budget, Suite: (*design.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
-		FairSettings:    (*design.Settings)(t.FairSettings),
+		UntilDecided: t.UntilDecided, Paired: t.Paired, Require: t.Require, Scorecard: t.Scorecard, Gate: (*experimentplan.Gate)(t.Gate),
+		Budget: t.Budget, Suite: (*experimentplan.Suite)(t.Suite), Profile: t.Profile, NamedLimits: t.NamedLimits, FreeSpace: t.FreeSpace, MaxClients: t.ConnectionLimit,
+		FairSettings:    (*experimentplan.Settings)(t.FairSettings),
 		ScrapeUnderLoad: t.ScrapeUnderLoad,
 		Sizing:          t.Sizing,
 		Precision:       t.Precision,
 	}
 	for _, skip := range t.Skipped {
-		terms.Skipped = append(terms.Skipped, design.Skip(skip))
+		terms.Skipped = append(terms.Skipped, experimentplan.Skip(skip))
 	}
 	if t.Capacity != nil {
-		terms.Capacity = &design.Search{Budget: t.Capacity.Budget}
+		terms.Capacity = &experimentplan.Search{Budget: t.Capacity.Budget}
 		for _, axis := range t.Capacity.Axes {
-			terms.Capacity.Axes = append(terms.Capacity.Axes, design.Axis(axis))
+			terms.Capacity.Axes = append(terms.Capacity.Axes, experimentplan.Axis(axis))
 		}
 	}
 	return terms
 }
 
-func termsFromDesign(t design.Terms) Terms {
+func termsFromDesign(t experimentplan.Terms) Terms {
 	terms := Terms{
 		Name: t.Name, Summary: t.Summary, Source: t.Source, Seed: t.Seed, Labels: t.Labels,
 		Timeout: t.Timeout, ReadyTimeout: t.ReadyTimeout, Verify: t.Verify, KeyPrefix: t.KeyPrefix, Allow: t.Allow,
@@ -76,8 +76,8 @@ func termsFromDesign(t design.Terms) Terms {
 	return terms
 }
 
-func (r Run) toDesign() design.Run {
-	run := design.Run{
+func (r Run) toDesign() experimentplan.Run {
+	run := experimentplan.Run{
 		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
 		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,
 		Threads: r.Threads, Workload: r.Workload, Params: r.Params, Seed: r.Seed,
@@ -96,7 +96,7 @@ func (r Run) toDesign() design.Run {
 	return run
 }
 
-func runFromDesign(r design.Run) Run {
+func runFromDesign(r experimentplan.Run) Run {
 	run := Run{
 		Position: r.Position, Repeat: r.Repeat, Store: r.Store, Setup: r.Setup, Nodes: r.Nodes,
 		Options: r.Options, Env: r.Env, Endpoints: r.Endpoints,

@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // populate gives every exported field a value other than zero. Numbers and strings are distinct.
@@ -45,7 +45,7 @@ func TestEveryFieldOfAPlanIsArchived(t *testing.T) {
 	if err != nil || string(document) != `{"version":1,`+string(want[1:]) {
 		t.Fatalf("%v: got\n%s\nwant the fields of\n%s", err, document, want)
 	}
-	decoded, err := design.Decode(document)
+	decoded, err := experimentplan.Decode(document)
 	if err != nil {
 		t.Fatal(err)
 	}

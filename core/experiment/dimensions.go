@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
@@ -15,8 +15,8 @@ var (
 	setupDimensions = dimension.FieldsOf[Setup]()
 	runDimensions   = dimension.FieldsOf[Run]()
 
-	copyToDesign   = dimension.Copier[design.Run, Run]()
-	copyFromDesign = dimension.Copier[Run, design.Run]()
+	copyToDesign   = dimension.Copier[experimentplan.Run, Run]()
+	copyFromDesign = dimension.Copier[Run, experimentplan.Run]()
 	copyToDriver   = dimension.Copier[driver.Setup, Run]()
 )
 

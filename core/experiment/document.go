@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -23,7 +23,7 @@ func (p *Plan) Document() ([]byte, error) {
 	cache := &secret.Cache{Set: secret.Input}
 	document := p.toDocument()
 	if numbers, found := p.numberSecrets(cache); found {
-		document.Version, document.Secrets = design.MaskedVersion, numbers
+		document.Version, document.Secrets = experimentplan.MaskedVersion, numbers
 	}
 	document.RaiseVersion()
 	text, err := document.Encode()
@@ -41,14 +41,14 @@ var ErrPlan = errors.New("the archived plan cannot be read")
 // definition that was archived as name@version. Masked secrets are read from the
 // environment: see [Plan.CheckSecrets].
 func ParsePlan(document []byte, archived func(ref string) (*workload.Definition, error)) (*Plan, error) {
-	read, err := design.Decode(document)
-	if errors.Is(err, design.ErrBareRuns) {
+	read, err := experimentplan.Decode(document)
+	if errors.Is(err, experimentplan.ErrBareRuns) {
 		return nil, ErrOldPlan
 	} else if err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
-	if read.Version < design.PlainVersion || read.Version > design.LatestVersion() {
-		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, design.LatestVersion())
+	if read.Version < experimentplan.PlainVersion || read.Version > experimentplan.LatestVersion() {
+		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, experimentplan.LatestVersion())
 	}
 	plan := planFromDocument(read)
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {

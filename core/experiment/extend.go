@@ -4,7 +4,7 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/limits"
@@ -37,7 +37,7 @@ func (p *Plan) addRuns(combinations []Run) {
 	}
 }
 
-// unshuffledPositions returns the value of design.Plan.Unshuffled.
+// unshuffledPositions returns the value of experimentplan.Plan.Unshuffled.
 func (p *Plan) unshuffledPositions() []int {
 	if !slices.ContainsFunc(p.Runs, func(r Run) bool { return r.listed > 0 }) {
 		return p.unshuffled
@@ -96,7 +96,7 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	case k.StopsEarly:
 		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment", k.Noun)
 	}
-	archived, err := design.Decode(document)
+	archived, err := experimentplan.Decode(document)
 	if err != nil || len(archived.Runs) != len(p.Runs)+len(p.cancelled) {
 		return nil, errkind.Errorf(ErrPlan, "the document is not that of the plan")
 	}
@@ -116,7 +116,7 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 }
 
 // checkEnd rejects an end of an extension that would discard results.
-func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
+func checkEnd(archived *experimentplan.Plan, end int, earlier Earlier) error {
 	measured := 0
 	for _, c := range earlier.Complete {
 		if c.Position >= end && c.Position < len(archived.Runs) {
@@ -135,7 +135,7 @@ func errShortened(from, to int) error {
 
 // addRepeats adds runs to the plan's document. They are copied from the document, in which secrets
 // are still masked.
-func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) error {
+func (p *Plan) addRepeats(longer *experimentplan.Plan, repeats int, earlier Earlier) error {
 	if err := p.CheckSecrets(p.Runs); err != nil { // combinations may differ only in a secret
 		return err
 	}

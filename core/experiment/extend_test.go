@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -163,7 +163,7 @@ func TestEndAnExtension(t *testing.T) {
 	s.Repeat = 2
 	document := extendedTo(t, archivedPlanOf(t, s), 2, 6)
 	block := len(parsedPlan(t, document).Runs) / 6
-	archived, err := design.Decode(document)
+	archived, err := experimentplan.Decode(document)
 	if err != nil {
 		t.Fatal(err)
 	}

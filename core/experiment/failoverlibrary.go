@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -59,7 +59,7 @@ func (f *faults) findAdapters() (programs []adapter.Program) {
 	store := storename.Driver(f.run.Store)
 	names := adapter.Names(f.run.Libraries)
 	for i, name := range f.run.Libraries {
-		command, err := adapter.Command(ctx, store, name, variables.Make(f.run.Env))
+		command, err := adapter.Command(ctx, store, name, envvars.Make(f.run.Env))
 		program := adapter.Program{Name: names[i], Command: command, Shipped: adapter.Shipped(store, name)}
 		if err != nil {
 			program.Error = err.Error()

@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // This file plans the runs around the main setup of a comparison: see Spec.OtherSetupsFor,
@@ -70,7 +70,7 @@ func (s Spec) comparesSizes(runs []*Run) bool {
 }
 
 // spares reports whether a run only shows the effect of threads, which its store also shows on the main size.
-func (s Spec) spares(run *Run, main design.Size, runs []*Run) bool {
+func (s Spec) spares(run *Run, main experimentplan.Size, runs []*Run) bool {
 	chosen := s.Adaptable != nil && !s.Adaptable.Threads
 	if s.OtherSizesFor == 0 || chosen || run.Nodes == main.Nodes || run.Threads == main.Threads || run.Threads == 1 {
 		return false
@@ -87,16 +87,16 @@ func pointersTo(runs []Run) []*Run {
 }
 
 // mainSize returns the size of the setup that the headline of some runs will describe.
-func mainSize(runs []*Run) design.Size {
-	var sizes []design.Size
+func mainSize(runs []*Run) experimentplan.Size {
+	var sizes []experimentplan.Size
 	for _, own := range groupBy(runs, (*Run).comparison) {
 		stores := groupBy(own, func(r *Run) string { return r.Store })
-		sizes = append(sizes, design.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
+		sizes = append(sizes, experimentplan.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
 	}
-	return slices.MinFunc(sizes, design.MainFirst)
+	return slices.MinFunc(sizes, experimentplan.MainFirst)
 }
 
-func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
+func (s Spec) focus(run *Run, main experimentplan.Size, comparesSizes bool) {
 	inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 	// A row of one round borrows its noise from the comparisons of the stores in the other rows.
 	canBorrow := s.Budget > 0 && len(s.Stores) > 1

@@ -9,7 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -94,8 +94,8 @@ func TestFocusedPlans(t *testing.T) {
 					t.Errorf("got  %s\nwant %s", got, c.want)
 				}
 			}
-			archived, err := design.Decode(document)
-			if err != nil || (archived.Version == design.FocusedVersion) != plan.Paired {
+			archived, err := experimentplan.Decode(document)
+			if err != nil || (archived.Version == experimentplan.FocusedVersion) != plan.Paired {
 				t.Errorf("the plan has version %d, error %v", archived.Version, err)
 			}
 		})

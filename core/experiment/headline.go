@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -59,7 +59,7 @@ func (p *Plan) HeadlineRuns(pending []Run, archived []record.Run, decided bool) 
 		chosen[repeat] = true
 		slowest = max(slowest, took)
 	}
-	fewest := design.FirstStop(p.Paired, p.Precision)
+	fewest := experimentplan.FirstStop(p.Paired, p.Precision)
 	wanted := stats.Enough
 	if p.Paired && p.Precision > 0 {
 		wanted = fewest

@@ -227,7 +227,7 @@ type Plan struct {
 	archived   map[[2]string][]archivedRun     // by store and workload hash; see NoteArchived
 	hashes     map[string]string               // of the workloads, by name@version; see NoteArchived
 	secrets    secretNumbers                   // of an archived plan
-	unshuffled []int                           // of an archived plan: see design.Plan
+	unshuffled []int                           // of an archived plan: see experimentplan.Plan
 	cancelled  []Run                           // follow Runs, if an extension was ended
 	shortages  []string                        // see Spec.withSizingPhases
 	clusters   existingClusters                // see Admit

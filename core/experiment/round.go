@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -253,13 +253,13 @@ func (s *side) archiveTurns() {
 	if zero == nil {
 		return
 	}
-	var all []turns.Turn
+	var all []wallclock.Turn
 	for _, t := range s.turns {
 		// The first turn begins before the run start.
-		all = append(all, turns.Turn{At: t.at, Paused: max(0, t.wall.Sub(*zero)-t.at)})
+		all = append(all, wallclock.Turn{At: t.at, Paused: max(0, t.wall.Sub(*zero)-t.at)})
 	}
-	detail, _ := json.Marshal(all)                                              // integers cannot fail
-	_ = s.writer.Event(record.Event{Kind: turns.Event, Detail: string(detail)}) // see RunWriter
+	detail, _ := json.Marshal(all)                                                  // integers cannot fail
+	_ = s.writer.Event(record.Event{Kind: wallclock.Event, Detail: string(detail)}) // see RunWriter
 }
 
 // prepareTurn hands the cluster to the side. Only a measured slice has the side's own emulated

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -23,7 +23,7 @@ func (r Run) fillOptions(description protocol.Description, options []driver.Opti
 	}
 	// A misspelled name may also mean the option that benchctl adds.
 	description.Options = options
-	_, withAdded := driver.FillOptions(description.Name, libraries.AllOptions(description), r.Options)
+	_, withAdded := driver.FillOptions(description.Name, libraryoption.AllOptions(description), r.Options)
 	err = &Refused{cmp.Or(withAdded, err).Error()}
 	for name := range r.Options {
 		if !slices.ContainsFunc(options, func(o driver.Option) bool { return o.Name == name }) {

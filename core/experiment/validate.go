@@ -9,14 +9,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // CheckEnv rejects a variable that cannot be added to the environment of plugins and
 // nodes.
-func CheckEnv(name, value string) error { return variables.Check(name, value) }
+func CheckEnv(name, value string) error { return envvars.Check(name, value) }
 
 // CheckEndpoints rejects unusable and duplicate endpoints. Each endpoint must be a
 // different node.

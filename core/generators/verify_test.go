@@ -7,13 +7,13 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/testing/planted"
+	"github.com/benchctl/benchctl/internal/testing/buggystore"
 )
 
 // The first load generator finds a single lost write of any generator, even among writes
 // that time out.
 func TestFindsSingleLostWriteAcrossGenerators(t *testing.T) {
-	for _, lose := range []string{planted.Nothing, planted.Create, planted.Overwrite, planted.Delete} {
+	for _, lose := range []string{buggystore.Nothing, buggystore.Create, buggystore.Overwrite, buggystore.Delete} {
 		w := &load.Load{Name: "once", Version: 1, Values: load.Values{Size: 16}}
 		r := request(t, w)
 		w.Keys = load.Keys{Space: load.SpaceShared, Choose: load.ChooseSequential, Count: 200 * r.Threads}
@@ -22,12 +22,12 @@ func TestFindsSingleLostWriteAcrossGenerators(t *testing.T) {
 			w.Phases = append(w.Phases, load.Phase{Name: op.String(), Ops: 200, Mix: []load.Share{{Op: op, Weight: 1}}})
 		}
 		r.Verify, r.Setup.Options = load.VerifyReadBack, map[string]string{"lose": lose, "at": "500", "timeouts": "37"}
-		got, err := execute(t, planted.Driver(), 3, r)
+		got, err := execute(t, buggystore.Driver(), 3, r)
 		if err != nil || len(got.verdicts) != len(w.Phases) {
 			t.Fatalf("lose %s: %v, %+v", lose, err, got.verdicts)
 		}
 		failed := slices.IndexFunc(got.verdicts, func(v record.Verdict) bool { return v.Result != record.Held })
-		if (failed < 0) != (lose == planted.Nothing) || failed >= 0 && got.verdicts[failed].Result != record.Violated {
+		if (failed < 0) != (lose == buggystore.Nothing) || failed >= 0 && got.verdicts[failed].Result != record.Violated {
 			t.Errorf("lose %s: %+v", lose, got.verdicts)
 		}
 	}

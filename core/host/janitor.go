@@ -7,9 +7,9 @@ import (
 	"sync"
 	"syscall"
 
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/benchctl/benchctl/internal/deployment/proctree"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
 // janitor is a helper process that runs a cleanup command if its parent exits without
@@ -76,7 +76,7 @@ func startJanitor(dir string, env, command []string, waits *janitor) (*janitor, 
 }
 
 func startDirJanitor(dirs []string) (*janitor, error) {
-	j, err := startJanitor("/", variables.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
+	j, err := startJanitor("/", envvars.Make(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
 	if err != nil {
 		return nil, fmt.Errorf("start the /bin/sh watchdog that removes %s if benchctl is killed: %w", dirs[0], err)
 	}

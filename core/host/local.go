@@ -13,8 +13,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/deployment/owned"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 )
 
 // This is the Host for the local machine. Its nodes listen on the loopback interface.
@@ -114,7 +114,7 @@ func (l *local) Close() error {
 
 // managedDir is a directory that is removed when this process exits.
 type managedDir struct {
-	*owned.Folder
+	*tempdir.Folder
 	janitor *janitor
 }
 
@@ -129,10 +129,10 @@ func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	owned.Sweep(in) // an earlier benchctl may have been killed together with its janitor
+	tempdir.Sweep(in) // an earlier benchctl may have been killed together with its janitor
 	mk := l.own
 	if f.Keep {
-		mk = owned.Keepable
+		mk = tempdir.Keepable
 	}
 	made, err := mk(in, f.Name)
 	if err != nil {
@@ -147,13 +147,13 @@ func (l *local) MakeFolder(ctx context.Context, f Folder) (string, error) {
 }
 
 // own creates a directory that is removed when this process exits, even if it is killed.
-func (l *local) own(in, name string) (*owned.Folder, error) {
+func (l *local) own(in, name string) (*tempdir.Folder, error) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed {
 		return nil, errClosed
 	}
-	planned, err := owned.Plan(in, name)
+	planned, err := tempdir.Plan(in, name)
 	if err != nil {
 		return nil, err
 	}

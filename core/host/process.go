@@ -10,9 +10,9 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/benchctl/benchctl/internal/deployment/proctree"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
 const (
@@ -41,7 +41,7 @@ type process struct {
 // because Linux sends the parent-death signal when the starting thread exits.
 func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
-	cmd.Dir, cmd.Env = c.Dir, append(variables.Make(nil), c.Env...)
+	cmd.Dir, cmd.Env = c.Dir, append(envvars.Make(nil), c.Env...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords
 	cmd.SysProcAttr = attributes()
 	p := &process{cmd: cmd, log: c.Log, keeper: l.janitorOf(c.Dir), gone: make(chan struct{}), ended: make(chan struct{})}

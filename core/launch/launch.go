@@ -30,8 +30,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
 )
 
 const (
@@ -136,11 +136,11 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 		return &lines{take: r.take, allowed: allowed}
 	}
 	mark := plugin.EnvUnixSocketDir + "=" + socket.directory
-	environment := variables.Make(options.Env, driver.HomeVariable(store), driver.CredentialsVariable(store))
+	environment := envvars.Make(options.Env, driver.HomeVariable(store), driver.CredentialsVariable(store))
 	if on != nil {
 		mark = plugin.EnvUnixSocketDir + "=" + on.directory
 		if !on.host.About().Here {
-			environment = variables.List(options.Env)
+			environment = envvars.List(options.Env)
 		}
 	}
 	if driven != nil {

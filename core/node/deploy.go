@@ -15,7 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -122,7 +122,7 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 	if err != nil {
 		return nil, err
 	}
-	added := variables.List(d.Setup.Env)
+	added := envvars.List(d.Setup.Env)
 	for i, n := range nodes {
 		nodes[i].Env = slices.Concat(n.Env, added)
 		command := slices.Concat(n.Command, n.Finally)

@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // overTimeKind is the history chart on the page Charts. The path of the kind "history" has the list of changes.
@@ -81,7 +81,7 @@ func (s *Server) chart(w http.ResponseWriter, r *http.Request) error {
 // firstExperiment returns the newest comparison of stores that has a result, or else the newest experiment with one.
 func firstExperiment(entries []*experimentEntry) (id string) {
 	for _, e := range entries {
-		if e.hasResult && e.suite == rerun.ComparisonSuite {
+		if e.hasResult && e.suite == nextcommand.ComparisonSuite {
 			return e.id
 		}
 		if e.hasResult && id == "" {

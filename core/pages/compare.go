@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
 // compared is a comparison together with the request parameters that produced it.
@@ -25,7 +25,7 @@ type compared struct {
 	differences        []*comparison.Differences
 	selected, by, base string
 	margin, metric     string   // as the request gave them
-	missing            []string // see relevance.Question.Missing
+	missing            []string // see workloadchoice.Question.Missing
 }
 
 // read compares the selected runs by the requested keys, or by the default key.
@@ -46,7 +46,7 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	case err != nil:
 		return of, explainNoRuns(err)
 	}
-	of.missing, err = relevance.Lead(r.Context(), s.Archive, q, result)
+	of.missing, err = workloadchoice.Lead(r.Context(), s.Archive, q, result)
 	if err != nil {
 		return of, err
 	}

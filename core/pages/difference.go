@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
 // difference compares two selections, such as the runs before and after a change.
@@ -39,7 +39,7 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	case err != nil:
 		return explainNoRuns(err)
 	}
-	missing, err := relevance.Lead(r.Context(), s.Archive, q, result)
+	missing, err := workloadchoice.Lead(r.Context(), s.Archive, q, result)
 	if err != nil {
 		return err
 	}

@@ -17,10 +17,10 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 	"github.com/benchctl/benchctl/internal/values/limits"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Beyond these limits, a list is no easier to use than a typed selection.
@@ -170,8 +170,8 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 			continue
 		}
 		keys = append(keys, name)
-		if strings.HasPrefix(name, selection.OptionPrefix) && name != sharing.Key {
-			name = implied.StoredPrefix + name // an implied value would take reading all runs
+		if strings.HasPrefix(name, selection.OptionPrefix) && name != transport.SharingKey {
+			name = optiondefaults.StoredPrefix + name // an implied value would take reading all runs
 		}
 		stored = append(stored, name)
 		seen = append(seen, map[string]bool{})
@@ -215,9 +215,9 @@ func boxLabel(names storename.Names, key, value string) string {
 		return "not set"
 	case key == "store":
 		return names.Name(value)
-	case key == sharing.Key && value == sharing.None:
+	case key == transport.SharingKey && value == transport.NoSharing:
 		return "one for each thread"
-	case key == sharing.Key:
+	case key == transport.SharingKey:
 		return value + " shared"
 	}
 	return value

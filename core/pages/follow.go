@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // view is the live page's snapshot of a run in progress. It has a limited number of time columns
@@ -131,7 +131,7 @@ func (f *follower) begin(ctx context.Context, id int64) error {
 	}
 	f.place = fmt.Sprintf("Run %d", id)
 	e, err := f.archive.Experiment(ctx, run.Experiment)
-	if planned := design.CountRuns(e.Plan); err == nil && run.Position >= 0 && planned > 1 {
+	if planned := experimentplan.CountRuns(e.Plan); err == nil && run.Position >= 0 && planned > 1 {
 		f.place += fmt.Sprintf(" (%d of %d in experiment %d)", run.Position+1, planned, run.Experiment)
 	}
 	return nil

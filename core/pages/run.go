@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -205,7 +205,7 @@ func (s *Server) repeatSection(r *http.Request, a record.Account) report.Section
 	if err != nil {
 		return section // omit the plan
 	}
-	plan, err := design.Decode(e.Plan)
+	plan, err := experimentplan.Decode(e.Plan)
 	if err != nil {
 		return section // an older plan format
 	}

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -152,13 +152,13 @@ func (t Table) unsplit() document.Block {
 }
 
 // differs returns what differs between the sides, except for what their names already say.
-func (t changeTable) differs() []contrast.Row {
-	return without(contrast.Of(t.Differences), func(r contrast.Row) bool {
-		return r.Kind == contrast.Store || len(t.Sides) > 2 && slices.Equal(t.By, []string{r.Key})
+func (t changeTable) differs() []setupdiff.Row {
+	return without(setupdiff.Of(t.Differences), func(r setupdiff.Row) bool {
+		return r.Kind == setupdiff.Store || len(t.Sides) > 2 && slices.Equal(t.By, []string{r.Key})
 	})
 }
 
-func differsTable(rows []contrast.Row, sides []string) document.Block {
+func differsTable(rows []setupdiff.Row, sides []string) document.Block {
 	if len(rows) == 0 {
 		return nil
 	}
@@ -173,10 +173,10 @@ func differsTable(rows []contrast.Row, sides []string) document.Block {
 }
 
 // shortNames names the sides by the setting that selects them, and experiments by a label or a version.
-func (t changeTable) shortNames(differs []contrast.Row) []string {
+func (t changeTable) shortNames(differs []setupdiff.Row) []string {
 	const longest = 12
 	for _, r := range slices.Backward(differs) {
-		namesExperiments := slices.Contains(t.By, "experiment") && (r.Kind == contrast.Label || r.Kind == contrast.Version)
+		namesExperiments := slices.Contains(t.By, "experiment") && (r.Kind == setupdiff.Label || r.Kind == setupdiff.Version)
 		unfit := slices.ContainsFunc(r.Raw, func(value string) bool { return value == "" || len(value) > longest })
 		if len(t.Sides) == 2 && !unfit && (namesExperiments || slices.Contains(t.By, r.Key)) {
 			return r.Values

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -69,7 +69,7 @@ func limitsTable(s *comparison.Summary) (tables []Named) {
 func usedFormerHardware(c *comparison.Comparison, experiments []record.Experiment) bool {
 	named := map[int64]bool{}
 	for _, e := range experiments {
-		named[e.ID] = rerun.NamesHardware(e.Command)
+		named[e.ID] = nextcommand.NamesHardware(e.Command)
 	}
 	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
 	return slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return slices.ContainsFunc(l.Runs, former) })

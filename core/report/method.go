@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -247,7 +247,7 @@ func (r Review) reproduceSection() Section {
 		}
 	}
 	if usedFormerHardware(r.Comparison, r.Experiments) {
-		s.Groups[0].Notes = append(s.Groups[0].Notes, rerun.FormerHardwareNote)
+		s.Groups[0].Notes = append(s.Groups[0].Notes, nextcommand.FormerHardwareNote)
 	}
 	if more := len(s.Code) - 1 - mostListed; more > 0 {
 		s.Code = s.Code[:mostListed+1]

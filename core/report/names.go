@@ -2,7 +2,7 @@ package report
 
 import (
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -30,7 +30,7 @@ func namesOf(c *comparison.Comparison) storename.Names {
 }
 
 // renamerOfReview disregards the experiments that a review leaves out.
-func renamerOfReview(r *comparison.Review) document.Renamer { return newRenamer(reviewed.Names(r)) }
+func renamerOfReview(r *comparison.Review) document.Renamer { return newRenamer(reviewfacts.Names(r)) }
 
 func (h History) renamer() document.Renamer {
 	var runs []*comparison.Run
@@ -44,7 +44,7 @@ func (h History) renamer() document.Renamer {
 
 func (s Scorecard) names() storename.Names {
 	if s.review != nil {
-		return reviewed.Names(s.review)
+		return reviewfacts.Names(s.review)
 	}
 	var runs []*comparison.Run
 	for _, row := range s.Rows {

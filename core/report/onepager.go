@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -113,7 +113,7 @@ func (p OnePager) WriteText(w io.Writer) error {
 	doc := p.document()
 	v := p.verdict()
 	if v != nil && v.Sizing != nil {
-		doc = document.Document{briefSizing(v, "`"+rerun.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
+		doc = document.Document{briefSizing(v, "`"+nextcommand.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
 	}
 	return renamerOf(p.Comparison).Document(doc, sincePrevious(p.Comparison)).Write(w, document.Text)
 }

@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/kind"
+	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // planNotes describes the parts of the method that only the plans record.
@@ -23,21 +23,21 @@ func (r Review) planNotes() (notes []string) {
 		if !measured[e.ID] {
 			continue
 		}
-		plan, err := design.Decode(e.Plan)
+		plan, err := experimentplan.Decode(e.Plan)
 		if err != nil {
 			continue
 		}
 		if plan.Suite != nil && len(plan.Suite.Adapted) > 0 {
 			add(fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
 		}
-		if plan.Kind() == kind.Headline {
-			goal := design.DescribeGoal(plan.Precision)
-			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, func(run design.Run) bool { return run.WarmUpFactor > 0 }) {
-				goal = design.DescribeGoal(0) + "; " + design.DescribeRefinement(plan.Precision, plan.Budget)
+		if plan.Kind() == experimentkind.Headline {
+			goal := experimentplan.DescribeGoal(plan.Precision)
+			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, func(run experimentplan.Run) bool { return run.WarmUpFactor > 0 }) {
+				goal = experimentplan.DescribeGoal(0) + "; " + experimentplan.DescribeRefinement(plan.Precision, plan.Budget)
 			}
 			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is %s. The rows share their estimate of the noise. "+
 				"A leader is named only after a correction for the many rows and for stopping early, so a confidence interval alone does not name one.",
-				design.FirstStop(plan.Paired, plan.Precision), goal))
+				experimentplan.FirstStop(plan.Paired, plan.Precision), goal))
 		}
 		for _, run := range plan.Runs {
 			switch {
@@ -61,7 +61,7 @@ func (r Review) planNotes() (notes []string) {
 }
 
 // describePhaseLimits names the limits on the measured phases of a plan that has some.
-func describePhaseLimits(plan *design.Plan) string {
+func describePhaseLimits(plan *experimentplan.Plan) string {
 	var limits []time.Duration
 	for _, run := range plan.Runs {
 		if run.MeasureFor > 0 {

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -26,7 +26,7 @@ const toAddRows = "To add the other rows, run:"
 // reviewTable prints a review as the scorecard that it is.
 func reviewTable(r *comparison.Review) *Scorecard {
 	printed := r.Scorecard
-	printed.Rows = reviewed.Rows(r)
+	printed.Rows = reviewfacts.Rows(r)
 	return &Scorecard{Scorecard: &printed, review: r}
 }
 
@@ -91,7 +91,7 @@ func (s Scorecard) reviewDocument() document.Document {
 
 // reviewNotes returns the conditions of the rows, and then the legend and the other notes as sentences.
 func (s Scorecard) reviewNotes() (conditions, sentences []string) {
-	conditions, others := reviewed.Notes(s.review)
+	conditions, others := reviewfacts.Notes(s.review)
 	sentences = s.marks().legend()
 	for _, note := range others {
 		sentences = append(sentences, finding.Capitalize(note)+".")
@@ -126,7 +126,7 @@ func endsInReview(t *overtime.Table, r *comparison.Review) bool {
 // reviewConclusion returns what precedes the table.
 func reviewConclusion(r *comparison.Review) *Conclusion {
 	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: stateLeftOut(r)}
-	for _, doubt := range shortList(reviewed.Doubts(r, r.Finding)) {
+	for _, doubt := range shortList(reviewfacts.Doubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}
 	if r.Unfinished != nil {
@@ -142,7 +142,7 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 // withReview returns the review in place of the experiments' own answers, or before them in the full output.
 func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) document.Block {
 	r := c.Review
-	doubts := shortList(reviewed.Doubts(r, r.Finding))
+	doubts := shortList(reviewfacts.Doubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
 	opening := document.Compact{document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument(), document.Paragraph(stateLeftOut(r))}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/turns"
+	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -384,7 +384,7 @@ func eventsAndFaults(r record.Account) []record.Event {
 func events(r record.Account) Table {
 	t := Table{Columns: []Column{{"at", true}, {"event", false}, {"node", false}, {"detail", false}}}
 	for _, e := range eventsAndFaults(r) {
-		if e.Kind == logKept || e.Kind == metric.LibraryEvent || e.Kind == turns.Event {
+		if e.Kind == logKept || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event {
 			continue // logs are shown last, and the others hold JSON for sizings and exports
 		}
 		t.Rows = append(t.Rows, []string{format.Moment(e.At), e.Kind, e.Node, e.Detail})

@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -94,7 +94,7 @@ func statesAllTargets(c *comparison.Comparison) bool {
 // withOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
 func withOneVerdict(c *comparison.Comparison) *comparison.Comparison {
 	v := c.Verdict
-	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated || !reviewed.Judges(c.Review, v.Required) {
+	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated || !reviewfacts.Judges(c.Review, v.Required) {
 		return c
 	}
 	shown := *c
@@ -105,7 +105,7 @@ func withOneVerdict(c *comparison.Comparison) *comparison.Comparison {
 // targetsInReview returns the summaries' findings about targets that the review judges instead.
 func targetsInReview(c *comparison.Comparison) (said []string) {
 	for _, l := range c.Workloads {
-		if reviewed.Judges(c.Review, l.RequiredTargets()) {
+		if reviewfacts.Judges(c.Review, l.RequiredTargets()) {
 			said = append(said, l.Summarize().Targets)
 		}
 	}

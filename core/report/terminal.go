@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -109,7 +109,9 @@ func (t Terminal) summarize(c *comparison.Comparison) ([]*comparison.Summary, *f
 }
 
 func isOfSuite(l *comparison.Workload) bool {
-	return !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") })
+	return !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+		return !strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
+	})
 }
 
 // fitNotes returns as many of the notes as let a result fit on one screen. If the table is too

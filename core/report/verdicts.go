@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
 
 // repeatsNeeded formats an estimate of stats.Difference.RepeatsToDecide.
@@ -106,7 +106,7 @@ func Judged(all []*comparison.Differences) string {
 		return "nothing could be judged"
 	}
 	rule := "better or worse means that the interval excludes zero, equivalent that it lies within ±%s; p and the confidence level are corrected for the number of tests"
-	if slices.Contains(tests, moderated.Test) {
+	if slices.Contains(tests, pooledvariance.Test) {
 		rule = "better or worse means that p is at most 0.05, equivalent that the interval lies within ±%s; p is corrected for the number of tests"
 	}
 	text := fmt.Sprintf("%s tested (%s); "+rule, format.Count(compared, "difference"), strings.Join(tests, ", "), Margin(margin))

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/workloads"
@@ -45,16 +45,16 @@ func bisectCommand(ctx context.Context, from *archive.Archive, gate *comparison.
 	return ""
 }
 
-func serverOf(r *comparison.Run) rerun.Server {
-	return rerun.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
+func serverOf(r *comparison.Run) nextcommand.Server {
+	return nextcommand.Server{Version: r.StoreVersion, Commit: r.Labels["commit"]}
 }
 
 var runDimensions = dimension.FieldsOf[experiment.Run]()
 
 // bisectionOf returns the settings that repeat a planned run with another server binary.
-func bisectionOf(plan *experiment.Plan, run experiment.Run) rerun.Bisection {
+func bisectionOf(plan *experiment.Plan, run experiment.Run) nextcommand.Bisection {
 	defaults, definition := experiment.Defaults(), run.Definition()
-	b := rerun.Bisection{
+	b := nextcommand.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),
 		Params: maps.Clone(run.Params), Options: maps.Clone(run.Options), Env: run.Env,
 		Dimensions: runDimensions.Values(&run), DataDir: plan.DataDir, Hosts: plan.Hosts,

@@ -17,8 +17,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/derived"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // This file copies the results of experiments into the tables leads and sizings.
@@ -31,7 +31,7 @@ const mostDerived = 500
 func UpdateDerived(ctx context.Context, into *archive.Archive, warn func(string)) {
 	err := derive(ctx, into, false, warn)
 	if err != nil {
-		warn(fmt.Sprintf("the SQL tables leads and sizings are not up to date: %v; `%s` derives them", err, rerun.OnArchive("benchctl archive upgrade", into.Path())))
+		warn(fmt.Sprintf("the SQL tables leads and sizings are not up to date: %v; `%s` derives them", err, nextcommand.OnArchive("benchctl archive upgrade", into.Path())))
 	}
 }
 
@@ -140,7 +140,7 @@ func leadRows(r *overtime.Result) (rows []derived.Lead) {
 	}
 	source := sourceOf(r)
 	main := slices.MinFunc(cases, func(a, b overtime.Case) int {
-		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
+		return experimentplan.MainFirst(experimentplan.Size{Nodes: a.Nodes, Threads: a.Threads}, experimentplan.Size{Nodes: b.Nodes, Threads: b.Threads})
 	})
 	for _, c := range cases {
 		for _, l := range c.Leads {

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // adviseExtensions advises more repeats for each inconclusive workload whose runs belong to one
@@ -32,7 +32,7 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		if err != nil || plan.StopsEarly() {
 			continue // it cannot be extended, so the advice to start a new experiment stays
 		}
-		e := comparison.Extension{Resume: rerun.Resume(id, from.Path()), Repeats: plannedRepeats(plan, l.Ref()), CouldBePaired: plan.CouldBePaired()}
+		e := comparison.Extension{Resume: nextcommand.Resume(id, from.Path()), Repeats: plannedRepeats(plan, l.Ref()), CouldBePaired: plan.CouldBePaired()}
 		l.AdviseExtension(e)
 	}
 }
@@ -52,7 +52,7 @@ func (r *Result) adviseGateExtension(from *archive.Archive, g *comparison.Gate) 
 	if repeats == 0 || r.Remaining > 0 {
 		return nil
 	}
-	return []string{toAddRepeats + rerun.WithRepeats(rerun.Resume(r.Experiment, from.Path()), repeats)}
+	return []string{toAddRepeats + nextcommand.WithRepeats(nextcommand.Resume(r.Experiment, from.Path()), repeats)}
 }
 
 // adviseRepeats returns a note for each experiment that has too few repeats for the thresholds of a query.
@@ -77,7 +77,7 @@ func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gat
 		case plan.Kind().Search:
 			notes = append(notes, fmt.Sprintf("experiment %d is %s, which repeats only the runs that its targets need: gate a benchmark of its workload instead", e.ID, plan.Kind().Noun))
 		case !plan.StopsEarly():
-			command = rerun.WithRepeats(rerun.Resume(e.ID, from.Path()), repeats)
+			command = nextcommand.WithRepeats(nextcommand.Resume(e.ID, from.Path()), repeats)
 		case repeats > planned:
 			runs, err := from.RunsOf(ctx, e.ID)
 			if err != nil {

@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/archivekeys"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -153,7 +153,7 @@ func describe(ctx context.Context, from *archive.Archive, id int64, plans *planC
 
 // keepSelected removes the experiments that have no selected run.
 func keepSelected(ctx context.Context, from *archive.Archive, selected *selection.Expression, ids []int64) ([]int64, []selection.Missing, error) {
-	keys := archivekeys.Of(selected)
+	keys := runchoice.ArchiveKeys(selected)
 	match := selected.Matcher()
 	seen := selected.Seen()
 	matches := map[int64]bool{}

@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -19,7 +19,7 @@ import (
 
 // listedSettings holds those words for one experiment.
 type listedSettings struct {
-	profile  contrast.Profile
+	profile  setupdiff.Profile
 	defaults map[workloadParam]string
 
 	terms         []string            // labels, options and parameters, each as name=value
@@ -113,26 +113,26 @@ func tellApart(list []Listed) {
 		twins[key] = append(twins[key], e)
 	}
 	for _, group := range twins {
-		addDifferences(group, func(*Listed, contrast.Setting) bool { return true })
+		addDifferences(group, func(*Listed, setupdiff.Setting) bool { return true })
 	}
 }
 
 // isMajor reports whether a difference is worth naming even if others already tell the experiment apart.
-func (e *Listed) isMajor(s contrast.Setting) bool {
+func (e *Listed) isMajor(s setupdiff.Setting) bool {
 	if !strings.HasPrefix(s.Key, selection.ParamPrefix) {
-		return s.Kind != contrast.Option
+		return s.Kind != setupdiff.Option
 	}
 	chosenByUser := e.Kind == "benchmark" || e.Kind == "gate" || e.Kind == "import"              // a suite or a search chooses many parameters
 	isMinor := slices.Contains([]string{"duration", "warmup", "faults"}, selection.Short(s.Key)) // the subject has the faults' kinds
 	return chosenByUser && !isMinor && len(s.Values) == 1
 }
 
-func addDifferences(list []*Listed, wanted func(*Listed, contrast.Setting) bool) {
-	var profiles []contrast.Profile
+func addDifferences(list []*Listed, wanted func(*Listed, setupdiff.Setting) bool) {
+	var profiles []setupdiff.Profile
 	for _, e := range list {
 		profiles = append(profiles, e.settings.profile)
 	}
-	for i, differing := range contrast.Among(profiles) {
+	for i, differing := range setupdiff.Among(profiles) {
 		for _, s := range differing {
 			if wanted(list[i], s) {
 				list[i].addDifference(s)
@@ -141,17 +141,17 @@ func addDifferences(list []*Listed, wanted func(*Listed, contrast.Setting) bool)
 	}
 }
 
-func (e *Listed) addDifference(s contrast.Setting) {
+func (e *Listed) addDifference(s setupdiff.Setting) {
 	value := strings.Join(s.Values, ",")
 	if len(s.Values) > 2 {
 		value = s.Values[0] + ".." + s.Values[len(s.Values)-1]
 	}
 	switch {
-	case s.Kind == contrast.Version:
+	case s.Kind == setupdiff.Version:
 		for _, version := range s.Values {
 			e.settings.storeVersions[s.Store] = insertSorted(e.settings.storeVersions[s.Store], storename.Version(s.Store, version))
 		}
-	case s.Kind == contrast.Option:
+	case s.Kind == setupdiff.Option:
 		e.addOption(s.Store, selection.Short(s.Key), value)
 	case s.Key == "workload-version":
 		e.settings.versions[s.Workload] = s.Values
@@ -161,7 +161,7 @@ func (e *Listed) addDifference(s contrast.Setting) {
 }
 
 func newListedSettings(runs []record.Run) listedSettings {
-	return listedSettings{profile: contrast.ProfileOf(runs), versions: map[string][]string{}, storeVersions: map[string][]string{}}
+	return listedSettings{profile: setupdiff.ProfileOf(runs), versions: map[string][]string{}, storeVersions: map[string][]string{}}
 }
 
 // workloadNames returns the names of the workloads, with the versions that tell them apart.

@@ -15,9 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // This file copies the conclusion of one experiment into a plain value. It judges nothing itself.
@@ -90,7 +90,7 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 		}
 	}
 	s.Conditions[overtime.VersionKey] = s.Version
-	s.Conditions[sharing.Key] = r.Value(sharing.Key) // it has a value even if the driver lacks the option
+	s.Conditions[transport.SharingKey] = r.Value(transport.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")
 	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
 		for key, value := range history.HostOf(environments[i]).Conditions() {
@@ -125,11 +125,11 @@ func (b *resultBuilder) findSetups() {
 		var values []string
 		for _, key := range settings {
 			value := r.Value(key)
-			values = append(values, phrase.If(key != sharing.Key || value != sharing.None, value))
+			values = append(values, phrase.If(key != transport.SharingKey || value != transport.NoSharing, value))
 		}
 		setup := overtime.Setup{Settings: selection.Name(settings, values)}
-		if slices.Equal(settings, []string{sharing.Key}) && values[0] != "" {
-			setup.Settings = sharing.Describe(values[0])
+		if slices.Equal(settings, []string{transport.SharingKey}) && values[0] != "" {
+			setup.Settings = transport.DescribeSharing(values[0])
 		}
 		if isShared("nodes") {
 			setup.Nodes = r.Nodes

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // ParsePlan parses the plan document of an experiment. It uses the archived workloads, even if
@@ -78,14 +78,14 @@ func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comp
 	for _, e := range slices.Backward(experiments) {
 		// The targets of a workload are not in the plan, so they count only in a selection of
 		// one experiment.
-		if !design.MayHaveCriteria(e.Plan) && (len(selected) > 1 || len(c.Targets) == 0 || design.CountRuns(e.Plan) == 0) {
+		if !experimentplan.MayHaveCriteria(e.Plan) && (len(selected) > 1 || len(c.Targets) == 0 || experimentplan.CountRuns(e.Plan) == 0) {
 			continue
 		}
 		runs, err := from.RunsOf(ctx, e.ID)
 		if err != nil {
 			return 0, nil, err
 		}
-		if len(design.DeleteRepeatedVoids(runs)) == selected[e.ID] {
+		if len(experimentplan.DeleteRepeatedVoids(runs)) == selected[e.ID] {
 			plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
 			return e.ID, plan, err
 		}

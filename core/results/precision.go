@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // headlineGoals holds the goal of each workload whose conclusion is that of one finished experiment.
@@ -62,12 +62,12 @@ func withRepeats(command string, n int, plan *experiment.Plan, archived []record
 	for i := range archived {
 		runs = append(runs, &archived[i])
 	}
-	each := design.RepeatTime(runs, design.RepeatSize(plan.Runs, func(r experiment.Run) int { return r.Repeat }))
+	each := experimentplan.RepeatTime(runs, experimentplan.RepeatSize(plan.Runs, func(r experiment.Run) int { return r.Repeat }))
 	if plan.Adaptive() {
-		return rerun.WithRepeatsAndBudget(command, n, each, plan.Gate.Budget)
+		return nextcommand.WithRepeatsAndBudget(command, n, each, plan.Gate.Budget)
 	}
 	if isFocused(plan) { // see Scheduler.furtherRuns
 		each *= 2
 	}
-	return rerun.WithRepeatsAndBudget(command, n, each, plan.Budget)
+	return nextcommand.WithRepeatsAndBudget(command, n, each, plan.Budget)
 }

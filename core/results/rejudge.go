@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -34,7 +34,7 @@ func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []s
 		}
 	}
 	// A candidate that is not selected must not pass for one that is.
-	if selected.SelectedOf()[r.Experiment] < len(design.DeleteRepeatedVoids(slices.Clone(r.runs))) {
+	if selected.SelectedOf()[r.Experiment] < len(experimentplan.DeleteRepeatedVoids(slices.Clone(r.runs))) {
 		r.again.selected = selectedPositions(selected, r.Experiment)
 	}
 	r.Plan = &plan

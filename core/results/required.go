@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -87,7 +87,7 @@ func conditionsOfSearch(runs []*comparison.Run, v *comparison.FinalVerdict) stri
 	}
 	values := map[string][]string{}
 	for _, key := range selection.KeysOf(runs) {
-		if basis.IsSetting(key) && !slices.Contains(steps, key) {
+		if runchoice.IsSetting(key) && !slices.Contains(steps, key) {
 			values[key] = selection.ValuesOf(runs, key)
 		}
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/implied"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 )
 
 // This file reads experiments one at a time, so that each has the same result as when it is selected alone.
@@ -132,7 +132,7 @@ func (r *resultReader) addImpliedOptions(ctx context.Context, all []*overtime.Re
 	if err != nil {
 		return err
 	}
-	options, err := implied.Options(ctx, r, runs)
+	options, err := optiondefaults.Options(ctx, r, runs)
 	for id, defaults := range options {
 		for _, s := range subjects[id] {
 			for key, value := range defaults {
@@ -147,7 +147,7 @@ func (r *resultReader) addImpliedOptions(ctx context.Context, all []*overtime.Re
 // It saves reading the plans of the others.
 func hasUnevenRounds(result *overtime.Result) bool {
 	rounds := result.Cases[0].Values[0].Estimate.N
-	return rounds < design.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c overtime.Case) bool {
+	return rounds < experimentplan.FewestRounds(result.Paired) || slices.ContainsFunc(result.Cases, func(c overtime.Case) bool {
 		return slices.ContainsFunc(c.Values, func(v overtime.Value) bool { return v.Estimate.N != rounds })
 	})
 }

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -231,7 +231,7 @@ func (b *reviewBuilder) within(p *reviewPart, sentence string) string {
 // properNames returns the words that keep their case within a sentence.
 func (b *reviewBuilder) properNames() (names []string) {
 	for _, store := range b.stores() {
-		names = append(names, store, storename.Label(store), reviewed.Names(b.Review).Name(store))
+		names = append(names, store, storename.Label(store), reviewfacts.Names(b.Review).Name(store))
 	}
 	return names
 }
@@ -287,7 +287,7 @@ func (b *reviewBuilder) note(texts ...string) {
 func (b *reviewBuilder) finish() {
 	var names []string
 	for _, c := range b.Columns {
-		names = append(names, reviewed.Names(b.Review).Versioned(c.Name, c.Version))
+		names = append(names, reviewfacts.Names(b.Review).Versioned(c.Name, c.Version))
 	}
 	b.Title = names[len(names)-1]
 	if len(names) > 1 {
@@ -308,8 +308,8 @@ func (b *reviewBuilder) finish() {
 	switch {
 	case b.Unfinished != nil: // resuming may add them
 	case lacks(false):
-		b.Command = rerun.Comparison(stores)
+		b.Command = nextcommand.Comparison(stores)
 	case lacks(true):
-		b.Command = rerun.Sizing(stores)
+		b.Command = nextcommand.Sizing(stores)
 	}
 }

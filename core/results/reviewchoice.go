@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
@@ -38,7 +38,7 @@ type reviewedExperiment struct {
 func (e *reviewedExperiment) precedence() int {
 	suite, _, _ := strings.Cut(e.Suite, "@")
 	switch {
-	case suite == rerun.ComparisonSuite, e.sizing && suite != "":
+	case suite == nextcommand.ComparisonSuite, e.sizing && suite != "":
 		return 0
 	case e.sizing:
 		return 1
@@ -82,7 +82,7 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 	selected := r.SelectedOf()
 	for _, v := range slices.Backward(invocations) {
 		if selected[v.Experiment] > 0 {
-			sized := sizings[v.Experiment] || strings.HasPrefix(v.Suite, rerun.SizingSuite+"@")
+			sized := sizings[v.Experiment] || strings.HasPrefix(v.Suite, nextcommand.SizingSuite+"@")
 			c.all = append(c.all, &reviewedExperiment{Invocation: v, sizing: sized, named: len(named[v.Experiment])})
 		}
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -25,7 +25,7 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	cells := map[int]comparison.ScorecardCell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
-		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, reviewed.Names(b.Review).Name(store), failed))
+		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, reviewfacts.Names(b.Review).Name(store), failed))
 		for _, column := range b.columnsOf(p, store) {
 			cells[column] = comparison.ScorecardCell{State: comparison.ScorecardFailed, Text: failed}
 			p.distrusted = append(p.distrusted, column)
@@ -96,7 +96,7 @@ func (b *reviewBuilder) addDoubts() {
 		b.Finding = speaker.finding
 		b.Topic = speaker.decides
 	}
-	names := reviewed.Names(b.Review)
+	names := reviewfacts.Names(b.Review)
 	b.Finding = names.ProseRenamer()(b.Finding)
 	rename := names.Renamer()
 	for i, doubt := range b.Doubts {
@@ -134,7 +134,7 @@ func (b *reviewBuilder) addConditions(ctx context.Context, from *archive.Archive
 
 // noteConditions states a condition once for the page only if every source has it.
 func (b *reviewBuilder) noteConditions() {
-	common := reviewed.Shared(b.Review)
+	common := reviewfacts.Shared(b.Review)
 	texts := func(p *reviewPart, shared bool) string {
 		var texts []string
 		for _, c := range p.Conditions {
@@ -148,7 +148,7 @@ func (b *reviewBuilder) noteConditions() {
 	for _, p := range b.parts {
 		day := calendar.Local(p.Started).Format(time.DateOnly)
 		own := texts(p, false)
-		notes = append(notes, fmt.Sprintf("%s (experiment %d, %s)", reviewed.Subject(p.ReviewSource), p.Experiment, day)+phrase.If(own != "", ": "+own))
+		notes = append(notes, fmt.Sprintf("%s (experiment %d, %s)", reviewfacts.Subject(p.ReviewSource), p.Experiment, day)+phrase.If(own != "", ": "+own))
 	}
 	shared := texts(b.parts[0], true)
 	if shared != "" {

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -20,7 +20,7 @@ func (b *reviewBuilder) addFailures(s *comparison.Sizing, columns map[string]int
 	if len(examples.Stores) == 0 {
 		return
 	}
-	names := reviewed.Names(b.Review)
+	names := reviewfacts.Names(b.Review)
 	for i, c := range s.FailoverExamples() {
 		examples.Stores[i].Shown = names.Name(c.Store) + strings.TrimPrefix(examples.Stores[i].Name, c.Store)
 	}

@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
 // This file writes the first sentence of a review, which is also the title of its first slide. It only repeats cells.
@@ -31,7 +31,7 @@ func (b *reviewBuilder) stateFinding(p *reviewPart, rows []comparison.ScorecardR
 		switch p.meets[column] {
 		case comparison.StepPass:
 			c := b.Columns[column]
-			met = append(met, reviewed.Names(b.Review).Side(c.Name, c.Version))
+			met = append(met, reviewfacts.Names(b.Review).Side(c.Name, c.Version))
 		case comparison.StepFail:
 			missed++
 		}
@@ -78,7 +78,7 @@ func (b *reviewBuilder) stateDistrust() string {
 	for _, p := range b.parts {
 		stores, _ := p.of.violators()
 		for _, store := range stores {
-			violators = append(violators, reviewed.Names(b.Review).Name(store))
+			violators = append(violators, reviewfacts.Names(b.Review).Name(store))
 		}
 		invalid = invalid || len(p.invalid) > 0
 	}

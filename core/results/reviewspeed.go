@@ -15,11 +15,11 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -242,7 +242,7 @@ func (s speedRows) addPrimary(setup finding.Setup, shared *finding.Sharing) {
 	if s.variation.Variants != nil { // a full slide keeps the user's values instead
 		detail = useful
 	}
-	s.addResults(detail, shared.Setup, sharing.Describe(strconv.Itoa(shared.Connections)))
+	s.addResults(detail, shared.Setup, transport.DescribeSharing(strconv.Itoa(shared.Connections)))
 }
 
 // addOnlyStore adds the primary metric of a store that had nothing to be ranked against. Of too many series, it
@@ -273,10 +273,10 @@ func (s speedRows) addOnlyStore() {
 }
 
 func ofMainSize(all []*comparison.Series) []*comparison.Series {
-	sizeOf := func(s *comparison.Series) design.Size {
-		return design.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads, Stores: 1}
+	sizeOf := func(s *comparison.Series) experimentplan.Size {
+		return experimentplan.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads, Stores: 1}
 	}
-	main := slices.MinFunc(all, func(a, b *comparison.Series) int { return design.MainFirst(sizeOf(a), sizeOf(b)) })
+	main := slices.MinFunc(all, func(a, b *comparison.Series) int { return experimentplan.MainFirst(sizeOf(a), sizeOf(b)) })
 	return slices.DeleteFunc(slices.Clone(all), func(s *comparison.Series) bool { return sizeOf(s) != sizeOf(main) })
 }
 

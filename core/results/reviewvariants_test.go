@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -63,7 +63,7 @@ func speedViews(t *testing.T, records []comparisontest.Record) (*comparison.Work
 			t.Fatal(err)
 		}
 	}
-	return l, reviewed.Rows(b.Review), slides
+	return l, reviewfacts.Rows(b.Review), slides
 }
 
 // setupsWith returns the setups of some stores. `vary` gives a setup one of four values, which may repeat.

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -148,9 +148,9 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 		return err
 	}
 	if r.again != nil {
-		e.Command = rerun.WithTargets(e.Command, r.Plan.Require)
+		e.Command = nextcommand.WithTargets(e.Command, r.Plan.Require)
 	}
-	s.LongerCommand = rerun.Thorough(e.Command)
+	s.LongerCommand = nextcommand.Thorough(e.Command)
 	r.Attempts = comparison.Attempts{Violated: r.Attempts.Violated}
 	r.Attempts.Missing = len(s.Needed(func(int) bool { return true }))
 	r.Verdict = s.Verdict(r.Attempts.Violated)
@@ -166,7 +166,7 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 		r.failure = noCandidate{r.Verdict.Status}
 	}
 	if s.LoadTooFar() {
-		s.Command = rerun.WithLoadHost(e.Command)
+		s.Command = nextcommand.WithLoadHost(e.Command)
 		return nil
 	}
 	hosts := 0
@@ -181,7 +181,7 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	for _, c := range s.Candidates { // the command repeats all candidates
 		hosts = max(hosts, c.Nodes)
 	}
-	s.Command = rerun.OnRemoteHosts(e.Command, hosts)
+	s.Command = nextcommand.OnRemoteHosts(e.Command, hosts)
 	return nil
 }
 

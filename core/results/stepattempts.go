@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // stepAttempts is an archive in which a failed attempt replaces a complete one too. A capacity
@@ -18,7 +18,7 @@ func (a stepAttempts) RunsOf(ctx context.Context, experiment int64) ([]record.Ru
 	runs, err := a.Archive.RunsOf(ctx, experiment)
 	last := map[int]int64{}
 	for _, r := range runs {
-		if design.HasResult(r.State) {
+		if experimentplan.HasResult(r.State) {
 			last[r.Position] = r.ID
 		}
 	}

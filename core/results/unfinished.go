@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // countRemaining returns how many runs an experiment would still execute if it had not been stopped.
@@ -25,7 +25,7 @@ func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *
 func (r *Result) pending() []experiment.Run {
 	ended := map[int]bool{}
 	for _, run := range r.runs {
-		ended[run.Position] = design.HasResult(run.State)
+		ended[run.Position] = experimentplan.HasResult(run.State)
 	}
 	return slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
 }
@@ -52,7 +52,7 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *c
 	if errors.Is(from.CheckResumable(ctx, id), archive.ErrUnderWay) { // a resume reports any other error
 		return &comparison.Unfinished{Experiment: id}
 	}
-	return &comparison.Unfinished{Experiment: id, Command: rerun.Resume(id, from.Path())}
+	return &comparison.Unfinished{Experiment: id, Command: nextcommand.Resume(id, from.Path())}
 }
 
 // noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
@@ -92,7 +92,7 @@ func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Ex
 	if e.ID == r.Experiment {
 		return r, nil
 	}
-	if design.CountRuns(e.Plan) == 0 { // an import
+	if experimentplan.CountRuns(e.Plan) == 0 { // an import
 		return nil, nil
 	}
 	plan, err := ParsePlan(ctx, from, e.ID, e.Plan)

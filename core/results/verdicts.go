@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // judges judges the experiments of some selected runs, each at most once.
@@ -36,7 +36,7 @@ func (j judges) resultOf(ctx context.Context, id int64) (*Result, error) {
 // verdictOf returns the verdict of an experiment, or nil if it is neither a gate nor a search.
 func (j judges) verdictOf(ctx context.Context, id int64) (*comparison.FinalVerdict, error) {
 	e, err := j.from.Experiment(ctx, id)
-	if err != nil || !design.MayHaveCriteria(e.Plan) {
+	if err != nil || !experimentplan.MayHaveCriteria(e.Plan) {
 		return nil, err
 	}
 	r, err := j.resultOf(ctx, id)

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
 // Drawing draws the charts of one page.
@@ -123,7 +123,7 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
 func (d *Drawing) makeChart(l *comparison.Workload, chosen kinds.Chosen) (chart.Figure, error) {
-	if l.SearchVerdict() == nil && reviewed.Judges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
+	if l.SearchVerdict() == nil && reviewfacts.Judges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
 		l = l.WithoutTargets()
 	}
 	return chosen.Make(l, chosen.Options)

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -67,7 +67,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first.slides,
 		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
-			source := reviewed.Source(c.Review, l, true)
+			source := reviewfacts.Source(c.Review, l, true)
 			if l.AboutSizing() && source != nil {
 				return first.timeline[source], nil
 			}
@@ -80,7 +80,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 			return d.Workload(ctx, l, suffix)
 		},
 		Slides: func(l *comparison.Workload, suffix string) ([]report.Slide, error) {
-			source := reviewed.Source(c.Review, l, false)
+			source := reviewfacts.Source(c.Review, l, false)
 			if source != nil {
 				return first.slidesOf[source], nil
 			}
@@ -102,7 +102,7 @@ func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison
 func filesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, experiments []record.Experiment) ([]report.File, error) {
 	var files []report.File
 	for _, e := range experiments {
-		plan, err := design.Decode(e.Plan)
+		plan, err := experimentplan.Decode(e.Plan)
 		if err != nil || plan.Source == "" {
 			continue // an old plan, or one that came only from flags
 		}

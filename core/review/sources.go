@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
 // opening holds the slides of a review. Each is drawn from one of its sources, so that it agrees with the table.
@@ -138,7 +138,7 @@ func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, sour
 		_, among = c.SplitSizing()
 	}
 	suffix := fmt.Sprintf("-%s-experiment-%d", source.Workload.FileName(), source.Experiment)
-	i := slices.IndexFunc(among.Workloads, func(l *comparison.Workload) bool { return reviewed.Source(c.Review, l, source.Sizing) == source })
+	i := slices.IndexFunc(among.Workloads, func(l *comparison.Workload) bool { return reviewfacts.Source(c.Review, l, source.Sizing) == source })
 	if i >= 0 {
 		suffix = report.FileSuffix(among, among.Workloads[i])
 	}

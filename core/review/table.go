@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/reviewed"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
@@ -66,7 +66,7 @@ const mostRows = 12
 
 // decidingRows omits the details until the measured rows fit the first slide, and then the last topics.
 func (c cautions) decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
-	rows = slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
+	rows = slices.DeleteFunc(reviewfacts.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
 	all := len(rows)
 	most := mostRows + countAdapters(r.Sources) // the user asked for these rows in addition
 	for len(rows) > most {
@@ -129,7 +129,7 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 			f.Notes = append(f.Notes, describeRepeats(source))
 		}
 		if i == 0 {
-			subject := reviewed.Subject(source)
+			subject := reviewfacts.Subject(source)
 			if source.Sizing || len(r.Sources) > 1 {
 				subject = rows[0].Topic
 			}
@@ -240,7 +240,7 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtit
 		texts = append(texts, own.Texts(condition.Origin)...)
 		texts = append(texts, own.Texts(condition.Version, condition.Settings, condition.Members, condition.Reads, condition.Placement, condition.Memory, condition.Clients)...)
 		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
-		subject := reviewed.Subject(source)
+		subject := reviewfacts.Subject(source)
 		if slices.ContainsFunc(r.Sources, func(other *comparison.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {
 			subject = fmt.Sprintf("Experiment %d", source.Experiment)
 		}
@@ -252,7 +252,7 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtit
 }
 
 func featuresFigure(r *comparison.Review) chart.Figure {
-	f := tableFigure(r, slices.DeleteFunc(reviewed.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment != 0 }))
+	f := tableFigure(r, slices.DeleteFunc(reviewfacts.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
 	f.Subtitle = "The drivers declare these features; they were not measured."
 	if len(r.Columns) == 1 {
@@ -261,7 +261,7 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 	}
 	var stores []string
 	for _, c := range r.Columns {
-		stores = append(stores, reviewed.Names(r).Versioned(c.Name, c.Version))
+		stores = append(stores, reviewfacts.Names(r).Versioned(c.Name, c.Version))
 	}
 	f.Conditions = []string{"This applies to " + finding.List(stores) + "."}
 	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
@@ -271,11 +271,11 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
 	for _, c := range r.Columns {
-		name := reviewed.Names(r).Side(c.Name, c.Version)
+		name := reviewfacts.Names(r).Side(c.Name, c.Version)
 		f.Table[0] = append(f.Table[0], name)
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
-	rename := reviewed.Names(r).ProseRenamer()
+	rename := reviewfacts.Names(r).ProseRenamer()
 	topic := ""
 	for _, row := range rows {
 		if row.Topic != topic {

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // warnOfColdStore warns once if a comparison or a sizing will measure a JIT-compiled store before it is warm.
@@ -46,13 +46,13 @@ func (j *Job) adviseWarmUp(run experiment.Run, needed time.Duration) string {
 	longer := fmt.Sprintf("auto:%v-%v", load.WarmUpLeast, needed)
 	switch {
 	case needed > 0 && run.Params[param] != "":
-		return "lengthen it with " + rerun.ParamFlags(map[string]string{param: longer})
+		return "lengthen it with " + nextcommand.ParamFlags(map[string]string{param: longer})
 	case needed > 0:
 		return "give the workload's warm-up `for: " + longer + "`"
 	case run.Params[param] != "" || !run.Definition().Takes(param):
 		return "add a warm-up phase with the same operations to the workload"
 	case plain:
-		return "to compare fairly, run `" + rerun.InComparisonSuite(j.runner.Command) + "`"
+		return "to compare fairly, run `" + nextcommand.InComparisonSuite(j.runner.Command) + "`"
 	}
-	return "add one with " + rerun.ParamFlags(map[string]string{param: "auto"})
+	return "add one with " + nextcommand.ParamFlags(map[string]string{param: "auto"})
 }

@@ -4,8 +4,8 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/execution/design"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // extension is a changed plan that is archived when the job is executed.
@@ -63,7 +63,7 @@ func (j *Job) adviseEnd(ctx context.Context, id int64) string {
 	if err != nil {
 		return ""
 	}
-	plan, err := design.Decode(e.Plan)
+	plan, err := experimentplan.Decode(e.Plan)
 	if err != nil {
 		return ""
 	}
@@ -72,5 +72,5 @@ func (j *Job) adviseEnd(ctx context.Context, id int64) string {
 	if err != nil || repeats == 0 {
 		return ""
 	}
-	return "; to end the extension here: " + rerun.WithRepeats(rerun.Resume(id, j.archive.Path()), repeats)
+	return "; to end the extension here: " + nextcommand.WithRepeats(nextcommand.Resume(id, j.archive.Path()), repeats)
 }

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // warnOfUnlikeSides warns if the result will not be like for like, and adds the settings that would
@@ -37,7 +37,7 @@ func (j *Job) warnOfUnlikeSides(ctx context.Context) {
 	text := foreseen.describe(len(j.Plan.Workloads()))
 	if settings, confirmed := search.findRemedy(ctx); confirmed {
 		j.Plan.FairSettings = &settings
-		text += "; to make it fair, add " + rerun.SettingFlags(string(settings.Reads), settings.Options)
+		text += "; to make it fair, add " + nextcommand.SettingFlags(string(settings.Reads), settings.Options)
 	}
 	j.runner.warn(text)
 }

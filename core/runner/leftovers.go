@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/deployment/leftover"
+	"github.com/benchctl/benchctl/internal/deployment/leftoverkeys"
 )
 
 // noteLeftovers warns, once for each job, if other runs have keys on its existing clusters.
@@ -36,16 +36,16 @@ func (j *Job) noteLeftovers(ctx context.Context) {
 	}
 }
 
-func (j *Job) leftovers(ctx context.Context, run experiment.Run, setup driver.Setup) ([]leftover.Run, error) {
+func (j *Job) leftovers(ctx context.Context, run experiment.Run, setup driver.Setup) ([]leftoverkeys.Run, error) {
 	plugin, err := j.startOnLoadHost(ctx, run)
 	if err != nil {
 		return nil, err
 	}
 	defer plugin.Close()
-	reader, hangUp, err := leftover.Connect(ctx, plugin.Client, setup)
+	reader, hangUp, err := leftoverkeys.Connect(ctx, plugin.Client, setup)
 	if err != nil {
 		return nil, err
 	}
 	defer hangUp()
-	return leftover.List(ctx, reader, setup)
+	return leftoverkeys.List(ctx, reader, setup)
 }

@@ -10,8 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/deployment/variables"
-	"github.com/benchctl/benchctl/internal/execution/libraries"
+	"github.com/benchctl/benchctl/internal/deployment/envvars"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -23,20 +23,20 @@ func (r Runner) withLibraries(ctx context.Context, spec experiment.Spec) (experi
 	for i := range spec.Setups {
 		setup := &spec.Setups[i]
 		for _, store := range spec.Stores {
-			values, given := setup.Options[store][libraries.Option]
+			values, given := setup.Options[store][libraryoption.Option]
 			if !given {
 				continue
 			}
 			plugin, err := r.describe(ctx, experiment.Run{Store: store, Env: setup.Env})
-			if err != nil || libraries.DeclaredBy(plugin) {
+			if err != nil || libraryoption.DeclaredBy(plugin) {
 				continue // the check of the plan reports or skips a plugin that cannot start
 			}
-			adapters, err := libraries.Parse(storename.Driver(store), values)
+			adapters, err := libraryoption.Parse(storename.Driver(store), values)
 			if err != nil {
 				return spec, rejectLibraries(store, err.Error())
 			}
 			others := maps.Clone(setup.Options[store])
-			delete(others, libraries.Option)
+			delete(others, libraryoption.Option)
 			setup.Options = withEntry(setup.Options, store, others)
 			setup.Libraries = withEntry(setup.Libraries, store, adapters)
 		}
@@ -56,7 +56,7 @@ func (r Runner) describe(ctx context.Context, run experiment.Run) (protocol.Desc
 
 // rejectLibraries does not return an [experiment.Refused], for which a suite would skip the store.
 func rejectLibraries(store, reason string) error {
-	return errkind.MarkUsage(errkind.Errorf(libraries.ErrUnusable, "option %s.%s: %s", store, libraries.Option, reason))
+	return errkind.MarkUsage(errkind.Errorf(libraryoption.ErrUnusable, "option %s.%s: %s", store, libraryoption.Option, reason))
 }
 
 // checkLibraryPlaces needs no plugin, so it can precede the first contact with a host or a cluster.
@@ -133,7 +133,7 @@ func (j *Job) whyNoLibraries(run experiment.Run) string {
 // checkAdapter gives an adapter the environment that it will inherit from the plugin.
 func checkAdapter(ctx context.Context, run experiment.Run, name string) error {
 	driverName := storename.Driver(run.Store)
-	env := variables.Make(run.Env, driver.HomeVariable(driverName))
+	env := envvars.Make(run.Env, driver.HomeVariable(driverName))
 	command, err := adapter.Command(ctx, driverName, name, env)
 	if err != nil {
 		return err

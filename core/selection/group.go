@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Row is an item that can be grouped.
@@ -32,8 +32,8 @@ func (g Given) Value(key string) string {
 	case ParamPrefix:
 		return g.Params[name]
 	case OptionPrefix:
-		if key == sharing.Key {
-			return cmp.Or(g.Options[name], sharing.None)
+		if key == transport.SharingKey {
+			return cmp.Or(g.Options[name], transport.NoSharing)
 		}
 		return g.Options[name]
 	case EnvPrefix:
@@ -265,7 +265,7 @@ func Name(keys, values []string) string {
 		if values[i] == "" || key == Origin && values[i] == Measured || key == Profile && values[i] == NotProfiled {
 			continue // unset for this series, or the default
 		}
-		if sharing.Implied(keys, values, i) {
+		if transport.OmitsSharing(keys, values, i) {
 			continue
 		}
 		switch key {

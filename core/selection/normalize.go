@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/input"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Runs are archived with the normal forms of their settings. This file lets a selection use any
@@ -48,8 +48,8 @@ func normalForms(key, text string) []string {
 			return []string{normal}
 		}
 	}
-	if key == sharing.Key && text == "" {
-		return []string{sharing.None}
+	if key == transport.SharingKey && text == "" {
+		return []string{transport.NoSharing}
 	}
 	if name, isParam := strings.CutPrefix(key, ParamPrefix); isParam {
 		return workload.CanonicalValues(name, text)

@@ -13,7 +13,7 @@ import (
 	"golang.org/x/mod/semver"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 const (
@@ -97,7 +97,7 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		g.FailureDetectionOption = optionMultiplier
 		g.FailureTimeout = time.Duration(setup.Int(optionMultiplier)) * time.Second
 	}
-	if installed.NeededHere(setup) {
+	if serverbinary.NeededHere(setup) {
 		_, err = server(setup)
 	}
 	return g, err

@@ -4,11 +4,11 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // FindServers implements driver.ServerFinder.
 func (consul) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
 	path, err := server(setup)
-	return []driver.InstalledServer{installed.Describe(ctx, "Consul", "version", path, err)}
+	return []driver.InstalledServer{serverbinary.Describe(ctx, "Consul", "version", path, err)}
 }

@@ -10,7 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 const (
@@ -57,7 +57,7 @@ func (doozer) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarante
 		}
 	}
 	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8046), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
-	if err == nil && installed.NeededHere(setup) {
+	if err == nil && serverbinary.NeededHere(setup) {
 		_, err = server(setup)
 	}
 	return g, err

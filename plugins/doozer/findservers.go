@@ -4,11 +4,11 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // FindServers implements driver.ServerFinder.
 func (doozer) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
 	path, err := server(setup)
-	return []driver.InstalledServer{installed.Describe(ctx, "doozerd", "-v", path, err)}
+	return []driver.InstalledServer{serverbinary.Describe(ctx, "doozerd", "-v", path, err)}
 }

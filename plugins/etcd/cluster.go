@@ -13,7 +13,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 var errProxy = errors.New("the endpoint is a proxy, such as etcd grpc-proxy, that hides the cluster")
@@ -96,7 +96,7 @@ func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {
 	}
 	defer client.Close()
 	root := s.setup.Root()
-	other, err := kubeshape.Scan{
+	other, err := kuberequest.Scan{
 		KV: pb.NewKVClient(client.ActiveConnection()), Setup: s.setup, First: "\x00", End: "\x00", // all keys
 		Own: []string{root + counterDirectory + "/", root + leaseDirectory + "/"},
 	}.FindsOtherKeys(ctx)

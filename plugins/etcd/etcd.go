@@ -16,8 +16,8 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -100,7 +100,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	if err != nil {
 		return g, err
 	}
-	if installed.NeededHere(setup) {
+	if serverbinary.NeededHere(setup) {
 		if _, err := setup.Server(name, "binary", commandServer); err != nil {
 			return g, err
 		}

@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // optionFlags is the family of options that are passed to the servers as flags.
@@ -59,7 +59,7 @@ func checkFlags(ctx context.Context, setup driver.Setup) error {
 			}
 		}
 	}
-	if !installed.NeededHere(setup) {
+	if !serverbinary.NeededHere(setup) {
 		return nil
 	}
 	command, err := setup.Server(name, "binary", commandServer)

@@ -13,7 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 const (
@@ -68,7 +68,7 @@ func (etcd) OpenLibraryClient(_ context.Context, setup driver.Setup) (driver.Lib
 		DialKeepAliveTime:    setup.Duration(optionKeepAlive),
 		DialKeepAliveTimeout: pingTimeout,
 		Logger:               zap.NewNop(),
-		DialOptions:          []grpc.DialOption{grpc.WithNoProxy(), kubeshape.ServerName(s.tls)},
+		DialOptions:          []grpc.DialOption{grpc.WithNoProxy(), kuberequest.ServerName(s.tls)},
 	})
 	if err != nil {
 		return nil, simplify(err)

@@ -6,7 +6,7 @@ import (
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // UseKubernetesRequests makes Get and Watch send the same requests as kube-apiserver.
@@ -16,7 +16,7 @@ func (s *session) UseKubernetesRequests() { s.kubernetes = true }
 // kube-apiserver. On such a cluster the sessions therefore coordinate through a key that
 // belongs to the run, and Clean removes that key.
 func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, error) {
-	key := kubeshape.CompactKey
+	key := kuberequest.CompactKey
 	if s.store.setup.External {
 		key = s.store.counter(prefix) + ":" + key
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // A watch with kube-apiserver's options survives scheduled compaction. The compaction
@@ -58,7 +58,7 @@ func TestKubernetesWatchAndCompaction(t *testing.T) {
 	}
 	_, err = s.client.Get(ctx, string(key), clientv3.WithRev(kept))
 	must(err)
-	if _, err := s.Get(ctx, []byte(kubeshape.CompactKey)); !errors.Is(err, driver.ErrNotFound) {
+	if _, err := s.Get(ctx, []byte(kuberequest.CompactKey)); !errors.Is(err, driver.ErrNotFound) {
 		t.Errorf("the cluster's own compaction key: %v", err)
 	}
 	must(opened.(driver.Cleaner).Clean(ctx, prefix))

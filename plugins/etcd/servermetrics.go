@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	c "github.com/benchctl/benchctl/plugins/internal/curated"
+	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
 // ServerMetrics returns the location of the /metrics page of each client endpoint. It

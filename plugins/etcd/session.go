@@ -10,14 +10,14 @@ import (
 	"google.golang.org/grpc/connectivity"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // session is one client. It calls the generated gRPC stubs instead of clientv3's wrappers.
 // The requests are the same, but they are never retried, so each latency covers exactly
 // one request, and the request structs can be reused.
 type session struct {
-	*kubeshape.Requests
+	*kuberequest.Requests
 
 	store      *store
 	connection *connection
@@ -54,14 +54,14 @@ func newHandle(s *store, l *connection) *session {
 		sequences: map[string]int64{},
 	}
 	opened.txn.init()
-	config := kubeshape.Config{
+	config := kuberequest.Config{
 		KV: opened.kv, Lease: pb.NewLeaseClient(l.client.ActiveConnection()), Leases: &s.leases,
 		Serializable: opened.get.Serializable, Begin: opened.begin, End: opened.end,
 	}
 	if s.setup.External {
 		config.LeaseID = opened.recordLease
 	}
-	opened.Requests = kubeshape.New(config)
+	opened.Requests = kuberequest.New(config)
 	return opened
 }
 

@@ -22,7 +22,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -43,7 +43,7 @@ type store struct {
 	connections    sharedconn.Pool[*connection]
 	gauges         []gauge     // one for each endpoint
 	polled         atomic.Bool // Space has been called
-	leases         kubeshape.Leases
+	leases         kuberequest.Leases
 	abandoned      abandonedLeases
 }
 
@@ -162,7 +162,7 @@ func (s *store) connect(ctx context.Context, index int) (*clientv3.Client, error
 }
 
 func (s *store) dial(ctx context.Context, index int, user, password string, more ...grpc.DialOption) (*clientv3.Client, error) {
-	more = append(more, kubeshape.ServerName(s.tls))
+	more = append(more, kuberequest.ServerName(s.tls))
 	client, err := clientv3.New(clientv3.Config{
 		Endpoints: s.from(index),
 		TLS:       s.tls,

@@ -10,7 +10,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -35,7 +35,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		return nil, err
 	}
 	if s.kubernetes {
-		go kubeshape.RequestProgress(ctx, s.client)
+		go kuberequest.RequestProgress(ctx, s.client)
 	}
 	events := make(chan driver.WatchEvent, watchBuffer)
 	go func() {
@@ -49,7 +49,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 // watchOptions returns the options of a prefix watch that starts at a revision.
 func (s *session) watchOptions(revision int64) []clientv3.OpOption {
 	if s.kubernetes {
-		return kubeshape.WatchOptions(revision)
+		return kuberequest.WatchOptions(revision)
 	}
 	return []clientv3.OpOption{clientv3.WithPrefix(), clientv3.WithRev(revision)}
 }

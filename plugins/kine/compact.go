@@ -11,7 +11,7 @@ import (
 	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 const (
@@ -60,7 +60,7 @@ func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, erro
 // belongs to the run, and the winner compacts up to that key's previous revision.
 func (s *session) tick(ctx context.Context, key []byte) (target, current int64, err error) {
 	if !s.store.setup.External {
-		return s.Tick(ctx, []byte(kubeshape.CompactKey))
+		return s.Tick(ctx, []byte(kuberequest.CompactKey))
 	}
 	previous := s.lastTick
 	switch s.lastTick, err = s.Update(ctx, key, nil, previous); {

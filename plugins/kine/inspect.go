@@ -9,7 +9,7 @@ import (
 	"google.golang.org/grpc"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // healthKey is a key that every kine server creates when it starts.
@@ -53,9 +53,9 @@ func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {
 }
 
 func holdsOtherKeys(ctx context.Context, kv pb.KVClient, setup driver.Setup) (bool, error) {
-	other, err := kubeshape.Scan{
+	other, err := kuberequest.Scan{
 		KV: kv, Setup: setup, First: firstKey, End: endOfKeys,
-		Own: []string{healthKey, kubeshape.CompactKey, setup.Root() + compactionDirectory + "/"},
+		Own: []string{healthKey, kuberequest.CompactKey, setup.Root() + compactionDirectory + "/"},
 	}.FindsOtherKeys(ctx)
 	if err != nil || other {
 		return other, err

@@ -13,7 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -93,7 +93,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 		if !sync {
 			g.Durability, g.Window = driver.DurableInterval, asynchronousCommitWindow
 		}
-		if _, err := findPostgres(setup); err != nil && installed.NeededHere(setup) {
+		if _, err := findPostgres(setup); err != nil && serverbinary.NeededHere(setup) {
 			return g, err
 		}
 	case sync:
@@ -101,7 +101,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 	default:
 		g.Durability = driver.DurableMemory // SQLite syncs its log only at checkpoints
 	}
-	if installed.NeededHere(setup) {
+	if serverbinary.NeededHere(setup) {
 		_, err = server(setup)
 	}
 	return g, err

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 func TestMain(m *testing.M) {
@@ -116,8 +116,8 @@ func TestCompactionOnExistingServer(t *testing.T) {
 	if left, err := sessions[0].List(t.Context(), []byte("/benchctl/")); len(left) > 0 || err != nil {
 		t.Errorf("keys after cleanup: %v, %v", left, err)
 	}
-	if _, err := sessions[0].Get(t.Context(), []byte(kubeshape.CompactKey)); !errors.Is(err, driver.ErrNotFound) {
-		t.Errorf("get %s: %v, want not found", kubeshape.CompactKey, err)
+	if _, err := sessions[0].Get(t.Context(), []byte(kuberequest.CompactKey)); !errors.Is(err, driver.ErrNotFound) {
+		t.Errorf("get %s: %v, want not found", kuberequest.CompactKey, err)
 	}
 }
 

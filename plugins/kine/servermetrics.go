@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
-	c "github.com/benchctl/benchctl/plugins/internal/curated"
+	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
 // servesMetrics reports whether the node has a metrics port, which also serves profiles.

@@ -18,13 +18,13 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // session is one client. It builds every operation from the requests of kube-apiserver,
 // because kine rejects all other transactions.
 type session struct {
-	*kubeshape.Requests
+	*kuberequest.Requests
 
 	store   *store
 	client  *clientv3.Client
@@ -56,7 +56,7 @@ func (s *store) newHandle(parent context.Context, client *clientv3.Client, relea
 	conn := client.ActiveConnection()
 	handle := &session{store: s, client: client, release: release, kv: pb.NewKVClient(conn), guard: driver.NewGuard(s.setup.Timeout, nil)}
 	handle.lifetime, handle.leave = context.WithCancel(parent)
-	handle.Requests = kubeshape.New(kubeshape.Config{
+	handle.Requests = kuberequest.New(kuberequest.Config{
 		KV: handle.kv, Lease: pb.NewLeaseClient(conn), Leases: &s.leases, Begin: handle.guard.Begin, End: handle.end,
 	})
 	return handle

@@ -21,7 +21,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
@@ -32,7 +32,7 @@ type store struct {
 	setup       driver.Setup
 	endpoints   []string // URLs including the scheme
 	tls         *tls.Config
-	leases      kubeshape.Leases
+	leases      kuberequest.Leases
 	connections sharedconn.Pool[*session]
 
 	mu        sync.Mutex
@@ -101,7 +101,7 @@ func (s *store) dial(ctx context.Context, index int) (*clientv3.Client, error) {
 				Backoff:           backoff.Config{BaseDelay: driver.ReconnectPause, Multiplier: 1, MaxDelay: driver.ReconnectPause},
 				MinConnectTimeout: 2 * time.Second,
 			}),
-			grpc.WithNoProxy(), grpc.WithContextDialer(dialSocket), kubeshape.ServerName(s.tls),
+			grpc.WithNoProxy(), grpc.WithContextDialer(dialSocket), kuberequest.ServerName(s.tls),
 			grpc.WithDisableServiceConfig(), grpc.WithDefaultServiceConfig(`{"loadBalancingPolicy": "pick_first"}`),
 			grpc.WithDefaultCallOptions(grpc.MaxCallRecvMsgSize(math.MaxInt32)),
 			grpc.WithInitialWindowSize(window), grpc.WithInitialConnWindowSize(window),

@@ -9,7 +9,7 @@ import (
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/kubeshape"
+	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 )
 
 // watchBuffer is the capacity of a watch's event channel.
@@ -28,7 +28,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 
 	// clientv3 blocks until the server has created the watch.
 	timeout := time.AfterFunc(s.store.setup.Timeout, cancel)
-	responses := s.client.Watch(ctx, string(prefix), append(kubeshape.WatchOptions(now.Header.Revision+1), clientv3.WithCreatedNotify())...)
+	responses := s.client.Watch(ctx, string(prefix), append(kuberequest.WatchOptions(now.Header.Revision+1), clientv3.WithCreatedNotify())...)
 	switch first, open := <-responses; {
 	case !timeout.Stop():
 		err = driver.ErrTimeout
@@ -44,7 +44,7 @@ func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.Watch
 		return nil, err
 	}
 	events := make(chan driver.WatchEvent, watchBuffer)
-	go kubeshape.RequestProgress(ctx, s.client)
+	go kuberequest.RequestProgress(ctx, s.client)
 	go func(prefix string) {
 		defer close(events)
 		defer stop()
@@ -87,6 +87,6 @@ func (s *session) forward(ctx context.Context, prefix string, seen int64, respon
 			return
 		case <-time.After(driver.ReconnectPause):
 		}
-		responses = s.client.Watch(ctx, prefix, kubeshape.WatchOptions(seen+1)...)
+		responses = s.client.Watch(ctx, prefix, kuberequest.WatchOptions(seen+1)...)
 	}
 }

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // FindServers implements driver.ServerFinder.
@@ -13,5 +13,5 @@ func (natsDriver) FindServers(ctx context.Context, setup driver.Setup) []driver.
 		return nil // the server is bundled
 	}
 	path, err := setup.Installed(name, "binary", "")
-	return []driver.InstalledServer{installed.Describe(ctx, "nats-server", "--version", path, err)}
+	return []driver.InstalledServer{serverbinary.Describe(ctx, "nats-server", "--version", path, err)}
 }

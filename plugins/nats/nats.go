@@ -17,8 +17,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -87,7 +87,7 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 			return g, fmt.Errorf("invalid nats.sync-interval %q: want \"always\" or a duration such as 2m", interval)
 		}
 	}
-	if installed.NeededHere(setup) {
+	if serverbinary.NeededHere(setup) {
 		_, err = setup.Server(name, "binary", commandServer)
 	}
 	if !setup.External {

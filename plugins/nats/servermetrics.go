@@ -5,7 +5,7 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
-	c "github.com/benchctl/benchctl/plugins/internal/curated"
+	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
 // ServerMetrics returns the location of /varz on the monitoring port of each deployed

@@ -4,7 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	c "github.com/benchctl/benchctl/plugins/internal/curated"
+	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
 // portMetrics is the index of the metrics port among a node's ports, if the node has a

@@ -5,13 +5,13 @@ import (
 	"path/filepath"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // FindServers implements driver.ServerFinder.
 func (redis) FindServers(ctx context.Context, setup driver.Setup) []driver.InstalledServer {
 	path, err := server(setup)
-	found := installed.Describe(ctx, "Redis", "--version", path, err)
+	found := serverbinary.Describe(ctx, "Redis", "--version", path, err)
 	if found.Version != "" && filepath.Base(path) == "valkey-server" {
 		found.Version += " (Valkey)"
 	}

@@ -15,7 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -73,7 +73,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 			servers = replicaSet{online: int64(replicas), uncounted: true}
 			g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers fsync their logs: %v", err))
 		}
-	} else if _, err := server(setup); err != nil && installed.NeededHere(setup) {
+	} else if _, err := server(setup); err != nil && serverbinary.NeededHere(setup) {
 		return g, err
 	}
 	servers.declareWrites(setup, &g)

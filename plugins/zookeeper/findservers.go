@@ -12,7 +12,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 )
 
 // FindServers implements driver.ServerFinder.
@@ -30,7 +30,7 @@ func (zookeeper) FindServers(ctx context.Context, setup driver.Setup) []driver.I
 
 func describeJava(ctx context.Context) driver.InstalledServer {
 	java, err := findJava()
-	return installed.Describe(ctx, "Java", "-fullversion", java, err) // unlike -version, it starts no JVM
+	return serverbinary.Describe(ctx, "Java", "-fullversion", java, err) // unlike -version, it starts no JVM
 }
 
 // javaNotes returns a note with the Java version of deployed servers. It is not a part of the

@@ -5,7 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	c "github.com/benchctl/benchctl/plugins/internal/curated"
+	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
 // ServerMetrics returns an mntr request for each endpoint.

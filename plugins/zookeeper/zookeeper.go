@@ -14,7 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	"github.com/benchctl/benchctl/plugins/internal/installed"
+	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -110,7 +110,7 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 			return g, fmt.Errorf("zookeeper.%s should be whole milliseconds and at most %v", option, maxDuration)
 		}
 	}
-	if installed.NeededHere(setup) {
+	if serverbinary.NeededHere(setup) {
 		if _, _, err := findInstallation(setup); err != nil {
 			return g, err
 		}

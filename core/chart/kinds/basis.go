@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/basis"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -77,7 +77,7 @@ func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison
 func (k Kind) spansComparisons(l *comparison.Workload) bool {
 	switch k.Name {
 	case "grid":
-		return !slices.ContainsFunc(l.Keys, basis.IsCondition) && !slices.Contains(l.Current().Keys, versionKey)
+		return !slices.ContainsFunc(l.Keys, runchoice.IsCondition) && !slices.Contains(l.Current().Keys, versionKey)
 	case "throughput", "answers":
 		published := 0
 		for _, r := range l.Runs {

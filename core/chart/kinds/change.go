@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -24,7 +24,7 @@ type beforeAndAfter struct {
 	*briefing
 	rows    setupRows
 	judged  *comparison.Differences
-	changed []contrast.Row
+	changed []setupdiff.Row
 	store   string // for a reader
 }
 
@@ -58,7 +58,7 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &beforeAndAfter{b, rows, d, contrast.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
+	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
 }
 
 // withEarlierBaseline swaps two sides if they are a store's two variants, and the later one is the baseline.
@@ -150,7 +150,7 @@ func (c *beforeAndAfter) cellOf(of workload.Figure, part comparison.Part) (compa
 func (c *beforeAndAfter) describeChanges() string {
 	var clauses []string
 	for _, row := range c.changed {
-		if row.Kind != contrast.Label || !slices.Contains(c.judged.By, row.Key) {
+		if row.Kind != setupdiff.Label || !slices.Contains(c.judged.By, row.Key) {
 			clauses = append(clauses, row.Describe(c.store))
 		}
 	}
@@ -167,11 +167,11 @@ func (c *beforeAndAfter) causes() (names []string) {
 		name := strings.TrimPrefix(selection.Short(row.Key), "flag.")
 		setting := name + "=" + row.Values[1]
 		switch row.Kind {
-		case contrast.Label:
+		case setupdiff.Label:
 			labels = append(labels, setting)
-		case contrast.Version:
+		case setupdiff.Version:
 			settings = append(settings, "version "+row.Values[1])
-		case contrast.Plugin:
+		case setupdiff.Plugin:
 		default:
 			settings = append(settings, setting)
 		}

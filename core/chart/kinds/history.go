@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
@@ -129,7 +129,7 @@ func stateNoHistory(l *comparison.Workload, series []*comparison.HistorySeries) 
 	case selection.Varies(l.Runs, "experiment"):
 		return "No setup was measured twice, so there is no history", repeat("a command")
 	case ofComparisonSuite(l):
-		return "One execution is no history", repeat("`" + rerun.Comparison(selection.ValuesOf(l.Runs, "store")) + "`")
+		return "One execution is no history", repeat("`" + nextcommand.Comparison(selection.ValuesOf(l.Runs, "store")) + "`")
 	case l.Runs[0].Origin != nil:
 		return "One import is no history", "To add a point, import the results of another day."
 	}

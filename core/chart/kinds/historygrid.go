@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/track"
+	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
 // The limits of one part of a grid.
@@ -42,13 +42,13 @@ func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.F
 	if len(trends.Groups) == 0 {
 		return drawSeries(l, h, o) // which says why there is no value
 	}
-	axis := track.AxisOf(h, "", trends.Series)
+	axis := timeseries.AxisOf(h, "", trends.Series)
 	axis.NameShortly()
 	day := axis.OmitSharedDay()
 	v := &gridView{newHistoryChart(l, axis, severalStores(trends.Series)), h, trends}
 	for _, group := range trends.Groups {
 		for _, line := range group {
-			v.entry(track.SeriesOfTrend(line))
+			v.entry(timeseries.SeriesOfTrend(line))
 		}
 	}
 	for _, group := range trends.Groups {
@@ -92,7 +92,7 @@ func divideGroup(group trend.Group) (parts []trend.Group) {
 	var names []string
 	numbers := map[[3]int]int{}
 	for _, line := range group {
-		name := track.SeriesOfTrend(line).Name()
+		name := timeseries.SeriesOfTrend(line).Name()
 		names = appendOnce(names, name)
 		key := [3]int{slices.Index(nodes, line.Nodes) / rows, slices.Index(threads, line.Threads) / columns, slices.Index(names, name) / mostHistoryLines}
 		if _, known := numbers[key]; !known {
@@ -114,9 +114,9 @@ func (v *gridView) addPart(part trend.Group) {
 	}
 	shows = phrase.JoinNames(shows, first.Settings)
 	t := chart.Trellis{Set: format.Integer(len(v.Trellises))}
-	var tracks []*track.Track
+	var tracks []*timeseries.Track
 	for _, line := range part {
-		tracks = append(tracks, track.OfTrend(v.axis, line, v.trends.Doubtful))
+		tracks = append(tracks, timeseries.OfTrend(v.axis, line, v.trends.Doubtful))
 	}
 	var marks []chart.Mark
 	marks, t.Key = v.letter(tracks)
@@ -145,8 +145,8 @@ func (v *gridView) addPart(part trend.Group) {
 }
 
 // gridPanel draws those of a part's lines that have a setup, and reports whether there are any.
-func (v *gridView) gridPanel(part trend.Group, tracks []*track.Track, setup overtime.Setup) (chart.Panel, bool) {
-	var own []*track.Track
+func (v *gridView) gridPanel(part trend.Group, tracks []*timeseries.Track, setup overtime.Setup) (chart.Panel, bool) {
+	var own []*timeseries.Track
 	var findings []string
 	for i, line := range part {
 		if line.Setup != setup {
@@ -168,12 +168,12 @@ func (v *gridView) gridPanel(part trend.Group, tracks []*track.Track, setup over
 
 // letter returns the marks of some tracks' events, and their key. Each event is named once, on the first date at which a
 // track has it, and the events of a date share a letter.
-func (v *gridView) letter(tracks []*track.Track) (marks []chart.Mark, key []chart.Footnote) {
+func (v *gridView) letter(tracks []*timeseries.Track) (marks []chart.Mark, key []chart.Footnote) {
 	const mostNames = 3
 	events := v.eventsOf(tracks)
-	slices.SortStableFunc(events, func(a, b track.Event) int { return a.Place - b.Place })
+	slices.SortStableFunc(events, func(a, b timeseries.Event) int { return a.Place - b.Place })
 	firstOfDate := map[string]int{}
-	named := map[track.Event]int{}
+	named := map[timeseries.Event]int{}
 	for i, e := range events {
 		date := v.history.Date(v.axis.Places[e.Place].First)
 		if _, known := firstOfDate[date]; !known {
@@ -183,7 +183,7 @@ func (v *gridView) letter(tracks []*track.Track) (marks []chart.Mark, key []char
 		if e.Occurrence == 0 {
 			continue
 		}
-		same := track.Event{Text: e.Text, Occurrence: e.Occurrence}
+		same := timeseries.Event{Text: e.Text, Occurrence: e.Occurrence}
 		if _, known := named[same]; !known {
 			named[same] = events[i].Place
 		}
@@ -193,11 +193,11 @@ func (v *gridView) letter(tracks []*track.Track) (marks []chart.Mark, key []char
 	marked, notches := v.markers(events, mostLettered)
 	var rules chart.Rules
 	for i, m := range marked {
-		if slices.ContainsFunc(m.events, func(e track.Event) bool { return e.Key == track.NoteKey }) {
-			m.events = slices.DeleteFunc(m.events, func(e track.Event) bool { return e.Key == track.UnexplainedKey })
+		if slices.ContainsFunc(m.events, func(e timeseries.Event) bool { return e.Key == timeseries.NoteKey }) {
+			m.events = slices.DeleteFunc(m.events, func(e timeseries.Event) bool { return e.Key == timeseries.UnexplainedKey })
 		}
-		names := m.names(mostNames, func(e track.Event) string {
-			if e.Key == track.NoteKey {
+		names := m.names(mostNames, func(e timeseries.Event) string {
+			if e.Key == timeseries.NoteKey {
 				return e.Text
 			}
 			return rename(e.Text)

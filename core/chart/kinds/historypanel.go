@@ -15,14 +15,14 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
-	"github.com/benchctl/benchctl/internal/views/track"
+	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
 // historyChart builds every chart over time. A form only decides which tracks share a panel, and writes the titles.
 type historyChart struct {
 	chart.Figure // its Series must be complete before the first panel is drawn
 	load         *comparison.Workload
-	axis         *track.Axis
+	axis         *timeseries.Axis
 
 	hollow, levels, rings bool     // which marks were drawn
 	notched               []string // the keys of unlabelled events
@@ -43,7 +43,7 @@ var (
 )
 
 // newHistoryChart keeps only the workload's caveats that apply to its history.
-func newHistoryChart(l *comparison.Workload, axis *track.Axis, severalStores bool) *historyChart {
+func newHistoryChart(l *comparison.Workload, axis *timeseries.Axis, severalStores bool) *historyChart {
 	kept := *l
 	kept.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
 		return slices.Contains(ofPooledRuns, c.Code) || !severalStores && slices.Contains(ofUnequalStores, c.Code)
@@ -64,7 +64,7 @@ func (b *historyChart) entry(s chart.Series) int {
 }
 
 // panel returns a panel without marks, and the values of some tracks at some places of the axis.
-func (b *historyChart) panel(tracks []*track.Track, places []int, unit metric.Unit) (chart.Panel, chart.Lines, chart.Levels) {
+func (b *historyChart) panel(tracks []*timeseries.Track, places []int, unit metric.Unit) (chart.Panel, chart.Lines, chart.Levels) {
 	var lines chart.Lines
 	for range b.Series {
 		lines.Estimates = append(lines.Estimates, make([]stats.Estimate, len(places)))
@@ -107,7 +107,7 @@ func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
 }
 
 // eventsOf returns the events of some tracks, and the notes of their experiments.
-func (b *historyChart) eventsOf(tracks []*track.Track) (events []track.Event) {
+func (b *historyChart) eventsOf(tracks []*timeseries.Track) (events []timeseries.Event) {
 	first := map[int64]int{}
 	for _, t := range tracks {
 		events = append(events, t.Events...)
@@ -119,7 +119,7 @@ func (b *historyChart) eventsOf(tracks []*track.Track) (events []track.Event) {
 		}
 	}
 	for _, id := range slices.Sorted(maps.Keys(first)) {
-		e := track.EventOfNote(first[id], b.load.Details.Notes[id])
+		e := timeseries.EventOfNote(first[id], b.load.Details.Notes[id])
 		events = append(events, e)
 		b.Caption = appendOnce(b.Caption, b.axis.Places[e.Place].Name+": "+e.Text)
 	}
@@ -129,12 +129,12 @@ func (b *historyChart) eventsOf(tracks []*track.Track) (events []track.Event) {
 // marker is the events at one place.
 type marker struct {
 	place, rank int
-	events      []track.Event
+	events      []timeseries.Event
 }
 
 // markers returns the most important places of some events in time order, and notches for the others.
 // Routine events are marked only if they coincide with a change.
-func (b *historyChart) markers(events []track.Event, most int) (marked []marker, notches chart.Notches) {
+func (b *historyChart) markers(events []timeseries.Event, most int) (marked []marker, notches chart.Notches) {
 	byPlace := map[int]marker{}
 	for _, e := range events {
 		m, seen := byPlace[e.Place]
@@ -145,9 +145,9 @@ func (b *historyChart) markers(events []track.Event, most int) (marked []marker,
 	}
 	// Of equally important events, the newest are labelled.
 	ranked := slices.SortedFunc(maps.Values(byPlace), func(a, b marker) int { return cmp.Or(cmp.Compare(a.rank, b.rank), b.place-a.place) })
-	unlabelled := track.RankRoutine
-	if len(ranked) > most && ranked[most].rank < track.RankRoutine { // an arbitrary few would look important
-		unlabelled = track.RankRare
+	unlabelled := timeseries.RankRoutine
+	if len(ranked) > most && ranked[most].rank < timeseries.RankRoutine { // an arbitrary few would look important
+		unlabelled = timeseries.RankRare
 	}
 	for i, m := range ranked {
 		if i < most && m.rank < unlabelled {
@@ -165,11 +165,11 @@ func (b *historyChart) markers(events []track.Event, most int) (marked []marker,
 }
 
 // names words the rare events of a marker or, if there are none, its routine events. It never omits a note.
-func (m marker) names(most int, word func(track.Event) string) []string {
-	rare := slices.ContainsFunc(m.events, func(e track.Event) bool { return !e.Routine && e.Key != track.NoteKey && word(e) != "" })
+func (m marker) names(most int, word func(timeseries.Event) string) []string {
+	rare := slices.ContainsFunc(m.events, func(e timeseries.Event) bool { return !e.Routine && e.Key != timeseries.NoteKey && word(e) != "" })
 	var texts, notes []string
 	for _, e := range m.events {
-		if e.Key == track.NoteKey {
+		if e.Key == timeseries.NoteKey {
 			notes = append(notes, word(e))
 		} else if e.Routine != rare && word(e) != "" {
 			texts = appendOnce(texts, word(e))
@@ -185,11 +185,11 @@ func (m marker) names(most int, word func(track.Event) string) []string {
 const mostLabelled = 4
 
 // labelledRules returns the marks of some events, for a panel that names them itself.
-func (b *historyChart) labelledRules(events []track.Event) (rules chart.Rules, notches chart.Notches) {
+func (b *historyChart) labelledRules(events []timeseries.Event) (rules chart.Rules, notches chart.Notches) {
 	const mostNames = 3
 	marked, notches := b.markers(events, mostLabelled)
 	for _, m := range marked {
-		names := m.names(mostNames, func(e track.Event) string { return e.Label })
+		names := m.names(mostNames, func(e timeseries.Event) string { return e.Label })
 		rules.X = append(rules.X, chart.Rule{At: b.axis.X(m.place), Label: strings.Join(names, ", ")})
 	}
 	return rules, notches

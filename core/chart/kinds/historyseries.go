@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/views/track"
+	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
 // The limits of a history chart.
@@ -41,7 +41,7 @@ type historyView struct {
 	legend []chart.Series
 	panels []string // titles
 	slots  map[*comparison.HistorySeries]historySlot
-	axis   *track.Axis
+	axis   *timeseries.Axis
 }
 
 // historySlot is the panel and the legend entry of a series.
@@ -81,7 +81,7 @@ func historyViewOf(l *comparison.Workload, h *comparison.History, o Options) (*h
 		first := v.subjects[0].Metric.Name
 		v.subjects = slices.DeleteFunc(v.subjects, func(s *comparison.HistoryLine) bool { return s.Metric.Name != first })
 	}
-	v.axis = track.AxisOf(h, key, v.shown)
+	v.axis = timeseries.AxisOf(h, key, v.shown)
 	return v, nil
 }
 

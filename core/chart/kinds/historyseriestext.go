@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/track"
+	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
 // drawSeries draws the series of the workload l that changed.
@@ -66,11 +66,11 @@ func (v *historyView) row(b *historyChart, subject *comparison.HistoryLine) (row
 				pooled[v.entry(s)] = append(pooled[v.entry(s)], s.Lines[i])
 			}
 		}
-		var tracks []*track.Track
+		var tracks []*timeseries.Track
 		for i, lines := range pooled {
-			tracks = append(tracks, track.OfLines(v.axis, v.legend[i], slices.Concat(v.changes, v.Changes), lines...))
+			tracks = append(tracks, timeseries.OfLines(v.axis, v.legend[i], slices.Concat(v.changes, v.Changes), lines...))
 		}
-		p, lines, levels := b.panel(tracks, track.PlacesOf(tracks), metric.Unit(subject.Metric.Unit))
+		p, lines, levels := b.panel(tracks, timeseries.PlacesOf(tracks), metric.Unit(subject.Metric.Unit))
 		if !anyOf(lines.Estimates) {
 			continue
 		}

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/track"
+	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
 // tableView arranges a table of experiments by store or by threads.
@@ -26,7 +26,7 @@ type tableView struct {
 
 // drawTable draws a table of experiments. `l` has only the table's runs.
 func drawTable(c *comparison.Comparison, l *comparison.Workload, t *overtime.Table, o Options) chart.Figure {
-	v := &tableView{historyChart: newHistoryChart(l, track.AxisOfTable(t), len(t.Sides) > 1), stores: t.StoresOfSides()}
+	v := &tableView{historyChart: newHistoryChart(l, timeseries.AxisOfTable(t), len(t.Sides) > 1), stores: t.StoresOfSides()}
 	v.table, v.metric = t.AtHeadline()
 	claim, conditions := v.table.SlideTexts()
 	v.Title = slideTitle(l, claim, historyQuestion)
@@ -60,15 +60,15 @@ func drawTable(c *comparison.Comparison, l *comparison.Workload, t *overtime.Tab
 }
 
 // value returns the track of a side's own values.
-func (v *tableView) value(s chart.Series, setup overtime.Setup, op overtime.Operation, side string) *track.Track {
-	return track.OfRows(s, v.table.Rows, func(row overtime.Row) stats.Estimate {
-		return track.WithoutInterval(row.Case(setup, op).Estimate(side, v.metric))
+func (v *tableView) value(s chart.Series, setup overtime.Setup, op overtime.Operation, side string) *timeseries.Track {
+	return timeseries.OfRows(s, v.table.Rows, func(row overtime.Row) stats.Estimate {
+		return timeseries.WithoutInterval(row.Case(setup, op).Estimate(side, v.metric))
 	})
 }
 
 // lead returns the track of the reference's lead over a rival.
-func (v *tableView) lead(s chart.Series, setup overtime.Setup, op overtime.Operation, rival string) *track.Track {
-	t := track.OfRows(s, v.table.Rows, func(row overtime.Row) stats.Estimate {
+func (v *tableView) lead(s chart.Series, setup overtime.Setup, op overtime.Operation, rival string) *timeseries.Track {
+	t := timeseries.OfRows(s, v.table.Rows, func(row overtime.Row) stats.Estimate {
 		return row.Case(setup, op).LeadEstimate(v.table.Reference, rival)
 	})
 	for place, p := range t.Points {
@@ -79,10 +79,10 @@ func (v *tableView) lead(s chart.Series, setup overtime.Setup, op overtime.Opera
 }
 
 // valuePanel draws some tracks. A row without a value leaves a gap, and only the first row of panels names the events.
-func (v *tableView) valuePanel(op overtime.Operation, tracks []*track.Track, first bool) chart.Panel {
+func (v *tableView) valuePanel(op overtime.Operation, tracks []*timeseries.Track, first bool) chart.Panel {
 	p, lines, _ := v.panel(tracks, v.axis.All(), v.table.Metric.Unit)
 	p.Title = capital(overtime.ValueHeading(v.table.Metric, op))
-	rules, notches := v.labelledRules(append(track.EventsOfTable(&v.table), v.eventsOf(tracks)...))
+	rules, notches := v.labelledRules(append(timeseries.EventsOfTable(&v.table), v.eventsOf(tracks)...))
 	p.Marks = []chart.Mark{lines, rules, notches}
 	if !first {
 		p.Marks = p.Marks[:2]
@@ -94,7 +94,7 @@ func (v *tableView) valuePanel(op overtime.Operation, tracks []*track.Track, fir
 }
 
 // leadPanel is like valuePanel, for leads over one rival, or over several if `rival` is empty.
-func (v *tableView) leadPanel(op overtime.Operation, tracks []*track.Track, first bool, rival string) chart.Panel {
+func (v *tableView) leadPanel(op overtime.Operation, tracks []*timeseries.Track, first bool, rival string) chart.Panel {
 	const mostWhiskers = 30
 	reference := storename.Label(v.table.Reference)
 	parity := chart.Parity{Above: reference + " ahead", Below: storename.Label(rival) + " ahead"}
@@ -132,7 +132,7 @@ func (v *tableView) arrangeByStore(withLeads bool) {
 	}
 	var leadPanels, valuePanels []chart.Panel
 	for _, op := range t.Operations {
-		var leads, values []*track.Track
+		var leads, values []*timeseries.Track
 		for _, side := range t.Sides {
 			values = append(values, v.value(v.seriesOf(side), t.Setup, op, side))
 		}
@@ -182,7 +182,7 @@ func (v *tableView) arrangeByThreads() {
 		for i, op := range t.Operations {
 			var panels []chart.Panel
 			for _, column := range columns {
-				var tracks []*track.Track
+				var tracks []*timeseries.Track
 				for _, n := range threads {
 					tracks = append(tracks, trackOf(seriesOf(side, n), overtime.Setup{Nodes: column.Nodes, Threads: n, Settings: column.Settings}, op, side))
 				}

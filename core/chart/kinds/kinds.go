@@ -24,7 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Kind is a kind of chart.
@@ -436,9 +436,9 @@ func legend(l *comparison.Workload) []chart.Series {
 func words(keys, values []string) []string {
 	words := make([]string, len(keys))
 	for i := range keys {
-		if keys[i] == sharing.Key && values[i] != sharing.None {
-			words[i] = sharing.Describe(values[i])
-		} else if !sharing.Implied(keys, values, i) {
+		if keys[i] == transport.SharingKey && values[i] != transport.NoSharing {
+			words[i] = transport.DescribeSharing(values[i])
+		} else if !transport.OmitsSharing(keys, values, i) {
 			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
 		}
 	}

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -40,13 +40,13 @@ func mainSeries(l *comparison.Workload) []*comparison.Series {
 	})
 }
 
-func mainSize(runs []*comparison.Run) design.Size {
-	var sizes []design.Size
+func mainSize(runs []*comparison.Run) experimentplan.Size {
+	var sizes []experimentplan.Size
 	for _, g := range selection.GroupBy(runs, "nodes", "threads") {
 		stores := len(selection.ValuesOf(g.Rows, "store"))
-		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: stores})
+		sizes = append(sizes, experimentplan.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: stores})
 	}
-	return slices.MinFunc(sizes, design.MainFirst)
+	return slices.MinFunc(sizes, experimentplan.MainFirst)
 }
 
 // ofMainSize narrows the brief form of a sizing's chart to the clusters of the main size.

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // setupRows arranges a workload's series as rows of bars, with a row for each setup and a bar for each store.
@@ -97,8 +97,8 @@ func (rows setupRows) has(row int, series []*comparison.Series) bool {
 // nameRow names a setup. Among few keys, separate connections are named too, so that all names have the same parts.
 func nameRow(keys, values []string) string {
 	names := words(keys, values)
-	i := slices.Index(keys, sharing.Key)
-	if i >= 0 && values[i] == sharing.None && len(keys) <= 2 {
+	i := slices.Index(keys, transport.SharingKey)
+	if i >= 0 && values[i] == transport.NoSharing && len(keys) <= 2 {
 		names[i] = "separate connections"
 	}
 	return joinWords(names...)

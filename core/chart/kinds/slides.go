@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // Slide is one of the charts that summarize a comparison of setups.
@@ -49,7 +49,9 @@ func SlidesOf(l *comparison.Workload) []Slide {
 }
 
 func ofComparisonSuite(l *comparison.Workload) bool {
-	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return strings.HasPrefix(r.Labels["suite"], rerun.ComparisonSuite+"@") })
+	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
+	})
 }
 
 // ErrBrief marks errors for runs that lack the comparison of a brief chart.

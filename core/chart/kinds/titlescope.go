@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // titles returns the claims that a figure may make, the best first: those about all drawn setups, and
@@ -53,7 +53,7 @@ func describeScope(drawn, titled *comparison.Workload, withoutConnections bool) 
 	left := slices.Clone(drawn.Series)
 	countsFirst := slices.Concat([]string{"nodes", "threads"}, drawn.Keys)
 	for _, key := range countsFirst {
-		if key == "store" || key == sharing.Key && withoutConnections || !slices.Contains(drawn.Keys, key) || variesInAStore(titled.Runs, key) {
+		if key == "store" || key == transport.SharingKey && withoutConnections || !slices.Contains(drawn.Keys, key) || variesInAStore(titled.Runs, key) {
 			continue
 		}
 		values := selection.ValuesOf(titled.Runs, key)

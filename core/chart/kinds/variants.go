@@ -10,9 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/contrast"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 const (
@@ -33,7 +33,7 @@ type runGroup = selection.Group[*comparison.Run]
 func variantsOf(l *comparison.Workload, keys []string) (v variants) {
 	count := func(keys ...string) int { return len(selection.GroupBy(l.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
-		return condition.IsAxis(key) || key == sharing.Key || !slices.Contains(keys, key)
+		return condition.IsAxis(key) || key == transport.SharingKey || !slices.Contains(keys, key)
 	}
 	loads := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !isLoad(key) })
 	for _, prefix := range []string{selection.LabelPrefix, versionKey, selection.OptionPrefix, selection.EnvPrefix} {
@@ -90,7 +90,7 @@ func inMeasuredOrder(groups []runGroup) []runGroup {
 // determine reports whether there are variants, and each has one value of a key that is not the load.
 func (v variants) determine(key string) bool {
 	varies := func(g runGroup) bool { return selection.Varies(g.Rows, key) }
-	return len(v.all) > 0 && !condition.IsAxis(key) && key != sharing.Key && !slices.ContainsFunc(v.all, varies)
+	return len(v.all) > 0 && !condition.IsAxis(key) && key != transport.SharingKey && !slices.ContainsFunc(v.all, varies)
 }
 
 // index returns the position of a run's variant, or -1 if there are none.
@@ -184,9 +184,9 @@ func (v variants) describeUnnamed(l *comparison.Workload, store string) (clauses
 		}
 	}
 	var keys []string
-	for _, row := range contrast.Between(sides...) {
+	for _, row := range setupdiff.Between(sides...) {
 		inName := slices.Contains(l.Keys, row.Key) && !slices.Contains(v.implied, row.Key)
-		if !inName && v.determine(row.Key) && row.Kind != contrast.Plugin {
+		if !inName && v.determine(row.Key) && row.Kind != setupdiff.Plugin {
 			keys = append(keys, row.Key)
 		}
 	}

@@ -17,7 +17,7 @@ import (
 
 	"github.com/hashicorp/yamux"
 
-	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
@@ -92,8 +92,8 @@ func (c *cache) take(p program, call io.ReadWriter) error {
 	if err := os.MkdirAll(c.directory, 0o700); err != nil {
 		return err
 	}
-	owned.Sweep(c.directory)
-	directory, err := owned.MakeWithoutNote(c.directory, "program")
+	tempdir.Sweep(c.directory)
+	directory, err := tempdir.MakeWithoutNote(c.directory, "program")
 	if err != nil {
 		return err
 	}

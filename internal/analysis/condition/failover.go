@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -33,7 +33,7 @@ func StateFailoverOfReview(r *comparison.Review) string {
 }
 
 func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) {
-	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !bundled.NoFailover(r.Run, r.Setup, r.Guarantees) })
+	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !provenance.NoFailover(r.Run, r.Setup, r.Guarantees) })
 	for _, store := range selection.ValuesOf(declared, "store") {
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}

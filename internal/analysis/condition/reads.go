@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 // hasReads reports whether the read mode matters to a workload's results.
@@ -21,19 +21,19 @@ func hasReads(l *comparison.Workload) bool {
 
 // readModeOf returns the adjective for a run's reads. Sequential reads go by the node that answers, if it is known.
 func readModeOf(r *comparison.Run) string {
-	return cmp.Or(string(bundled.SequentialReads(r.Run, r.Guarantees)), string(r.Guarantees.Reads))
+	return cmp.Or(string(provenance.SequentialReads(r.Run, r.Guarantees)), string(r.Guarantees.Reads))
 }
 
-var readClauses = map[bundled.ReadPath]string{
-	bundled.LocalReads:  "local reads can be stale",
-	bundled.LeaderReads: "the leader answers sequential reads",
-	bundled.SyncedReads: "reads follow a sync",
+var readClauses = map[provenance.ReadPath]string{
+	provenance.LocalReads:  "local reads can be stale",
+	provenance.LeaderReads: "the leader answers sequential reads",
+	provenance.SyncedReads: "reads follow a sync",
 }
 
 func describeReads(runs []*comparison.Run) string {
 	modes := Distinct(runs, readModeOf)
-	if len(modes) == 1 && readClauses[bundled.ReadPath(modes[0])] != "" {
-		return readClauses[bundled.ReadPath(modes[0])]
+	if len(modes) == 1 && readClauses[provenance.ReadPath(modes[0])] != "" {
+		return readClauses[provenance.ReadPath(modes[0])]
 	}
 	for i, mode := range modes {
 		switch mode {

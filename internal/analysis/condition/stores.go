@@ -10,14 +10,14 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/contrast"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/sharing"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // This file words the facts about one store's runs.
@@ -61,7 +61,7 @@ func givenOptions(l *comparison.Workload, runs, others []*comparison.Run) []stri
 		}
 	}
 	return slices.DeleteFunc(names, func(name string) bool {
-		return name == driver.OptionConnections && selection.Varies(runs, sharing.Key) // it names the rows
+		return name == driver.OptionConnections && selection.Varies(runs, transport.SharingKey) // it names the rows
 	})
 }
 
@@ -95,7 +95,7 @@ func optionsThatDiffer(r *comparison.Run, others []*comparison.Run) (names []str
 			continue
 		}
 		seen[other.Setup] = true
-		for _, row := range contrast.Between([]*comparison.Run{r}, []*comparison.Run{other}) {
+		for _, row := range setupdiff.Between([]*comparison.Run{r}, []*comparison.Run{other}) {
 			name, isOption := strings.CutPrefix(row.Key, selection.OptionPrefix)
 			_, known := other.Setup.Options[name]
 			if isOption && known {
@@ -209,9 +209,9 @@ func describeClients(runs []*comparison.Run) string {
 
 // commonSharing names the shared connections if all runs have the same, or returns "".
 func commonSharing(runs []*comparison.Run) string {
-	count := runs[0].Value(sharing.Key)
-	shared := count != sharing.None && runs[0].Guarantees.SharedConnections > 0
-	return phrase.If(shared && !selection.Varies(runs, sharing.Key), sharing.Describe(count))
+	count := runs[0].Value(transport.SharingKey)
+	shared := count != transport.NoSharing && runs[0].Guarantees.SharedConnections > 0
+	return phrase.If(shared && !selection.Varies(runs, transport.SharingKey), transport.DescribeSharing(count))
 }
 
 // NameSeries names a series by the keys of its workload, except for some that the slide states elsewhere.
@@ -220,8 +220,8 @@ func NameSeries(l *comparison.Workload, s *comparison.Series, omitted ...string)
 	for i, key := range l.Keys {
 		switch {
 		case slices.Contains(omitted, key):
-		case key == sharing.Key:
-			words = append(words, phrase.If(s.Values[i] != sharing.None, sharing.Describe(s.Values[i])))
+		case key == transport.SharingKey:
+			words = append(words, phrase.If(s.Values[i] != transport.NoSharing, transport.DescribeSharing(s.Values[i])))
 		default:
 			words = append(words, selection.Name(l.Keys[i:i+1], s.Values[i:i+1]))
 		}

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -39,7 +39,7 @@ func Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload)
 	}
 	// One plan is enough for all runs with the same options.
 	given := map[string][]string{}
-	plans := map[int64][]design.Run{}
+	plans := map[int64][]experimentplan.Run{}
 	for _, r := range l.Runs {
 		if _, known := given[optionsID(r)]; known || len(r.Setup.Options) == 0 || r.Origin != nil {
 			continue
@@ -64,12 +64,12 @@ func Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload)
 	return err
 }
 
-func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.Run, error) {
+func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]experimentplan.Run, error) {
 	found, err := from.Experiments(ctx, experiment)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
-	plan, err := design.Decode(found[0].Plan)
+	plan, err := experimentplan.Decode(found[0].Plan)
 	if err != nil {
 		return nil, fmt.Errorf("read the plan of experiment %d: %w", experiment, err)
 	}

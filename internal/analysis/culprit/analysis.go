@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
 
 // Margin is the fraction within which the ends count as equal.
@@ -149,7 +149,7 @@ func (a *analysis) stateOfProbe(revision int) State {
 		state, near, far = LikeBad, far, near
 	}
 	farFromBoth := near > likeShare || a.spread && near > likeShareIfSpread
-	if farFromBoth && near > standardError*moderated.Critical(df, probeLevel) {
+	if farFromBoth && near > standardError*pooledvariance.Critical(df, probeLevel) {
 		return Between
 	}
 	if a.spread { // the alternative to an end is then a level between the ends
@@ -206,7 +206,7 @@ func (a *analysis) level(revision int) Revision {
 	}
 	half := math.Inf(1)
 	if e.df > 0 {
-		half = e.standardError() * moderated.Critical(e.df, 1-stats.Confidence)
+		half = e.standardError() * pooledvariance.Critical(e.df, 1-stats.Confidence)
 	}
 	r := Revision{Rounds: len(rounds), Level: middle + e.mean, Low: middle + e.mean - half, High: middle + e.mean + half}
 	if a.logs {

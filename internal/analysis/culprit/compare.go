@@ -5,7 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
 
 // comparison is the state of a group sequential test of two revisions.
@@ -60,8 +60,8 @@ func (a *analysis) confirmation(p pair) comparison {
 		}
 		overHalf, halfError := excess(0.5)
 		overMost, mostError := excess(1 - likeShare)
-		c.confirmed = c.significant && overMost >= 0 && overHalf >= halfError*moderated.Critical(e.df, 0.1)
-		tooSmall := func(level float64) bool { return overMost < -mostError*moderated.Critical(e.df, level) }
+		c.confirmed = c.significant && overMost >= 0 && overHalf >= halfError*pooledvariance.Critical(e.df, 0.1)
+		tooSmall := func(level float64) bool { return overMost < -mostError*pooledvariance.Critical(e.df, level) }
 		c.partial = c.significant && tooSmall(confirmLooks.level)
 		return c.confirmed || tooSmall(confirmLooks.level) || !returned && tooSmall(0.05)
 	})

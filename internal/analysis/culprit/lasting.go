@@ -3,7 +3,7 @@ package culprit
 import (
 	"math"
 
-	"github.com/benchctl/benchctl/internal/analysis/moderated"
+	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
 
 // A history need not be monotonic: a later revision may undo a change. This file finds the change
@@ -36,13 +36,13 @@ func (a *analysis) overshoots(revision int) bool {
 	}
 	position, standardError := a.position(revision)
 	excess := max(-position, position-1)
-	return excess > likeShare && excess > likeShare+standardError*moderated.Critical(a.noise.df, probeLevel)
+	return excess > likeShare && excess > likeShare+standardError*pooledvariance.Critical(a.noise.df, probeLevel)
 }
 
 // undoesChange reports whether a measured revision clearly lacks a large part of the change.
 func (a *analysis) undoesChange(revision int) bool {
 	position, standardError := a.position(revision)
-	return len(a.probes[revision]) >= revertRounds && position+standardError*moderated.Critical(a.noise.df, probeLevel) < 1-likeShare
+	return len(a.probes[revision]) >= revertRounds && position+standardError*pooledvariance.Critical(a.noise.df, probeLevel) < 1-likeShare
 }
 
 // bounds returns the last revision like the good end, and the revision from which on all are like
@@ -131,7 +131,7 @@ func (a *analysis) edgeOfOvershoot(from, direction int) (revision int, found boo
 func (a *analysis) unexplained(p pair) float64 {
 	effect := estimateOf(a.differences(a.confirms[p]))
 	rest := a.change.mean - effect.mean
-	noise := math.Hypot(effect.standardError(), a.change.standardError()) * moderated.Critical(effect.df, 0.05)
+	noise := math.Hypot(effect.standardError(), a.change.standardError()) * pooledvariance.Critical(effect.df, 0.05)
 	if math.Abs(rest) <= max(noise, Margin*math.Abs(a.change.mean)) {
 		return 0
 	}

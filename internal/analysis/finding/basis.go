@@ -7,7 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -87,7 +87,7 @@ func (b Basis) describeRuns() string {
 		return b.DescribeUsed()
 	}
 	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.besides(b.Used.Experiments), stores, rerun.Look(b.Omitted.Experiments))
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.besides(b.Used.Experiments), stores, nextcommand.Look(b.Omitted.Experiments))
 }
 
 // DescribeUsed returns a sentence that names the used runs.

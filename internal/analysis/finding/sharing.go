@@ -5,7 +5,7 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Sharing is the main setup with shared connections.
@@ -38,7 +38,7 @@ func (s *Sharing) NameOwnConnections() string {
 // scoped returns the cases with shared connections, and names only how they differ from the main setup.
 func (s *Sharing) scoped() scoped {
 	own := s.Setup.scoped()
-	own.where = "with " + sharing.Describe(strconv.Itoa(s.Connections))
+	own.where = "with " + transport.DescribeSharing(strconv.Itoa(s.Connections))
 	return own
 }
 

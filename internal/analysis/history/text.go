@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // dateLayout returns the layout for the times in a period. It always has the year, so that a saved
@@ -310,7 +310,7 @@ func (h *History) noteConditions() {
 		h.Notes = append(h.Notes, "the search starts again at "+phrase.JoinFew(marks, "; "))
 	}
 	keys = slices.Compact(slices.Sorted(slices.Values(keys)))
-	keys = slices.DeleteFunc(keys, func(key string) bool { return key == sharing.Key }) // the comparison suite always has both
+	keys = slices.DeleteFunc(keys, func(key string) bool { return key == transport.SharingKey }) // the comparison suite always has both
 	if len(keys) > 0 {
 		h.Notes = append(h.Notes, "measured side by side, and therefore separate series: the values of "+strings.Join(keys, ", "))
 	}

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/design"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -223,7 +223,7 @@ func (t *Table) chooseSetup() {
 		break
 	}
 	t.Setup = slices.MinFunc(setups, func(a, b Setup) int {
-		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
+		return experimentplan.MainFirst(experimentplan.Size{Nodes: a.Nodes, Threads: a.Threads}, experimentplan.Size{Nodes: b.Nodes, Threads: b.Threads})
 	})
 }
 

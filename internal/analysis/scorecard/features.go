@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 // This file describes the stores themselves. No cell depends on the order of the runs.
@@ -136,7 +136,7 @@ func (f feature) supportIn(runs []*Run) driver.Support {
 	return ""
 }
 
-func (r *Run) features() driver.Features { return bundled.Features(r.Run, r.Guarantees.Features) }
+func (r *Run) features() driver.Features { return provenance.Features(r.Run, r.Guarantees.Features) }
 
 // DeclaresReads reports whether the run has a value for both of the first rows of [Columns.ReadConsistency].
 func (r *Run) DeclaresReads() bool {

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/bundled"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 // Property is a row of words.
@@ -125,7 +125,7 @@ func (c *Columns) Guarantees(faults bool) (rows []Property) {
 	})
 	if faults {
 		declare("Failure detection", func(r *Run) string {
-			if bundled.NoFailover(r.Run, r.Setup, r.Guarantees) {
+			if provenance.NoFailover(r.Run, r.Setup, r.Guarantees) {
 				return finding.NoFailoverCell
 			}
 			return r.Guarantees.FailureDetection

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sharing"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Identity tells a series from the others of its store.
@@ -45,7 +45,7 @@ func Identify(h *comparison.History, workload, omitted string) map[*comparison.H
 			values = append(values, newestRun(s).Value(key))
 		}
 		for j, key := range analyzed.Concurrent {
-			if key != omitted && key != sharing.Key {
+			if key != omitted && key != transport.SharingKey {
 				variants = append(variants, analyzed.Lanes[j])
 			}
 		}
@@ -54,7 +54,7 @@ func Identify(h *comparison.History, workload, omitted string) map[*comparison.H
 		if slices.Contains(analyzed.Keys, "threads") { // otherwise they follow from the parameters
 			id.Threads = s.Threads
 		}
-		id.Settings = phrase.JoinNames(selection.Name(settings, values), phrase.If(omitted != sharing.Key, describeSharing(s)))
+		id.Settings = phrase.JoinNames(selection.Name(settings, values), phrase.If(omitted != transport.SharingKey, describeSharing(s)))
 		identities[s] = id
 	}
 	return identities
@@ -64,9 +64,9 @@ func newestRun(s *comparison.HistorySeries) *comparison.Run { return s.Points[le
 
 // describeSharing names the connections that the threads of a series always shared, or returns "".
 func describeSharing(s *comparison.HistorySeries) string {
-	connections := newestRun(s).Value(sharing.Key)
-	changed := slices.ContainsFunc(s.Events, func(e comparison.HistoryEvent) bool { return e.Key == sharing.Key })
-	return phrase.If(connections != "" && connections != sharing.None && !changed, sharing.Describe(connections))
+	connections := newestRun(s).Value(transport.SharingKey)
+	changed := slices.ContainsFunc(s.Events, func(e comparison.HistoryEvent) bool { return e.Key == transport.SharingKey })
+	return phrase.If(connections != "" && connections != transport.NoSharing && !changed, transport.DescribeSharing(connections))
 }
 
 // HasSeveralSetups reports whether a workload's series differ in their nodes, threads or settings.

@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -139,7 +139,7 @@ func answered(t *testing.T, from *archive.Archive, q results.Query) (*results.Re
 	if err != nil {
 		t.Fatal(err)
 	}
-	missing, err := relevance.Lead(t.Context(), from, q, r)
+	missing, err := workloadchoice.Lead(t.Context(), from, q, r)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,11 +225,11 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	got, err := relevance.Baseline(t.Context(), from, q, r)
+	got, err := workloadchoice.Baseline(t.Context(), from, q, r)
 	if err != nil || got != "before" {
 		t.Errorf("the baseline is %q (%v), want before", got, err)
 	}
-	relevance.OmitUnused(r)
+	workloadchoice.OmitUnused(r)
 	if got := len(r.Differences[0].Workload.Runs); got != 4 {
 		t.Errorf("the tables have %d runs, want the 4 with one thread", got)
 	}
@@ -242,7 +242,7 @@ func TestDefaultIsTheBaselineEvenIfItRanLater(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	got, err := relevance.Baseline(t.Context(), from, q, r)
+	got, err := workloadchoice.Baseline(t.Context(), from, q, r)
 	got = cmp.Or(got, r.Differences[0].Sides[0].Name)
 	if err != nil || got != "none" {
 		t.Errorf("the baseline is %q (%v), want none", got, err)

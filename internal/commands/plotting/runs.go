@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/commands/relevance"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
 // ErrOtherNumbers means that the selection in a chart's file is valid only in the archive that it was drawn from.
@@ -73,7 +73,7 @@ func (r *Runs) accept(c *comparison.Comparison, err error) error {
 		return err
 	}
 	if r.all == nil && r.Warn != nil {
-		r.Warn(slices.Concat(relevance.NewQuestion(c, r.Expression).Missing(), c.Absent))
+		r.Warn(slices.Concat(workloadchoice.NewQuestion(c, r.Expression).Missing(), c.Absent))
 	}
 	r.all = cmp.Or(r.all, c)
 	switch {
@@ -208,7 +208,9 @@ func (r *Runs) describeChoice(c candidate, l *comparison.Workload, figure chart.
 	return text + ": add experiment:N or workload:NAME for another"
 }
 
-func (r *Runs) question() *relevance.Question { return relevance.NewQuestion(r.all, r.Expression) }
+func (r *Runs) question() *workloadchoice.Question {
+	return workloadchoice.NewQuestion(r.all, r.Expression)
+}
 
 // candidatesFor returns the runs that a kind may show, in order of preference: the experiments of the review that
 // have every named value, and then each workload as if nothing else were selected.
@@ -262,7 +264,7 @@ func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]candidate,
 		}
 	})
 	for _, l := range workloads {
-		c := candidate{key: l.Ref(), workload: l.Name, sha256: l.SHA256, sizing: relevance.IsSizing(l)}
+		c := candidate{key: l.Ref(), workload: l.Name, sha256: l.SHA256, sizing: workloadchoice.IsSizing(l)}
 		for _, g := range selection.GroupBy(l.Runs, keys...) { // workloads that differ only in their faults may be merged
 			c.runs = append(c.runs, runs[strings.Join(g.Values, "@")]...)
 		}

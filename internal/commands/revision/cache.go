@@ -14,7 +14,7 @@ import (
 
 	"golang.org/x/sys/unix"
 
-	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 )
 
 // Limits of the cache. The binaries that a running bisection uses are exempt.
@@ -57,7 +57,7 @@ func openCache(dir string) (*cache, error) {
 			return nil, err
 		}
 	}
-	owned.Sweep(dir)
+	tempdir.Sweep(dir)
 	sweepWorkTrees(c.path("trees"))
 	return c, nil
 }

@@ -11,7 +11,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/deployment/owned"
+	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
@@ -111,7 +111,7 @@ func (c *commits) buildIntoCache(ctx context.Context, r Revision, key string) (b
 	if err := c.tree.checkOut(ctx, r.ID); err != nil {
 		return Binary{}, err
 	}
-	staging, err := owned.MakeWithoutNote(c.cache.dir, "build")
+	staging, err := tempdir.MakeWithoutNote(c.cache.dir, "build")
 	if err != nil {
 		return Binary{}, err
 	}

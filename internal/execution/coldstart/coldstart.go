@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execution/rerun"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -27,7 +27,7 @@ type Plan struct {
 func (p Plan) NeedsWarmStores() bool {
 	if p.Suite != "" {
 		name, _, _ := strings.Cut(p.Suite, "@")
-		return name == rerun.ComparisonSuite || name == rerun.SizingSuite
+		return name == nextcommand.ComparisonSuite || name == nextcommand.SizingSuite
 	}
 	return !p.Capacity && slices.ContainsFunc(p.Stores, func(store string) bool { return store != p.Stores[0] })
 }

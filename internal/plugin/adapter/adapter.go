@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/plugin/sanitize"
+	"github.com/benchctl/benchctl/internal/plugin/safetext"
 )
 
 const (
@@ -95,7 +95,7 @@ func readLine(lines *bufio.Reader) (string, error) {
 	if errors.Is(err, bufio.ErrBufferFull) {
 		return "", fmt.Errorf("the adapter printed a line of more than %d KiB", longestLine>>10)
 	}
-	return sanitize.Line(string(line)), err
+	return safetext.Line(string(line)), err
 }
 
 func parseGreeting(line string) (driver.Library, error) {

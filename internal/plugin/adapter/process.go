@@ -15,7 +15,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/plugin/sanitize"
+	"github.com/benchctl/benchctl/internal/plugin/safetext"
 )
 
 const (
@@ -217,7 +217,7 @@ func (t *tail) lastLines() string {
 	var lines []string
 	cause := -1
 	for line := range strings.Lines(string(t.text)) {
-		clean := sanitize.Line(line)
+		clean := safetext.Line(line)
 		if clean == "" || line[0] == ' ' || line[0] == '\t' {
 			continue
 		}

@@ -1,4 +1,4 @@
-// Package transport says how the clients of a run reached the store.
+// Package transport says how the clients of a run reached the store, and names the setups whose threads share connections.
 package transport
 
 import (

@@ -15,7 +15,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/engine/internal/choice"
+	"github.com/benchctl/benchctl/core/engine/internal/keysample"
 )
 
 // Stamp identifies a write by its thread and its number in that thread.
@@ -46,7 +46,7 @@ type Recorder struct {
 	Writes []write // in ascending order of their numbers
 	Reads  []read  // in order of execution
 
-	Salt, KeyLimit uint64 // the sample of keys: see choice.Below
+	Salt, KeyLimit uint64 // the sample of keys: see keysample.Below
 	Halvings       int    // of the reads
 	AllReads       int64  // including those that were dropped
 
@@ -69,7 +69,7 @@ func (r *Recorder) Begin(first int64, measured bool) {
 	r.Settled, r.First, r.active = r.nextSettled, first, measured
 }
 
-func (r *Recorder) keys() choice.Choice { return choice.Below(r.Salt, r.KeyLimit) }
+func (r *Recorder) keys() keysample.Choice { return keysample.Below(r.Salt, r.KeyLimit) }
 
 // Wrote records a write that took effect, or may do so if `ack` is [Unacknowledged].
 func (r *Recorder) Wrote(key []byte, number int64, start, ack time.Duration) {

@@ -5,7 +5,7 @@ import (
 	"encoding/gob"
 	"time"
 
-	"github.com/benchctl/benchctl/core/engine/internal/choice"
+	"github.com/benchctl/benchctl/core/engine/internal/keysample"
 )
 
 // contents is the wire form of a ledger.
@@ -43,7 +43,7 @@ func (l *Ledger) GobDecode(data []byte) error {
 		return err
 	}
 	*l = *New(c.Salt, len(c.Entries), c.Stride)
-	l.choice = choice.Below(c.Salt, c.Limit)
+	l.choice = keysample.Below(c.Salt, c.Limit)
 	for _, e := range c.Entries {
 		l.note(e.Key, e.State, e.Write)
 		l.slots[l.find(l.choice.Hash(e.Key), e.Key)].gone = e.Gone

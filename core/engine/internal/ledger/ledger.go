@@ -9,13 +9,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/engine/internal/choice"
+	"github.com/benchctl/benchctl/core/engine/internal/keysample"
 )
 
 // Ledger keeps the last write of one thread to each key that it has chosen. It
 // is not safe for concurrent use.
 type Ledger struct {
-	choice choice.Choice
+	choice keysample.Choice
 	slots  []slot // hash table with open addressing
 	kept   int
 	stride int // bytes reserved per key
@@ -49,7 +49,7 @@ func New(salt uint64, room, stride int) *Ledger {
 		size *= 2
 	}
 	return &Ledger{
-		choice: choice.New(salt), stride: stride,
+		choice: keysample.New(salt), stride: stride,
 		slots: make([]slot, size), keys: make([]byte, size*stride),
 		spare: make([]slot, size), saved: make([]byte, size*stride),
 	}
@@ -203,7 +203,7 @@ func Latest(ledgers []*Ledger) map[string]Write {
 	return latest
 }
 
-func common(ledgers []*Ledger) choice.Choice {
+func common(ledgers []*Ledger) keysample.Choice {
 	chosen := ledgers[0].choice
 	for _, l := range ledgers {
 		chosen = chosen.Common(l.choice)

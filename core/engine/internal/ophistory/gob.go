@@ -5,7 +5,7 @@ import (
 	"encoding/gob"
 	"time"
 
-	"github.com/benchctl/benchctl/core/engine/internal/choice"
+	"github.com/benchctl/benchctl/core/engine/internal/keysample"
 )
 
 // contents is the wire form of a recorder.
@@ -40,7 +40,7 @@ func (r *Recorder) GobDecode(data []byte) error {
 		return err
 	}
 	*r = *New(c.Salt, len(c.Entries), c.Stride)
-	r.choice, r.ends, r.kept = choice.Below(c.Salt, c.Limit), c.Ends, len(c.Entries)
+	r.choice, r.ends, r.kept = keysample.Below(c.Salt, c.Limit), c.Ends, len(c.Entries)
 	for i, e := range c.Entries {
 		r.entries[i] = entry{e.Operation, r.choice.Hash(e.Key), copy(r.keys[i*r.stride:], e.Key)}
 	}

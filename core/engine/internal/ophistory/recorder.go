@@ -13,7 +13,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/benchctl/benchctl/core/engine/internal/choice"
+	"github.com/benchctl/benchctl/core/engine/internal/keysample"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 )
@@ -120,7 +120,7 @@ type Recorder struct {
 	// WritesOnly omits reads and failed writes, whose results may be based on stale data.
 	WritesOnly bool
 
-	choice  choice.Choice
+	choice  keysample.Choice
 	entries []entry // preallocated; the field `kept` counts the entries in use
 	kept    int
 	keys    []byte
@@ -139,7 +139,7 @@ type entry struct {
 // salt.
 func New(salt uint64, room, stride int) *Recorder {
 	return &Recorder{
-		choice: choice.New(salt), entries: make([]entry, room),
+		choice: keysample.New(salt), entries: make([]entry, room),
 		keys: make([]byte, room*stride), stride: stride, ends: math.MaxInt64,
 	}
 }

@@ -1,0 +1,77 @@
+// Package reviewfacts answers the questions that the views of a review have about it.
+package reviewfacts
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// Source returns the newest sizing or comparison of a workload in a review, or nil. The review may be nil.
+func Source(r *comparison.Review, l *comparison.Workload, sizing bool) *comparison.ReviewSource {
+	if r == nil {
+		return nil
+	}
+	for _, source := range r.Sources {
+		if source.Sizing == sizing && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+			return source
+		}
+	}
+	return nil
+}
+
+// Rows returns the rows that are printed.
+func Rows(r *comparison.Review) []comparison.ScorecardRow {
+	return slices.DeleteFunc(slices.Clone(r.Rows), func(row comparison.ScorecardRow) bool { return row.Omitted })
+}
+
+// Doubts returns the doubts, apart from one that a sentence above them states.
+func Doubts(r *comparison.Review, stated string) []string {
+	return slices.DeleteFunc(slices.Clone(r.Doubts), func(doubt string) bool { return doubt == stated })
+}
+
+// Notes splits the notes into the conditions of the rows and the rest.
+func Notes(r *comparison.Review) (conditions, others []string) {
+	n := len(r.Sources)
+	if len(Shared(r)) > 0 {
+		n++
+	}
+	n = min(n, len(r.Notes))
+	return r.Notes[:n], r.Notes[n:]
+}
+
+// Shared returns the conditions that several sources all have.
+func Shared(r *comparison.Review) []comparison.ReviewCondition {
+	if len(r.Sources) < 2 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c comparison.ReviewCondition) bool {
+		return slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
+	})
+}
+
+// Names returns the names of a review's stores.
+func Names(r *comparison.Review) storename.Names {
+	var runs []*comparison.Run
+	for _, source := range r.Sources {
+		if source.Workload != nil {
+			runs = append(runs, source.Workload.Runs...)
+		}
+	}
+	names := storename.Of(runs)
+	for _, c := range r.Columns {
+		if names.Versions(c.Store) == nil { // all its runs may have failed
+			names.Add(c.Store, c.Version, false)
+		}
+	}
+	return names
+}
+
+// Subject names the rows of a source.
+func Subject(source *comparison.ReviewSource) string {
+	if source.Sizing {
+		return "Load and failures"
+	}
+	return "Speed"
+}

@@ -1,0 +1,55 @@
+package runchoice
+
+import (
+	"cmp"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+)
+
+// sortComparisons puts the best evidence first, then the largest comparison, and then the newest. A third
+// store adds nothing to the size, so an experiment that drops one still takes over. A comparison of stores
+// is as large as any older one whose main setup it has measured again.
+func (c *Candidates) sortComparisons() {
+	store := c.setups.indexes(storeKey)
+	cases := c.setups.independentOf(store)
+	lasting := slices.DeleteFunc(slices.Clone(cases), func(key int) bool { return !c.lasts(key) })
+	oldestFirst := slices.SortedStableFunc(slices.Values(c.comparisons), func(a, b Choice) int {
+		return newerFirst(b[0].experiments[0], a[0].experiments[0])
+	})
+	sizes := map[member]int{}
+	byMainSetup := map[string]int{}
+	for _, choice := range oldestFirst {
+		size := len(c.setups.distinct(choice, cases))
+		if len(c.setups.distinct(choice, store)) > 1 && !c.demoted[choice[0].pool] {
+			size *= 2
+			for setup := range c.setups.distinct(choice, lasting) {
+				size = max(size, byMainSetup[setup])
+			}
+			byMainSetup[c.setups.project(c.setups.mainOf(choice), lasting)] = size
+		}
+		sizes[choice[0]] = size
+	}
+	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
+		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].weight.grade()-a[0].weight.grade(), sizes[b[0]]-sizes[a[0]])
+	})
+}
+
+// lasts reports whether two experiments that differ in a key measured different things.
+func (c *Candidates) lasts(key int) bool {
+	name := c.setups.Keys[key]
+	return c.request.Listed || !changesOverTime(name) || slices.Contains(c.request.Named, name)
+}
+
+// mainOf returns the setup that a headline about a choice describes.
+func (s Setups) mainOf(choice Choice) int {
+	count := func(m member, name string) int {
+		n, _ := strconv.Atoi(s.project(m.setup(), s.indexes(name))) // 0 if the key does not vary
+		return n
+	}
+	size := func(m member) experimentplan.Size {
+		return experimentplan.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")}
+	}
+	return slices.MinFunc(choice, func(a, b member) int { return experimentplan.MainFirst(size(a), size(b)) }).setup()
+}

@@ -1,0 +1,157 @@
+package setupdiff
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+const (
+	absent     = "–" // the value of a side that lacks the store of a row
+	mostListed = 3   // values of one side
+)
+
+// Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
+func Of(d *comparison.Differences) []Row {
+	runOf := map[string]*comparison.Run{}
+	for _, s := range d.Workload.Series {
+		if len(s.Rows) > 0 {
+			runOf[s.Name] = s.Rows[0].Run
+		}
+	}
+	sides := make([][]*comparison.Run, len(d.Sides))
+	for _, c := range d.Compared() {
+		for _, side := range []int{0, c.Side} {
+			for _, name := range d.SeriesOf(c.Row, side) {
+				if runOf[name] != nil && !slices.Contains(sides[side], runOf[name]) {
+					sides[side] = append(sides[side], runOf[name])
+				}
+			}
+		}
+	}
+	return slices.DeleteFunc(Between(sides...), func(row Row) bool { return slices.Contains(d.Keys, row.Key) })
+}
+
+// Between returns what differs between some groups of runs. Versions, options and plugins are compared only within a store.
+func Between(sides ...[]*comparison.Run) (rows []Row) {
+	all := slices.Concat(sides...)
+	stores := selection.ValuesOf(all, storeKey)
+	sameStores := !slices.ContainsFunc(sides, func(runs []*comparison.Run) bool {
+		return len(runs) > 0 && !slices.Equal(selection.ValuesOf(runs, storeKey), stores)
+	})
+	var common, ofStore []string
+	for _, name := range selection.KeysOf(all) {
+		key, _ := selection.Lookup(name)
+		kind := kindOf(name)
+		switch {
+		case key.Role == selection.Single:
+		case kind == Version, kind == Option, kind == Plugin, name == "endpoints", kind == Guarantee && sameStores:
+			ofStore = append(ofStore, name)
+		default:
+			common = append(common, name)
+		}
+	}
+	rows = findAmong(sides, common)
+	names := storename.Of(all)
+	for _, store := range stores {
+		for _, row := range findAmong(onlyStore(sides, store), ofStore) {
+			if len(stores) > 1 {
+				row.Store = store
+				row.Name = names.Name(store) + " " + row.Name
+			}
+			rows = append(rows, row)
+		}
+	}
+	for _, row := range rows {
+		for i, runs := range sides {
+			if row.Kind == Store && len(runs) > 0 {
+				row.Values[i] = strings.Join(names.Each(selection.ValuesOf(runs, storeKey)), ", ")
+			}
+		}
+	}
+	// A guarantee makes no difference to a workload that does not depend on it.
+	samePromise := len(all) > 0 && all[0].Value("promise") != "" && !selection.Varies(all, "promise")
+	rows = slices.DeleteFunc(slices.Clone(rows), func(row Row) bool {
+		return row.Kind == Guarantee && samePromise || row.Key == promisedKey && repeatsReads(rows, row)
+	})
+	sortRows(rows)
+	return rows
+}
+
+// repeatsReads reports whether the guaranteed reads are just those that were requested.
+func repeatsReads(rows []Row, promised Row) bool {
+	return slices.ContainsFunc(rows, func(row Row) bool { return row.Key == "reads" && slices.Equal(row.Raw, promised.Raw) })
+}
+
+func onlyStore(sides [][]*comparison.Run, store string) (narrowed [][]*comparison.Run) {
+	for _, runs := range sides {
+		narrowed = append(narrowed, slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Store != store }))
+	}
+	return narrowed
+}
+
+// findAmong compares the sides that have runs.
+func findAmong(sides [][]*comparison.Run, keys []string) (rows []Row) {
+	all := make([]history.Settings, len(sides))
+	var present []history.Settings
+	for i, runs := range sides {
+		if len(runs) > 0 {
+			all[i] = settingsOf(runs, keys)
+			present = append(present, all[i])
+		}
+	}
+	for _, key := range history.DifferingKeys(present...) {
+		var raw []string
+		for _, settings := range all {
+			raw = append(raw, settings[key])
+		}
+		row := newRow(key, raw)
+		for i, runs := range sides {
+			row.Values[i] = describeValues(runs, key)
+			if raw[i] != raw[0] && row.Values[i] == row.Values[0] && len(selection.ValuesOf(runs, key)) > mostListed {
+				row.Values[i] += ", but others"
+			}
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// describeValues returns the values of one side for a reader. It counts many values, and gives their range if they have one.
+func describeValues(runs []*comparison.Run, key string) string {
+	raw := selection.ValuesOf(runs, key)
+	values := newRow(key, raw).Values
+	for i := range raw {
+		if key == versionKey && raw[i] != "" {
+			values[i] = storename.Version(runs[0].Store, raw[i])
+		}
+	}
+	isWord := func(value string) bool { return value == "" || value[0] < '0' || value[0] > '9' }
+	switch n := len(values); {
+	case n == 0:
+		return absent
+	case n <= mostListed:
+		return strings.Join(values, ", ")
+	case slices.ContainsFunc(values, isWord):
+		return format.Count(n, "value")
+	default:
+		return values[0] + " to " + values[n-1] + " (" + format.Count(n, "value") + ")"
+	}
+}
+
+func settingsOf(runs []*comparison.Run, keys []string) history.Settings {
+	settings := history.Settings{}
+	for _, key := range keys {
+		values := selection.ValuesOf(runs, key)
+		if len(values) > 1 {
+			values = newRow(key, values).Values
+		}
+		settings[key] = strings.Join(values, ", ")
+	}
+	return settings
+}

@@ -1,0 +1,36 @@
+package experimentplan
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// isVoid reports whether a run was interrupted by the loss of a host.
+func isVoid(r *record.Run) bool {
+	return r.State == record.Interrupted && slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.HostLost.Code })
+}
+
+// DeleteRepeatedVoids removes the void runs that have been repeated. Until then, a void run stands for
+// a missing result, like any interrupted run.
+func DeleteRepeatedVoids(runs []record.Run) []record.Run {
+	type slot struct {
+		experiment int64
+		position   int
+	}
+	last := map[slot]int64{}
+	for i := range runs {
+		if r := &runs[i]; isVoid(r) {
+			last[slot{r.Experiment, r.Position}] = r.ID
+		}
+	}
+	if len(last) == 0 {
+		return runs
+	}
+	for _, r := range runs {
+		at := slot{r.Experiment, r.Position}
+		last[at] = max(last[at], r.ID)
+	}
+	return slices.DeleteFunc(runs, func(r record.Run) bool { return isVoid(&r) && r.ID < last[slot{r.Experiment, r.Position}] })
+}
