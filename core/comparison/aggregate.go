@@ -353,7 +353,27 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	fewRepeats := counted.warnings(l)
 	mixture := warnPooledExperiments(l)
 	l.Interval, l.FewRepeats, l.Mixture = counted.name(), lines(fewRepeats), lines(mixture)
-	l.computed = slices.Concat(fewRepeats, warnNoRateFound(l), ceilingWarnings(l), warnUnrecovered(l), timeoutOutages(l), warnOfNoFailover(l), failed(l, failures), unequal(distinct), mixedTransports(distinct), mixedTLS(distinct), unequalEffects(distinct), unlikeWork(l), mixture, drift(l), m.warnShortPhases(l), reusedClusters(l), stoppedEarly(l), sparseTails(l), runs[0].servers.caveats())
+	l.computed = slices.Concat(
+		fewRepeats,
+		warnNoRateFound(l),
+		ceilingWarnings(l),
+		warnUnrecovered(l),
+		timeoutOutages(l),
+		warnOfNoFailover(l),
+		failed(l, failures),
+		unequal(distinct),
+		mixedTransports(distinct),
+		mixedTLS(distinct),
+		unequalEffects(distinct),
+		unlikeWork(l),
+		mixture,
+		drift(l),
+		m.warnShortPhases(l),
+		reusedClusters(l),
+		stoppedEarly(l),
+		sparseTails(l),
+		runs[0].servers.caveats(),
+	)
 	return l, counted
 }
 

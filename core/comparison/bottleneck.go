@@ -95,7 +95,8 @@ func limitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
 			Cores: p.run.nodesCores()}
 		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
-		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) { // earlier releases have only the warning
+		// Earlier releases have only the warning.
+		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) {
 			e.Generator = 1
 		}
 		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0
@@ -310,7 +311,8 @@ func (s *Summary) suggest(l *Workload, command string) {
 	})
 	took := time.Duration(medianOf(l.Runs, func(r *Run) float64 { return float64(r.Fsync) }))
 	if syncs && l.writes() && selection.Varies(l.Runs, "store") && took < hardware.FastestCloudDisk/2 {
-		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)), nextcommand.OnSlowerDisks(command))
+		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)),
+			nextcommand.OnSlowerDisks(command))
 	}
 	cores, nodes := sharedCores(l.Runs), l.mostNodes()
 	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && l.byCondition()[0].saturatesCores() {
@@ -344,7 +346,8 @@ func (l *Workload) resembling() (text, command string) {
 	elsewhere := func(r *Run) bool {
 		return r.Origin == nil && (r.Setup.External || hasRemoteNodes(r.Setup))
 	}
-	if slices.ContainsFunc(l.Runs, func(r *Run) bool { return !elsewhere(r) }) || len(selection.GroupBy(onePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
+	anyHere := slices.ContainsFunc(l.Runs, func(r *Run) bool { return !elsewhere(r) })
+	if anyHere || len(selection.GroupBy(onePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
 		return "", ""
 	}
 	disk := time.Duration(medianOf(l.Runs, func(r *Run) float64 {
@@ -360,7 +363,8 @@ func (l *Workload) resembling() (text, command string) {
 	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
 	switch {
 	case roundTrip > 0 && l.Runs[0].Setup.External:
-		text += ". Their round-trip time is below " + format.Duration(roundTrip) + ", which includes connection setup, so measure it with ping and add it as the distance"
+		text += ". Their round-trip time is below " + format.Duration(roundTrip) + ", which includes connection setup, " +
+			"so measure it with ping and add it as the distance"
 		roundTrip = 0
 	case roundTrip > 0:
 		text += ", and a round trip between them took " + format.Duration(roundTrip)

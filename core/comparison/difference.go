@@ -189,7 +189,17 @@ func compareSides(l *Workload, sides []*Side, asked []string) *Differences {
 // compareSidesIn is like differ, for the given metrics.
 func compareSidesIn(l *Workload, metrics []Metric, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, metrics, sides, asked)
-	own := l.own(ranked(d.oneSided(), d.warnPartlyMissing(), d.tooFewClusters(), d.uncorrectedStopping(), d.extendedAfterVerdict(), d.warnEarlyEnd(), warnConfounders(sides, d.Keys, asked), warnNotInterleaved(sides), warnUnknownUsage(sides)))
+	own := l.own(ranked(
+		d.oneSided(),
+		d.warnPartlyMissing(),
+		d.tooFewClusters(),
+		d.uncorrectedStopping(),
+		d.extendedAfterVerdict(),
+		d.warnEarlyEnd(),
+		warnConfounders(sides, d.Keys, asked),
+		warnNotInterleaved(sides),
+		warnUnknownUsage(sides),
+	))
 	d.Warnings, d.Caveats = lines(own), ranked(own, l.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
 		// The guarantees differ only between setups that are not compared with each other.

@@ -32,7 +32,15 @@ func ratioOf(c *Cell, m Metric) Ratio {
 }
 
 func (r Ratio) plain() finding.Ratio {
-	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: finding.Outcome(r.Outcome), Repeats: r.repeats, AtCeiling: r.atCeiling}
+	return finding.Ratio{
+		Value:      r.Value,
+		Low:        r.Low,
+		High:       r.High,
+		Confidence: r.Confidence,
+		Outcome:    finding.Outcome(r.Outcome),
+		Repeats:    r.repeats,
+		AtCeiling:  r.atCeiling,
+	}
 }
 
 func publicRatio(r finding.Ratio) Ratio {

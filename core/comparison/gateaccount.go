@@ -237,7 +237,8 @@ func (g *historyGate) selectedOfNewest() (all []gate.Selected) {
 			s.Reason = "only the baseline was measured"
 		}
 		if !someJudged {
-			s.Remedy = fmt.Sprintf("run the job as before, or wait for more results; if experiment %d is not a part of the job, add `NOT experiment:%[1]d` to the selection", r.Experiment)
+			s.Remedy = fmt.Sprintf("run the job as before, or wait for more results; "+
+				"if experiment %d is not a part of the job, add `NOT experiment:%[1]d` to the selection", r.Experiment)
 		}
 		all = append(all, s)
 	}

@@ -131,7 +131,8 @@ func distinction(some, all []*Run, promise func(*Run) string) string {
 		return strings.Join(from, " or ") + " results"
 	}
 	for _, key := range selection.Series(all) {
-		decides := key == "nodes" || key == "reads" || strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix) || strings.HasPrefix(key, selection.LabelPrefix)
+		isSetting := strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
+		decides := key == "nodes" || key == "reads" || isSetting || strings.HasPrefix(key, selection.LabelPrefix)
 		values := selection.ValuesOf(some, key)
 		if !decides || slices.ContainsFunc(selection.ValuesOf(others, key), func(v string) bool { return slices.Contains(values, v) }) {
 			continue

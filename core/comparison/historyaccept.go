@@ -125,7 +125,8 @@ func (s *HistorySeries) proposal(subject string) HistoryAcceptance {
 
 // propose records how to accept the newest results of a line.
 func (h *History) propose(l *HistoryLine, results, newest int) {
-	a := HistoryAcceptance{record.Acceptance{Run: l.Series.Points[newest].setup.ID, Metric: l.Metric.Name, Part: l.acceptedPart(), Results: results}, h.resultOf(l), newest}
+	acceptance := record.Acceptance{Run: l.Series.Points[newest].setup.ID, Metric: l.Metric.Name, Part: l.acceptedPart(), Results: results}
+	a := HistoryAcceptance{acceptance, h.resultOf(l), newest}
 	if !slices.ContainsFunc(h.Acceptable, func(other HistoryAcceptance) bool { return other.Run == a.Run && l.acceptedBy(other) }) {
 		h.Acceptable = append(h.Acceptable, a)
 	}

@@ -140,7 +140,8 @@ func (g *historyGate) noteReturns(t lineTest) {
 	l := t.line
 	for _, s := range l.Shifts {
 		if s.Change != nil && !s.Worse && s.Undone > l.lastAccepted() && s.Undone-s.At < stats.FewestForChanges {
-			g.notes = append(g.notes, fmt.Sprintf("the change of %s only ended an improvement that was too short to be a reference", g.Date(l.Series.Points[s.Undone].Time)))
+			date := g.Date(l.Series.Points[s.Undone].Time)
+			g.notes = append(g.notes, fmt.Sprintf("the change of %s only ended an improvement that was too short to be a reference", date))
 		}
 	}
 }

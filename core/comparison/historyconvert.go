@@ -51,9 +51,20 @@ func (h *History) addSeries(loads []*Workload) {
 	for _, s := range series {
 		for _, l := range s.Lines {
 			l.analysis = &history.Line{
-				Series: s.analysis, Subject: l.Subject(), Part: history.Part(l.Part), Primary: l.answer, Named: slices.Contains(loads[0].requested, l.Metric.Name),
-				Metric: history.Metric{Name: l.Metric.Name, Unit: metric.Unit(l.Metric.Unit), Better: l.Metric.Better, AbsoluteMargin: defaultErrorRate.share},
-				Values: l.Values, Current: len(l.rows[len(l.rows)-1]) > 0, WhyInvalid: l.whyInvalid,
+				Series:  s.analysis,
+				Subject: l.Subject(),
+				Part:    history.Part(l.Part),
+				Primary: l.answer,
+				Named:   slices.Contains(loads[0].requested, l.Metric.Name),
+				Metric: history.Metric{
+					Name:           l.Metric.Name,
+					Unit:           metric.Unit(l.Metric.Unit),
+					Better:         l.Metric.Better,
+					AbsoluteMargin: defaultErrorRate.share,
+				},
+				Values:     l.Values,
+				Current:    len(l.rows[len(l.rows)-1]) > 0,
+				WhyInvalid: l.whyInvalid,
 			}
 			s.analysis.Lines = append(s.analysis.Lines, l.analysis)
 		}
@@ -85,7 +96,10 @@ func historySetupsOf(loads []*Workload) (all []*history.Setup) {
 	for _, l := range loads {
 		ref := l.Ref()
 		for _, r := range l.Runs {
-			id := deployed{occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion, r.Nodes, r.Threads, r.Generators, r.machine, r.filesystem, r.Setup, r.Guarantees}
+			id := deployed{
+				occasionOf(r.Run), l, r.Store, r.StoreVersion, r.PluginSHA256, r.PluginVersion,
+				r.Nodes, r.Threads, r.Generators, r.machine, r.filesystem, r.Setup, r.Guarantees,
+			}
 			run, similar := r.inHistory(), known[id]
 			if i := slices.IndexFunc(similar, func(s *history.Setup) bool { return maps.Equal(s.Labels, r.Labels) && maps.Equal(s.Params, r.Params) }); i >= 0 {
 				similar[i].Runs = append(similar[i].Runs, run)

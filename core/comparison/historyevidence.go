@@ -56,7 +56,8 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 	}
 	e, s.points = g.newestEvidence(t, start), points
 	if accepted == 0 && len(points) < stats.FewestForChanges {
-		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", nameIf(start > 0, " on this machine and workload version"+nameIf(l.baseline != nil, ", and with this baseline")), len(points), stats.FewestForChanges)
+		scope := nameIf(start > 0, " on this machine and workload version"+nameIf(l.baseline != nil, ", and with this baseline"))
+		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", scope, len(points), stats.FewestForChanges)
 		e.Unlike = g.unlike(l, s.Standing)
 		g.carry(t, &e, &s)
 		return e, s
@@ -72,7 +73,8 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 		return e, s
 	}
 	if s.Alarm == history.Streak {
-		e.Unsettled = fmt.Sprintf("it %s; a level needs %d results that are clearly beyond it", g.analysis.DescribeStanding(l.analysis, s.Standing, points), history.FewestInLevel)
+		description := g.analysis.DescribeStanding(l.analysis, s.Standing, points)
+		e.Unsettled = fmt.Sprintf("it %s; a level needs %d results that are clearly beyond it", description, history.FewestInLevel)
 	}
 	if s.Fixed > 0 && s.Fixed >= len(l.Values)-history.MostCompared {
 		g.notes = append(g.notes, fmt.Sprintf("the regression of %s was fixed on %s", g.resultOf(l), g.Date(l.Series.Points[s.Fixed].Time)))

@@ -60,7 +60,8 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 			why = "the suite did not go on to their thread counts in the newest job"
 		case roles[i] == history.Absent:
 			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
-			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), h.Date(s.Points[len(s.Points)-1].Time)))
+			date := h.Date(s.Points[len(s.Points)-1].Time)
+			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), date))
 		case roles[i] == history.OtherMachine:
 			g.otherMachines = append(g.otherMachines, s)
 			why = "the newest job ran on another machine"

@@ -39,7 +39,8 @@ func (k Criteria) History(ctx context.Context, from Source, e *selection.Express
 	}
 	h, err := k.HistoryOf(m, e.String())
 	if err == nil && omitted > 0 {
-		h.Notes = append(h.Notes, "omitted: "+format.Count(omitted, "run")+" of bisections, capacity searches and sizing experiments, which are gated only if they are selected")
+		h.Notes = append(h.Notes, "omitted: "+format.Count(omitted, "run")+" of bisections, capacity searches and sizing experiments, "+
+			"which are gated only if they are selected")
 	}
 	return h, missing, err
 }

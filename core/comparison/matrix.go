@@ -139,7 +139,8 @@ func (l *Workload) overOperations(s *Series, f workload.Figure) (runs []*Run, va
 // the default key, because any other comparison asks a different question.
 func (l *Workload) matrix(d *Differences) *Matrix {
 	m := l.Primary()
-	if m.fault || m.phase || len(l.Faults) > 0 || l.Grouped() || !slices.Equal(d.By, []string{l.Contrast()}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
+	if m.fault || m.phase || len(l.Faults) > 0 || l.Grouped() ||
+		!slices.Equal(d.By, []string{l.Contrast()}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
 		return nil
 	}
 	runs := onePerConfiguration(l.Runs)
@@ -166,7 +167,16 @@ func (l *Workload) matrix(d *Differences) *Matrix {
 	result := &Matrix{}
 	for _, s := range l.Series {
 		first := s.Rows[0]
-		result.Cells = append(result.Cells, MatrixCell{s.Store, first.Nodes, first.Threads, l.OverOperations(s, workload.Figure(m.Name)), s, first.Setup.Disk, first.Setup.Fsync, first.Setup.Distance})
+		result.Cells = append(result.Cells, MatrixCell{
+			Store:    s.Store,
+			Nodes:    first.Nodes,
+			Threads:  first.Threads,
+			Estimate: l.OverOperations(s, workload.Figure(m.Name)),
+			Series:   s,
+			Disk:     first.Setup.Disk,
+			Fsync:    first.Setup.Fsync,
+			Distance: first.Setup.Distance,
+		})
 	}
 	return result
 }

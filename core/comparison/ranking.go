@@ -277,7 +277,15 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 // plain converts the ranking for package finding. It omits the sides that have no value.
 func (r Ranking) plain() finding.Case {
 	first := r.Entries[0]
-	c := finding.Case{Name: r.Name, Group: r.Group, Values: r.Values, Metric: r.Metric, Leader: first.side, Runs: first.Estimate.N, Incomparable: first.Rank == 0}
+	c := finding.Case{
+		Name:         r.Name,
+		Group:        r.Group,
+		Values:       r.Values,
+		Metric:       r.Metric,
+		Leader:       first.side,
+		Runs:         first.Estimate.N,
+		Incomparable: first.Rank == 0,
+	}
 	c.Clusters = r.row != nil && slices.ContainsFunc(r.row.Cells, func(c Cell) bool { return c.merged })
 	for _, e := range r.Entries {
 		if e.Ratio == nil {

@@ -120,5 +120,6 @@ func ceilingWarnings(l *Workload) []Caveat {
 	if limited == 0 {
 		return nil
 	}
-	return caveat(warning.SearchAtCeiling.New(warning.Float("rate", highest), warning.Int("limited", limited), warning.Count("runs", searches, "run")), affects...)
+	w := warning.SearchAtCeiling.New(warning.Float("rate", highest), warning.Int("limited", limited), warning.Count("runs", searches, "run"))
+	return caveat(w, affects...)
 }

@@ -215,7 +215,8 @@ func (l *Workload) threads(ctx context.Context, from Detailed) (map[*Row][]Threa
 	}
 	rows, read := l.rowsBy(), map[*Row][]ThreadTotal{}
 	for _, run := range l.Runs {
-		g := grid{columns: run.Threads, phases: phases[run.ID], grouped: run.grouped, wanted: func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }}
+		hasRow := func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }
+		g := grid{columns: run.Threads, phases: phases[run.ID], grouped: run.grouped, wanted: hasRow}
 		parts, err := g.scan(ctx, from, run.ID)
 		if err != nil {
 			return nil, err
@@ -290,7 +291,14 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 }
 
 // widths are the allowed sub-second column widths.
-var widths = []time.Duration{10 * time.Millisecond, 20 * time.Millisecond, 50 * time.Millisecond, 100 * time.Millisecond, 200 * time.Millisecond, 500 * time.Millisecond}
+var widths = []time.Duration{
+	10 * time.Millisecond,
+	20 * time.Millisecond,
+	50 * time.Millisecond,
+	100 * time.Millisecond,
+	200 * time.Millisecond,
+	500 * time.Millisecond,
+}
 
 // widthOf returns the column width of a run's timeline: whole seconds, or less for a short
 // run. A column should hold enough operations to estimate a p99. If that would leave too
@@ -341,7 +349,8 @@ func (l *Workload) timelines(ctx context.Context, from Detailed) (map[*Series]*C
 					c.Phases = append(c.Phases, p)
 				}
 			}
-			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], grouped: run.grouped, wanted: func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }}
+			hasRow := func(_ record.Phase, p Part) bool { return rows[part{run.ID, p}] != nil }
+			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], grouped: run.grouped, wanted: hasRow}
 			parts, err := g.scan(ctx, from, run.ID)
 			if err != nil {
 				return nil, err

@@ -155,7 +155,8 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	}
 	pins := c.versionsToPin(side)
 	if len(all) == 0 {
-		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(append([]string{c.workloadsOf(side)}, warning.Texts(pins)...), "; "))
+		reasons := append([]string{c.workloadsOf(side)}, warning.Texts(pins)...)
+		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(reasons, "; "))
 	}
 	c.noteSkipped(pins...)
 	c.noteAbsent(all, sidesOf, sideNames{})

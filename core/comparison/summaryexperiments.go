@@ -126,7 +126,8 @@ func (l *Workload) contradictions() (all []Contradiction) {
 func (l *Workload) describeBasis() finding.Basis {
 	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: experimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
 	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
-		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), func(series selection.Group[*Run]) bool { return selection.Varies(series.Rows, pluginKey) }) {
+		wasRebuilt := func(series selection.Group[*Run]) bool { return selection.Varies(series.Rows, pluginKey) }
+		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), wasRebuilt) {
 			b.Rebuilt = append(b.Rebuilt, store.Values[0])
 		}
 	}

@@ -151,7 +151,14 @@ func checkApplies(targets []target.Target, runs []*targetRun) error {
 
 // judgeTarget fills in the result of a target. It also returns the decision, whose obstacle is
 // that of the first value that has one.
-func judgeTarget(ctx context.Context, from TargetSource, result TargetResult, t target.Target, runs []*targetRun, failures []gate.Failures) (TargetResult, gate.Decision, error) {
+func judgeTarget(
+	ctx context.Context,
+	from TargetSource,
+	result TargetResult,
+	t target.Target,
+	runs []*targetRun,
+	failures []gate.Failures,
+) (TargetResult, gate.Decision, error) {
 	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, Unit(t.Metric.Unit), t.Limit, len(runs)
 	if t.Metric.Server != nil && t.Limit == 0 { // zero has no unit
 		result.Unit = Unit(runs[0].serverMetrics.defined[t.Metric.Name].Unit)

@@ -320,9 +320,12 @@ func (v *FinalVerdict) summarizeGate(g *Gate) {
 		if g.FailOnInconclusive {
 			effect = "fails this gate, because it"
 		}
-		v.Notes = append(v.Notes, "an inconclusive result "+effect+" may hide a regression: its interval includes the threshold, so it needs more repeats or a quieter machine")
+		v.Notes = append(v.Notes, "an inconclusive result "+effect+" may hide a regression: "+
+			"its interval includes the threshold, so it needs more repeats or a quieter machine")
 	}
-	v.Notes = append(v.Notes, fmt.Sprintf("intervals are corrected so that the whole gate raises a false alarm in less than %s %% of experiments", format.Exact(100*Significance)))
+	percent := format.Exact(100 * Significance)
+	v.Notes = append(v.Notes,
+		fmt.Sprintf("intervals are corrected so that the whole gate raises a false alarm in less than %s %% of experiments", percent))
 }
 
 // noteUngated lists the results without a threshold that are worse by more than the margin.

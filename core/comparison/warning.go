@@ -37,8 +37,9 @@ func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity 
 	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
 	var worst record.Severity
 	for _, a := range c.Affects {
-		if matches(a.Workload, workload) && matches(a.Series, series) && matches(a.Phase, part.Phase) && matches(a.Group, part.Group) && matches(a.Op, part.Op) &&
-			warning.Weight(a.Severity) > warning.Weight(worst) {
+		inSeries := matches(a.Workload, workload) && matches(a.Series, series)
+		inPart := matches(a.Phase, part.Phase) && matches(a.Group, part.Group) && matches(a.Op, part.Op)
+		if inSeries && inPart && warning.Weight(a.Severity) > warning.Weight(worst) {
 			worst = a.Severity
 		}
 	}

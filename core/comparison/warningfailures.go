@@ -43,8 +43,16 @@ func failed(l *Workload, why failureIndex) []Caveat {
 		if i == worst {
 			reason, count = why.mostFrequent(f.op.Rows)
 		}
-		w := warning.OperationsFailed.New(warning.Phase(f.op.Phase), warning.Ops(f.op.Rows[0].part().Label()), warning.Int("failed", f.op.Errors), warning.Int("total", f.op.Ops+f.op.Errors),
-			warning.Fraction(f.share), warning.Int("most_common", count), warning.Detail(reason), warning.Int("cases", len(all)).If(len(all) > few))
+		w := warning.OperationsFailed.New(
+			warning.Phase(f.op.Phase),
+			warning.Ops(f.op.Rows[0].part().Label()),
+			warning.Int("failed", f.op.Errors),
+			warning.Int("total", f.op.Ops+f.op.Errors),
+			warning.Fraction(f.share),
+			warning.Int("most_common", count),
+			warning.Detail(reason),
+			warning.Int("cases", len(all)).If(len(all) > few),
+		)
 		// A phase with `until-recovered` consists mostly of its outage.
 		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.EndsPhase }) {
 			w.Severity = record.SeverityNote

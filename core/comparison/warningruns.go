@@ -52,7 +52,8 @@ func runCaveats(runs []*Run, of ...*Workload) []Caveat {
 func runWarningLines(caveats []Caveat) []string {
 	all := lines(caveats)
 	if more := len(all) - groupsShown; more > 1 {
-		all = append(all[:groupsShown], fmt.Sprintf("and %s: `benchctl runs` counts them, `benchctl show RUN` prints them", format.Count(more, "more run warning")))
+		omitted := format.Count(more, "more run warning")
+		all = append(all[:groupsShown], fmt.Sprintf("and %s: `benchctl runs` counts them, `benchctl show RUN` prints them", omitted))
 	}
 	return all
 }

@@ -111,7 +111,11 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
 		}
 		if len(of) > 0 {
-			w := warning.Confounded.New(warning.String("baseline", sides[0].Name), warning.String("side", other.Name), warning.String("differences", strings.Join(of, ", ")))
+			w := warning.Confounded.New(
+				warning.String("baseline", sides[0].Name),
+				warning.String("side", other.Name),
+				warning.String("differences", strings.Join(of, ", ")),
+			)
 			warnings = append(warnings, caveat(w, everything)...)
 		}
 	}
@@ -157,7 +161,11 @@ func warnUnknownUsage(sides []*Side) []Caveat {
 		if why == writesNotCounted {
 			usage = "disk write volume"
 		}
-		w := warning.UsageUnknown.New(warning.String("usage", usage), warning.String("sides", list(slices.Sorted(slices.Values(unknown[why])))), warning.String("reason", why))
+		w := warning.UsageUnknown.New(
+			warning.String("usage", usage),
+			warning.String("sides", list(slices.Sorted(slices.Values(unknown[why])))),
+			warning.String("reason", why),
+		)
 		warnings = append(warnings, caveat(w)...)
 	}
 	return warnings

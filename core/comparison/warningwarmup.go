@@ -56,8 +56,9 @@ func unsettled(l *Workload) []Caveat {
 	var affects []Affected
 	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
 		if n := countUnsettled(g.Rows); n > 0 {
-			series = append(series, fmt.Sprintf("%s (%s of %s%s)", selection.Name(l.Keys, g.Values), format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows)))
-			affects = append(affects, Affected{Series: selection.Name(l.Keys, g.Values)})
+			seriesName := selection.Name(l.Keys, g.Values)
+			series = append(series, fmt.Sprintf("%s (%s of %s%s)", seriesName, format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows)))
+			affects = append(affects, Affected{Series: seriesName})
 		}
 	}
 	return caveat(warning.NotSteady.New(warning.String("series", joinFew(series, "; "))), affects...)

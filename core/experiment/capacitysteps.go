@@ -162,7 +162,8 @@ func (r *running) loadStep(ctx context.Context, p prepared) error {
 		missing := *p.run.load
 		missing.Keys.Count -= d.grown.keys
 		p.run.load, r.run.load = &missing, &missing
-		detail := fmt.Sprintf("the cluster holds %s of earlier steps; this run adds, uses and verifies %s", count(d.grown.keys, "key"), format.Integer(missing.Keys.Count))
+		detail := fmt.Sprintf("the cluster holds %s of earlier steps; this run adds, uses and verifies %s",
+			count(d.grown.keys, "key"), format.Integer(missing.Keys.Count))
 		_ = r.writer.Event(record.Event{Kind: GrownEvent, Detail: detail}) // see RunWriter
 	}
 	err := r.load(ctx, p)

@@ -25,7 +25,8 @@ func (s Spec) checkGroups(runs []Run) error {
 		}
 		for _, g := range r.load.Groups {
 			if g.Aimed() && g.Target == load.AimFollowers && r.Nodes == 1 {
-				return hint.With(hint.ChangeNodes, errkind.Errorf(ErrNumber, "workload %s aims group %s at the followers, but a cluster of 1 node has none", r.Workload, g.Name))
+				invalid := errkind.Errorf(ErrNumber, "workload %s aims group %s at the followers, but a cluster of 1 node has none", r.Workload, g.Name)
+				return hint.With(hint.ChangeNodes, invalid)
 			}
 		}
 	}
@@ -34,7 +35,8 @@ func (s Spec) checkGroups(runs []Run) error {
 	}
 	for _, threads := range s.Threads {
 		if !slices.ContainsFunc(runs, func(r Run) bool { return r.Threads == threads }) {
-			return errkind.Errorf(ErrNumber, "workload %s takes its %s from its groups, so it cannot run with %d: omit the thread count, and change the groups or their parameters",
+			return errkind.Errorf(ErrNumber, "workload %s takes its %s from its groups, so it cannot run with %d: "+
+				"omit the thread count, and change the groups or their parameters",
 				runs[0].Workload, count(runs[0].Threads, "thread"), threads)
 		}
 	}

@@ -92,7 +92,8 @@ func (r Run) whyNotInjectable(f load.Fault, plugin protocol.Description, setup d
 	case needs.Rest && setup.Nodes < 3:
 		return "the remaining nodes must form a majority: use at least 3 nodes"
 	case f.Do == load.ReplaceMember && r.needsDisks():
-		return "replacing a member cannot be combined with disk faults, because the fault-injecting disk would keep the old node's data: remove this fault or the disk faults"
+		return "replacing a member cannot be combined with disk faults, because the fault-injecting disk would keep the old node's data: " +
+			"remove this fault or the disk faults"
 	case setup.Nodes < needs.Nodes:
 		return fmt.Sprintf("the fault needs %s: use at least 3 nodes", count(needs.Nodes, "node"))
 	}

@@ -71,7 +71,8 @@ func (s Spec) checkSetup(setup Setup) error {
 	}
 	for _, store := range s.Stores {
 		if storename.Driver(store) != store && len(setup.Endpoints[store]) == 0 && !s.isSecondBuild(setup, store) {
-			return errkind.Errorf(ErrEndpoints, "%s has no endpoints: a deployed store can have a name only with an option of its own, and beside another of its driver", store)
+			return errkind.Errorf(ErrEndpoints, "%s has no endpoints: "+
+				"a deployed store can have a name only with an option of its own, and beside another of its driver", store)
 		}
 	}
 	for store, endpoints := range setup.Endpoints {
@@ -79,7 +80,9 @@ func (s Spec) checkSetup(setup Setup) error {
 			return err
 		}
 		if !s.allowsOtherSizes() && !slices.Equal(setup.Nodes, []int{len(endpoints)}) {
-			return hint.With(hint.ChangeNodes, errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d", store, count(len(endpoints), "endpoint"), len(endpoints)))
+			invalid := errkind.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d",
+				store, count(len(endpoints), "endpoint"), len(endpoints))
+			return hint.With(hint.ChangeNodes, invalid)
 		}
 	}
 	if err := setup.checkDimensions(); err != nil {
@@ -93,7 +96,8 @@ func (s Spec) checkSetup(setup Setup) error {
 	}
 	for store := range setup.Options {
 		if !slices.Contains(s.Stores, store) {
-			return hint.With(hint.ChangeOption, errkind.Errorf(ErrOption, "an option is set for store %s, but the experiment uses only %s", store, strings.Join(s.Stores, ", ")))
+			invalid := errkind.Errorf(ErrOption, "an option is set for store %s, but the experiment uses only %s", store, strings.Join(s.Stores, ", "))
+			return hint.With(hint.ChangeOption, invalid)
 		}
 	}
 	if _, taken := s.Labels[selection.SetupLabel]; taken && setup.Name != "" {

@@ -59,8 +59,8 @@ func (p *Plan) warnOfFewSamples(run Run) (warnings []string) {
 		}
 		needed := 100 / (100 - parsed.Metric.Percent)
 		duration := time.Duration(math.Ceil(phase.For.Seconds()*sampleMargin*needed/samples-1e-6)) * time.Second
-		warnings = append(warnings, fmt.Sprintf("the target %s needs %.0f samples of each operation, but phase %s will have about %.0f: raise its duration to %v",
-			parsed, needed, phase.Name, samples, duration))
+		warnings = append(warnings, fmt.Sprintf("the target %s needs %.0f samples of each operation, but phase %s will have about %.0f: "+
+			"raise its duration to %v", parsed, needed, phase.Name, samples, duration))
 	}
 	return warnings
 }

@@ -177,9 +177,21 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 		findLeader = finder.Leader
 	}
 	d.cluster, err = k.deploy(ctx, node.Deployment{
-		Hosts: d.hosts(p.site), Dir: p.site.dir, Name: name, Setup: p.setup, Ports: p.ports,
-		Provision: d.plugin.Nodes.Provision, Own: d.plugin.Own, Initiate: d.generator().Nodes.Initiate, Inside: d.plugin.Nodes, Report: d.event, Within: k.terms.ReadyTimeout, Keep: k.terms.KeepData,
-		Disks: p.run.needsDisks(), Wrap: wrap, FindLeader: findLeader,
+		Hosts:      d.hosts(p.site),
+		Dir:        p.site.dir,
+		Name:       name,
+		Setup:      p.setup,
+		Ports:      p.ports,
+		Provision:  d.plugin.Nodes.Provision,
+		Own:        d.plugin.Own,
+		Initiate:   d.generator().Nodes.Initiate,
+		Inside:     d.plugin.Nodes,
+		Report:     d.event,
+		Within:     k.terms.ReadyTimeout,
+		Keep:       k.terms.KeepData,
+		Disks:      p.run.needsDisks(),
+		Wrap:       wrap,
+		FindLeader: findLeader,
 	})
 	return err
 }

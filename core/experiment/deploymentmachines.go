@@ -39,7 +39,8 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 		case machine.KeptInMemory(e.environment.Filesystem):
 			s.notes = append(s.notes, "the emulated disks kept their data in memory, so that no real disk delayed them")
 		default:
-			s.notes = append(s.notes, "the emulated disks kept their data on a real disk, which may have delayed them, because /dev/shm was unusable or too small")
+			s.notes = append(s.notes, "the emulated disks kept their data on a real disk, which may have delayed them, "+
+				"because /dev/shm was unusable or too small")
 		}
 		return s, err
 	}
@@ -113,7 +114,11 @@ func (s *site) warnOfMemory(on, filesystem string) {
 	if !machine.KeptInMemory(filesystem) {
 		return
 	}
-	w := warning.DataInMemory.New(warning.String("filesystem", filesystem), warning.String("directory", cmp.Or(s.dir, "the temporary directory")), warning.String("host", on))
+	w := warning.DataInMemory.New(
+		warning.String("filesystem", filesystem),
+		warning.String("directory", cmp.Or(s.dir, "the temporary directory")),
+		warning.String("host", on),
+	)
 	if !slices.Contains(warning.Texts(s.warnings), w.Text) {
 		s.warnings = append(s.warnings, w)
 	}

@@ -160,7 +160,8 @@ func (p *Plan) withoutForbiddenPhases(run Run, a Admission) Run {
 			forbidden = []load.Effect{effectOverload}
 		}
 		if overloads || phase.Optional && len(forbidden) > 0 {
-			omitted = append(omitted, warning.PhaseOmitted.New(warning.Phase(phase.Name), warning.String("reason", "you have not allowed "+joinEffects(forbidden))))
+			reason := "you have not allowed " + joinEffects(forbidden)
+			omitted = append(omitted, warning.PhaseOmitted.New(warning.Phase(phase.Name), warning.String("reason", reason)))
 		} else {
 			reduced.Phases = append(reduced.Phases, phase)
 		}
@@ -211,7 +212,10 @@ func (a Admission) sizeWarnings() (warnings []record.Warning) {
 	case a.cluster.Voters() == 0:
 		warnings = append(warnings, warning.ClusterSizeUnknown.New(warning.Count("endpoints", endpoints, "endpoint"), warning.Detail(a.cluster.MembersError)))
 	case size > endpoints:
-		warnings = append(warnings, warning.MembersWithoutEndpoint.New(warning.Count("members", size, "member"), warning.Count("endpoints", endpoints, "endpoint")))
+		warnings = append(warnings, warning.MembersWithoutEndpoint.New(
+			warning.Count("members", size, "member"),
+			warning.Count("endpoints", endpoints, "endpoint"),
+		))
 	}
 	return warnings
 }

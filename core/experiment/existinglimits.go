@@ -159,7 +159,8 @@ func (a Admission) tooLittleRoom(runs int, need float64, adds bool) string {
 	if policy.Limit > 0 {
 		bound = fmt.Sprintf("only %s can be written safely, with %s", format.Size(policy.Room(space)), policy.Usage(*space))
 	}
-	return fmt.Sprintf("%s up to %s of storage on %s, but %s: use less data, or fewer or shorter runs", who, format.Size(int64(min(need, 1<<62))), a.where(), bound)
+	size := format.Size(int64(min(need, 1<<62)))
+	return fmt.Sprintf("%s up to %s of storage on %s, but %s: use less data, or fewer or shorter runs", who, size, a.where(), bound)
 }
 
 // suggestLimit tells the user how to state the cluster's limit, if a default budget applies.
@@ -194,7 +195,8 @@ func (a Admission) checkConnections() error {
 	if limit.Max <= 0 || need <= quota.UsableConnections(limit) {
 		return nil
 	}
-	var err error = &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
+	var err error = &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, "+
+		"but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
 		a.Run.Workload, count(need, "connection"), a.where(), describeConnectionLimit(limit))}
 	if params := a.fittingParams(); params != "" {
 		err = hint.WithValue(hint.FewerConnections, params, err)

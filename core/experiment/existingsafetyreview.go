@@ -40,7 +40,12 @@ func (r SafetyReview) Covers(run Run) bool {
 func ReviewSafety(admitted []Admission) SafetyReview {
 	first := strictest(admitted)
 	review := SafetyReview{
-		Cluster: first.Run.where(), Nodes: first.cluster.Voters(), Members: first.members(), Writes: plannedWrites(admitted), Storage: first.storage(), Remains: first.remains(),
+		Cluster:     first.Run.where(),
+		Nodes:       first.cluster.Voters(),
+		Members:     first.members(),
+		Writes:      plannedWrites(admitted),
+		Storage:     first.storage(),
+		Remains:     first.remains(),
 		Connections: reviewConnections(admitted),
 		OtherNames:  first.otherNames(),
 	}
@@ -135,10 +140,12 @@ type writeVolume struct {
 func (v *writeVolume) String() string {
 	var amounts []string
 	if v.writes > 0 {
-		amounts = append(amounts, fmt.Sprintf("about %s with %s of values", format.Count(int(min(v.writes, 1<<62)), "write"), format.Size(int64(min(v.bytes, 1<<62)))))
+		writes := format.Count(int(min(v.writes, 1<<62)), "write")
+		amounts = append(amounts, fmt.Sprintf("about %s with %s of values", writes, format.Size(int64(min(v.bytes, 1<<62)))))
 	}
 	if v.unlimited > 0 {
-		amounts = append(amounts, fmt.Sprintf("as many values of up to %s as the cluster accepts in %s", format.Size(int64(v.largest)), format.ExactDuration(v.unlimited)))
+		largest := format.Size(int64(v.largest))
+		amounts = append(amounts, fmt.Sprintf("as many values of up to %s as the cluster accepts in %s", largest, format.ExactDuration(v.unlimited)))
 	}
 	if amounts == nil {
 		amounts = []string{"no values"}

@@ -94,7 +94,8 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	case k.Search:
 		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended: start a new experiment with more repeats", k.Noun)
 	case k.StopsEarly:
-		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended, because its significance level depends on its maximum number of repeats: start a new experiment", k.Noun)
+		return nil, errkind.Errorf(ErrNumber, "%s cannot be extended, because its significance level depends on its maximum number of repeats: "+
+			"start a new experiment", k.Noun)
 	}
 	archived, err := experimentplan.Decode(document)
 	if err != nil || len(archived.Runs) != len(p.Runs)+len(p.cancelled) {

@@ -104,7 +104,14 @@ var faultHandlers = map[load.Action]faultHandler{
 	load.Defragment: {do: operate, operator: true},
 	load.Snapshot:   {do: operate, operator: true},
 
-	load.ReplaceMember: {do: toEach(Cluster.LoseNode, Cluster.StartNode), prepare: addMembers, operator: true, takesDown: true, signals: true, lacks: lacksData},
+	load.ReplaceMember: {
+		do:        toEach(Cluster.LoseNode, Cluster.StartNode),
+		prepare:   addMembers,
+		operator:  true,
+		takesDown: true,
+		signals:   true,
+		lacks:     lacksData,
+	},
 }
 
 // handlerIn returns the handler of an action in a stage. The silent leader of a failover stands for
@@ -185,7 +192,9 @@ func lacksDisk(n driver.Node) string {
 
 // toEach returns a handler that applies the function `do` to all nodes concurrently, and
 // later applies `undo` in the same way.
-func toEach(do, undo func(Cluster, context.Context, string) error) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
+func toEach(
+	do, undo func(Cluster, context.Context, string) error,
+) func(context.Context, faultTarget, load.Fault, []string) ([]string, func(context.Context) error, error) {
 	return func(ctx context.Context, v faultTarget, _ load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
 		affected, err := all(nodes, func(name string) error { return do(v.cluster, ctx, name) })
 		return affected, func(ctx context.Context) error {

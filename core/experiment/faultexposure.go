@@ -57,7 +57,8 @@ func shortFault(planned []load.Fault, injected []injection, lease, phaseEnd time
 		}
 		switch {
 		case lasted < lease && needs.Time != load.No:
-			return shortfall{"short-fault", fmt.Sprintf("%s lasted %s, too short to end a lease of %s, so lengthen the fault and its phase, or lower the option session-timeout",
+			return shortfall{"short-fault", fmt.Sprintf("%s lasted %s, too short to end a lease of %s, "+
+				"so lengthen the fault and its phase, or lower the option session-timeout",
 				fault.Do, format.Duration(lasted), format.Duration(lease))}
 		case remained < lease:
 			return shortfall{"short-phase", fmt.Sprintf("the phase ended %s after %s, too soon for a lease of %s to end, so lengthen the phase",
@@ -81,7 +82,8 @@ type readerPlacement struct {
 // use, and the followers that it injected a fault into.
 func (p readerPlacement) unreadNodes(phase load.Phase, injected []injection) shortfall {
 	if p.members > len(p.nodes) {
-		return shortfall{"unread-nodes", fmt.Sprintf("the readers could reach only %d of the cluster's %d members, so give an endpoint for each member", len(p.nodes), p.members)}
+		return shortfall{"unread-nodes", fmt.Sprintf("the readers could reach only %d of the cluster's %d members, so give an endpoint for each member",
+			len(p.nodes), p.members)}
 	}
 	if len(p.nodes) < 2 {
 		return shortfall{}
@@ -108,7 +110,8 @@ func (p readerPlacement) unreadNodes(phase load.Phase, injected []injection) sho
 	if len(unread) == 0 {
 		return shortfall{}
 	}
-	return shortfall{"unread-nodes", fmt.Sprintf("no reader was connected to %s, so use at least %d readers, with their own connections and without a `target`", strings.Join(unread, ", "), len(p.nodes))}
+	return shortfall{"unread-nodes", fmt.Sprintf("no reader was connected to %s, so use at least %d readers, "+
+		"with their own connections and without a `target`", strings.Join(unread, ", "), len(p.nodes))}
 }
 
 // nodesOf returns the nodes to which the load generator assigns the sessions of a group in turn.

@@ -46,7 +46,9 @@ func (s Setup) named() (all []hardware.Latencies) {
 
 // emulates reports whether the setup has an emulated disk, and emulated round trips.
 func (s Setup) emulates() (disk, distance bool) {
-	return len(s.Disk)+len(s.Fsync)+len(s.Hardware) > 0, len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
+	disk = len(s.Disk)+len(s.Fsync)+len(s.Hardware) > 0
+	distance = len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
+	return disk, distance
 }
 
 // onNamedHardware returns a copy of a run for each named condition, or the run itself if there is none.
@@ -81,7 +83,8 @@ func (s Setup) checkHardware() error {
 	case len(s.Hardware) > 0 && len(s.Disk)+len(s.Fsync)+len(s.Distance) > 0:
 		return errors.New("named hardware sets the disk and the distance: give either its name or those values")
 	case len(s.Disk) > 0 && len(s.Fsync) > 0:
-		return errors.New("`disk` and `fsync` both set how long a sync takes: give only `disk` to emulate a real disk, or only `fsync` to delay every sync alike")
+		return errors.New("`disk` and `fsync` both set how long a sync takes: " +
+			"give only `disk` to emulate a real disk, or only `fsync` to delay every sync alike")
 	case !disk && s.NodeCores == 0:
 	case len(s.Endpoints) > 0:
 		return fmt.Errorf("cannot %s in an existing cluster: let benchctl deploy the store", what)
@@ -118,7 +121,14 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 	case r.NodeCores > 0 && !p.loadIsLocal():
 		return refuse("the load must come from one load generator on this machine")
 	}
-	described, err := node.Describe(ctx, node.Deployment{Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes})
+	described, err := node.Describe(ctx, node.Deployment{
+		Dir:       os.TempDir(),
+		Name:      "described",
+		Setup:     setup,
+		Ports:     ports,
+		Provision: nodes.Provision,
+		Inside:    nodes,
+	})
 	if err != nil {
 		return err
 	}

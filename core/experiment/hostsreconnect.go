@@ -118,7 +118,8 @@ func (e *execution) reach(ctx context.Context, names []string, lastContact time.
 		case deadline.IsZero():
 			announce()
 		case time.Now().After(deadline):
-			e.unreachable = fmt.Errorf("the experiment is unfinished, because a lost host did not return within %s: %w", format.ExactDuration(reconnectTimeout), err)
+			e.unreachable = fmt.Errorf("the experiment is unfinished, because a lost host did not return within %s: %w",
+				format.ExactDuration(reconnectTimeout), err)
 			return nil, e.unreachable
 		}
 		sleepUntil(ctx, time.Now().Add(reconnectPause))

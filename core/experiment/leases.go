@@ -51,10 +51,20 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	opened, _ := r.Total()
 	switch {
 	case r.Limit != "":
-		s.warn(warning.GeneratorLimit.New(warning.Phase(stage.Name), warning.String("resource", string(r.Limit)), warning.Int("opened", opened), warning.Detail(r.Error)))
+		s.warn(warning.GeneratorLimit.New(
+			warning.Phase(stage.Name),
+			warning.String("resource", string(r.Limit)),
+			warning.Int("opened", opened),
+			warning.Detail(r.Error),
+		))
 		return nil
 	case r.Refused:
-		s.warn(warning.SessionsRefused.New(warning.Phase(stage.Name), warning.Int("opened", opened), warning.Count("clients", stage.LiveClients, "live client"), warning.Detail(r.Error)))
+		s.warn(warning.SessionsRefused.New(
+			warning.Phase(stage.Name),
+			warning.Int("opened", opened),
+			warning.Count("clients", stage.LiveClients, "live client"),
+			warning.Detail(r.Error),
+		))
 		return nil
 	}
 	p := s.leases.phases[phase]
@@ -134,9 +144,14 @@ func (p *leasePhase) judge(cutOff func(node int) bool) (fraction float64, known 
 		return unmeasured("unknown-timeout", "the driver has no option "+driver.OptionSessionTimeout+", so the lease time is unknown")
 	}
 	if unrenewed, stalled := p.unrenewed(); unrenewed > 0 {
-		return 0, false, append(warnings, warning.GeneratorLimit.New(warning.String("resource", string(protocol.ResourceCPU)), warning.Int("unrenewed", unrenewed),
-			warning.Duration("stalled_ns", stalled), warning.Detail(fmt.Sprintf("it stalled for %s with a session timeout of %s, so the end of %s is not counted against the store",
-				format.Duration(stalled), format.Duration(all.Lease), format.Count(int(unrenewed), "lease")))))
+		detail := fmt.Sprintf("it stalled for %s with a session timeout of %s, so the end of %s is not counted against the store",
+			format.Duration(stalled), format.Duration(all.Lease), format.Count(int(unrenewed), "lease"))
+		return 0, false, append(warnings, warning.GeneratorLimit.New(
+			warning.String("resource", string(protocol.ResourceCPU)),
+			warning.Int("unrenewed", unrenewed),
+			warning.Duration("stalled_ns", stalled),
+			warning.Detail(detail),
+		))
 	}
 	var excused, ended int64
 	for node, n := range all.Missing {
@@ -173,7 +188,8 @@ func (p *leasePhase) shortPhase(lease time.Duration) shortfall {
 	if p.held() >= lease {
 		return shortfall{}
 	}
-	return shortfall{"short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s, so lengthen the phase", format.Duration(p.held()), format.Duration(lease))}
+	return shortfall{"short-phase", fmt.Sprintf("the phase lasted %s, and a lease that is not renewed lasts %s, so lengthen the phase",
+		format.Duration(p.held()), format.Duration(lease))}
 }
 
 // unrenewed counts the ended leases of load generators that stalled for a third of the session

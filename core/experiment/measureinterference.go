@@ -50,7 +50,11 @@ func (a *interferenceMeter) end(p load.Phase, at time.Duration) (s *record.Surro
 	s, took := a.since(), at-a.began
 	prorate(s, took, time.Since(a.wall))
 	if over := took - p.Longest(); p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.Longest()) {
-		warnings = append(warnings, warning.PhaseOverrun.New(warning.Duration("duration_ns", took), warning.Duration("planned_ns", p.Longest()), warning.Duration("overrun_ns", over)))
+		warnings = append(warnings, warning.PhaseOverrun.New(
+			warning.Duration("duration_ns", took),
+			warning.Duration("planned_ns", p.Longest()),
+			warning.Duration("overrun_ns", over),
+		))
 	}
 	if s != nil {
 		warnings = append(warnings, place{environment: a.environment}.interferenceWarnings(*s, took, a.external)...)
@@ -92,12 +96,27 @@ func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.name)))
 	case used <= foreignBusy*cores:
 	case external:
-		warnings = append(warnings, warning.BackgroundOrStoreLoad.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores), warning.String("host", p.name)))
+		warnings = append(warnings, warning.BackgroundOrStoreLoad.New(
+			warning.Float("used", used),
+			warning.Cores(cores),
+			warning.Fraction(used/cores),
+			warning.String("host", p.name),
+		))
 	default:
-		warnings = append(warnings, warning.BackgroundLoad.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores), warning.String("host", p.name)))
+		warnings = append(warnings, warning.BackgroundLoad.New(
+			warning.Float("used", used),
+			warning.Cores(cores),
+			warning.Fraction(used/cores),
+			warning.String("host", p.name),
+		))
 	}
 	if stolen > stolenBusy*cores && stolen <= most {
-		warnings = append(warnings, warning.CPUSteal.New(warning.Float("stolen", stolen), warning.Cores(cores), warning.Fraction(stolen/cores), warning.String("host", p.name)))
+		warnings = append(warnings, warning.CPUSteal.New(
+			warning.Float("stolen", stolen),
+			warning.Cores(cores),
+			warning.Fraction(stolen/cores),
+			warning.String("host", p.name),
+		))
 	}
 	if quota := p.environment.CPULimit; s.Throttled.Seconds() > throttledMost*seconds {
 		warnings = append(warnings, warning.CPUThrottled.New(warning.Duration("throttled_ns", s.Throttled), warning.Duration("duration_ns", took),

@@ -102,7 +102,8 @@ func (m *nodeCPUMeter) archive(stage load.Stage, at, busiest time.Duration, fail
 	r := m.run
 	switch {
 	case failure != nil:
-		_ = r.writer.Event(record.Event{At: at, Kind: metric.NoNodeCPUEvent, Detail: protocol.Line(stage.Name + ": " + r.hide(failure.Error()))}) // see RunWriter
+		detail := protocol.Line(stage.Name + ": " + r.hide(failure.Error()))
+		_ = r.writer.Event(record.Event{At: at, Kind: metric.NoNodeCPUEvent, Detail: detail}) // see RunWriter
 	case busiest > 0 && m.ops > 0:
 		writePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.NodeCPU, Value: float64(busiest) / float64(m.ops)})
 	}

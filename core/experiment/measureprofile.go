@@ -119,7 +119,12 @@ func (p *profiling) begin(stage load.Stage) {
 			defer close(idle)
 			<-previous
 			if err := p.capture(t, stage.Name, ended); err != nil && p.ctx.Err() == nil {
-				warn(p.writer, p.run, warning.ProfileIncomplete.New(warning.Phase(stage.Name), warning.Node(t.node), warning.String("kind", string(t.kind)), warning.Detail(err.Error())))
+				warn(p.writer, p.run, warning.ProfileIncomplete.New(
+					warning.Phase(stage.Name),
+					warning.Node(t.node),
+					warning.String("kind", string(t.kind)),
+					warning.Detail(err.Error()),
+				))
 			}
 		})
 	}

@@ -83,7 +83,11 @@ func (p *Plan) scrapesUnderLoad(run Run) bool {
 	})
 }
 
-func (r *running) metricsSources(ctx context.Context, locator metricsLocator, setup driver.Setup) (sources []scrape.Source, curated []driver.ServerMetric, err error) {
+func (r *running) metricsSources(
+	ctx context.Context,
+	locator metricsLocator,
+	setup driver.Setup,
+) (sources []scrape.Source, curated []driver.ServerMetric, err error) {
 	var places []driver.Place
 	cluster, deployed := r.deployment.cluster.(*node.Cluster)
 	if deployed {

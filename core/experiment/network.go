@@ -52,11 +52,13 @@ func (s Setup) checkNetwork() error {
 	case networked && len(s.NodeHosts) > 1:
 		return errkind.Errorf(ErrNetwork, "the node host %q gives each node its own emulated host and cannot be combined with other hosts", selection.OnNetwork)
 	case delayed && len(s.NodeHosts) > 0 && !networked:
-		return errkind.Errorf(ErrNetwork, "cannot emulate a round-trip time between nodes on %s: set the node hosts to %q, or remove \"distance\"", s.NodeHosts[0], selection.OnNetwork)
+		return errkind.Errorf(ErrNetwork, "cannot emulate a round-trip time between nodes on %s: set the node hosts to %q, or remove \"distance\"",
+			s.NodeHosts[0], selection.OnNetwork)
 	case delayed && len(s.Endpoints) > 0:
 		return errkind.Errorf(ErrNetwork, "cannot emulate a round-trip time in an external cluster: remove the endpoints or \"distance\"")
 	case (networked || delayed) && slices.Max(s.Nodes) >= network.Most:
-		return errkind.Errorf(ErrNetwork, "an emulated network supports at most %d nodes, not %d: use fewer nodes, or run without the emulated network", network.Most-1, slices.Max(s.Nodes))
+		return errkind.Errorf(ErrNetwork, "an emulated network supports at most %d nodes, not %d: use fewer nodes, or run without the emulated network",
+			network.Most-1, slices.Max(s.Nodes))
 	}
 	return nil
 }

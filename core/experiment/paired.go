@@ -112,7 +112,8 @@ func (p *Plan) checkPaired(narrowed string) error {
 	case p.ReuseClusters:
 		return refuse("clusters are reused", "clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
 	case p.needsCoordinator():
-		return refuse("there are several load generators", "the load must come from one load generator, because the time slices are too short to coordinate several")
+		return refuse("there are several load generators",
+			"the load must come from one load generator, because the time slices are too short to coordinate several")
 	}
 	for _, round := range p.Rounds(p.Runs) {
 		if !p.IsPaired(round[0]) {
@@ -124,16 +125,20 @@ func (p *Plan) checkPaired(narrowed string) error {
 		}
 		switch n := len(slices.DeleteFunc(slices.Clone(round), func(r Run) bool { return r.Guest })); {
 		case len(round) == 1 && narrowed != "":
-			return refuse(p.whyAlone(round[0]), "%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
+			return refuse(p.whyAlone(round[0]),
+				"%s; %s then has no other store or setup in its round: name two stores or setups, or run unpaired", narrowed, round[0])
 		case len(round) == 1:
-			return refuse(p.whyAlone(round[0]), "%s has no other store or setup in its round: name two stores, setups, cluster sizes or thread counts", round[0])
+			return refuse(p.whyAlone(round[0]),
+				"%s has no other store or setup in its round: name two stores, setups, cluster sizes or thread counts", round[0])
 		case n > maxSides:
-			return refuse(fmt.Sprintf("a round holds at most %d clusters", maxSides), "%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
+			return refuse(fmt.Sprintf("a round holds at most %d clusters", maxSides),
+				"%d clusters would be deployed together, and the limit is %d: name fewer stores or setups", n, maxSides)
 		case len(round) > maxRoundRuns:
 			return refuse(fmt.Sprintf("a round holds at most %d runs", maxRoundRuns), "a round has %d runs, and the limit is %d", len(round), maxRoundRuns)
 		}
 		if endpoint := sharedEndpoint(round); endpoint != "" {
-			return refuse("two setups use the same cluster", "two setups use the cluster at %s, so background work caused by one would slow down the other", endpoint)
+			return refuse("two setups use the same cluster",
+				"two setups use the cluster at %s, so background work caused by one would slow down the other", endpoint)
 		}
 	}
 	return nil

@@ -200,7 +200,8 @@ func (f *fitter) join(runs []*Run, span Span) (why string) {
 	case clusters > maxSides:
 		return fmt.Sprintf("a round would have %d clusters, and the limit is %d", clusters, maxSides)
 	case f.memory > 0 && memory > f.memory:
-		return fmt.Sprintf("a round would need about %s of memory, and this machine has %s", format.Size(int64(min(memory, 1<<62))), format.Size(int64(f.memory)))
+		needed := format.Size(int64(min(memory, 1<<62)))
+		return fmt.Sprintf("a round would need about %s of memory, and this machine has %s", needed, format.Size(int64(f.memory)))
 	}
 	for _, line := range unshared {
 		f.fallBack("%s", line)
@@ -237,7 +238,8 @@ func (f *fitter) limitsMemory(r Run) bool {
 	return slices.ContainsFunc(slices.Concat(f.plan.Require, own), func(text string) bool {
 		parsed, err := target.Parse(text)
 		server := parsed.Metric.Server
-		return err == nil && (parsed.Metric.Name == "memory" || server != nil && server.Curated.Kind != record.Counter && server.Curated.Kind != record.Histogram)
+		return err == nil && (parsed.Metric.Name == "memory" ||
+			server != nil && server.Curated.Kind != record.Counter && server.Curated.Kind != record.Histogram)
 	})
 }
 

@@ -48,7 +48,8 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if read.Version < experimentplan.PlainVersion || read.Version > experimentplan.LatestVersion() {
-		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl", read.Version, experimentplan.LatestVersion())
+		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl",
+			read.Version, experimentplan.LatestVersion())
 	}
 	plan := planFromDocument(read)
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {

@@ -158,8 +158,14 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	loading, stop := context.WithCancel(ctx)
 	defer stop()
 	injector := &faults{
-		run: r.run, store: faultTarget{r.deployment.cluster, p.setup, r.deployment.generator().Loads, r.deployment.links}, writer: r.writer, running: loading, freed: r.endWithoutNodes,
-		back: cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin), faulted: map[string]bool{}, loaders: r.deployment.loaders(),
+		run:     r.run,
+		store:   faultTarget{r.deployment.cluster, p.setup, r.deployment.generator().Loads, r.deployment.links},
+		writer:  r.writer,
+		running: loading,
+		freed:   r.endWithoutNodes,
+		back:    cmp.Or(r.execution.plan.ReadyTimeout, node.ReadyWithin),
+		faulted: map[string]bool{},
+		loaders: r.deployment.loaders(),
 		transit: r.transit,
 		contact: r.execution.contact,
 	}
@@ -167,8 +173,17 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	r.stop, r.faults = stop, injector
 	r.mu.Unlock()
 	s := &sink{
-		run: r.run, side: r.side, faults: injector, metrics: metrics, stages: r.run.load.Stages(), writer: r.writer, observer: x.Observer, journal: &r.journal, losses: &r.losses,
-		asked: time.Now(), around: interferenceMeter{environment: r.execution.environment, watch: r.watch, external: p.setup.External},
+		run:      r.run,
+		side:     r.side,
+		faults:   injector,
+		metrics:  metrics,
+		stages:   r.run.load.Stages(),
+		writer:   r.writer,
+		observer: x.Observer,
+		journal:  &r.journal,
+		losses:   &r.losses,
+		asked:    time.Now(),
+		around:   interferenceMeter{environment: r.execution.environment, watch: r.watch, external: p.setup.External},
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
 			r.sample(ctx, zero, p.site.known(r.used.hosts.observe(report)))
 		},
@@ -179,7 +194,14 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	s.contact = r.execution.contact
 	s.storeFailures = &r.storeFailures
 	s.leases.pinned = pinsSessions(p.guarantees)
-	s.readers = readerPlacement{load: request.Load, threads: r.run.Threads, target: r.run.target(), nodes: nodes, members: p.cluster.Voters(), shared: p.guarantees.SharedConnections}
+	s.readers = readerPlacement{
+		load:    request.Load,
+		threads: r.run.Threads,
+		target:  r.run.target(),
+		nodes:   nodes,
+		members: p.cluster.Voters(),
+		shared:  p.guarantees.SharedConnections,
+	}
 	s.disk, s.meter = disk, r.phaseMeter(ctx)
 	s.nodeCPU = nodeCPU
 	if r.side != nil {

@@ -171,7 +171,8 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if s.disk != nil {
 		s.disk(p, at)
 	}
-	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 }) // with a rate, ramp or fault, throughput is expected to change
+	// With a rate, ramp or fault, throughput is expected to change.
+	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 })
 	// The schedule of a paired round checks its sides together.
 	watched := !p.Warmup && closed && s.side == nil
 	if watched {
@@ -202,7 +203,8 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	if slices.ContainsFunc(s.failed, lackedDescriptor) {
 		const remedy = "use fewer threads or watchers, or raise its hard limit (`ulimit -Hn`)"
 		s.warn(warning.GeneratorLimit.New(warning.Phase(p.Name), warning.String("resource", string(protocol.ResourceDescriptors)), warning.Detail(remedy)))
-		s.empty = append(s.empty, fmt.Errorf("%s, phase %s: the load generator, not the store, ran out of %s: %s", s.run, p.Name, protocol.ResourceDescriptors, remedy))
+		s.empty = append(s.empty, fmt.Errorf("%s, phase %s: the load generator, not the store, ran out of %s: %s",
+			s.run, p.Name, protocol.ResourceDescriptors, remedy))
 		return
 	}
 	failed := int64(0)
@@ -218,7 +220,8 @@ func (s *sink) succeeded(p load.Stage, samples int64) {
 	}
 	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, p.Name)
 	if failed > 0 {
-		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, format.Count(int(failed), "operation"), firstOf(s.failed))
+		operations := format.Count(int(failed), "operation")
+		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, operations, firstOf(s.failed))
 	}
 	s.empty = append(s.empty, errors.New(text))
 }

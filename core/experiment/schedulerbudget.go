@@ -74,7 +74,8 @@ func (s Spec) checkBudget() error {
 	}
 	for _, w := range s.Workloads {
 		if n := s.of(w).Repeat; s.Adaptive() && n > stats.MostLooks {
-			return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "invalid number of repeats %d for a gate with a budget: want at most %d", n, stats.MostLooks))
+			invalid := errkind.Errorf(ErrNumber, "invalid number of repeats %d for a gate with a budget: want at most %d", n, stats.MostLooks)
+			return hint.With(hint.ChangeRepeat, invalid)
 		}
 	}
 	return nil

@@ -35,7 +35,8 @@ func (s Spec) checkHeadline() error {
 	case len(s.Workloads) != 1:
 		return fmt.Errorf("a budget without `fail_on` or `raise` needs one workload, whose headline it decides, but the experiment has %d", len(s.Workloads))
 	case s.of(s.Workloads[0]).Repeat > stats.MostLooks:
-		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "invalid number of repeats for an experiment with a budget: want at most %d", stats.MostLooks))
+		invalid := errkind.Errorf(ErrNumber, "invalid number of repeats for an experiment with a budget: want at most %d", stats.MostLooks)
+		return hint.With(hint.ChangeRepeat, invalid)
 	}
 	return nil
 }

@@ -54,7 +54,8 @@ func (s Spec) checkDecided() error {
 		return nil
 	}
 	if _, err := stats.PlanLooks(s.Repeat); err != nil {
-		return hint.With(hint.ChangeRepeat, errkind.Errorf(ErrNumber, "invalid repeat count for an experiment that runs until decided (each repeat is one block): %w", err))
+		invalid := errkind.Errorf(ErrNumber, "invalid repeat count for an experiment that runs until decided (each repeat is one block): %w", err)
+		return hint.With(hint.ChangeRepeat, invalid)
 	}
 	return nil
 }
@@ -76,7 +77,8 @@ func (p *Plan) checkPairs() error {
 	}
 	switch {
 	case n == 0:
-		return errkind.Errorf(ErrNoPair, "there is nothing to decide: a comparison needs two stores or setups with the same workload, parameters, threads and nodes; name two stores or two setups")
+		return errkind.Errorf(ErrNoPair, "there is nothing to decide: "+
+			"a comparison needs two stores or setups with the same workload, parameters, threads and nodes; name two stores or two setups")
 	case n > maxPairs:
 		return fmt.Errorf("the experiment has %d pairs to compare, and the limit is %d: shorten the lists or split the experiment", n, maxPairs)
 	}
