@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -171,15 +170,6 @@ func (s *Summary) addLimits(l *Workload) {
 	s.Notes = append(s.Notes, cmp.Or(finding.Of(s).Limits, "No resource is known to have limited the results."))
 }
 
-// meanOf returns the mean of a value over some rows. It is NaN if any row lacks the value.
-func meanOf(rows []*Row, value func(*Row) float64) float64 {
-	sum := 0.0
-	for _, r := range rows {
-		sum += value(r)
-	}
-	return sum / float64(len(rows))
-}
-
 // rising returns the results for [finding.Setups.Rising]. It needs no test, because a few repeats may
 // give no confidence interval.
 func (g *setupGrid) rising() (all []finding.Pair) {
@@ -324,20 +314,6 @@ func (l *Workload) writes() bool {
 	return slices.ContainsFunc(sample.Ops(), func(op sample.Op) bool {
 		return op.Writes() && slices.ContainsFunc(l.Parts, func(p Part) bool { return p.Op == op.String() })
 	})
-}
-
-// medianOf returns the median of the positive values of some runs, or 0.
-func medianOf(runs []*Run, of func(*Run) float64) float64 {
-	var values []float64
-	for _, r := range runs {
-		if v := of(r); v > 0 {
-			values = append(values, v)
-		}
-	}
-	if len(values) == 0 {
-		return 0
-	}
-	return stats.Summarize(values).Value
 }
 
 // resembling returns the emulation that resembles the one existing cluster or set of remote hosts

@@ -1,5 +1,7 @@
 package comparison
 
+import "github.com/benchctl/benchctl/core/stats"
+
 // runsOf returns the distinct runs of the rows.
 func runsOf(rows []*Row) []*Run {
 	var runs []*Run
@@ -78,4 +80,27 @@ func (p *runPhases) of(r *Row) (number int, first bool) {
 	}
 	p.last, p.number = at, number
 	return number, !known
+}
+
+// meanOf returns the mean of a value over some rows. It is NaN if any row lacks the value.
+func meanOf(rows []*Row, value func(*Row) float64) float64 {
+	sum := 0.0
+	for _, r := range rows {
+		sum += value(r)
+	}
+	return sum / float64(len(rows))
+}
+
+// medianOf returns the median of the positive values of some runs, or 0.
+func medianOf(runs []*Run, of func(*Run) float64) float64 {
+	var values []float64
+	for _, r := range runs {
+		if v := of(r); v > 0 {
+			values = append(values, v)
+		}
+	}
+	if len(values) == 0 {
+		return 0
+	}
+	return stats.Summarize(values).Value
 }

@@ -138,12 +138,6 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 	return all
 }
 
-func list(words []string) string { return finding.List(words) }
-
 func nameIf(needed bool, name string) string {
 	return phrase.If(needed, name)
-}
-
-func joinNames(names ...string) string {
-	return phrase.JoinNames(names...)
 }

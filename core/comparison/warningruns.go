@@ -249,3 +249,27 @@ func (c *Comparison) rejectedIDs() map[int64]bool {
 func withRunCaveats(caveats, groups []Caveat) []Caveat {
 	return ranked(slices.DeleteFunc(slices.Clone(caveats), func(c Caveat) bool { return c.Runs > 0 }), groups)
 }
+
+// warnPooledExperiments warns of series that pool runs from several experiments, because their spread
+// includes any change to the machine between the experiments.
+func warnPooledExperiments(l *Workload) []Caveat {
+	var mixed []Affected
+	experiments := 0
+	var ids []int64
+	for _, s := range l.Series {
+		ids = ids[:0]
+		for _, r := range s.Rows {
+			ids = append(ids, r.Experiment)
+		}
+		slices.Sort(ids)
+		if n := len(slices.Compact(ids)); n > 1 {
+			mixed, experiments = append(mixed, Affected{Series: s.Name}), max(experiments, n)
+		}
+	}
+	if len(mixed) == 0 {
+		return nil
+	}
+	const minute = "2006-01-02 15:04"
+	return caveat(warning.MixedExperiments.New(warning.Int("experiments", experiments), warning.Count("rows", len(mixed), "row"),
+		warning.String("from", l.From.UTC().Format(minute)), warning.String("until", l.Until.UTC().Format(minute))), mixed...)
+}

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -65,11 +64,6 @@ func (d *Differences) warnPartlyMissing() []Caveat {
 		return nil
 	}
 	return caveat(warning.PartialMetric.New(warning.String("metrics", joinFew(of, ", "))))
-}
-
-// joinFew joins names, truncating a long list.
-func joinFew(names []string, between string) string {
-	return phrase.JoinFew(names, between)
 }
 
 // warnConfounders warns of confounders: keys that differ between the sides, other than those being

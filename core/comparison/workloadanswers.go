@@ -2,7 +2,6 @@ package comparison
 
 import (
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -10,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // perThread is the default primary metric.
@@ -68,28 +66,6 @@ func phasesOfRuns(d *workload.Definition, runs []*Run) ([]load.Phase, error) {
 		phases = append(phases, bound.Phases...)
 	}
 	return phases, nil
-}
-
-// bound returns the latency target of the workload's rate search, if it is the same in all runs.
-func (m Measured) bound(l *Workload) string {
-	d := m.Definitions[l.SHA256]
-	if d == nil || !l.Answers.Has(workload.FigureRate) {
-		return ""
-	}
-	phases, err := phasesOfRuns(d, l.Runs)
-	if err != nil {
-		return ""
-	}
-	bounds := map[string]bool{}
-	for _, phase := range phases {
-		if phase.Until != nil {
-			bounds[phase.Until.String()] = true
-		}
-	}
-	if len(bounds) != 1 {
-		return ""
-	}
-	return slices.Collect(maps.Keys(bounds))[0]
 }
 
 // partsOf lists the operations of the phases.
@@ -206,42 +182,4 @@ func (s *Series) Answer(f workload.Figure, of Part) stats.Estimate {
 		return e
 	}
 	return m.Estimate(o.Rows)
-}
-
-// warnNoRateFound warns of rate searches that found no rate. Such a search counts as a rate of 0
-// in the median.
-func warnNoRateFound(l *Workload) (caveats []Caveat) {
-	for _, s := range l.Series {
-		for _, p := range s.Phases {
-			if missed := p.Searches - p.Found; missed > 0 {
-				w := warning.SearchWithoutRate.New(warning.Phase(p.Name), warning.Int("missed", missed), warning.Count("runs", p.Searches, "run"))
-				caveats = append(caveats, caveat(warning.Named(s.Name, w), Affected{Series: s.Name, Phase: p.Name})...)
-			}
-		}
-	}
-	return caveats
-}
-
-// warnPooledExperiments warns of series that pool runs from several experiments, because their spread
-// includes any change to the machine between the experiments.
-func warnPooledExperiments(l *Workload) []Caveat {
-	var mixed []Affected
-	experiments := 0
-	var ids []int64
-	for _, s := range l.Series {
-		ids = ids[:0]
-		for _, r := range s.Rows {
-			ids = append(ids, r.Experiment)
-		}
-		slices.Sort(ids)
-		if n := len(slices.Compact(ids)); n > 1 {
-			mixed, experiments = append(mixed, Affected{Series: s.Name}), max(experiments, n)
-		}
-	}
-	if len(mixed) == 0 {
-		return nil
-	}
-	const minute = "2006-01-02 15:04"
-	return caveat(warning.MixedExperiments.New(warning.Int("experiments", experiments), warning.Count("rows", len(mixed), "row"),
-		warning.String("from", l.From.UTC().Format(minute)), warning.String("until", l.Until.UTC().Format(minute))), mixed...)
 }

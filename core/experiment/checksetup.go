@@ -2,16 +2,13 @@ package experiment
 
 import (
 	"fmt"
-	"maps"
 	"net"
 	"net/netip"
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // CheckEnv rejects a variable that cannot be added to the environment of plugins and
@@ -69,25 +66,4 @@ func address(endpoint string) string {
 		host = ip.Unmap().String()
 	}
 	return net.JoinHostPort(host, port)
-}
-
-// ResolveOptions makes the file paths in a plugin's options absolute, so that the plan can
-// be resumed from any working directory.
-func (p *Plan) ResolveOptions(description protocol.Description) error {
-	for i := range p.Runs {
-		run := &p.Runs[i]
-		if storename.Driver(run.Store) != description.Name || len(run.Options) == 0 {
-			continue
-		}
-		filled, err := run.fillOptions(description, description.Options)
-		if err != nil {
-			return err
-		}
-		run.Options = maps.Clone(run.Options) // other runs share the map
-		for name := range run.Options {
-			run.Options[name] = filled[name]
-		}
-	}
-	p.name()
-	return nil
 }

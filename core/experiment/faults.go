@@ -1,10 +1,8 @@
 package experiment
 
 import (
-	"cmp"
 	"context"
 	"errors"
-	"math/rand/v2"
 	"slices"
 	"strings"
 	"sync"
@@ -101,101 +99,6 @@ func (f *faults) mayEnd(name string) bool {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return f.downFaults > 0 && f.faulted[name]
-}
-
-// scheduledFault is a fault that is scheduled for its first or next injection.
-type scheduledFault struct {
-	load.Fault
-	index  int           // index among the phase's faults
-	next   time.Duration // offset from the phase start
-	turn   int           // number of the next occurrence, from 1
-	before int           // number of earlier injections
-	on     bool          // still active; guarded by faults.mu
-}
-
-// injectInOrder injects the faults of a phase in time order. Faults scheduled for the same time
-// pick their targets in the order of definition.
-func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
-	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
-		// Sync the disks first. Otherwise a newly created store could lose its initial
-		// files.
-		if err := f.store.cluster.SyncDisks(); err != nil {
-			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
-		}
-	}
-	if stage.Failover {
-		f.openLibrary(stage)
-	}
-	var coming []*scheduledFault
-	for i, fault := range stage.Faults {
-		coming = append(coming, &scheduledFault{Fault: fault, index: i, next: max(fault.At, fault.Every), turn: 1})
-	}
-	for len(coming) > 0 {
-		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
-		early := f.transit.headStart(stage, next.Fault, f.store.names())
-		if f.store.finderFor(next.Do) != nil {
-			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
-		}
-		if !sleepUntil(f.coming, began.Add(next.next-early)) {
-			for _, d := range coming {
-				if d.turn == 1 {
-					f.skip(d.Fault, "the phase had already ended")
-				}
-			}
-			return
-		}
-		f.inject(stage, next)
-		next.turn, next.next = next.turn+1, next.next+next.Every
-		if next.Every == 0 || stage.For > 0 && next.next >= stage.For {
-			coming = slices.DeleteFunc(coming, func(d *scheduledFault) bool { return d == next })
-		}
-	}
-}
-
-// inject starts a fault, unless its previous occurrence is still active.
-func (f *faults) inject(stage load.Stage, d *scheduledFault) {
-	f.mu.Lock()
-	on := d.on
-	d.on = true
-	f.mu.Unlock()
-	if on {
-		f.skip(d.Fault, "its previous injection was still active")
-		return
-	}
-	names := f.store.names()
-	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(d.index)<<32|uint64(d.turn))).Perm(len(names))
-	before := d.before
-	d.before++
-	injectInto := func(leader string) {
-		nodes, why := f.choose(d.Fault, names, leader, order, before)
-		f.each.Go(func() {
-			if why != "" {
-				f.skip(d.Fault, why)
-			} else {
-				f.injectInto(stage, d.Fault, nodes)
-			}
-			f.mu.Lock()
-			defer f.mu.Unlock()
-			d.on = false
-		})
-	}
-	if !looksUpLeader(d.Fault, names) {
-		injectInto(names[0])
-		return
-	}
-	f.each.Go(func() {
-		leader, err := f.store.cluster.Leader(f.coming)
-		if err != nil {
-			f.skip(d.Fault, "no leader was found: "+err.Error())
-			return
-		}
-		injectInto(leader)
-	})
-}
-
-// looksUpLeader reports whether a fault's target among the nodes depends on their roles.
-func looksUpLeader(fault load.Fault, nodes []string) bool {
-	return len(nodes) > 1 && (fault.To == load.ToLeader || fault.To == load.ToFollower)
 }
 
 // skip records that a fault was skipped, unless the run is over.
@@ -359,78 +262,6 @@ func (f *faults) all() []record.Fault {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.recorded)
-}
-
-// choose picks the target nodes of a fault and marks them as faulty. If no node can be
-// picked, it returns the reason. The argument `before` is the number of earlier injections
-// of this fault.
-func (f *faults) choose(fault load.Fault, names []string, leader string, order []int, before int) (nodes []string, why string) {
-	if fault.To == "" {
-		return nil, ""
-	}
-	f.mu.Lock()
-	defer f.mu.Unlock()
-	var from []string // candidates, in order of preference
-	switch n := fault.To.Number(); {
-	case n > 0:
-		from = names[n-1 : n]
-	case fault.To == load.ToLeader:
-		from = []string{leader}
-	case fault.To == load.ToEach:
-		from = []string{names[before%len(names)]}
-	default:
-		for _, i := range order {
-			if fault.To != load.ToFollower || names[i] != leader {
-				from = append(from, names[i])
-			}
-		}
-		// Prefer nodes with fewer faults so far, so that two faults hit different nodes.
-		slices.SortStableFunc(from, func(a, b string) int { return cmp.Compare(f.faultCounts[a], f.faultCounts[b]) })
-	}
-	from = slices.DeleteFunc(slices.Clone(from), func(name string) bool { return f.faulted[name] })
-	count := fault.To.Count(len(names))
-	if len(from) < count {
-		return nil, "its target already had an active fault"
-	}
-	nodes = from[:count]
-	slices.Sort(nodes)
-	for _, name := range nodes {
-		f.faulted[name] = true
-		f.faultCounts[name]++
-	}
-	if faultHandlers[fault.Do].takesDown {
-		f.downFaults++
-	}
-	return nodes, ""
-}
-
-// release marks nodes as free of faults, except for nodes that did not recover.
-func (f *faults) release(nodes []string, takesDown bool) {
-	f.mu.Lock()
-	for _, name := range nodes {
-		if f.store.runs(name) {
-			delete(f.faulted, name)
-		}
-	}
-	if takesDown {
-		f.downFaults--
-	}
-	f.mu.Unlock()
-	if takesDown {
-		f.freed()
-	}
-}
-
-// sleepUntil sleeps until the given time. It returns false if ctx is done first.
-func sleepUntil(ctx context.Context, moment time.Time) bool {
-	timer := time.NewTimer(time.Until(moment))
-	defer timer.Stop()
-	select {
-	case <-timer.C:
-		return ctx.Err() == nil
-	case <-ctx.Done():
-		return false
-	}
 }
 
 // Faults describes the run's faults for display, with one line for each phase that has

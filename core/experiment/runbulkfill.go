@@ -4,26 +4,8 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/node"
 )
-
-// optionsFor returns a plugin's options with the defaults for a run.
-func (r Run) optionsFor(declared []driver.Option) []driver.Option {
-	options := driver.OptionsOn(r.Nodes, declared)
-	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
-		return options
-	}
-	for i, o := range options {
-		switch {
-		case o.Name == driver.OptionSessionTimeout && r.load.SessionTimeout > 0:
-			options[i].Default = r.load.SessionTimeout.String()
-		case r.load.Bulk() || r.load.LargeData:
-			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
-		}
-	}
-	return options
-}
 
 // failOnExit stops a run with a bulk fill when a node exits, because the cluster then does not
 // hold the data. Only a disk fault explains an exit whose log names a cause.

@@ -1,0 +1,73 @@
+package experiment
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/libraryoption"
+	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// ResolveOptions makes the file paths in a plugin's options absolute, so that the plan can
+// be resumed from any working directory.
+func (p *Plan) ResolveOptions(description protocol.Description) error {
+	for i := range p.Runs {
+		run := &p.Runs[i]
+		if storename.Driver(run.Store) != description.Name || len(run.Options) == 0 {
+			continue
+		}
+		filled, err := run.fillOptions(description, description.Options)
+		if err != nil {
+			return err
+		}
+		run.Options = maps.Clone(run.Options) // other runs share the map
+		for name := range run.Options {
+			run.Options[name] = filled[name]
+		}
+	}
+	p.name()
+	return nil
+}
+
+// optionsFor returns a plugin's options with the defaults for a run.
+func (r Run) optionsFor(declared []driver.Option) []driver.Option {
+	options := driver.OptionsOn(r.Nodes, declared)
+	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
+		return options
+	}
+	for i, o := range options {
+		switch {
+		case o.Name == driver.OptionSessionTimeout && r.load.SessionTimeout > 0:
+			options[i].Default = r.load.SessionTimeout.String()
+		case r.load.Bulk() || r.load.LargeData:
+			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
+		}
+	}
+	return options
+}
+
+// fillOptions is like driver.FillOptions, but leaves the search for programs to the node hosts if
+// the plugin can search there.
+func (r Run) fillOptions(description protocol.Description, options []driver.Option) (map[string]string, error) {
+	if description.FindsServers && !r.Here() {
+		options = driver.WithoutLookup(options, r.Options)
+	}
+	filled, err := driver.FillOptions(description.Name, options, r.Options)
+	if err == nil {
+		return filled, nil
+	}
+	// A misspelled name may also mean the option that benchctl adds.
+	description.Options = options
+	_, withAdded := driver.FillOptions(description.Name, libraryoption.AllOptions(description), r.Options)
+	err = &Refused{cmp.Or(withAdded, err).Error()}
+	for name := range r.Options {
+		if !slices.ContainsFunc(options, func(o driver.Option) bool { return o.Name == name }) {
+			err = hint.ForSetting(name, err)
+		}
+	}
+	return nil, err
+}
