@@ -10,20 +10,27 @@
 //
 // # Map of the files
 //
-// Reading: read.go finds the selected runs and reads them into a [Measured]. design.go adds what their
-// plans mean for the statistics, such as early stopping.
+// A file's name begins with its topic:
 //
-// Aggregating: aggregate.go groups the runs into the types of comparison.go, workload.go, series.go and
-// row.go. basis.go and subset.go choose among several experiments.
-//
-// Comparing: sides.go and contrast.go form the sides, difference.go computes their [Differences], and
-// judge.go tests them. sequential.go, adaptivegate.go and extension.go allow for interim analyses.
-//
-// Warning: caveat.go has the type, and warnings.go, runwarnings.go and sidewarnings.go collect the caveats.
-//
-// Concluding: summary.go and conclusion.go turn the rankings of ranking.go, bysetup.go and matrix.go
-// into a [Summary]. The files scorecard*.go rank stores across workloads.
-//
-// Judging: gate.go checks thresholds, target*.go absolute targets, and history*.go changes over time.
-// capacity*.go and sizing*.go judge the steps of a search. finalverdict.go has their [FinalVerdict].
+//   - read*: finding the selected runs, and reading them into a [Measured]
+//   - aggregate*: grouping runs into the types of comparison.go, workload*, series.go and row*
+//   - runchoice*: which runs a conclusion uses if there are several experiments
+//   - metric*: the metrics by which sides are compared
+//   - fault*: the impact of faults, such as outages
+//   - ratesearch*: the results of a search for the highest rate
+//   - samples*: timelines, distributions and per-thread results
+//   - sides*, difference*: forming the sides, and their [Differences]
+//   - stats*: significance tests, interim analyses and power analysis
+//   - comparability*, guarantees*: whether results are like for like
+//   - conditions*: the machines and setups behind a result
+//   - warning*: the type [Caveat], and the caveats that are computed from results
+//   - bottleneck*, explain.go: what limited a result, and the evidence for a difference
+//   - ranking*, matrix*: ordering the stores within and across setups
+//   - summary*: the conclusion about one workload, a [Summary]
+//   - scorecard*, review.go: ranking stores across workloads
+//   - gate*, bisectable.go: thresholds on differences, and the regressions that can be bisected
+//   - target*: absolute targets
+//   - history*: changes over time
+//   - capacity*, sizing*: judging the steps of a search
+//   - verdict*: the [FinalVerdict] of gates, targets, histories and searches
 package comparison

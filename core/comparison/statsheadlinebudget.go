@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
-// An experiment with a budget but without a gate repeats until its headline is decided. sharednoise.go
+// An experiment with a budget but without a gate repeats until its headline is decided. statssharednoise.go
 // judges its ratios. A difference that is no ratio gets the sequential test of an adaptive gate.
 
 // Undecided reports whether more repeats are needed to tell which side is best.

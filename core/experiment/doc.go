@@ -6,18 +6,24 @@
 //
 // # Map of the files
 //
-// Reading and expanding a plan: file.go parses an experiment file into a [Spec], plan.go expands that
-// into a [Plan], and document.go and convert.go turn a plan into its archived form. pairing.go and
-// span.go form the paired rounds. budget.go, capacity.go, decide.go, headline.go and sizing.go each plan
-// one kind of experiment. consent.go, resources.go and storage.go protect an existing cluster.
+// A file's name begins with its topic:
 //
-// Executing a plan: execute.go has the [Executor] and its loop, and scheduler.go chooses the next round.
-// round.go and run.go execute it on the clusters of deployment.go, and sink.go archives the samples.
-// resume.go and extend.go continue an archived experiment.
-//
-// Applying a fault: checkfaults.go rejects the faults that a setup does not allow, faults.go
-// injects them, and action.go has the handler of each action.
-//
-// Turning observations into warnings: each file has one subject, such as interference.go, nodeloss.go,
-// trend.go, usage.go and warmup.go.
+//   - file*: parsing an experiment file into a [Spec]
+//   - plan*: expanding a spec into a [Plan], its estimated duration and its archived form
+//   - suite*: adapting a suite's defaults, and the runs around its main setup
+//   - check*: rejecting a plan before it runs
+//   - existing*: the guards of existing clusters
+//   - secrets.go: masking secrets in the archive, and restoring them
+//   - execute*, resume.go, extend.go: the [Executor], and continuing an archived experiment
+//   - scheduler*: choosing the next round, also with a budget or until decided
+//   - capacity*, sizing*: the steps of a search
+//   - paired*: rounds whose sides take turns
+//   - run*, warmup*: executing one run, and its warm-up
+//   - deployment*, datadir*, node*: clusters, their data directories, and their nodes' events
+//   - hardware.go, network.go: emulated disks, cores and networks
+//   - hosts*: remote hosts, and what happens if one is lost
+//   - fault*, failover*: injecting faults, and timing the recovery
+//   - measure*: resource usage, interference, server metrics and profiles
+//   - guarantees*, leases*, stalereads.go: checking the store's guarantees
+//   - archive*, plugin.go: the interfaces to the archive and to plugins
 package experiment
