@@ -105,7 +105,13 @@ func Prepare(ctx context.Context, r runner.Runner, request Request) (_ *Bisectio
 	if len(request.Binaries) > 0 {
 		b.source, err = revision.OpenBinaries(request.Binaries)
 	} else {
-		b.source, err = revision.OpenRepository(ctx, revision.Repository{Dir: request.Repository, Good: request.Good, Bad: request.Bad, Build: request.Build, Binary: request.Binary})
+		b.source, err = revision.OpenRepository(ctx, revision.Repository{
+			Dir:    request.Repository,
+			Good:   request.Good,
+			Bad:    request.Bad,
+			Build:  request.Build,
+			Binary: request.Binary,
+		})
 	}
 	if err != nil {
 		return nil, err

@@ -139,7 +139,8 @@ func (s *search) result(interrupted bool) *Result {
 	r := &Result{
 		Version: report.DocumentVersion, Outcome: string(found.Outcome), Reason: string(found.Reason), Ends: found.Ends,
 		Metric: t.metric.Name, Unit: t.metric.Unit, Phase: t.part.Phase, Group: t.part.Group, Op: t.part.Op,
-		Experiments: slices.Sorted(slices.Values(s.experiments)), metric: t.metric, name: t.name, good: found.Good, bad: found.Bad, strict: s.request.FailOnInconclusive,
+		Experiments: slices.Sorted(slices.Values(s.experiments)),
+		metric:      t.metric, name: t.name, good: found.Good, bad: found.Bad, strict: s.request.FailOnInconclusive,
 		unexplained: found.Unexplained,
 	}
 	if overruled {

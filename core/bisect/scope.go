@@ -59,7 +59,8 @@ func (s *search) followResults(ctx context.Context) error {
 			pilot := s.tracks[i]
 			t := s.newTrack(pilot.metric, pilot.part, pilot.name)
 			t.chosen, s.tracks[i] = true, t
-			s.progress("following %s, the clearest of %d results%s; comparing the ends again with new runs", t.name, len(s.judged()), changed("it", pilot.Result().Ends))
+			s.progress("following %s, the clearest of %d results%s; comparing the ends again with new runs",
+				t.name, len(s.judged()), changed("it", pilot.Result().Ends))
 			if differs, err := s.try(ctx, t); differs || err != nil {
 				return err
 			}

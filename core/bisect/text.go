@@ -15,7 +15,11 @@ import (
 )
 
 var stateNames = map[culprit.State]string{
-	culprit.Unknown: "not yet known", culprit.LikeGood: "like good", culprit.LikeBad: "like bad", culprit.Between: "between the ends", culprit.Skipped: "skipped",
+	culprit.Unknown:  "not yet known",
+	culprit.LikeGood: "like good",
+	culprit.LikeBad:  "like bad",
+	culprit.Between:  "between the ends",
+	culprit.Skipped:  "skipped",
 }
 
 // reasons completes a headline that names no culprit.
@@ -102,7 +106,8 @@ func (r *Result) findings() (lines []string) {
 		lines = append(lines, "subject: "+c.Subject, fmt.Sprintf("commit: %s, of %s", c.ID, c.Date.Format("2006-01-02")))
 	}
 	if r.Effect != nil {
-		lines = append(lines, fmt.Sprintf("from %s to %s%s, in %s of new runs", r.Revisions[r.good].Name, r.Revisions[r.bad].Name, r.changedUpTo(r.bad, r.Effect), format.Count(r.Effect.A, "round")))
+		good, bad := r.Revisions[r.good].Name, r.Revisions[r.bad].Name
+		lines = append(lines, fmt.Sprintf("from %s to %s%s, in %s of new runs", good, bad, r.changedUpTo(r.bad, r.Effect), format.Count(r.Effect.A, "round")))
 	}
 	if r.Direction != "" {
 		lines = append(lines, "between the ends"+r.changedUpTo(len(r.Revisions)-1, r.Ends))
@@ -130,7 +135,15 @@ func (r *Result) table() document.Table {
 	if r.Revisions[0].isBinary() {
 		first = "binary"
 	}
-	t := document.Table{Columns: []document.Column{{}, {Name: first}, {Name: "state"}, {Name: r.name, Right: true}, {Name: "95 % CI"}, {Name: "rounds", Right: true}, {Name: "subject"}}}
+	t := document.Table{Columns: []document.Column{
+		{},
+		{Name: first},
+		{Name: "state"},
+		{Name: r.name, Right: true},
+		{Name: "95 % CI"},
+		{Name: "rounds", Right: true},
+		{Name: "subject"},
+	}}
 	number := metric.Unit(r.Unit).Format
 	for i, known := range r.Revisions {
 		suspect, mark := r.Direction != "" && r.good < i && i <= r.bad, ""

@@ -46,7 +46,10 @@ type Client struct {
 func New(store string, conn grpc.ClientConnInterface, ended func(when string) error) *Client {
 	return &Client{
 		store: store, ended: ended, grace: Grace,
-		rpc: driverpb.NewDriverClient(conn), pairing: driverpb.NewPairingClient(conn), metrics: driverpb.NewMetricsClient(conn), inspection: driverpb.NewInspectionClient(conn),
+		rpc:        driverpb.NewDriverClient(conn),
+		pairing:    driverpb.NewPairingClient(conn),
+		metrics:    driverpb.NewMetricsClient(conn),
+		inspection: driverpb.NewInspectionClient(conn),
 	}
 }
 
@@ -62,7 +65,9 @@ func DialOptions() []grpc.DialOption {
 
 // ask makes a unary call. The timeout is ctx's deadline if it has one, and otherwise the
 // client's grace period.
-func ask[Request, Reply any](ctx context.Context, c *Client, what string, call func(context.Context, Request, ...grpc.CallOption) (Reply, error), request Request) (Reply, error) {
+func ask[Request, Reply any](
+	ctx context.Context, c *Client, what string, call func(context.Context, Request, ...grpc.CallOption) (Reply, error), request Request,
+) (Reply, error) {
 	within := c.grace
 	if until, planned := ctx.Deadline(); planned {
 		within = time.Until(until).Round(time.Second)
@@ -93,7 +98,8 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 		return description, err
 	}
 	if description.Name != c.store {
-		return description, Failf(nil, "plugin %s reports the store name %.40q: its binary must be named %s%.40s", c.store, description.Name, protocol.BinaryPrefix, description.Name)
+		return description, Failf(nil, "plugin %s reports the store name %.40q: its binary must be named %s%.40s",
+			c.store, description.Name, protocol.BinaryPrefix, description.Name)
 	}
 	description.Unsupported = c.unsupported(ctx)
 	c.described.Store(&description)

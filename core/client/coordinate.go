@@ -28,7 +28,8 @@ func (c *Client) Clock(ctx context.Context) (clock.Probe, error) {
 	reading := protocol.ReadReading(reply)
 	p.Asked, p.Answered = reading.Asked, reading.Answered
 	if p.Answered < p.Asked || p.RoundTrip() < 0 {
-		return p, Failf(nil, "plugin %s reported impossible timestamps: request received at %v and answered at %v, in a round trip of %v", c.store, p.Asked, p.Answered, p.Received-p.Sent)
+		return p, Failf(nil, "plugin %s reported impossible timestamps: request received at %v and answered at %v, in a round trip of %v",
+			c.store, p.Asked, p.Answered, p.Received-p.Sent)
 	}
 	return p, nil
 }

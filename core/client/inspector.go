@@ -398,7 +398,8 @@ func (i *inspector) finish(e *driverpb.Finished) error {
 		return violationf("Finished reports an invalid CPU time of %g s", cpu)
 	}
 	if e.Stalls < 0 || e.SpilledBytes < 0 || e.HopNs < 0 || e.StalledNs < 0 || float64(e.StalledNs) > float64(elapsed)*float64(len(i.phase.threads)) {
-		return violationf("Finished reports invalid buffer statistics: %d stalls, %v stalled, %d bytes spilled", e.Stalls, time.Duration(e.StalledNs), e.SpilledBytes)
+		return violationf("Finished reports invalid buffer statistics: %d stalls, %v stalled, %d bytes spilled",
+			e.Stalls, time.Duration(e.StalledNs), e.SpilledBytes)
 	}
 	for _, warning := range e.Warnings {
 		if err := within("Finished", "warning", warning, mostText); err != nil {

@@ -20,7 +20,8 @@ func (i *inspector) chunk(e *driverpb.Chunk) error {
 	p, name := &i.phase, i.stages[i.next].Name
 	own := i.place(int(e.Thread))
 	if own < 0 {
-		return violationf("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at thread %d", name, e.Thread, len(p.threads), i.own.First)
+		return violationf("a Chunk of phase %s is from thread %d, but the load generator has %d threads starting at thread %d",
+			name, e.Thread, len(p.threads), i.own.First)
 	}
 	thread := &p.threads[own]
 	if e.First != thread.samples {

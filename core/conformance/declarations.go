@@ -75,8 +75,9 @@ func checkSharing(t *trial) {
 	g, _, err := t.plugin.Prepare(t.ctx, t.claims.setup)
 	t.must("prepare a setup with shared connections", err)
 	if g.Connections != 0 || g.SharedConnections != shared {
-		t.failField("Guarantees.SharedConnections", fmt.Sprintf("with the option connections=%d, Guarantees.Connections is %d and SharedConnections is %d: want 0 and %d",
-			shared, g.Connections, g.SharedConnections, shared))
+		t.failField("Guarantees.SharedConnections",
+			fmt.Sprintf("with the option connections=%d, Guarantees.Connections is %d and SharedConnections is %d: want 0 and %d",
+				shared, g.Connections, g.SharedConnections, shared))
 	}
 	p := newProxied(t)
 	defer p.close()

@@ -36,7 +36,9 @@ const deployWithin = 3 * time.Minute
 // Unset fields of setup default to the driver's options, one node, linearizable reads and
 // a 5 s timeout. If setup has endpoints or the driver cannot deploy, Deploy does nothing
 // but fill in these defaults.
-func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup, check func([]driver.Node) error, report func(NodeEvent), disks bool) (*Deployment, error) {
+func Deploy(
+	ctx context.Context, dir string, d driver.Driver, setup driver.Setup, check func([]driver.Node) error, report func(NodeEvent), disks bool,
+) (*Deployment, error) {
 	setup, err := fill(d, setup)
 	if err != nil {
 		return nil, err
@@ -63,7 +65,16 @@ func Deploy(ctx context.Context, dir string, d driver.Driver, setup driver.Setup
 		return nil, err
 	}
 	deployed.Cluster, err = node.Deploy(ctx, node.Deployment{
-		Dir: dir, Name: "cluster", Within: deployWithin, Setup: setup, Ports: ports, Inside: inside, Initiate: initiate, FindLeader: findLeader, Report: report, Disks: disks,
+		Dir:        dir,
+		Name:       "cluster",
+		Within:     deployWithin,
+		Setup:      setup,
+		Ports:      ports,
+		Inside:     inside,
+		Initiate:   initiate,
+		FindLeader: findLeader,
+		Report:     report,
+		Disks:      disks,
 		Provision: func(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			nodes, err := provisioner.Provision(ctx, setup, places)
 			if err == nil && check != nil {

@@ -154,7 +154,8 @@ func abandon(t *trial) (string, string) {
 		}
 	}
 	if time.Since(lived) < timeout/2 {
-		t.failf("the key %s of an abandoned session was gone after %v, with a session timeout of %v: Abandon must not notify the store", mine, stayed.Round(time.Millisecond), timeout)
+		t.failf("the key %s of an abandoned session was gone after %v, with a session timeout of %v: Abandon must not notify the store",
+			mine, stayed.Round(time.Millisecond), timeout)
 	}
 	for name, want := range map[string]string{"others": "2", "lasting": "3", "replaced": "4"} {
 		t.reads(observer, t.key(name), want, "another session was abandoned")

@@ -77,7 +77,9 @@ func linearizable(t *trial) (string, string) {
 }
 
 // writing adapts a session method to a function that takes the context first.
-func writing(method func(s *client.Session, ctx context.Context, key, value []byte) error) func(context.Context, *client.Session, []byte, []byte) error { //nolint:revive // as a method has it
+//
+//nolint:revive // as a method has it
+func writing(method func(s *client.Session, ctx context.Context, key, value []byte) error) func(context.Context, *client.Session, []byte, []byte) error {
 	return func(ctx context.Context, s *client.Session, key, value []byte) error {
 		return method(s, ctx, key, value)
 	}

@@ -30,7 +30,8 @@ func (n *numbers) next(key string) {
 	case number <= n.last:
 		n.trial.failAt(string(n.prefix), "the sequential key %s was assigned after the number %d had been acknowledged", key, n.last)
 	case n.digits != 0 && len(digits) != n.digits:
-		n.trial.failAt(string(n.prefix), "%s has a %d-digit sequence number, but an earlier key had %d digits: the keys would not sort in order", key, len(digits), n.digits)
+		n.trial.failAt(string(n.prefix), "%s has a %d-digit sequence number, but an earlier key had %d digits: the keys would not sort in order",
+			key, len(digits), n.digits)
 	}
 	n.last, n.digits = number, len(digits)
 }

@@ -112,7 +112,8 @@ func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 			case err != nil:
 				return string(key), fmt.Sprintf("after concurrent transactions, get of %s failed: %v", key, err)
 			case !bytes.Equal(got, first) || !bytes.HasPrefix(got, []byte(begins)):
-				return string(key), fmt.Sprintf("after concurrent transactions on the same keys, %s has %s and %s has %s: all keys must have the last transaction's value", keys[0], shown(first), key, shown(got))
+				return string(key), fmt.Sprintf("after concurrent transactions on the same keys, %s has %s and %s has %s: "+
+					"all keys must have the last transaction's value", keys[0], shown(first), key, shown(got))
 			}
 		}
 		return "", ""

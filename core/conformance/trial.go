@@ -204,7 +204,8 @@ func (t *trial) wantAbsent(s *client.Session, key []byte, after string) {
 		case err == nil:
 			return string(key), fmt.Sprintf("after %s, get of the absent key %s succeeded with %s, but should fail with not-found", after, key, shown(got))
 		case driver.Classify(err) != sample.NotFound:
-			return string(key), fmt.Sprintf("after %s, get of the absent key %s failed with %v (%v), but should fail with not-found", after, key, driver.Classify(err), err)
+			return string(key), fmt.Sprintf("after %s, get of the absent key %s failed with %v (%v), but should fail with not-found",
+				after, key, driver.Classify(err), err)
 		}
 		return "", ""
 	})

@@ -49,7 +49,10 @@ func (r *Result) HistoryPage() ([]byte, error) {
 	if err := porcupine.Visualize(model, info, &page); err != nil {
 		return nil, err
 	}
-	headed := strings.NewReplacer("<title>Porcupine</title>", "<title>"+r.Case+"</title>", `<div id="calc">`, "<p>"+html.EscapeString(r.Detail)+`</p><div id="calc">`)
+	headed := strings.NewReplacer(
+		"<title>Porcupine</title>", "<title>"+r.Case+"</title>",
+		`<div id="calc">`, "<p>"+html.EscapeString(r.Detail)+`</p><div id="calc">`,
+	)
 	return []byte(headed.Replace(page.String())), nil
 }
 

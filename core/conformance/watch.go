@@ -128,7 +128,9 @@ func watchBurst(t *trial) (string, string) {
 			t.failAt(key, "%s", wrong)
 		}
 		t.notMore(made, seen, missed)
-		return "reports the latest state and counts known gaps", fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d skipped without notice", len(made), len(seen), missed, len(made)-len(seen)-missed)
+		skipped := len(made) - len(seen) - missed
+		detail := fmt.Sprintf("%d changes: %d seen, %d counted as missed, %d skipped without notice", len(made), len(seen), missed, skipped)
+		return "reports the latest state and counts known gaps", detail
 	}
 	seen, missed := t.gather(events, func(seen []driver.WatchEvent, missed int) bool { return len(seen)+missed >= len(made) })
 	for i, change := range made {

@@ -95,7 +95,8 @@ func (s *Server) advice(err error) string {
 	case !s.foreign:
 		return ": this machine does not allow mount namespaces even with CAP_SYS_ADMIN"
 	case os.Geteuid() == 0:
-		return ": root does not have CAP_SYS_ADMIN here, and user namespaces are disabled: give the container that capability only on a disposable test machine, because it weakens the isolation from the host"
+		return ": root does not have CAP_SYS_ADMIN here, and user namespaces are disabled: " +
+			"give the container that capability only on a disposable test machine, because it weakens the isolation from the host"
 	}
 	return ": user namespaces are disabled on this machine: use a test machine that allows them, or on which you are root"
 }

@@ -76,11 +76,12 @@ type Node struct {
 	Endpoint string `json:"endpoint"` // where clients reach it
 	// Command is the program and its arguments. It runs in the node's directory. It is
 	// empty for a node inside the plugin's process.
-	Command []string          `json:"command,omitempty"`
-	Env     []string          `json:"env,omitempty"`   // added to the environment, KEY=value
-	Files   map[string]string `json:"files,omitempty"` // file contents by path relative to the node's directory; written before the first start, readable only by the user
-	Ready   Probe             `json:"ready"`           // passes once the node is ready
-	Leads   Probe             `json:"leads,omitzero"`  // passes while the node is the leader; a LeaderFinder may omit it
+	Command []string `json:"command,omitempty"`
+	Env     []string `json:"env,omitempty"` // added to the environment, KEY=value
+	// file contents by path relative to the node's directory; written before the first start, readable only by the user
+	Files map[string]string `json:"files,omitempty"`
+	Ready Probe             `json:"ready"`          // passes once the node is ready
+	Leads Probe             `json:"leads,omitzero"` // passes while the node is the leader; a LeaderFinder may omit it
 
 	// After names earlier nodes in the list that must be ready before this node starts.
 	After []string `json:"after,omitempty"`

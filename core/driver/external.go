@@ -31,7 +31,11 @@ func ExternalOptions(store string) []Option {
 		{Name: optionKey, Type: Path, Help: "PEM file with the client certificate's private key"},
 		{Name: optionServerName, Type: String, Help: "name that the servers' certificates must have, if it is not the endpoint's host; enables TLS"},
 		{Name: OptionSkipVerify, Type: Bool, Help: "accept any server certificate, which lets an impostor read the credentials; enables TLS"},
-		{Name: optionCredentials, Type: Path, Help: "file with user:password on one line; if unset, the credentials are read from $" + CredentialsVariable(store)},
+		{
+			Name: optionCredentials,
+			Type: Path,
+			Help: "file with user:password on one line; if unset, the credentials are read from $" + CredentialsVariable(store),
+		},
 	}
 }
 
@@ -59,7 +63,11 @@ func (s Setup) TLS() (*tls.Config, error) {
 	case !s.External:
 		return nil, fmt.Errorf("%s and %s apply only to existing clusters: omit them", optionServerName, OptionSkipVerify)
 	}
-	config := &tls.Config{MinVersion: tls.VersionTLS12, ServerName: serverName, InsecureSkipVerify: skipVerify} //nolint:gosec // the user asked for it, and is warned
+	config := &tls.Config{
+		MinVersion:         tls.VersionTLS12,
+		ServerName:         serverName,
+		InsecureSkipVerify: skipVerify, //nolint:gosec // the user asked for it, and is warned
+	}
 	if ca != "" {
 		pem, err := readFile(ca)
 		if err != nil {

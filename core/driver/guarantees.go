@@ -170,7 +170,8 @@ func (g Guarantees) Check() error {
 	case !slices.Contains(Consistencies, g.Reads):
 		return fmt.Errorf("invalid read consistency %q: want one of %v", g.Reads, Consistencies)
 	case (g.Durability == DurableInterval) != (g.Window > 0):
-		return fmt.Errorf("durability %s is declared with a window of %v: interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
+		return fmt.Errorf("durability %s is declared with a window of %v: "+
+			"interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
 	case g.NoFailover && (g.FailureDetection != "" || g.FailureTimeout != 0):
 		return errors.New("no_failover contradicts failure_detection and failure_timeout_ns, which say how soon a leader is replaced")
 	}

@@ -12,7 +12,8 @@ const fromPKCS12 = "`openssl pkcs12 -in FILE -nodes -out client.pem`, which writ
 
 const (
 	protectKey       = "; the new file holds the key unencrypted, so keep it private and delete it afterwards"
-	unsupportedLogin = "benchctl does not support this kind of login; if the servers accept no other, leave them as they are and measure a separate test cluster"
+	unsupportedLogin = "benchctl does not support this kind of login; " +
+		"if the servers accept no other, leave them as they are and measure a separate test cluster"
 )
 
 // unsupportedFormat recognizes the files that other clients take for certificates, keys and
@@ -28,8 +29,10 @@ func unsupportedFormat(content []byte) (name, remedy string) {
 	}
 	switch {
 	case bytes.HasPrefix(content, []byte("\xfe\xed\xfe\xed")), bytes.HasPrefix(content, []byte("\xce\xce\xce\xce")):
-		return "a Java key store", "convert it with `keytool -importkeystore -srckeystore FILE -destkeystore client.p12 -deststoretype pkcs12` and `openssl pkcs12 -in client.p12 -nodes -out client.pem`" + protectKey
-	case isDER && bytes.Equal(first.FullBytes, []byte{2, 1, 3}), bytes.HasPrefix(content, []byte{0x30, 0x80, 2, 1, 3}): // version 3, also with BER's indefinite length
+		return "a Java key store", "convert it with `keytool -importkeystore -srckeystore FILE -destkeystore client.p12 -deststoretype pkcs12` and " +
+			"`openssl pkcs12 -in client.p12 -nodes -out client.pem`" + protectKey
+	case isDER && bytes.Equal(first.FullBytes, []byte{2, 1, 3}),
+		bytes.HasPrefix(content, []byte{0x30, 0x80, 2, 1, 3}): // version 3, also with BER's indefinite length
 		return "a PKCS #12 key store", "convert it with " + fromPKCS12 + protectKey
 	case isDER && first.Tag == asn1.TagInteger:
 		return "a DER private key", "convert it with `openssl pkey -inform der -in FILE -out key.pem`" + protectKey

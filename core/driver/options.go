@@ -101,7 +101,8 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 			if own != "" {
 				meant = " (did you mean " + own + "?)"
 			}
-			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`", store, name, meant, strings.Join(names, ", "), store)
+			return nil, fmt.Errorf("store %s has no option %q%s; it has %s: see `benchctl plugin describe %s`",
+				store, name, meant, strings.Join(names, ", "), store)
 		}
 		var err error
 		if filled[name], err = options[family].resolveMember(name, given[name]); err != nil {

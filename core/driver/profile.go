@@ -62,7 +62,8 @@ func (s Setup) CheckProfileLocal(server string) error {
 	if len(s.NodeHosts) == 0 {
 		return nil
 	}
-	return fmt.Errorf("%s serves profiles on its client address, which is not loopback on remote hosts or an emulated network: profile it on this machine", server)
+	return fmt.Errorf("%s serves profiles on its client address, which is not loopback on remote hosts or an emulated network: profile it on this machine",
+		server)
 }
 
 // Loopback is like [Place.Address], but for a listener that only the node's host may reach.

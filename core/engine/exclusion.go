@@ -45,7 +45,8 @@ func (x *exclusion) acquired(prefix string, thread int, token int64) {
 	case last.holds:
 		x.violation = fmt.Sprintf("thread %d acquired %s while thread %d held it", thread, prefix, last.thread)
 	case token < last.token:
-		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had held it with token %d", thread, prefix, token, last.thread, last.token)
+		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had held it with token %d",
+			thread, prefix, token, last.thread, last.token)
 	}
 	x.locks[prefix] = holder{thread, token, true}
 }

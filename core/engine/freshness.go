@@ -105,8 +105,10 @@ func (v *verifier) checkFreshness(index int) error {
 	worst := found.Worst
 	return v.outbox.Put(protocol.Verdict(index, record.Verdict{
 		Property: propertyFreshReads, Result: record.Violated, Checked: found.Checked,
-		Detail: fmt.Sprintf("the driver declares linearizable reads, but %s of %s were stale and %s went backwards: at t=%.6f s, thread %d read write %d of thread %d, %s",
-			format.Integer(found.Stale), format.Integer(found.Checked), format.Integer(found.Backward), worst.Start.Seconds(), worst.Thread, worst.Value.Number, worst.Value.Thread, proof),
+		Detail: fmt.Sprintf("the driver declares linearizable reads, but %s of %s were stale and %s went backwards: "+
+			"at t=%.6f s, thread %d read write %d of thread %d, %s",
+			format.Integer(found.Stale), format.Integer(found.Checked), format.Integer(found.Backward),
+			worst.Start.Seconds(), worst.Thread, worst.Value.Number, worst.Value.Thread, proof),
 	}))
 }
 

@@ -79,7 +79,8 @@ func (v *verifier) linearizable(ctx context.Context) record.Verdict {
 	verdict := record.Verdict{Property: propertyLinearizable, Result: record.Undecided}
 	switch {
 	case !v.recordsHistories():
-		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be stale, and the workload has no read-modify-write operation that would reveal the order of writes", v.guarantees.Reads)
+		verdict.Detail = fmt.Sprintf("the driver declares only %s reads, which may be stale, "+
+			"and the workload has no read-modify-write operation that would reveal the order of writes", v.guarantees.Reads)
 		return verdict
 	case v.keysExpired():
 		verdict.Detail = keysHaveExpired

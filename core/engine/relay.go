@@ -46,7 +46,14 @@ type over struct {
 }
 
 func newRelay(own []*worker, all []*acks) *relay {
-	x := &relay{acks: all, own: own, ledgers: make([]*ledger.Ledger, len(all)), told: make([]int64, len(own)), missing: len(all) - len(own), complete: make(chan struct{})}
+	x := &relay{
+		acks:     all,
+		own:      own,
+		ledgers:  make([]*ledger.Ledger, len(all)),
+		told:     make([]int64, len(own)),
+		missing:  len(all) - len(own),
+		complete: make(chan struct{}),
+	}
 	for i, w := range own {
 		x.told[i] = w.operations.LastWrite() + 1
 	}

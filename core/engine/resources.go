@@ -48,12 +48,14 @@ func checkConnections(connections, endpoints int) error {
 	needs := "they need " + format.Count(connections, "connection")
 	open, _ := os.ReadDir("/dev/fd")
 	if int64(connections+len(open)+quota.SpareDescriptors) > descriptorLimit() {
-		return &limitError{protocol.ResourceDescriptors, fmt.Sprintf("%s, the run needs %d other files, and %s", needs, len(open)+quota.SpareDescriptors, descriptorAdvice())}
+		others := len(open) + quota.SpareDescriptors
+		return &limitError{protocol.ResourceDescriptors, fmt.Sprintf("%s, the run needs %d other files, and %s", needs, others, descriptorAdvice())}
 	}
 	var first, last int
 	text, _ := os.ReadFile("/proc/sys/net/ipv4/ip_local_port_range")
 	if _, err := fmt.Sscan(string(text), &first, &last); err == nil && endpoints > 0 && connections > (last-first+1)*endpoints {
-		return &limitError{protocol.ResourcePorts, fmt.Sprintf("%s, and there are %s ports for each endpoint: %s", needs, format.Integer(last-first+1), portAdvice)}
+		ports := format.Integer(last - first + 1)
+		return &limitError{protocol.ResourcePorts, fmt.Sprintf("%s, and there are %s ports for each endpoint: %s", needs, ports, portAdvice)}
 	}
 	return nil
 }
@@ -70,7 +72,8 @@ func checkMemory() error {
 		free = min(free, limit-used)
 	}
 	if free < spareMemory {
-		return &limitError{protocol.ResourceMemory, fmt.Sprintf("only %s is free on its machine: add memory, or use more load generators", format.Size(max(free, 0)))}
+		left := format.Size(max(free, 0))
+		return &limitError{protocol.ResourceMemory, fmt.Sprintf("only %s is free on its machine: add memory, or use more load generators", left)}
 	}
 	return nil
 }

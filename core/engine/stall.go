@@ -168,7 +168,8 @@ func (s *stallTracker) warnings(phase string, ended time.Duration) (warnings []r
 	}
 	if total >= briefStallsTotal && (total >= (ended-s.began)/100 || longest(client).long() >= stallMinDuration) {
 		g := longest(client)
-		warnings = append(warnings, warning.GeneratorStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
+		warnings = append(warnings, warning.GeneratorStalled.New(
+			warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(client)).If(len(client) > 1), warning.Fraction(float64(total)/float64(max(ended-s.began, total)))))
 	}
 	if len(store) > 0 && !s.hasFaults {

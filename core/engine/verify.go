@@ -190,7 +190,8 @@ func (v *verifier) sequence() record.Verdict {
 		case j.Sequence.Twice != "":
 			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequential key %s was assigned to thread %d twice", j.Sequence.Twice, thread)
 		case j.Sequence.Backwards != "" && verdict.Result == record.Held:
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("thread %d was assigned %s after a key with a higher sequence number", thread, j.Sequence.Backwards)
+			verdict.Result = record.Violated
+			verdict.Detail = fmt.Sprintf("thread %d was assigned %s after a key with a higher sequence number", thread, j.Sequence.Backwards)
 		}
 	}
 	verdict.Checked = created

@@ -144,7 +144,8 @@ func (w *warmUp) outcome(at time.Duration) driver.Incident {
 	if w.open {
 		measure = "speed (1 / service time)"
 	}
-	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*w.slope.gain, 100*w.slope.err, format.Duration(time.Duration(w.slope.windows)*w.width))
+	span := time.Duration(w.slope.windows) * w.width
+	why := fmt.Sprintf("%s changed by %+.0f %% ± %.0f over the last %s", measure, 100*w.slope.gain, 100*w.slope.err, format.Duration(span))
 	kind := driver.IncidentKind(record.WarmUpNotSteady)
 	switch {
 	case w.levelled && !w.slope.levelled():

@@ -14,7 +14,8 @@ import (
 func Serve() {
 	address := os.Getenv(protocol.FramesVariable)
 	if address == "" {
-		fmt.Fprintln(os.Stderr, "benchctl-engine generates the load for plugins that have no engine of their own; benchctl starts it, so do not run it directly")
+		fmt.Fprintln(os.Stderr, "benchctl-engine generates the load for plugins that have no engine of their own; "+
+			"benchctl starts it, so do not run it directly")
 		os.Exit(1)
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), askWithin)

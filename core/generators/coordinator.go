@@ -133,7 +133,8 @@ func (c *coordinator) execute(ctx context.Context, phase int) error {
 	for i := range c.clocks {
 		bounds := c.clocks[i].At(now)
 		if !bounds.Possible() {
-			return fmt.Errorf("the clock of load generator %s jumped, stalled or drifted by more than %g ppm, so its timestamps are unreliable", c.Members[i].Name, clock.Drift*1e6)
+			return fmt.Errorf("the clock of load generator %s jumped, stalled or drifted by more than %g ppm, so its timestamps are unreliable",
+				c.Members[i].Name, clock.Drift*1e6)
 		}
 		offsets[i] = bounds.Middle()
 		in = max(in, startsInTrips*c.clocks[i].RoundTrip())
@@ -236,9 +237,11 @@ func (c *coordinator) compare(phase int, overs []protocol.Over) {
 	}
 	worth := func(d time.Duration) bool { return float64(d) > spreadMost*float64(took) }
 	if spread := last.Began - first.Began + 2*unsure; worth(spread) {
-		c.streams.warn(warning.GeneratorsStartSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(float64(spread)/float64(took))))
+		fraction := float64(spread) / float64(took)
+		c.streams.warn(warning.GeneratorsStartSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(fraction)))
 	}
 	if spread := last.Ended - first.Ended; exhausted && worth(spread) {
-		c.streams.warn(warning.GeneratorsStopSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(float64(spread)/float64(took))))
+		fraction := float64(spread) / float64(took)
+		c.streams.warn(warning.GeneratorsStopSkew.New(warning.Phase(stage.Name), warning.Duration("skew_ns", spread), warning.Fraction(fraction)))
 	}
 }

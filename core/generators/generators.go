@@ -73,7 +73,14 @@ func (l *Load) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sin
 			return err
 		})
 	}
-	c := &coordinator{Load: l, stages: r.Load.Stages(), threads: r.Threads, streams: s, clocks: make([]clock.Comparison, len(l.Members)), news: make([][]protocol.Memory, len(l.Members))}
+	c := &coordinator{
+		Load:    l,
+		stages:  r.Load.Stages(),
+		threads: r.Threads,
+		streams: s,
+		clocks:  make([]clock.Comparison, len(l.Members)),
+		news:    make([][]protocol.Memory, len(l.Members)),
+	}
 	if err := c.conduct(running); err != nil && running.Err() == nil {
 		// If a member died, its Run call will return a more useful error.
 		select {

@@ -22,7 +22,8 @@ const (
 )
 
 // traceStart matches the first line of a crash in Go, Java, Rust and Python.
-var traceStart = regexp.MustCompile(`^(panic: |fatal error: |runtime(/cgo)?: |SIG[A-Z]+: |Exception in thread |thread '.*panicked at |` + regexp.QuoteMeta(pythonTrace) + `)`)
+var traceStart = regexp.MustCompile(`^(panic: |fatal error: |runtime(/cgo)?: |SIG[A-Z]+: |Exception in thread |thread '.*panicked at |` +
+	regexp.QuoteMeta(pythonTrace) + `)`)
 
 // trace collects a plugin's output once a stack trace has begun.
 type trace struct {

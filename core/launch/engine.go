@@ -23,7 +23,8 @@ func (p *Plugin) withEngine(ctx context.Context, options Options) (*Plugin, erro
 		if !platform.IsLocal(target) {
 			return nil, client.Failf(nil, "plugin %s has no load engine: %v", p.Path(), platform.NotFound(engineBinary, target))
 		}
-		return nil, client.Failf(nil, "plugin %s has no load engine, and %s, which provides one, was not found: put it in benchctl's directory or on PATH", p.Path(), engineBinary)
+		return nil, client.Failf(nil, "plugin %s has no load engine, and %s, which provides one, was not found: put it in benchctl's directory or on PATH",
+			p.Path(), engineBinary)
 	}
 	open := func(directory string) (*binary, error) { return openBinary(program, directory, nil) }
 	engine, err := launch(ctx, p.name, open, p, options)

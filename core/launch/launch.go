@@ -257,7 +257,8 @@ func (p *Plugin) explain(err error) error {
 		if version > protocol.Version {
 			return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: upgrade benchctl", path, version, protocol.Version)
 		}
-		return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: rebuild the plugin with the current core/driver", path, version, protocol.Version)
+		return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: rebuild the plugin with the current core/driver",
+			path, version, protocol.Version)
 	}
 	if missing := p.explainLibraries(err); missing != nil {
 		return missing
@@ -278,9 +279,11 @@ func (p *Plugin) explain(err error) error {
 	case p.trace.summary(p.name) != "":
 		return client.Failf(err, "plugin %s crashed at startup%s", path, p.lastOutput())
 	case strings.Contains(err.Error(), "timeout while waiting"):
-		return client.Failf(err, "%s printed no plugin handshake within %v%s: either it is not a benchctl plugin (main must call plugin.Serve), or this machine is too busy to start it", path, p.within, p.said(err))
+		return client.Failf(err, "%s printed no plugin handshake within %v%s: "+
+			"either it is not a benchctl plugin (main must call plugin.Serve), or this machine is too busy to start it", path, p.within, p.said(err))
 	}
-	return client.Failf(err, "%s did not complete the plugin handshake%s: either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start", path, p.said(err))
+	return client.Failf(err, "%s did not complete the plugin handshake%s: "+
+		"either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start", path, p.said(err))
 }
 
 // said returns text for the error message about a failed handshake: the first output of

@@ -80,7 +80,8 @@ func (l Lock) Check(store, sha256 string) error {
 	case !known:
 		return client.Failf(nil, "plugin %s is not in %s: if you trust it, add it with `benchctl plugin lock`", store, LockFile)
 	case locked != sha256:
-		return client.Failf(nil, "plugin %s (sha256 %.12s…) does not match %s (%.12s…): restore the locked binary, or lock this one with `benchctl plugin lock`", store, sha256, LockFile, locked)
+		return client.Failf(nil, "plugin %s (sha256 %.12s…) does not match %s (%.12s…): "+
+			"restore the locked binary, or lock this one with `benchctl plugin lock`", store, sha256, LockFile, locked)
 	}
 	return nil
 }

@@ -45,7 +45,8 @@ func newSocket(ctx context.Context) (s socket, err error) {
 		return s, client.Failf(err, "remove the directory for the plugin's socket: %v", err)
 	}
 	if s.directory, err = host.This.MakeFolder(ctx, host.Folder{In: everywhere, Name: "plugin"}); err != nil {
-		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used instead: %v: set TMPDIR to a directory with a shorter path", dir, everywhere, err)
+		return s, client.Failf(err, "the path of %s is too long for a plugin's socket, and %s cannot be used instead: %v: "+
+			"set TMPDIR to a directory with a shorter path", dir, everywhere, err)
 	}
 	return s, nil
 }

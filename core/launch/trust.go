@@ -49,7 +49,8 @@ func checkTrust(path string, file fs.FileInfo) error {
 }
 
 func distrust(path, who, where string) error {
-	return client.Failf(nil, "plugin %s is not trusted because %s can write to %s: remove that write permission, or install your own copy with `benchctl plugin install %s`", path, who, where, escape.Shell(path))
+	return client.Failf(nil, "plugin %s is not trusted because %s can write to %s: "+
+		"remove that write permission, or install your own copy with `benchctl plugin install %s`", path, who, where, escape.Shell(path))
 }
 
 // writer describes an untrusted user or group that can write to a file. It returns "" if

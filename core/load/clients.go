@@ -42,8 +42,10 @@ func (l *Load) clientsBreach() *Breach {
 	ownsLease := slices.ContainsFunc(l.Ops(), sample.Op.Ephemeral) || l.has(sample.OpLock, sample.OpElection, sample.OpBarrierEnter)
 	return cmp.Or(
 		within("clients", l.Clients, Limits.Watchers),
-		rule(max(l.Watchers(), l.LiveClients()) <= l.Clients, "clients", "a client has one watch and one ephemeral key: raise `clients`, or lower `watchers` and `live-clients`"),
-		rule(len(l.Connections()) == 0 && !slices.ContainsFunc(l.Groups, Group.Aimed), "clients", "all groups share the sessions of `clients`: remove `connection` and `target`"),
+		rule(max(l.Watchers(), l.LiveClients()) <= l.Clients, "clients",
+			"a client has one watch and one ephemeral key: raise `clients`, or lower `watchers` and `live-clients`"),
+		rule(len(l.Connections()) == 0 && !slices.ContainsFunc(l.Groups, Group.Aimed), "clients",
+			"all groups share the sessions of `clients`: remove `connection` and `target`"),
 		rule(!ownsLease, "clients", "ephemeral keys, locks, elections and barriers need the threads' own sessions: remove `clients`"),
 	)
 }

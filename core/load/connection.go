@@ -31,7 +31,8 @@ func (l *Load) connectionsBreach() *Breach {
 		if broken := cmp.Or(
 			rule(own.InFlight() == 1, "connection", "group %s has both `connection` and `in-flight`: remove one", g.Name),
 			rule(!native, "connection", "group %s has native locks or elections, which need one session per thread: remove `connection` or `native`", g.Name),
-			rule(cmp.Or(g.Target, AimAny) == cmp.Or(first.Target, AimAny), "connection", "groups %s and %s share a connection, so they need the same `target`", first.Name, g.Name),
+			rule(cmp.Or(g.Target, AimAny) == cmp.Or(first.Target, AimAny), "connection",
+				"groups %s and %s share a connection, so they need the same `target`", first.Name, g.Name),
 		); broken != nil {
 			return broken
 		}

@@ -269,7 +269,8 @@ func (f Fault) Breach(p Phase) *Breach {
 		rule(needs.Time != Must || f.For > 0, "do", "%s needs a duration, such as @1s+5s (in YAML, `for: 5s`)", f.Do),
 		rule(needs.Time != No || f.For == 0, "for", "%s takes no duration: remove `for`", f.Do),
 		rule(f.Every == 0 || f.For < f.Every, "for", "a fault that lasts %v and repeats every %v never ends: make `for` shorter than `every`", f.For, f.Every),
-		rule(p.For == 0 || first < p.For, field, "%s is scheduled at %v, but the phase ends after %v: inject it earlier, or lengthen the phase", f.Do, first, p.For),
+		rule(p.For == 0 || first < p.For, field,
+			"%s is scheduled at %v, but the phase ends after %v: inject it earlier, or lengthen the phase", f.Do, first, p.For),
 	)
 }
 

@@ -32,7 +32,20 @@ const (
 )
 
 // Features lists the features that this version implements.
-var Features = []Feature{FeatureGroups, FeatureKeyLength, FeatureInFlight, FeatureCompactEvery, FeatureProductionOps, FeatureTimeLimit, FeatureBulk, FeatureLiveClients, FeatureConnection, FeatureUntilRecovered, FeatureFailover, FeaturePools}
+var Features = []Feature{
+	FeatureGroups,
+	FeatureKeyLength,
+	FeatureInFlight,
+	FeatureCompactEvery,
+	FeatureProductionOps,
+	FeatureTimeLimit,
+	FeatureBulk,
+	FeatureLiveClients,
+	FeatureConnection,
+	FeatureUntilRecovered,
+	FeatureFailover,
+	FeaturePools,
+}
 
 // Features returns the features that the load uses.
 func (l *Load) Features() (used []Feature) {

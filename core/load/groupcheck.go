@@ -20,11 +20,13 @@ var groupName = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 func (g Group) Breach() *Breach {
 	_, notOp := sample.ParseOp(g.Name)
 	return cmp.Or(
-		rule(groupName.MatchString(g.Name) && len(g.Name) <= maxGroupName, "name", "a group's name should be at most %d lower-case letters, digits and hyphens, starting with a letter", maxGroupName),
+		rule(groupName.MatchString(g.Name) && len(g.Name) <= maxGroupName, "name",
+			"a group's name should be at most %d lower-case letters, digits and hyphens, starting with a letter", maxGroupName),
 		rule(notOp != nil, "name", "%s is the name of an operation: choose another name", g.Name),
 		within("threads", g.Threads, Span[int64]{0, Limits.Active.Most}),
 		rule(g.Target == "" || slices.Contains(Aims, g.Target), "target", "target: %q is not one of %s", g.Target, Aims),
-		rule(g.Connection == "" || groupName.MatchString(g.Connection), "connection", "connection: %q should be lower-case letters, digits and hyphens, starting with a letter", g.Connection),
+		rule(g.Connection == "" || groupName.MatchString(g.Connection), "connection",
+			"connection: %q should be lower-case letters, digits and hyphens, starting with a letter", g.Connection),
 	)
 }
 
@@ -37,7 +39,8 @@ func (l *Load) GroupsBreach() *Breach {
 		broken := cmp.Or(g.Breach(), g.Keys.Breach(), g.Values.Breach(),
 			rule(g.Owner == "" || l.group(g.Owner) >= 0, "keys", "there is no group %q", g.Owner),
 			rule(l.group(g.Name) == i, "name", "the name is used twice"),
-			rule(!slices.ContainsFunc(l.Groups, func(o Group) bool { return o.Owner == g.Owner && o.Keys != g.Keys }), "keys", "its keys differ from those of a group that shares them"),
+			rule(!slices.ContainsFunc(l.Groups, func(o Group) bool { return o.Owner == g.Owner && o.Keys != g.Keys }), "keys",
+				"its keys differ from those of a group that shares them"),
 		)
 		if broken != nil {
 			return rule(false, "", "group %s: %s", g.Name, broken.Problem)
@@ -65,7 +68,8 @@ func (g Group) BreachIn(p Phase) *Breach {
 		rule(p.TotalOps == 0, "total-ops", "a phase with groups cannot have `total-ops`: use `ops`"),
 		rule(p.TimeLimit == 0, "time-limit", "a phase with groups cannot have `time-limit`: use `for`"),
 		rule(!barrier, "mix", "a barrier waits for all threads of the run, so a group cannot use it"),
-		rule(!g.Pooled || p.Fill && own.Rate == 0 || p.For > 0 && own.Rate > 0, "rate", "`threads: auto` needs a `rate` and a phase with `for`, or a fill without a rate"),
+		rule(!g.Pooled || p.Fill && own.Rate == 0 || p.For > 0 && own.Rate > 0, "rate",
+			"`threads: auto` needs a `rate` and a phase with `for`, or a fill without a rate"),
 		rule(!g.Pooled || own.Per != PerThread, "per", "`threads: auto` needs the total rate: remove `per`"),
 		rule(!g.Pooled || own.Active == 0 && own.ActiveTo == 0, "active", "`threads: auto` uses any idle thread: remove `active` and `active-to`"),
 		own.Breach(&Load{Keys: g.Keys, Values: g.Values}),
@@ -86,7 +90,8 @@ func (p Phase) validateGroups(l *Load) *Breach {
 	summed := p.WithGroups(p.Groups)
 	return cmp.Or(
 		rule(len(p.Groups) > 0, "groups", "none of its groups has a thread"),
-		rule(p.Warmup || slices.ContainsFunc(p.Groups, func(own Phase) bool { return !own.Background }), "groups", "there is no load to measure: give a rate or threads to a group that is not in the background"),
+		rule(p.Warmup || slices.ContainsFunc(p.Groups, func(own Phase) bool { return !own.Background }), "groups",
+			"there is no load to measure: give a rate or threads to a group that is not in the background"),
 		rule(slices.Equal(p.Mix, summed.Mix) && p.Watchers == summed.Watchers, "groups", "its mix and watchers are not those of its groups"),
 		rule(p.Rate == 0 && p.Think == 0 && p.Active == 0 && p.Until == nil, "groups", "only its groups can set the pace"),
 	)

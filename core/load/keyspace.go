@@ -38,7 +38,8 @@ func newKeySpace(keyPrefix string, keys Keys, thread, threads int64, random *ran
 	k := keySpace{
 		keyPrefix: []byte(keyPrefix), shared: int64(keys.Count), thread: thread, threads: threads,
 		depth: keys.Depth, fanOut: int64(keys.FanOut), digits: len(strconv.Itoa(max(keys.FanOut-1, 0))),
-		choice: keys.Choose, uniform: keys.Choose == ChooseUniform, latest: keys.Choose == ChooseLatest, random: random, hotKeys: keys.HotKeys, hotShare: keys.HotOps / 100,
+		choice: keys.Choose, uniform: keys.Choose == ChooseUniform, latest: keys.Choose == ChooseLatest, random: random,
+		hotKeys: keys.HotKeys, hotShare: keys.HotOps / 100,
 	}
 	k.start = thread * k.shared / threads
 	k.padding = bytes.Repeat([]byte{'0'}, max(keys.Length-len(keyPrefix)-k.depth*(k.digits+1)-keyDigits, 0))

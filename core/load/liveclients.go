@@ -30,6 +30,7 @@ func (p Phase) HoldsLeases() bool {
 func (p Phase) validateLiveClients() *Breach {
 	return cmp.Or(
 		within("live-clients", p.LiveClients, LiveClientsLimit),
-		rule(p.LiveClients == 0 || p.Until == nil, "live-clients", "a rate search overloads the store on purpose, which would end the sessions of `live-clients`: remove `until` or `live-clients`"),
+		rule(p.LiveClients == 0 || p.Until == nil, "live-clients",
+			"a rate search overloads the store on purpose, which would end the sessions of `live-clients`: remove `until` or `live-clients`"),
 	)
 }

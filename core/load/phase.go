@@ -123,11 +123,15 @@ func (p Phase) Breach(l *Load) *Breach {
 		p.validateRequests(),
 		p.validateLiveClients(),
 		rule(shared || p.Watchers == 0, "watchers", "`watchers` needs `space: shared`"),
-		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction", "`keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"),
+		rule(transactions || p.KeysPerTransaction == 0, "keys-per-transaction",
+			"`keys-per-transaction` needs transaction or multi in the mix: add the operation, or remove the field"),
 		rule(!transactions || p.KeysPerTransaction != 0, "mix", "the operation transaction needs the field `keys-per-transaction`"),
-		rule(!transactions || !shared || p.KeysPerTransaction <= l.Keys.Count, "keys-per-transaction", "a transaction of %d keys needs more than the %d shared keys: raise `count`", p.KeysPerTransaction, l.Keys.Count),
+		rule(!transactions || !shared || p.KeysPerTransaction <= l.Keys.Count, "keys-per-transaction",
+			"a transaction of %d keys needs more than the %d shared keys: raise `count`", p.KeysPerTransaction, l.Keys.Count),
 		p.validateFaults(),
 		p.validateUntilRecovered(),
-		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction", "a transaction of %d keys can hold %d bytes of values, above the limit of %d: use smaller values or fewer keys", p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
+		rule(!transactions || int64(p.KeysPerTransaction*l.Values.Largest()) <= Limits.Size.Most, "keys-per-transaction",
+			"a transaction of %d keys can hold %d bytes of values, above the limit of %d: use smaller values or fewer keys",
+			p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
 	)
 }

@@ -26,7 +26,8 @@ func (p Phase) validateUntilRecovered() *Breach {
 	barrier := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
 		rule(p.For > 0 && (p.Faulty || len(p.Faults) > 0), field, "`until-recovered` needs `for` and `faults`"),
-		rule(p.UntilRecovered >= p.For, field, "until-recovered: %v is the phase's longest duration, so it must be at least `for` (%v)", p.UntilRecovered, p.For),
+		rule(p.UntilRecovered >= p.For, field,
+			"until-recovered: %v is the phase's longest duration, so it must be at least `for` (%v)", p.UntilRecovered, p.For),
 		rule(p.RateTo == 0 && p.ActiveTo == 0, field, "a ramp needs a fixed duration: remove `until-recovered` or the ramp"),
 		rule(!barrier, field, "all threads enter a barrier equally often: remove `until-recovered`"),
 	)

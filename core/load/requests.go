@@ -35,7 +35,8 @@ func (p Phase) validateRequests() *Breach {
 		rule(ranges || p.PageSize == 0, "page-size", "`page-size` needs range in the mix: add the operation, or remove the field"),
 		rule(p.TTL == 0 || p.Has(sample.OpCreateLeased), "ttl", "`ttl` needs create-leased in the mix: add the operation, or remove the field"),
 		rule(p.TTL == 0 || p.TTL >= time.Second, "ttl", "ttl: %v is below the minimum of 1s", p.TTL),
-		rule(p.CompactEvery == 0 || p.CompactEvery >= minCompactEvery, "compact-every", "compact-every: %v is below the minimum of %v", p.CompactEvery, minCompactEvery),
+		rule(p.CompactEvery == 0 || p.CompactEvery >= minCompactEvery, "compact-every",
+			"compact-every: %v is below the minimum of %v", p.CompactEvery, minCompactEvery),
 	)
 }
 
@@ -45,8 +46,10 @@ func (l *Load) SessionsBreach() *Breach {
 		n := own.InFlight()
 		for _, p := range own.Phases {
 			if broken := cmp.Or(
-				rule(p.InFlight == 0 || p.InFlight == n, "in-flight", "phase %s has `in-flight: %d` and another phase has %d, but sessions last for the whole run: set it once", p.Name, p.InFlight, n),
-				rule(n == 1 || !p.Native || !p.Has(sample.OpLock, sample.OpElection), "in-flight", "phase %s has native locks or elections, which need one session per thread: remove `in-flight` or `native`", p.Name),
+				rule(p.InFlight == 0 || p.InFlight == n, "in-flight",
+					"phase %s has `in-flight: %d` and another phase has %d, but sessions last for the whole run: set it once", p.Name, p.InFlight, n),
+				rule(n == 1 || !p.Native || !p.Has(sample.OpLock, sample.OpElection), "in-flight",
+					"phase %s has native locks or elections, which need one session per thread: remove `in-flight` or `native`", p.Name),
 			); broken != nil {
 				return broken
 			}

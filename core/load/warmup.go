@@ -36,7 +36,9 @@ func (p Phase) validateAuto() *Breach {
 		rule(p.Warmup, "for", "`for: auto` is allowed only with `warmup: true`: give a measured phase a fixed duration"),
 		rule(p.For > 0 && p.Auto.Least > 0 && p.Auto.Ops >= 0, "for", "an automatic warm-up needs a minimum and a maximum above 0"),
 		rule(p.RateTo == 0 && p.ActiveTo == 0, "for", "a ramp or a rate search never reaches steady state: give the phase a fixed duration instead of auto"),
-		rule(!numbered, "for", "an automatic warm-up cannot delete the sequential keys that it creates, so stores would start with different amounts of data: give the warm-up a fixed duration"),
+		rule(!numbered, "for",
+			"an automatic warm-up cannot delete the sequential keys that it creates, so stores would start with different amounts of data: "+
+				"give the warm-up a fixed duration"),
 	)
 }
 

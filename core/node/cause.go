@@ -36,16 +36,19 @@ var causes = []cause{
 	{"a port is in use", regexp.MustCompile(`(?i)address (already )?in use`), nil},
 	{"the server does not know a flag", regexp.MustCompile(`(?i)flag provided but not defined|unknown (shorthand )?flag|unrecognized (VM )?option`), nil},
 	{"the server rejects a flag's value", regexp.MustCompile(`(?i)invalid (boolean )?value ".*" for (flag )?-|invalid argument ".*" for ".*" flag`), nil},
-	{"the server rejects a setting", regexp.MustCompile(`(?i)invalid config key|unknown field "|bad directive or wrong number of arguments|unrecognized configuration parameter`), nil},
-	{"the server is out of memory", regexp.MustCompile(`(?i)cannot allocate memory|out of memory|java\.lang\.OutOfMemoryError|could not reserve enough space`), nil},
+	{"the server rejects a setting",
+		regexp.MustCompile(`(?i)invalid config key|unknown field "|bad directive or wrong number of arguments|unrecognized configuration parameter`), nil},
+	{"the server is out of memory",
+		regexp.MustCompile(`(?i)cannot allocate memory|out of memory|java\.lang\.OutOfMemoryError|could not reserve enough space`), nil},
 	{"the limit on open files is reached", regexp.MustCompile(`(?i)too many open files`), nil},
 	{"a permission is missing", regexp.MustCompile(`(?i)permission denied`), nil},
 }
 
 var (
 	// stackFrame matches the lines of Go's and Java's stack traces.
-	stackFrame = regexp.MustCompile(`^(goroutine \d+ .*:$|created by \S|\t\S+\.(go|s):\d+|[\w./-]+\.\S*\(.*\)$|panic\(.*\)$|\s+at \S+\(.*\)|\s+\.\.\. \d+ (more|common frames omitted))`)
-	colorCode  = regexp.MustCompile(`\x1b\[[0-9;]*m`)
+	stackFrame = regexp.MustCompile(`^(goroutine \d+ .*:$|created by \S|\t\S+\.(go|s):\d+|[\w./-]+\.\S*\(.*\)$|panic\(.*\)$|` +
+		`\s+at \S+\(.*\)|\s+\.\.\. \d+ (more|common frames omitted))`)
+	colorCode = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 	// logLevel matches the first level in a line, as JSON, logfmt and plain-text logs write it.
 	logLevel = regexp.MustCompile(`(?:"level":"|level=)(\w+)|\b(TRACE|DEBUG?|DBG|INFO?|WARN|WARNING|WRN|ERROR?|ERR|FATAL?|FTL|PANIC?)\b`)
 )

@@ -112,7 +112,8 @@ func (d Deployment) initiate(ctx context.Context, c *Cluster) error {
 	}
 	err := d.Initiate(ctx, setup, places)
 	if err != nil && ctx.Err() != nil {
-		return hint.With(hint.LongerReadyTimeout, errkind.Errorf(ErrNotReady, "the nodes started but did not form a cluster in time (%w; %w)", context.Cause(ctx), err))
+		notReady := errkind.Errorf(ErrNotReady, "the nodes started but did not form a cluster in time (%w; %w)", context.Cause(ctx), err)
+		return hint.With(hint.LongerReadyTimeout, notReady)
 	}
 	return err
 }
@@ -131,7 +132,8 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 			command = append(command, h.Command...)
 		}
 		if slices.ContainsFunc(command, func(arg string) bool { return strings.Contains(arg, d.Setup.Secret) }) {
-			return nil, fmt.Errorf("node %s has the cluster's secret in a command line, which every user of this machine can read: report this to the plugin's author", n.Name)
+			return nil, fmt.Errorf("node %s has the cluster's secret in a command line, which every user of this machine can read: "+
+				"report this to the plugin's author", n.Name)
 		}
 	}
 	c, err := newCluster(g, nodes, d.Inside, d.Report)
@@ -177,7 +179,8 @@ func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
 	var placed errgroup.Group
 	for _, m := range c.nodes {
 		if len(m.Command) == 0 && m.host != host.This {
-			return fmt.Errorf("node %s runs inside the plugin on this machine: choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
+			return fmt.Errorf("node %s runs inside the plugin on this machine: "+
+				"choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
 		}
 		commands := [][]string{m.Command}
 		for _, h := range m.Helpers {

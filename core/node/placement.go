@@ -94,7 +94,8 @@ func checkAddresses(hosts []host.Host) error {
 	if len(near) == 0 || len(far) == 0 {
 		return nil
 	}
-	return fmt.Errorf("the nodes on %s would listen on %s, which the nodes on %s cannot reach: specify the host's address on their shared network", near[0].Name, near[0].Address, far[0].Name)
+	return fmt.Errorf("the nodes on %s would listen on %s, which the nodes on %s cannot reach: specify the host's address on their shared network",
+		near[0].Name, near[0].Address, far[0].Name)
 }
 
 // leave releases the ports, and removes the directories unless keep is set.

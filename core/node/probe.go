@@ -237,7 +237,12 @@ func (a asker) health(ctx context.Context, address string, secure *tls.Config) e
 		transport = credentials.NewTLS(secure)
 	}
 	dial := func(ctx context.Context, address string) (net.Conn, error) { return a.host.Dial(ctx, "tcp", address) }
-	conn, err := grpc.NewClient("passthrough:///"+address, grpc.WithTransportCredentials(transport), grpc.WithContextDialer(dial), grpc.WithDisableServiceConfig())
+	conn, err := grpc.NewClient(
+		"passthrough:///"+address,
+		grpc.WithTransportCredentials(transport),
+		grpc.WithContextDialer(dial),
+		grpc.WithDisableServiceConfig(),
+	)
 	if err != nil {
 		return err
 	}

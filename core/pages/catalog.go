@@ -74,7 +74,8 @@ func (s *Server) workloads(w http.ResponseWriter, r *http.Request) error {
 	if err != nil {
 		return err
 	}
-	t := report.Named{Folds: true, Table: report.Table{Columns: []report.Column{{Name: "workload"}, {Name: "description"}, {Name: "runs", Right: true}, {Name: "stores"}}}}
+	columns := []report.Column{{Name: "workload"}, {Name: "description"}, {Name: "runs", Right: true}, {Name: "stores"}}
+	t := report.Named{Folds: true, Table: report.Table{Columns: columns}}
 	for _, d := range all {
 		t.Rows = append(t.Rows, []string{d.Ref(), d.Summary, format.Integer(d.runs), strings.Join(d.stores, ", ")})
 	}

@@ -167,7 +167,9 @@ const mostPictures = 12
 
 // sectionsOf builds a section for each picture of a chart. The last one has the warnings. `err` is
 // the error from building the figure; a *badRequest becomes the text of a section.
-func sectionsOf(d *review.Drawing, figure chart.Figure, err error, l *comparison.Workload, kind string, o kinds.Options, selected string) ([]report.Section, error) {
+func sectionsOf(
+	d *review.Drawing, figure chart.Figure, err error, l *comparison.Workload, kind string, o kinds.Options, selected string,
+) ([]report.Section, error) {
 	var wrong *badRequest
 	if errors.As(err, &wrong) {
 		return []report.Section{{ID: l.FileName(), Title: "Chart", Text: []string{wrong.text}}}, nil

@@ -35,7 +35,16 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	if err != nil {
 		return of, err
 	}
-	q := results.Query{Selection: e, IDs: ids, Needs: kinds.NeedsOf(kinds.All...), Contrast: of.by == "", Versus: of.base, Criteria: criteria, OverTime: true, Review: true}
+	q := results.Query{
+		Selection: e,
+		IDs:       ids,
+		Needs:     kinds.NeedsOf(kinds.All...),
+		Contrast:  of.by == "",
+		Versus:    of.base,
+		Criteria:  criteria,
+		OverTime:  true,
+		Review:    true,
+	}
 	if of.by != "" {
 		q.By = strings.Split(of.by, ",")
 	}
@@ -136,7 +145,16 @@ func (c compared) choices() []choice {
 
 // review builds the design review page for a comparison.
 func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Page, error) {
-	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, By: c.by, Versus: c.base, Margin: c.margin, Metric: c.metric, Inline: inline}
+	d := &review.Drawing{
+		From:      s.Archive,
+		Program:   s.Program,
+		Selection: c.selected,
+		By:        c.by,
+		Versus:    c.base,
+		Margin:    c.margin,
+		Metric:    c.metric,
+		Inline:    inline,
+	}
 	if inline {
 		d.LinkSlide = linksOfSlide
 		d.Link = func(k kinds.Chosen, l *comparison.Workload) []report.Link {

@@ -172,7 +172,8 @@ func (f *follower) progressOf(phases []record.Phase) *phaseProgress {
 	}
 	lasted := min(max(f.now.Sub(f.run.Zero)-p.Started, 0), lasts).Truncate(time.Second)
 	left := lasts - lasted
-	e := &phaseProgress{fmt.Sprintf("Phase %s has run for %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left)), lasted.Seconds(), lasts.Seconds()}
+	text := fmt.Sprintf("Phase %s has run for %s of %s: %s left", p.Name, format.ExactDuration(lasted), format.ExactDuration(lasts), format.ExactDuration(left))
+	e := &phaseProgress{text, lasted.Seconds(), lasts.Seconds()}
 	for _, later := range phases[1:] {
 		if f.lasts[later.Name] == 0 { // the total remaining time is unknown
 			left = 0
@@ -255,14 +256,22 @@ func (f *follower) halve() {
 // view bins the data read so far into columns. It omits the last second, which not all threads
 // have reported yet.
 func (f *follower) view(phases []record.Phase) view {
-	v := view{Run: f.run.ID, Name: fmt.Sprintf("%s, %s, %s, %s@%d", f.run.Store, format.Count(f.run.Nodes, "node"), format.Count(f.run.Threads, "thread"), f.run.Workload, f.run.WorkloadVersion)}
+	nodes, threads := format.Count(f.run.Nodes, "node"), format.Count(f.run.Threads, "thread")
+	v := view{Run: f.run.ID, Name: fmt.Sprintf("%s, %s, %s, %s@%d", f.run.Store, nodes, threads, f.run.Workload, f.run.WorkloadVersion)}
 	whole := max(len(f.ops)-1, 0)
 	for whole > mostColumns*f.width {
 		f.halve()
 	}
 	columns := whole / f.width
 	all := opTotals{Ops: unknown(columns), P50: unknown(columns), P99: unknown(columns)}
-	v.timelineData = timelineData{Width: float64(f.width), Load: []opTotals{all}, Errors: unknown(columns), Phases: phaseMarks(phases), Faults: []mark{}, Events: []mark{}}
+	v.timelineData = timelineData{
+		Width:  float64(f.width),
+		Load:   []opTotals{all},
+		Errors: unknown(columns),
+		Phases: phaseMarks(phases),
+		Faults: []mark{},
+		Events: []mark{},
+	}
 	for i := range columns {
 		ops, errors := int64(0), int64(0)
 		for second := i * f.width; second < (i+1)*f.width; second++ {

@@ -34,7 +34,8 @@ func (s *Server) guarded(next http.Handler) http.Handler {
 			h.Set("Allow", "GET, HEAD")
 			http.Error(w, "The web UI is read-only: use GET.", http.StatusMethodNotAllowed)
 		case !s.named(r.Host):
-			http.Error(w, "Unknown host name: use this machine's address. A proxy must send the address that benchctl listens on as the Host header.", http.StatusMisdirectedRequest)
+			advice := "Unknown host name: use this machine's address. A proxy must send the address that benchctl listens on as the Host header."
+			http.Error(w, advice, http.StatusMisdirectedRequest)
 		case isCrossSite(r):
 			http.Error(w, "Cross-site requests are forbidden.", http.StatusForbidden)
 		case strings.Contains(r.URL.Path, ".."):

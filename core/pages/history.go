@@ -59,7 +59,11 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 	text := expression.String()
 	form := selectionForm{
 		Action: historyPath, Select: text, Button: "Show", Command: s.withCriteria(s.commandLine("history", text), o.Margin, o.Metric),
-		Fields: []field{{Name: "margin", Label: labels["margin"], Value: o.Margin}, metricField(o.Metric), {Name: "over", Label: labels["over"], Value: o.Over}},
+		Fields: []field{
+			{Name: "margin", Label: labels["margin"], Value: o.Margin},
+			metricField(o.Metric),
+			{Name: "over", Label: labels["over"], Value: o.Over},
+		},
 	}
 	if err := s.begin(w, frame{Title: "History", Here: "History"}); err != nil {
 		return err
@@ -221,7 +225,8 @@ func workloadChoice(c *comparison.Comparison, selected string, o kinds.Options) 
 	links := choice{Name: "Workloads"}
 	for _, l := range c.Workloads {
 		if n := len(links.Links); n == 0 || links.Links[n-1].Name != l.Name { // the versions of a workload are adjacent
-			links.Links = append(links.Links, chosenLink{Link: report.Link{Name: l.Name, Address: address(historyPath, query(withTerm(selected, term("workload", l.Name)), o))}})
+			target := address(historyPath, query(withTerm(selected, term("workload", l.Name)), o))
+			links.Links = append(links.Links, chosenLink{Link: report.Link{Name: l.Name, Address: target}})
 		}
 	}
 	return links

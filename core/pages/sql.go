@@ -32,10 +32,15 @@ type example struct{ Name, Address string }
 
 // examples are the sample queries on the SQL page.
 var examples = []struct{ name, query string }{
-	{"Throughput and p99 of each run", "select run_id, series, store, nodes, threads, conditions, throughput_per_thread, p99_ns\nfrom results order by store, nodes, threads, series"},
-	{"Failures by cause", "select store, op, status, sum(count) as failed, min(failures.error) as first\nfrom failures join runs on run_id = runs.id\ngroup by 1, 2, 3 order by 4 desc"},
+	{"Throughput and p99 of each run", "select run_id, series, store, nodes, threads, conditions, throughput_per_thread, p99_ns\n" +
+		"from results order by store, nodes, threads, series"},
+	{"Failures by cause", "select store, op, status, sum(count) as failed, min(failures.error) as first\n" +
+		"from failures join runs on run_id = runs.id\n" +
+		"group by 1, 2, 3 order by 4 desc"},
 	{"Warnings by frequency", "select value as warning, count(*) as runs\nfrom runs, json_each(warnings) group by 1 order by 2 desc"},
-	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\nfrom samples where run_id = (select max(id) from runs)\norder by latency_ns desc limit 20"},
+	{"The slowest operations of the last run", "select phase, thread, op, status, start_ns / 1e9 as at_s, latency_ns / 1e6 as latency_ms\n" +
+		"from samples where run_id = (select max(id) from runs)\n" +
+		"order by latency_ns desc limit 20"},
 }
 
 // requestedQuery returns a request's query and whether to run it. A link from another site may fill

@@ -70,7 +70,8 @@ func doProduction(ctx context.Context, s driver.Session, i *driverpb.Instruction
 
 func stepsOf(i *driverpb.Instruction) ([]driver.Step, error) {
 	if len(i.Kinds) == 0 || len(i.Keys) != len(i.Kinds) || len(i.Values) != len(i.Kinds) {
-		return nil, fmt.Errorf("a multi needs at least one step, with a kind, a key and a value each: got %d, %d and %d", len(i.Kinds), len(i.Keys), len(i.Values))
+		return nil, fmt.Errorf("a multi needs at least one step, with a kind, a key and a value each: got %d, %d and %d",
+			len(i.Kinds), len(i.Keys), len(i.Values))
 	}
 	steps := make([]driver.Step, len(i.Kinds))
 	for n, kind := range i.Kinds {

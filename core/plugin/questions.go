@@ -14,7 +14,9 @@ import (
 )
 
 // answerQuestion serves a call of Operate whose result describes a running cluster.
-func answerQuestion[Result any](ctx context.Context, s *server, request *driverpb.OperateRequest, ask func(context.Context, driver.Setup) (Result, error)) (*driverpb.OperateReply, error) {
+func answerQuestion[Result any](
+	ctx context.Context, s *server, request *driverpb.OperateRequest, ask func(context.Context, driver.Setup) (Result, error),
+) (*driverpb.OperateReply, error) {
 	setup, err := s.setup(request.SetupJson)
 	if err != nil {
 		return nil, err

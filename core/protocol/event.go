@@ -172,7 +172,13 @@ func Hand(event *driverpb.RunEvent, sink Sink) error {
 		f := e.Finished
 		return sink.Finished(Finished{
 			Samples: f.Samples, Stopped: f.Stopped, Warnings: f.Warnings, WarningDetails: warningRecords(f.WarningDetails),
-			Client: record.Client{CPUSeconds: f.CpuSeconds, Stalls: f.Stalls, Stalled: time.Duration(f.StalledNs), SpilledBytes: f.SpilledBytes, Hop: time.Duration(f.HopNs)},
+			Client: record.Client{
+				CPUSeconds:   f.CpuSeconds,
+				Stalls:       f.Stalls,
+				Stalled:      time.Duration(f.StalledNs),
+				SpilledBytes: f.SpilledBytes,
+				Hop:          time.Duration(f.HopNs),
+			},
 		})
 	}
 	return nil

@@ -32,6 +32,7 @@ func Freshness(phase int, r FreshnessReport) *driverpb.RunEvent {
 func readFreshness(m *driverpb.Freshness) FreshnessReport {
 	return FreshnessReport{
 		Reads: m.Reads, Checked: m.Checked, Stale: m.Stale, Backward: m.Backward,
-		StaleFraction: m.StaleFraction, BackwardFraction: m.BackwardFraction, P99: time.Duration(m.P99Ns), Max: time.Duration(m.MaxNs), Unmeasured: Line(m.Unmeasured),
+		StaleFraction: m.StaleFraction, BackwardFraction: m.BackwardFraction,
+		P99: time.Duration(m.P99Ns), Max: time.Duration(m.MaxNs), Unmeasured: Line(m.Unmeasured),
 	}
 }

@@ -108,15 +108,16 @@ type Run struct {
 	Params          map[string]string `json:"params"`
 	Repeat          int               `json:"repeat"` // from 0
 	Seed            uint64            `json:"seed"`
-	Environment     int64             `json:"-"`                    // an Environment.ID
-	Fsync           time.Duration     `json:"fsync_ns,omitempty"`   // median time of a small write and fsync in the data directory before the run; 0 if no node uses the directory
-	LostNodes       int               `json:"lost_nodes,omitempty"` // nodes that exited unexpectedly during the run
-	Labels          map[string]string `json:"labels,omitempty"`
-	Warnings        []string          `json:"warnings"`
-	WarningDetails  []Warning         `json:"warning_details,omitempty"` // structured forms of Warnings, matched by Text; older runs have none
-	Client          *Client           `json:"client,omitempty"`          // nil until the plugin reports it
-	Origin          *Origin           `json:"origin,omitempty"`          // nil unless the run was imported
-	PrunedAt        time.Time         `json:"pruned_at,omitzero"`
+	Environment     int64             `json:"-"` // an Environment.ID
+	// median time of a small write and fsync in the data directory before the run; 0 if no node uses the directory
+	Fsync          time.Duration     `json:"fsync_ns,omitempty"`
+	LostNodes      int               `json:"lost_nodes,omitempty"` // nodes that exited unexpectedly during the run
+	Labels         map[string]string `json:"labels,omitempty"`
+	Warnings       []string          `json:"warnings"`
+	WarningDetails []Warning         `json:"warning_details,omitempty"` // structured forms of Warnings, matched by Text; older runs have none
+	Client         *Client           `json:"client,omitempty"`          // nil until the plugin reports it
+	Origin         *Origin           `json:"origin,omitempty"`          // nil unless the run was imported
+	PrunedAt       time.Time         `json:"pruned_at,omitzero"`
 }
 
 // Origin is the source of an imported run. An imported run has no samples or phase times.
@@ -375,12 +376,13 @@ type Fault struct {
 	RunID    int64         `json:"-"`
 	Number   int           `json:"number"` // in the run, from 0
 	Phase    string        `json:"phase"`
-	Action   string        `json:"action"`              // such as kill
-	Target   string        `json:"target,omitempty"`    // the planned target, such as leader
-	Nodes    []string      `json:"nodes"`               // the affected nodes
-	Detail   string        `json:"detail,omitempty"`    // the magnitude, such as a delay
-	Injected time.Duration `json:"injected_ns"`         // start of the injection, as an offset from the run start
-	Lifted   time.Duration `json:"lifted_ns,omitempty"` // start of the reversal, such as restoring links or restarting a node; 0 if it never began, and for maintenance operations
+	Action   string        `json:"action"`           // such as kill
+	Target   string        `json:"target,omitempty"` // the planned target, such as leader
+	Nodes    []string      `json:"nodes"`            // the affected nodes
+	Detail   string        `json:"detail,omitempty"` // the magnitude, such as a delay
+	Injected time.Duration `json:"injected_ns"`      // start of the injection, as an offset from the run start
+	// start of the reversal, such as restoring links or restarting a node; 0 if it never began, and for maintenance operations
+	Lifted   time.Duration `json:"lifted_ns,omitempty"`
 	Undone   time.Duration `json:"undone_ns,omitempty"` // when the fault was over and its nodes were ready again; 0 if that never happened
 	Recovery *Recovery     `json:"recovery,omitempty"`  // nil if the samples are insufficient
 
@@ -400,27 +402,31 @@ type Fault struct {
 // Recovery is a fault's impact on clients. It is computed from the samples up to the next
 // fault or the end of the phase. A write is any operation that modifies the store.
 type Recovery struct {
-	Outage          time.Duration  `json:"outage_ns"`              // the longest time in which load was sent and no write was acknowledged
-	ThreadOutage    time.Duration  `json:"thread_outage_ns"`       // the longest time in which a single thread had no write acknowledged
-	OutageBefore    time.Duration  `json:"outage_before_ns"`       // the longest outage before the injection, for comparison
-	FirstAck        *time.Duration `json:"first_ack_ns,omitempty"` // time from the injection to the first acknowledgement of a write that began after the injection; nil if there was none, or if the outage lasted until the end of the phase
-	Recovered       *time.Duration `json:"recovered_ns,omitempty"` // time from the injection until throughput recovered; nil if it did not, or if unknown
-	RateBefore      float64        `json:"rate_before"`            // successful operations per second before the fault; 0 if the fault came too early to measure it
-	LostOps         float64        `json:"lost_ops"`               // shortfall of operations relative to RateBefore, until throughput recovered
-	Failed          int64          `json:"failed"`                 // operations that had no effect
-	Unknown         int64          `json:"unknown"`                // writes with an unknown outcome, because they timed out or the store was unavailable
-	Reads           int64          `json:"reads"`                  // successful reads during the outage
-	SessionsLost    int64          `json:"sessions_lost"`          // connections that broke
-	SessionsExpired int64          `json:"sessions_expired"`       // sessions that the store expired
+	Outage       time.Duration `json:"outage_ns"`        // the longest time in which load was sent and no write was acknowledged
+	ThreadOutage time.Duration `json:"thread_outage_ns"` // the longest time in which a single thread had no write acknowledged
+	OutageBefore time.Duration `json:"outage_before_ns"` // the longest outage before the injection, for comparison
+	// time from the injection to the first acknowledgement of a write that began after the injection; nil if there was none, or if the
+	// outage lasted until the end of the phase
+	FirstAck  *time.Duration `json:"first_ack_ns,omitempty"`
+	Recovered *time.Duration `json:"recovered_ns,omitempty"` // time from the injection until throughput recovered; nil if it did not, or if unknown
+	// successful operations per second before the fault; 0 if the fault came too early to measure it
+	RateBefore      float64 `json:"rate_before"`
+	LostOps         float64 `json:"lost_ops"`         // shortfall of operations relative to RateBefore, until throughput recovered
+	Failed          int64   `json:"failed"`           // operations that had no effect
+	Unknown         int64   `json:"unknown"`          // writes with an unknown outcome, because they timed out or the store was unavailable
+	Reads           int64   `json:"reads"`            // successful reads during the outage
+	SessionsLost    int64   `json:"sessions_lost"`    // connections that broke
+	SessionsExpired int64   `json:"sessions_expired"` // sessions that the store expired
 	// The watch fields describe the delivery of watch events. They are nil if there were
 	// no watchers.
 	WatchesMissed    *int64         `json:"watches_missed,omitempty"`        // events never delivered
 	WatchesLate      *int64         `json:"watches_late,omitempty"`          // events delayed longer than any event before the injection
 	WatchDelay       *time.Duration `json:"watch_delay_ns,omitempty"`        // the longest delivery delay
 	WatchDelayBefore *time.Duration `json:"watch_delay_before_ns,omitempty"` // the longest delivery delay before the injection
-	P99Before        time.Duration  `json:"p99_before_ns"`                   // p99 latency before the injection; the maximum if there were fewer than 100 operations, and 0 if there were none
-	P99During        time.Duration  `json:"p99_during_ns"`                   // p99 latency of the operations affected by the fault, until throughput recovered
-	P99After         time.Duration  `json:"p99_after_ns,omitempty"`
+	// p99 latency before the injection; the maximum if there were fewer than 100 operations, and 0 if there were none
+	P99Before time.Duration `json:"p99_before_ns"`
+	P99During time.Duration `json:"p99_during_ns"` // p99 latency of the operations affected by the fault, until throughput recovered
+	P99After  time.Duration `json:"p99_after_ns,omitempty"`
 }
 
 // Verdict is the result of verifying one of the store's guarantees.

@@ -270,7 +270,16 @@ func allNotes(all []*comparison.Differences, c *comparison.Comparison) (facts, w
 
 // SelfTable returns the table of false positive rates from A/A tests.
 func SelfTable(all []comparison.Alarms) Table {
-	t := Table{Columns: []Column{{"series", false}, {"op", false}, {"metric", false}, {"runs", true}, {"in blocks", true}, intervalColumn, {"apart in time", true}, intervalColumn}}
+	t := Table{Columns: []Column{
+		{"series", false},
+		{"op", false},
+		{"metric", false},
+		{"runs", true},
+		{"in blocks", true},
+		intervalColumn,
+		{"apart in time", true},
+		intervalColumn,
+	}}
 	for _, a := range all {
 		row := []string{a.Series, a.Name, a.Metric, format.Integer(a.Runs)}
 		t.Rows = append(t.Rows, slices.Concat(row, rate(a.Interleaved), rate(a.Apart)))
@@ -287,7 +296,8 @@ func rate(r stats.Rate) []string {
 
 // PrintSelf prints the false positive rates from A/A tests.
 func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) error {
-	title := fmt.Sprintf("false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval", format.Exact(comparison.Significance))
+	title := fmt.Sprintf("false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval",
+		format.Exact(comparison.Significance))
 	facts := slices.Concat([]string{
 		`"in blocks" imitates a single experiment: consecutive runs are randomly assigned to the two groups`,
 		`"apart in time" imitates two separate experiments: six runs are compared with the next six`,

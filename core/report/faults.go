@@ -81,7 +81,8 @@ func formatPeriod(e stats.Estimate, open bool, otherwise string) []string {
 // faults returns the table of one run's faults. JSON output and the archive have more fields.
 func faults(r record.Account) Table {
 	t := Table{Columns: []Column{
-		{"fault", false}, {"nodes", false}, {"phase", false}, {"injected at", true}, {"undone after", true}, {"ready after", true}, {"outage", true}, {"thread outage", true}, {"first write after", true}, {"recovery time", true},
+		{"fault", false}, {"nodes", false}, {"phase", false}, {"injected at", true}, {"undone after", true}, {"ready after", true},
+		{"outage", true}, {"thread outage", true}, {"first write after", true}, {"recovery time", true},
 		{"ops lost", true}, {"p99 before", true}, {"during", true}, {"after", true},
 	}}
 	watched := slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Recovery != nil && f.Recovery.WatchesMissed != nil })

@@ -27,14 +27,16 @@ func waitsTables(s *comparison.Summary) (tables []Named) {
 		byThreads := func(a, b comparison.Wait) int { return a.Threads - b.Threads }
 		threads := slices.Compact([]int{slices.MinFunc(waits, byThreads).Threads, slices.MaxFunc(waits, byThreads).Threads})
 		t := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
-			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key], format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
+			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key],
+			format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
 		t.Columns = []Column{{"store", false}, {"nodes", true}}
 		for _, n := range threads {
 			t.Columns = append(t.Columns, Column{format.Count(n, "thread"), false})
 		}
 		for i, w := range waits {
 			if i == 0 || w.Store != waits[i-1].Store || w.Nodes != waits[i-1].Nodes {
-				t.Rows = append(t.Rows, append([]string{finding.Of(s).StoreNames.Name(w.Store), format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
+				store := finding.Of(s).StoreNames.Name(w.Store)
+				t.Rows = append(t.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
 			}
 			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {
 				t.Rows[len(t.Rows)-1][2+at] = formatWait(w)

@@ -15,7 +15,14 @@ import (
 // hosts lists the host of each load generator and node, with its round-trip times to remote
 // nodes.
 func hosts(r record.Account) Table {
-	t := Table{Columns: []Column{{"process", false}, {"threads", false}, {"host", false}, {"machine", false}, {"RTT to nearest node", true}, {"RTT to furthest node", true}}}
+	t := Table{Columns: []Column{
+		{"process", false},
+		{"threads", false},
+		{"host", false},
+		{"machine", false},
+		{"RTT to nearest node", true},
+		{"RTT to furthest node", true},
+	}}
 	for _, h := range r.Hosts {
 		threads, nearest, furthest := "–", "–", "–"
 		if of := h.Threads; of != nil {

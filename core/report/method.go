@@ -212,14 +212,16 @@ func (r Review) failures() Section {
 					all += of
 				}
 				if o.Errors > 0 {
-					t.Rows = append(t.Rows, []string{s.Name, part.Name, format.Integer(o.Errors), format.Integer(of), format.Number(100*float64(o.Errors)/float64(of)) + " %"})
+					percent := 100 * float64(o.Errors) / float64(of)
+					t.Rows = append(t.Rows, []string{s.Name, part.Name, format.Integer(o.Errors), format.Integer(of), format.Number(percent) + " %"})
 				}
 			}
 		}
 	}
 	text := fmt.Sprintf("None of the %s measured operations of %s failed.", format.Integer(all), finding.List(counted))
 	if len(t.Rows) > 0 {
-		text = "Failed operations are excluded from throughput and latency. The warnings give the cause in the worst cases; `benchctl show RUN` lists all failures of a run."
+		text = "Failed operations are excluded from throughput and latency. The warnings give the cause in the worst cases; " +
+			"`benchctl show RUN` lists all failures of a run."
 	}
 	runs := fmt.Sprintf("All of %s are complete and compared.", format.Count(r.Selected, "selected run"))
 	if out := r.Selected - r.Compared; out > 0 {
@@ -238,7 +240,8 @@ func isOrAre(n int) string {
 // reproduceSection builds the section with the commands that regenerate the page and repeat the
 // measurements.
 func (r Review) reproduceSection() Section {
-	s := Section{Title: "How to reproduce", Groups: []Group{{Notes: []string{"The first command regenerates this page from the archive, which holds every operation. The other commands ran the experiments."}}}, Code: []string{r.Command}, Files: r.Files}
+	note := "The first command regenerates this page from the archive, which holds every operation. The other commands ran the experiments."
+	s := Section{Title: "How to reproduce", Groups: []Group{{Notes: []string{note}}}, Code: []string{r.Command}, Files: r.Files}
 	listed := map[string]bool{"": true, r.Command: true}
 	for _, e := range r.Experiments {
 		if !listed[e.Command] {
@@ -251,7 +254,8 @@ func (r Review) reproduceSection() Section {
 	}
 	if more := len(s.Code) - 1 - mostListed; more > 0 {
 		s.Code = s.Code[:mostListed+1]
-		s.Groups[0].Notes = append(s.Groups[0].Notes, fmt.Sprintf("%s more are in the archive: `benchctl sql \"select command from experiments\"`.", format.Count(more, "command")))
+		rest := fmt.Sprintf("%s more are in the archive: `benchctl sql \"select command from experiments\"`.", format.Count(more, "command"))
+		s.Groups[0].Notes = append(s.Groups[0].Notes, rest)
 	}
 	return s
 }

@@ -128,7 +128,9 @@ func namedOverTime(t *overtime.Table, rows []int) Named {
 }
 
 func overTimeCaption(t *overtime.Table, shown int) string {
-	text := strings.TrimSpace("Each line has the figures of one experiment's own answer "+t.Setup.String()) + phrase.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + calendar.Zones(t.Rows[0].Started, t.Newest().Started)
+	text := strings.TrimSpace("Each line has the figures of one experiment's own answer " + t.Setup.String())
+	text += phrase.If(t.Reference != "", ", with confidence intervals")
+	text += ". Dates are in " + calendar.Zones(t.Rows[0].Started, t.Newest().Started)
 	if versions := t.Rows[0].Marker(); versions != "" && !t.OfSizings() {
 		text += ". The first has " + versions
 	}
@@ -240,7 +242,12 @@ func (y overTimeLayout) leadCell(row overtime.Row, op overtime.Operation, rival 
 }
 
 func remarksOn(row overtime.Row) string {
-	return phrase.JoinNames(phrase.If(row.Invalid != "", "invalid"), phrase.If(row.Incomplete, "incomplete"), phrase.If(row.Failures != "", "failed requests"), row.Marker())
+	return phrase.JoinNames(
+		phrase.If(row.Invalid != "", "invalid"),
+		phrase.If(row.Incomplete, "incomplete"),
+		phrase.If(row.Failures != "", "failed requests"),
+		row.Marker(),
+	)
 }
 
 // sizingsOverTime has a line for each candidate of each sizing.
@@ -263,7 +270,9 @@ func sizingsOverTime(t *overtime.Table, rows []int) Table {
 			}
 			c := row.Candidates[at]
 			value := strings.TrimSpace(phrase.If(c.Measure != name, c.Measure) + " " + c.Cells.Value)
-			table.Rows = append(table.Rows, []string{label, t.ShortDate(i), format.Integer(row.Experiment), c.Cells.Meets, value, c.Cells.Headroom, c.Cells.Failover, remarksOn(row.Of(c.Store))})
+			remarks := remarksOn(row.Of(c.Store))
+			cells := []string{label, t.ShortDate(i), format.Integer(row.Experiment), c.Cells.Meets, value, c.Cells.Headroom, c.Cells.Failover, remarks}
+			table.Rows = append(table.Rows, cells)
 			label = ""
 		}
 	}

@@ -76,7 +76,9 @@ func (r Review) page() (Page, error) {
 		}
 	}
 	page.addTargets(r.Comparison)
-	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{"The guarantees of each setup. Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."},
+	rule := "The guarantees of each setup. " +
+		"Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."
+	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{rule},
 		Groups: []Group{{Notes: slices.Concat(guaranteesOf(r.Comparison), r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	failures := page.addLinked(r.failures())
@@ -206,9 +208,11 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := latencies(l)
 	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles.Table,
-		"The percentiles of the latency of each run's successful operations"+percentiles.describeAverages(l)+". A percentile is omitted if any run has too few samples for it.")
+		"The percentiles of the latency of each run's successful operations"+percentiles.describeAverages(l)+
+			". A percentile is omitted if any run has too few samples for it.")
 	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
-		"Resource usage of the servers over the whole seconds of the phase: CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
+		"Resource usage of the servers over the whole seconds of the phase: "+
+			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
 		s := statistics(d)
 		s.Under = several

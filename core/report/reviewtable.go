@@ -194,7 +194,8 @@ func (r Review) addReview(page *Page) {
 			first = append(first, s)
 			continue
 		case changed[s.ID] && len(s.Conclusion.Slides) > 0:
-			changes = append(changes, Section{ID: s.ID + "-slide", Title: s.Title, Under: true, Conclusion: &Conclusion{Slides: s.Conclusion.Slides}, opens: true})
+			slides := &Conclusion{Slides: s.Conclusion.Slides}
+			changes = append(changes, Section{ID: s.ID + "-slide", Title: s.Title, Under: true, Conclusion: slides, opens: true})
 			s.Conclusion.Slides = nil
 		case s.Conclusion != nil:
 			s.Conclusion.Slides = slices.DeleteFunc(slices.Clone(s.Conclusion.Slides), isFirst)

@@ -65,7 +65,8 @@ func (s Scorecard) marks() scoreMarkList {
 		if kind := warning.Lookup(code); kind != nil && (s.cautions || warning.UnlikeWork(code)) && !slices.Contains(codes, code) {
 			codes = append(codes, code)
 			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
-			marks = append(marks, scoreMark{raised.Replace(strconv.Itoa(len(codes))), code, effect, func(c comparison.ScorecardCell) bool { return c.Caution == code }})
+			symbol := raised.Replace(strconv.Itoa(len(codes)))
+			marks = append(marks, scoreMark{symbol, code, effect, func(c comparison.ScorecardCell) bool { return c.Caution == code }})
 		}
 	}
 	return marks

@@ -57,7 +57,8 @@ func compactConclusion(s *comparison.Summary, table document.Block, notes *footn
 		below := document.Compact{optional(rankFurtherFindings, scalings), optional(rankFindings, qualifications)}
 		return document.Document{findings, optionalTable(rankMainTable, table), briefReplication(s, notes.brevityOrNone()), below}
 	}
-	return document.Document{findings, table, append(scalings, guarantees...), tablesDocument(slices.Concat(setupDetails(s), waitsTables(s))), unsaid(s.Notes...)}
+	details := tablesDocument(slices.Concat(setupDetails(s), waitsTables(s)))
+	return document.Document{findings, table, append(scalings, guarantees...), details, unsaid(s.Notes...)}
 }
 
 // stateInvalid returns the warning that precedes the results of an invalid summary.

@@ -74,7 +74,9 @@ func (t Terminal) workloadsWithSearches(c *comparison.Comparison, d division) do
 }
 
 // differencesWithSearches is like [Terminal.differences].
-func (t Terminal) differencesWithSearches(all []*comparison.Differences, c *comparison.Comparison, searched []*comparison.Workload, rest *comparison.Comparison) document.Document {
+func (t Terminal) differencesWithSearches(
+	all []*comparison.Differences, c *comparison.Comparison, searched []*comparison.Workload, rest *comparison.Comparison,
+) document.Document {
 	all = slices.DeleteFunc(slices.Clone(all), func(d *comparison.Differences) bool { return slices.Contains(searched, d.Workload) })
 	compared := *c
 	if len(all) == 0 {

@@ -301,7 +301,8 @@ func interferenceTable(r record.Account) Table {
 		return Table{}
 	}
 	t := Table{Columns: []Column{
-		{"phase", false}, {"took", true}, {"longest idle", true}, {"background CPU", true}, {"CPU steal", true}, {"CPU throttled", true}, {"waited for CPU", true},
+		{"phase", false}, {"took", true}, {"longest idle", true},
+		{"background CPU", true}, {"CPU steal", true}, {"CPU throttled", true}, {"waited for CPU", true},
 	}}
 	if others {
 		t.Columns = slices.Insert(t.Columns, 1, Column{"on", false})
@@ -335,7 +336,15 @@ func interferenceTable(r record.Account) Table {
 }
 
 func processes(r record.Account) Table {
-	t := Table{Columns: []Column{{"process", false}, {"CPU", true}, {"cores used", true}, {"peak memory", true}, {"read", true}, {"written", true}, {"passed to write()", true}}}
+	t := Table{Columns: []Column{
+		{"process", false},
+		{"CPU", true},
+		{"cores used", true},
+		{"peak memory", true},
+		{"read", true},
+		{"written", true},
+		{"passed to write()", true},
+	}}
 	for _, p := range r.Processes {
 		t.Rows = append(t.Rows, []string{
 			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), cores(p),

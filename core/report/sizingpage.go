@@ -16,8 +16,11 @@ import (
 // This file presents the workloads whose conclusion is the verdict of a sizing experiment.
 
 const (
-	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. Warnings about those phases are expected."
-	ofSizingRuns     = "Each run deploys a fresh cluster and warms it up. It then measures multiples of the load in ascending order, and may end with a failure of the leader. Steps are repeated where that can change the answer."
+	ofSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. " +
+		"Warnings about those phases are expected."
+	ofSizingRuns = "Each run deploys a fresh cluster and warms it up. " +
+		"It then measures multiples of the load in ascending order, and may end with a failure of the leader. " +
+		"Steps are repeated where that can change the answer."
 )
 
 // sizingTopics has the heading for each kind of slide. The slide's own title states the finding.
@@ -85,7 +88,8 @@ func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, re
 	if len(rest.Workloads) == 0 {
 		doc.Add(verdictWithNotes(rest.Verdict)) // on other runs of the sized workloads
 		if t.More == "" {
-			doc.Add(document.Paragraph(ofSizingWarnings), document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
+			notes := document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
+			doc.Add(document.Paragraph(ofSizingWarnings), notes)
 		}
 		return doc
 	}

@@ -24,7 +24,9 @@ func slidesDocument(slides []Slide) (doc document.Document) {
 
 // coveredBySlides lists the kinds of chart that give the details of a slide's subject. Other kinds, such as
 // a timeline or a parameter sweep, answer questions that no slide does.
-var coveredBySlides = []string{"answers", "boxplot", "cdf", "cost", "grid", "latency", "replication", "stability", "threads", "throughput", "tradeoff", "verdict"}
+var coveredBySlides = []string{
+	"answers", "boxplot", "cdf", "cost", "grid", "latency", "replication", "stability", "threads", "throughput", "tradeoff", "verdict",
+}
 
 // splitFolded separates the charts that stay in view from those that the slides make secondary.
 func splitFolded(figures []Figure, slides []Slide) (shown, folded []Figure) {

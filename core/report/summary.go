@@ -123,7 +123,13 @@ const mostRanked = 12
 
 // conclusionOf omits the finding about the targets if it is in `said`.
 func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
-	c := &Conclusion{Findings: []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}}, Basis: s.Basis, Advice: s.Advice(), Command: s.Command, Suggestions: s.Suggestions}
+	c := &Conclusion{
+		Findings:    []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}},
+		Basis:       s.Basis,
+		Advice:      s.Advice(),
+		Command:     s.Command,
+		Suggestions: s.Suggestions,
+	}
 	c.Others = s.OtherFindings()
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)

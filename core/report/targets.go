@@ -136,7 +136,8 @@ func (p *Page) addTargets(c *comparison.Comparison) {
 		return
 	}
 	t, reasons := targetsTable(c.Targets)
-	s := Section{Title: "Targets", Text: []string{sentence(ofTargets) + ". A target passes only if every run meets it."}, Tables: []Named{{Table: t, Folds: true}}}
+	text := sentence(ofTargets) + ". A target passes only if every run meets it."
+	s := Section{Title: "Targets", Text: []string{text}, Tables: []Named{{Table: t, Folds: true}}}
 	if c.Review != nil {
 		s.Title += " in " + c.Refs()
 	}

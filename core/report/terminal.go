@@ -304,7 +304,9 @@ func (t Terminal) differences(all []*comparison.Differences, c *comparison.Compa
 			section.Add(differsTable(changes.differs(), changes.sides))
 		}
 		section.Add(document.Alternative{
-			Text: compactConclusion(summary, table, notes, said), Markdown: document.Document{conclusionOf(summary, said).document(), table, tablesDocument(waitsTables(summary))}})
+			Text:     compactConclusion(summary, table, notes, said),
+			Markdown: document.Document{conclusionOf(summary, said).document(), table, tablesDocument(waitsTables(summary))},
+		})
 		said = append(append(said, summary.Notes...), summary.Basis)
 		section.Add(document.Paragraph(pipeliningNote(d.Workload)), explanations(d))
 		for _, table := range d.Tables {

@@ -105,7 +105,8 @@ func Judged(all []*comparison.Differences) string {
 	if compared == 0 {
 		return "nothing could be judged"
 	}
-	rule := "better or worse means that the interval excludes zero, equivalent that it lies within ±%s; p and the confidence level are corrected for the number of tests"
+	rule := "better or worse means that the interval excludes zero, equivalent that it lies within ±%s; " +
+		"p and the confidence level are corrected for the number of tests"
 	if slices.Contains(tests, pooledvariance.Test) {
 		rule = "better or worse means that p is at most 0.05, equivalent that the interval lies within ±%s; p is corrected for the number of tests"
 	}

@@ -45,7 +45,9 @@ func (s *Scheduler) capacityRuns(ctx context.Context, id int64, pending []experi
 	return needed, nil
 }
 
-func capacitiesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan, again *rejudging) (all []*comparison.Capacity, err error) {
+func capacitiesOf(
+	ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan, again *rejudging,
+) (all []*comparison.Capacity, err error) {
 	for _, search := range plan.Searches() {
 		if !slices.ContainsFunc(search.Steps, func(step experiment.Step) bool { return again.selects(step.Runs) }) {
 			continue

@@ -31,7 +31,8 @@ const mostDerived = 500
 func UpdateDerived(ctx context.Context, into *archive.Archive, warn func(string)) {
 	err := derive(ctx, into, false, warn)
 	if err != nil {
-		warn(fmt.Sprintf("the SQL tables leads and sizings are not up to date: %v; `%s` derives them", err, nextcommand.OnArchive("benchctl archive upgrade", into.Path())))
+		upgrade := nextcommand.OnArchive("benchctl archive upgrade", into.Path())
+		warn(fmt.Sprintf("the SQL tables leads and sizings are not up to date: %v; `%s` derives them", err, upgrade))
 	}
 }
 

@@ -25,7 +25,8 @@ func (r *Result) adviseExtensions(ctx context.Context, from *archive.Archive, ex
 		}
 		id := runs[0].Experiment
 		at := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
-		if at < 0 || l.Unfinished != nil || l.Summary.Command == "" || slices.ContainsFunc(runs, func(run *comparison.Run) bool { return run.Experiment != id }) {
+		fromAnother := func(run *comparison.Run) bool { return run.Experiment != id }
+		if at < 0 || l.Unfinished != nil || l.Summary.Command == "" || slices.ContainsFunc(runs, fromAnother) {
 			continue
 		}
 		plan, err := ParsePlan(ctx, from, id, experiments[at].Plan)
@@ -75,7 +76,8 @@ func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gat
 		var command string
 		switch {
 		case plan.Kind().Search:
-			notes = append(notes, fmt.Sprintf("experiment %d is %s, which repeats only the runs that its targets need: gate a benchmark of its workload instead", e.ID, plan.Kind().Noun))
+			notes = append(notes, fmt.Sprintf("experiment %d is %s, which repeats only the runs that its targets need: "+
+				"gate a benchmark of its workload instead", e.ID, plan.Kind().Noun))
 		case !plan.StopsEarly():
 			command = nextcommand.WithRepeats(nextcommand.Resume(e.ID, from.Path()), repeats)
 		case repeats > planned:

@@ -57,7 +57,8 @@ func plannedWorkload(ref string, definitions []record.Workload, runs []record.Ru
 	case 1:
 		return archivedWorkload(named[0], ref)
 	}
-	return nil, fmt.Errorf("merging left %d different workloads named %s in this archive, and it is not known which of them the experiment uses: resume the experiment in its original archive", len(named), ref)
+	return nil, fmt.Errorf("merging left %d different workloads named %s in this archive, and it is not known which of them the experiment uses: "+
+		"resume the experiment in its original archive", len(named), ref)
 }
 
 func archivedWorkload(w record.Workload, ref string) (*workload.Definition, error) {
@@ -66,7 +67,8 @@ func archivedWorkload(w record.Workload, ref string) (*workload.Definition, erro
 		return nil, fmt.Errorf("parse the archived workload: %w", err)
 	}
 	if definition.SHA256() != w.SHA256 {
-		return nil, fmt.Errorf("workload %s has a different hash in this benchctl (sha256 %.12s…) than in the version that archived it (%.12s…): resume with that version", ref, definition.SHA256(), w.SHA256)
+		return nil, fmt.Errorf("workload %s has a different hash in this benchctl (sha256 %.12s…) than in the version that archived it (%.12s…): "+
+			"resume with that version", ref, definition.SHA256(), w.SHA256)
 	}
 	return definition, nil
 }

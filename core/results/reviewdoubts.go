@@ -25,7 +25,8 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	cells := map[int]comparison.ScorecardCell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
-		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, reviewfacts.Names(b.Review).Name(store), failed))
+		name := reviewfacts.Names(b.Review).Name(store)
+		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, name, failed))
 		for _, column := range b.columnsOf(p, store) {
 			cells[column] = comparison.ScorecardCell{State: comparison.ScorecardFailed, Text: failed}
 			p.distrusted = append(p.distrusted, column)

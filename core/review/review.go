@@ -26,7 +26,9 @@ type Asked struct {
 }
 
 // Page builds the report for a comparison and the differences between its groups.
-func Page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing) (report.Page, error) {
+func Page(
+	ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing,
+) (report.Page, error) {
 	page, err := d.page(ctx, from, c, differences, asked)
 	return page, d.finish(err)
 }
@@ -41,7 +43,9 @@ func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *comparison
 	return page, own.deckOf(page), err
 }
 
-func (d *Drawing) page(ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked) (report.Page, error) {
+func (d *Drawing) page(
+	ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked,
+) (report.Page, error) {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
 		return report.Page{}, err

@@ -149,7 +149,8 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
 			return err
 		}
-		if err := j.Plan.CheckOpenFiles(run.WithSessionsOf(description.Of(of.guarantees)), description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
+		withSessions := run.WithSessionsOf(description.Of(of.guarantees))
+		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
 			return err
 		}
 		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)

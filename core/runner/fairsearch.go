@@ -289,7 +289,9 @@ func (s *fairSearch) syncWindows() (windows []time.Duration) {
 
 // declare asks a plugin about runs with another read mode and options. An error only rules out these
 // settings: the check of the final plan reports the errors that matter.
-func (s *fairSearch) declare(ctx context.Context, runs []experiment.Run, mode driver.Consistency, options map[string]string) (planned []comparison.PlannedRun, accepted bool) {
+func (s *fairSearch) declare(
+	ctx context.Context, runs []experiment.Run, mode driver.Consistency, options map[string]string,
+) (planned []comparison.PlannedRun, accepted bool) {
 	for _, run := range runs {
 		if mode != "" && s.freeReads(run) {
 			run.Reads = mode

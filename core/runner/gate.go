@@ -45,7 +45,8 @@ func (j *Job) checkGate() error {
 			return err
 		}
 		if n := repeats[ref]; n < stats.FewestEach {
-			j.runner.warn(fmt.Sprintf("the thresholds of %s will not be judged: it has %s, and needs at least %d", ref, format.Count(n, "repeat"), stats.FewestEach))
+			j.runner.warn(fmt.Sprintf("the thresholds of %s will not be judged: it has %s, and needs at least %d",
+				ref, format.Count(n, "repeat"), stats.FewestEach))
 		}
 	}
 	return j.checkDecidable()
@@ -87,7 +88,8 @@ func (j *Job) checkDecidable() error {
 		}
 	}
 	if looks := deciding.Looks; !stats.Reachable(looks.At[0], looks.Level) {
-		j.runner.warn(fmt.Sprintf("nothing will be decided: %s are too few for this many pairs and operations; allow more repeats", format.Count(looks.At[0], "repeat")))
+		j.runner.warn(fmt.Sprintf("nothing will be decided: %s are too few for this many pairs and operations; allow more repeats",
+			format.Count(looks.At[0], "repeat")))
 	}
 	return nil
 }

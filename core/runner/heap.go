@@ -47,7 +47,8 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 	if most > least {
 		needs = "up to " + byteSize(most)
 	}
-	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s", run.Workload, needs, run.Store, heap.Advice)
+	text := fmt.Sprintf("workload %s needs %s of heap in %s for its keys, the copies of recent writes and garbage collection, but %s",
+		run.Workload, needs, run.Store, heap.Advice)
 	switch {
 	case least > limit:
 		return "", errkind.Usagef("%s", text)

@@ -67,7 +67,14 @@ func (j *Job) hostNeed(ctx context.Context, plugin experiment.Plugin, run experi
 	if err != nil {
 		return need, err
 	}
-	nodes, err := node.Describe(ctx, node.Deployment{Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: plugin.Nodes.Provision, Inside: plugin.Nodes})
+	nodes, err := node.Describe(ctx, node.Deployment{
+		Dir:       os.TempDir(),
+		Name:      "described",
+		Setup:     setup,
+		Ports:     ports,
+		Provision: plugin.Nodes.Provision,
+		Inside:    plugin.Nodes,
+	})
 	for _, n := range nodes {
 		for _, process := range append(slices.Clip(n.Helpers), driver.Process{Command: n.Command}) {
 			if len(process.Command) == 0 {

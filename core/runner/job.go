@@ -224,7 +224,8 @@ func (j *Job) failure(ctx context.Context, outcome experiment.Outcome, err error
 	case ctx.Err() != nil && errors.Is(err, archive.ErrArchive):
 		return fmt.Errorf("interrupted: %s: %w", complete, err)
 	case ctx.Err() != nil:
-		return fmt.Errorf("interrupted: %s, and the partial results of the last run are saved%s", complete, j.adviseEnd(context.WithoutCancel(ctx), outcome.Experiment))
+		advice := j.adviseEnd(context.WithoutCancel(ctx), outcome.Experiment)
+		return fmt.Errorf("interrupted: %s, and the partial results of the last run are saved%s", complete, advice)
 	case err != nil:
 		return launcher.AsUsage(err)
 	case j.Plan.Capacity != nil: // a failed run is a failed step, which the verdict reports
@@ -232,7 +233,8 @@ func (j *Job) failure(ctx context.Context, outcome experiment.Outcome, err error
 	case j.Plan.Sizing != nil && outcome.Complete > 0: // the verdict names the runs that failed
 		return nil
 	case outcome.Violated > 0 && !errors.Is(outcome.Failure, experiment.ErrViolated):
-		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w", outcome.Failed, needed, outcome.Violated, experiment.ErrViolated, outcome.Failure)
+		return fmt.Errorf("%d of %d runs failed (in %d of them, %w); first failure: %w",
+			outcome.Failed, needed, outcome.Violated, experiment.ErrViolated, outcome.Failure)
 	case outcome.Failed > 0:
 		return fmt.Errorf("%d of %d runs failed; first failure: %w", outcome.Failed, needed, outcome.Failure)
 	}

@@ -30,7 +30,8 @@ func (j *Job) noteLeftovers(ctx context.Context) {
 		case err != nil:
 			j.runner.warn(fmt.Sprintf("cannot look for the keys of earlier runs on %s: %v", cluster, err))
 		case len(found) > 0:
-			j.runner.warn(fmt.Sprintf("%s holds the keys of %s below %s, dead or still in progress: `benchctl clean` lists them, and can remove those of dead runs",
+			j.runner.warn(fmt.Sprintf("%s holds the keys of %s below %s, dead or still in progress: "+
+				"`benchctl clean` lists them, and can remove those of dead runs",
 				cluster, format.Count(len(found), "other run"), setup.Root()))
 		}
 	}

@@ -17,7 +17,9 @@ import (
 func (j *Job) UnmeasuredTarget() error { return j.unmeasured }
 
 // omitPhases is [experiment.Run.OmitPhases], and records a target that the plugin's age leaves unmeasured.
-func (j *Job) omitPhases(ctx context.Context, run experiment.Run, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) (experiment.Run, error) {
+func (j *Job) omitPhases(
+	ctx context.Context, run experiment.Run, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int,
+) (experiment.Run, error) {
 	reduced, err := run.OmitPhases(ctx, plugin, nodes, setup, ports)
 	if err != nil || len(reduced.Omitted()) == len(run.Omitted()) || slices.Contains(plugin.LoadFeatures, load.FeatureFailover) {
 		return reduced, err

@@ -135,7 +135,8 @@ func (j *Job) warnOfDataInMemory(ctx context.Context) {
 	switch inMemory := machine.KeptInMemory(e.Filesystem); {
 	case err != nil || inMemory == j.Plan.EmulatesDisksInMemory():
 	case !inMemory:
-		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, where a stall of the real disk can cause a miss", directory))
+		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, "+
+			"where a stall of the real disk can cause a miss", directory))
 	default:
 		j.runner.warn(fmt.Sprintf("the nodes will keep their data in memory (%s at %s), so the results will not describe a real disk", e.Filesystem, directory))
 	}

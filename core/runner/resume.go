@@ -71,7 +71,8 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	}
 	plan, err := results.ParsePlan(ctx, from, what.Experiment, document)
 	if errors.Is(err, experiment.ErrOldPlan) {
-		return nil, fmt.Errorf("experiment %d cannot be resumed: it was started by an older benchctl, which did not archive the full plan; start a new experiment", what.Experiment)
+		return nil, fmt.Errorf("experiment %d cannot be resumed: it was started by an older benchctl, which did not archive the full plan; "+
+			"start a new experiment", what.Experiment)
 	} else if err != nil {
 		return nil, fmt.Errorf("resume %w", err) // err begins with the experiment
 	}
@@ -131,7 +132,9 @@ func checkTrust(ctx context.Context, from *archive.Archive, plan *experiment.Pla
 	if err != nil || here {
 		return err
 	}
-	return hint.With(hint.TrustPlan, errkind.Usagef("experiment %d was last run on another machine or before the last reboot, and its plan uses %s", what.Experiment, strings.Join(outside, ", ")))
+	untrusted := errkind.Usagef("experiment %d was last run on another machine or before the last reboot, and its plan uses %s",
+		what.Experiment, strings.Join(outside, ", "))
+	return hint.With(hint.TrustPlan, untrusted)
 }
 
 // checkResumable rejects an experiment that is in progress, or whose data directory is gone.

@@ -95,7 +95,8 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityCreateSequential},
 	},
 	OpCompareAndSet: {
-		name: "compare-and-set", depends: OnReads | OnWrites, target: TargetKey, requires: KeyPresent, effect: EffectWrite, value: true, reads: true, recipe: true,
+		name: "compare-and-set", depends: OnReads | OnWrites, target: TargetKey, requires: KeyPresent, effect: EffectWrite,
+		value: true, reads: true, recipe: true,
 		needs: []Capability{CapabilityCompareAndSet},
 	},
 	OpReadModifyWrite: {
@@ -137,7 +138,8 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpBarrierLeave: {
-		name: "barrier-leave", depends: OnReads | OnWrites, origin: FromRecipe, instead: "barrier-enter leaves the barrier once all threads have entered", passing: true,
+		name: "barrier-leave", depends: OnReads | OnWrites, origin: FromRecipe,
+		instead: "barrier-enter leaves the barrier once all threads have entered", passing: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpRange: {

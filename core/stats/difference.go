@@ -147,7 +147,17 @@ func (d Difference) MarshalJSON() ([]byte, error) {
 		Needed     int      `json:"needed"`
 		Spread     *float64 `json:"spread,omitempty"`
 		Detectable *float64 `json:"detectable,omitempty"`
-	}{Paired: d.Paired, A: d.A, B: d.B, Effect: known(d.Effect), P: known(d.P), Enough: d.Enough, Needed: d.Needed, Spread: known(d.Spread), Detectable: known(d.Detectable)}
+	}{
+		Paired:     d.Paired,
+		A:          d.A,
+		B:          d.B,
+		Effect:     known(d.Effect),
+		P:          known(d.P),
+		Enough:     d.Enough,
+		Needed:     d.Needed,
+		Spread:     known(d.Spread),
+		Detectable: known(d.Detectable),
+	}
 	if d.Known() {
 		document.Low, document.High = &d.Low, &d.High
 	}

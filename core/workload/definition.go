@@ -193,10 +193,12 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	}
 	i := slices.IndexFunc(d.Params, func(p Param) bool { return p.Name == name })
 	if len(d.Params) == 0 {
-		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q; it has none: declare it under \"params\", and use it as $%[2]s", d.Ref(), name)
+		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q; it has none: declare it under \"params\", and use it as $%[2]s",
+			d.Ref(), name)
 	}
 	if i < 0 {
-		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s", d.Ref(), name, spelling.MeantSetting(name, d.params()), d.paramNames())
+		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s",
+			d.Ref(), name, spelling.MeantSetting(name, d.params()), d.paramNames())
 	}
 	canonical, err := d.Params[i].Unit.canonical(d.Params[i].Type, value)
 	if err == nil {

@@ -211,7 +211,8 @@ func parseFault(word string) (faultDefinition, error) {
 	}
 	parts := faultPattern.FindStringSubmatch(word)
 	if parts == nil {
-		return faultDefinition{}, errors.New("invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)")
+		return faultDefinition{}, errors.New("invalid fault: want a form such as kill:leader@5s, " +
+			"pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)")
 	}
 	fault := faultDefinition{fields: fields{"do": {text: parts[1], given: true}}}
 	// Times can depend on the phase's duration, so validate with placeholders for them.

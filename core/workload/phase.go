@@ -68,7 +68,8 @@ func (p *reading) readPhases(phases yamlfile.Entry) {
 
 func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 	phase := phaseDefinition{place: p.At(node), name: strconv.Itoa(number)} // errors call a phase without a name by its number
-	entries := p.Fields(node, "a phase", append([]string{"name", "warmup", "mix", "fill", "bulk", "optional", "native", "faults", "groups"}, names(phaseFields)...)...)
+	known := append([]string{"name", "warmup", "mix", "fill", "bulk", "optional", "native", "faults", "groups"}, names(phaseFields)...)
+	entries := p.Fields(node, "a phase", known...)
 	if _, ok := entries["name"]; !ok {
 		p.Report(phase.place, "the phase needs a name")
 	}

@@ -8,7 +8,9 @@ import (
 )
 
 func (p *reading) definition(node yamlfile.Node) {
-	top := p.Fields(node, "a definition", "name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values", "phases", "answers", "require", "timeout", "large-data", "session-timeout")
+	top := p.Fields(node, "a definition",
+		"name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values",
+		"phases", "answers", "require", "timeout", "large-data", "session-timeout")
 	yamlfile.OmitEmpty(top, "summary", "source", "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {

@@ -99,7 +99,8 @@ func (b *binder) bindValues(d valuesDefinition, whole place) load.Values {
 			sum += weight
 		}
 	}
-	if b.anyInvalid(fs) || d.sizes != nil && (b.failed[d.sizesPlace] || slices.ContainsFunc(d.sizes, func(s sizeDefinition) bool { return b.invalid(s.weight) })) {
+	invalidWeight := func(s sizeDefinition) bool { return b.invalid(s.weight) }
+	if b.anyInvalid(fs) || d.sizes != nil && (b.failed[d.sizesPlace] || slices.ContainsFunc(d.sizes, invalidWeight)) {
 		return load.Values{}
 	}
 	if d.sizes != nil && (!(sum > 0) || math.IsInf(sum, 0)) {

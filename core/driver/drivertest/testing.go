@@ -99,7 +99,8 @@ func commandsCalled(nodes []driver.Node) error {
 	for _, n := range nodes {
 		programs := append([]driver.Process{{Command: n.Command}}, n.Helpers...)
 		if slices.ContainsFunc(programs, func(p driver.Process) bool { return len(p.Command) > 0 && p.Command[0] == self }) {
-			return fmt.Errorf("%s runs in the test's own binary: call drivertest.Commands(…) first in TestMain, or the child process runs the tests again", n.Name)
+			return fmt.Errorf("%s runs in the test's own binary: call drivertest.Commands(…) first in TestMain, or the child process runs the tests again",
+				n.Name)
 		}
 	}
 	return nil

@@ -61,7 +61,8 @@ var advice = []struct {
 	do   string
 }{
 	{regexp.MustCompile(`context ".*" does not exist|context was not found`), "`kubectl config get-contexts` lists the available contexts"},
-	{regexp.MustCompile(`cannot \w+ resource "pods/exec"`), "ask a cluster administrator for the verbs get and create on pods/exec, or use an image that has benchctl-agent on its PATH"},
+	{regexp.MustCompile(`cannot \w+ resource "pods/exec"`),
+		"ask a cluster administrator for the verbs get and create on pods/exec, or use an image that has benchctl-agent on its PATH"},
 	{regexp.MustCompile(`is forbidden: User `), "ask a cluster administrator for the RBAC permissions listed in docs/guides/hosts.md"},
 	{regexp.MustCompile(`namespaces? ".*" not found`), "create the namespace, or choose another"},
 	{regexp.MustCompile(`[Uu]nauthorized|must be logged in|getting credentials`), "log in to the cluster, and check that `kubectl get pods` works"},
@@ -69,7 +70,8 @@ var advice = []struct {
 }
 
 // boilerplate matches the fixed text around a kubectl error.
-var boilerplate = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+(error (when creating|validating) "STDIN": )?(error validating data: )?|; if you choose to ignore these errors.*`)
+var boilerplate = regexp.MustCompile(`^(error: |Error from server( \(\w+\))?: )+(error (when creating|validating) "STDIN": )?` +
+	`(error validating data: )?|; if you choose to ignore these errors.*`)
 
 // refused turns kubectl's stderr into a one-line error.
 func refused(complaint string, err error) error {

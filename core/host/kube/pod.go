@@ -177,7 +177,8 @@ func (j *job) watch(ctx context.Context, changed func(*pod) (done bool, err erro
 
 // complaint returns the Job's latest event message, such as an exceeded quota.
 func (j *job) complaint(ctx context.Context) string {
-	said, err := j.run(ctx, nil, "get", "events", "--field-selector", "involvedObject.name="+j.name+",reason!=SuccessfulCreate", "-o", `jsonpath={range .items[*]}{"\n"}{.message}{end}`)
+	selector := "involvedObject.name=" + j.name + ",reason!=SuccessfulCreate"
+	said, err := j.run(ctx, nil, "get", "events", "--field-selector", selector, "-o", `jsonpath={range .items[*]}{"\n"}{.message}{end}`)
 	if err != nil {
 		return err.Error()
 	}

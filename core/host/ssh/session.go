@@ -214,11 +214,13 @@ func (s *session) failure() error {
 		if reason != "" && reason != s.cmd.ProcessState.String() {
 			sent += fmt.Sprintf(", and on standard error %q", reason)
 		}
-		return fmt.Errorf("host %s did not answer within %v; %s: check that `ssh %s true` returns without asking for input", s.name, silenceTimeout+s.patience, sent, s.name)
+		return fmt.Errorf("host %s did not answer within %v; %s: check that `ssh %s true` returns without asking for input",
+			s.name, silenceTimeout+s.patience, sent, s.name)
 	case s.replied:
 		return fmt.Errorf("host %s: benchctl's command failed: %s", s.name, reason)
 	case status != sshFailed:
-		return fmt.Errorf("host %s accepted the login but did not run benchctl's command (%s); %s: the account needs a shell that can run /bin/sh", s.name, reason, sent)
+		return fmt.Errorf("host %s accepted the login but did not run benchctl's command (%s); %s: the account needs a shell that can run /bin/sh",
+			s.name, reason, sent)
 	}
 	return unreachable(s.name, reason)
 }

@@ -63,7 +63,16 @@ func (p *page) number(i int) int64 { return p.first + (p.offset+int64(i))*p.stri
 // load fills the page with the keys from offset onwards, by replaying the threads of a
 // space. It reports whether the space has keys beyond the page.
 func (p *page) load(w *walk, s space, offset int64) (more bool) {
-	*p = page{walk: w, space: s, offset: offset, cells: p.cells[:0], own: p.own, touched: p.touched, rivals: map[int][]cell{}, uncertainWrites: map[int][]uncertainWrite{}}
+	*p = page{
+		walk:            w,
+		space:           s,
+		offset:          offset,
+		cells:           p.cells[:0],
+		own:             p.own,
+		touched:         p.touched,
+		rivals:          map[int][]cell{},
+		uncertainWrites: map[int][]uncertainWrite{},
+	}
 	cells := &p.cells
 	if len(s.threads) > 1 {
 		cells = &p.own
