@@ -54,7 +54,8 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 		if !written || m.Better != metric.Higher {
 			continue
 		}
-		if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: benchfmt.UnitMetadataKey{Unit: m.Benchfmt, Key: "better"}, OrigUnit: m.Benchfmt, Value: m.Better}); err != nil {
+		key := benchfmt.UnitMetadataKey{Unit: m.Benchfmt, Key: "better"}
+		if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: key, OrigUnit: m.Benchfmt, Value: m.Better}); err != nil {
 			return 0, err
 		}
 	}
@@ -62,7 +63,8 @@ func WriteBenchfmt(to io.Writer, c *comparison.Comparison) (lines int64, err err
 	for _, m := range slices.Concat(exported...) {
 		if unit := unitOfMetric(m); units[m.Name] == "" && m.Better != "" && !slices.Contains(declared, unit) {
 			declared = append(declared, unit)
-			if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: benchfmt.UnitMetadataKey{Unit: unit, Key: "better"}, OrigUnit: unit, Value: m.Better}); err != nil {
+			key := benchfmt.UnitMetadataKey{Unit: unit, Key: "better"}
+			if err := w.Write(&benchfmt.UnitMetadata{UnitMetadataKey: key, OrigUnit: unit, Value: m.Better}); err != nil {
 				return 0, err
 			}
 		}

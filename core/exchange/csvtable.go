@@ -92,7 +92,8 @@ func (t *csvTable) findDecimalMark() error {
 // askAboutDecimalMark is called for a cell that was not read as a number, which may be for lack of a decimal mark.
 func (t *csvTable) askAboutDecimalMark(column, cell string) {
 	if _, err := input.Point.Number(cell); t != nil && err == nil {
-		problem := fmt.Sprintf("%s %s in line %d is ambiguous: say whether the decimal mark is a point or a comma", t.titleOf(column), input.Quote(cell), t.line)
+		problem := fmt.Sprintf("%s %s in line %d is ambiguous: say whether the decimal mark is a point or a comma",
+			t.titleOf(column), input.Quote(cell), t.line)
 		t.missing.Add(problem, heading.Answer{Text: decimalMark + "=MARK"})
 		t.decimal = input.Point // for trying the other rows
 	}

@@ -28,7 +28,8 @@ func (c *collector) completeParts(r *importedRun) {
 }
 
 func (c *collector) warnUnmatched(workload, op string, why error) {
-	text := fmt.Sprintf("%s: %s will not be compared with measured runs of %s, because %v; give each row its phase and op", c.file, input.Quote(op), workload, why)
+	text := fmt.Sprintf("%s: %s will not be compared with measured runs of %s, because %v; give each row its phase and op",
+		c.file, input.Quote(op), workload, why)
 	if !c.once[text] {
 		c.once[text] = true
 		c.warn("results without a phase", "%s", text)

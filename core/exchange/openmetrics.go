@@ -36,34 +36,40 @@ var ofSummaries = []struct {
 			m.sample(name+"_total", labels, float64(s.Errors), at)
 		}
 	}},
-	{"benchctl_latency_seconds", "summary", "seconds", "latency of successful operations, measured from their intended start", func(m *metrics, name, labels, at string, s *summary) {
-		for _, q := range []struct {
-			quantile string
-			ns       int64
-		}{{"0.5", s.P50NS}, {"0.9", s.P90NS}, {"0.95", s.P95NS}, {"0.99", s.P99NS}, {"0.999", s.P999NS}, {"1.0", s.MaxNS}} {
-			if q.ns > 0 {
-				m.sample(name, labels+`,quantile="`+q.quantile+`"`, float64(q.ns)/1e9, at)
+	{"benchctl_latency_seconds", "summary", "seconds", "latency of successful operations, measured from their intended start",
+		func(m *metrics, name, labels, at string, s *summary) {
+			for _, q := range []struct {
+				quantile string
+				ns       int64
+			}{{"0.5", s.P50NS}, {"0.9", s.P90NS}, {"0.95", s.P95NS}, {"0.99", s.P99NS}, {"0.999", s.P999NS}, {"1.0", s.MaxNS}} {
+				if q.ns > 0 {
+					m.sample(name, labels+`,quantile="`+q.quantile+`"`, float64(q.ns)/1e9, at)
+				}
 			}
-		}
-		if s.Ops == 0 { // no operation succeeded, or an imported result has no count
-			return
-		}
-		m.sample(name+"_count", labels, float64(s.Ops), at)
-		if s.MeanNS > 0 {
-			m.sample(name+"_sum", labels, float64(s.MeanNS)/1e9*float64(s.Ops), at)
-		}
-	}},
+			if s.Ops == 0 { // no operation succeeded, or an imported result has no count
+				return
+			}
+			m.sample(name+"_count", labels, float64(s.Ops), at)
+			if s.MeanNS > 0 {
+				m.sample(name+"_sum", labels, float64(s.MeanNS)/1e9*float64(s.Ops), at)
+			}
+		}},
 }
 
 var ofSeconds = []struct {
 	name, unit, help string
 	value            func(*record.ThreadSecond) (value float64, known bool)
 }{
-	{"benchctl_second_operations", "", "operations that succeeded in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Ops), true }},
-	{"benchctl_second_failed_operations", "", "operations that failed in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.Errors), true }},
-	{"benchctl_second_latency_p50_seconds", "seconds", "median latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P50NS) / 1e9, s.Ops > 0 }},
-	{"benchctl_second_latency_p99_seconds", "seconds", "99th percentile latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.P99NS) / 1e9, s.Ops > 0 }},
-	{"benchctl_second_latency_max_seconds", "seconds", "maximum latency in the preceding second", func(s *record.ThreadSecond) (float64, bool) { return float64(s.MaxNS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_operations", "", "operations that succeeded in the preceding second",
+		func(s *record.ThreadSecond) (float64, bool) { return float64(s.Ops), true }},
+	{"benchctl_second_failed_operations", "", "operations that failed in the preceding second",
+		func(s *record.ThreadSecond) (float64, bool) { return float64(s.Errors), true }},
+	{"benchctl_second_latency_p50_seconds", "seconds", "median latency in the preceding second",
+		func(s *record.ThreadSecond) (float64, bool) { return float64(s.P50NS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_latency_p99_seconds", "seconds", "99th percentile latency in the preceding second",
+		func(s *record.ThreadSecond) (float64, bool) { return float64(s.P99NS) / 1e9, s.Ops > 0 }},
+	{"benchctl_second_latency_max_seconds", "seconds", "maximum latency in the preceding second",
+		func(s *record.ThreadSecond) (float64, bool) { return float64(s.MaxNS) / 1e9, s.Ops > 0 }},
 }
 
 // familiesOf returns the number of metric families, which is the number of passes over the

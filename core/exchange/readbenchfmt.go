@@ -177,7 +177,8 @@ func (c *collector) takeResult(r *benchfmt.Result, names map[[5]string]string, o
 	}
 	key := [5]string{row["phase"], row[groupColumn.name], row["op"], row["params"], configured}
 	if other, seen := names[key]; seen && other != string(r.Name) {
-		return fmt.Errorf("benchmarks %s and %s have the same phase, operation and parameters, and would be merged: rename one", input.Quote(other), input.Quote(string(r.Name)))
+		return fmt.Errorf("benchmarks %s and %s have the same phase, operation and parameters, and would be merged: rename one",
+			input.Quote(other), input.Quote(string(r.Name)))
 	}
 	names[key] = string(r.Name)
 	if !slices.ContainsFunc(r.Values, func(v benchfmt.Value) bool { return !ofFault(v) }) { // imported runs have no faults

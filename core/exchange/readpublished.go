@@ -32,7 +32,14 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 				"workload": ref, "started_at": set.Year.Format(momentLayout), "phase": f.Phase, "op": f.Op,
 				"ops": strconv.FormatInt(f.Ops, 10), "errors": strconv.FormatInt(f.Errors, 10), "throughput": exact(f.Throughput),
 			}
-			for name, latency := range map[string]int64{"p50_ns": int64(f.P50), "p90_ns": int64(f.P90), "p99_ns": int64(f.P99), "p999_ns": int64(f.P999), "max_ns": int64(f.Max)} {
+			latencies := map[string]int64{
+				"p50_ns":  int64(f.P50),
+				"p90_ns":  int64(f.P90),
+				"p99_ns":  int64(f.P99),
+				"p999_ns": int64(f.P999),
+				"max_ns":  int64(f.Max),
+			}
+			for name, latency := range latencies {
 				row[name] = strconv.FormatInt(latency, 10)
 			}
 			if err := g.take(row); err != nil {

@@ -94,7 +94,8 @@ func statesAllTargets(c *comparison.Comparison) bool {
 // withOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
 func withOneVerdict(c *comparison.Comparison) *comparison.Comparison {
 	v := c.Verdict
-	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated || !reviewfacts.Judges(c.Review, v.Required) {
+	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated ||
+		!reviewfacts.Judges(c.Review, v.Required) {
 		return c
 	}
 	shown := *c

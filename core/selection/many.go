@@ -13,7 +13,8 @@ type required struct {
 // require records a term if it lists only plain values and ranges. The caller has checked
 // that the term is neither negated nor in parentheses.
 func (t *translation) require(key string, values []value) {
-	if key == Since || key == Until || key == "op" || key == "workload" || key == hardwareWord || key == machineKey || key == phaseKey { // these stand for other keys
+	// These stand for other keys.
+	if key == Since || key == Until || key == "op" || key == "workload" || key == hardwareWord || key == machineKey || key == phaseKey {
 		return
 	}
 	r := required{key: key}

@@ -118,7 +118,8 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 	if !ranged || !v.plain {
 		unknown := v.text == "" && (key == "nodes" || key == "threads") // in imported runs
 		if _, err := strconv.Atoi(normalForm(key, v.text)); err != nil && !unknown && slices.Contains(numbers, key) {
-			return s, false, fmt.Errorf("%s:%s: %s must be an integer, such as %s:10, or a range, such as %s:10..50, %s:10.. or %s:..50", key, v.text, key, key, key, key, key)
+			return s, false, fmt.Errorf("%s:%s: %s must be an integer, such as %s:10, or a range, such as %s:10..50, %s:10.. or %s:..50",
+				key, v.text, key, key, key, key, key)
 		}
 		return s, false, nil
 	}
