@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// A result is invalid if [Invalidates] or [MostlyFailed] holds. core/archive/invalid.go has the same rule in SQL.
+// A result is invalid if [Invalidates] or [MostlyFailed] holds. core/archive/selectinvalid.go has the same rule in SQL.
 
 // Invalidates reports whether an archived warning invalidates the named phase of a run. A warning about
 // a node, or about a phase without results, such as a warm-up, concerns all phases.

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-//go:embed variants.sql
+//go:embed resultsviewvariants.sql
 var variantsTemplate string
 
 // These are the keys of package selection that can set runs apart. That package links YAML, which the archive must
