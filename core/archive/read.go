@@ -410,3 +410,11 @@ func values(ids []int64) []any {
 	}
 	return []any{string(document)}
 }
+
+// whereInAnd is like [whereIn], but the caller must append another condition to the result.
+func whereInAnd(column string, ids []int64) string {
+	if len(ids) == 0 {
+		return " where"
+	}
+	return whereIn(column, ids) + " and"
+}

@@ -1,18 +1,8 @@
-// Package kinds builds chart figures from comparison results. Each Kind declares the data that
-// it needs, the flags that it takes and how to build its figure. Package chart does the drawing.
-//
-// Red is for a drawn result that is invalid, not like for like, failing, overloaded or still warming up. Other
-// warnings go into the footer if they could change the finding in the title. A disturbance of known size
-// could if it could erase the lead: a lead of 1.25× survives the loss of less than 20 % of the cores.
 package kinds
 
 import (
-	"cmp"
 	"context"
-	"maps"
 	"slices"
-	"strconv"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -20,11 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/errkind"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/secret"
-	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Kind is a kind of chart.
@@ -51,106 +36,6 @@ type Kind struct {
 }
 
 type maker func(*comparison.Workload, Options) (chart.Figure, error)
-
-// makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
-// its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
-func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, error) {
-	if l.Details.Environments == nil && whole.Details.Environments != nil { // Read describes the testbed of all selected runs
-		narrowed := *l
-		narrowed.Details.Environments = whole.Details.Environments
-		narrowed.Details.GivenOptions = whole.Details.GivenOptions
-		narrowed.Details.Undated = whole.Details.Undated
-		l = &narrowed
-	}
-	if searches := searchesOf(l, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
-		if o.inDeck {
-			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
-		}
-		f := capacitySweep(l, searches)
-		f.Provenance = provenance(k.Name, l, o, l)
-		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
-		return withNames(f, l.Runs), nil
-	}
-	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
-		f, err := k.build(l, o)
-		return withNames(f, l.Runs), err
-	}
-	f, err := buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
-	return withNames(f, l.Runs), err
-}
-
-// build builds the figure of all runs of a workload.
-func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
-	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
-	if k.compare != nil {
-		return k.buildComparison(l, o)
-	}
-	selected := l
-	if o.Brief && !k.ofSizing && k.Name != "history" { // those choose their main setup themselves
-		l = withMainSetup(l, k.sweptKeys(l, o)...)
-	}
-	if k.ofAnswers {
-		var err error
-		if l, err = withMetrics(l, o.Metric); err != nil {
-			return chart.Figure{}, err
-		}
-	}
-	judged := l
-	if k.Name == "verdict" || k.Name == "grid" { // their tests allow for all setups, however few they draw
-		judged = selected
-		o.drawn = l
-	}
-	f, err := k.make(judged, o)
-	if err != nil {
-		return f, err
-	}
-	basis := f.Provenance.Basis
-	if k.ofSizing {
-		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
-	}
-	if basis != "" {
-		f.Notes = append(f.Notes, asSentence(basis))
-	}
-	if !k.described {
-		all := f.Series
-		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return !anySucceeded(s) }) {
-			all = legend(l) // a figure's series may stand for several setups
-		}
-		var empty []chart.Series
-		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
-			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
-		}
-		if k.unmarked {
-			noteTroubles(&f, l)
-		}
-		stateTargets(&f, l, k.Name != "timeline")
-		f.Title = slideTitle(l, f.Title, k.question)
-		basis = noteBasis(&f, l, o)
-		f.Provenance.Basis = basis
-		k.footer(&f, l)
-		describe(&f, l, nil, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
-	}
-	f.Title = cmp.Or(f.Title, k.question)
-	f.Provenance = provenance(k.Name, selected, o, selected)
-	f.Provenance.Basis = basis
-	return f, nil
-}
-
-// provenance describes a chart of the workload l that was computed from the runs of some workloads.
-func provenance(kind string, l *comparison.Workload, o Options, from ...*comparison.Workload) chart.Provenance {
-	p := chart.Provenance{Kind: kind, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
-	if given := l.GivenTargets(); given != nil {
-		p.Options["require"] = strings.Join(given, " ")
-	}
-	for _, load := range from {
-		for _, run := range slices.Concat(load.Runs, load.UncomparedForTargets()) {
-			if run.UID != "" { // every archived run has a UID
-				p.Runs = append(p.Runs, run.UID)
-			}
-		}
-	}
-	return p
-}
 
 // Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
 // needless reading.
@@ -192,63 +77,6 @@ const (
 
 	perSecond Input = "per-second" // the operations in each second of every run
 )
-
-// Options holds the values of the kinds' flags.
-type Options struct {
-	Over      string // the x axis key of a sweep, tradeoff or history, or X,Y for a grid; empty means automatic
-	By        string // comma-separated keys that a verdict compares by; empty means automatic
-	Versus    string // the baseline's values for those keys; empty means automatic
-	Margin    string // the margin of a verdict or history, such as 5%; empty means the default
-	Published bool   // add published results
-	Floor     bool   // add the machine's fsync time
-	Brief     bool   // narrow the chart to the main setup, as on the slide of a report
-	// Metric is a comma-separated list of metrics. In a verdict chart they are shown in
-	// addition to the default metrics. In other charts they replace the workload's
-	// `answers`. The comparison must have been read with the same list in Needs.Metrics.
-	Metric string
-	// ServerMetric is a comma-separated list of server metrics, which replace the resource
-	// usage in a timeline.
-	ServerMetric string
-	// Picture selects one of a chart's pictures in a link, counting from 1. Make ignores it.
-	Picture int
-	// Change selects one of the changes that a history lists, counting from 1. 0 means all.
-	Change int
-	// Basis repeats [chart.Provenance.Basis] in a chart that is redrawn from its own runs.
-	Basis string
-	// Selection is the text that selected the runs. A history omits no store if it names stores.
-	Selection string
-
-	servers *servers             // set by Read
-	inDeck  bool                 // the chart is one of the [Slides]
-	drawn   *comparison.Workload // the series that a brief verdict or grid shows
-}
-
-// given returns the options that are set, by name.
-func (o Options) given() map[string]string {
-	o.Versus = secret.GroupName(strings.Split(o.By, ","), o.Versus)
-	given := map[string]string{"over": o.Over, "by": o.By, "vs": o.Versus, "margin": o.Margin, "metric": o.Metric, "server-metric": o.ServerMetric}
-	if o.Published {
-		given["published"] = "true"
-	}
-	if o.Floor {
-		given["floor"] = "true"
-	}
-	if o.Brief {
-		given["brief"] = "true"
-	}
-	if o.Change != 0 {
-		given["change"] = strconv.Itoa(o.Change)
-	}
-	maps.DeleteFunc(given, func(_, value string) bool { return value == "" })
-	return given
-}
-
-// OptionsOf returns the options recorded in a provenance.
-func OptionsOf(p chart.Provenance) Options {
-	o := p.Options
-	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
-}
 
 // All lists the kinds, sorted by name.
 var All = withBriefFlag([]Kind{
@@ -360,50 +188,6 @@ func NeedsOf(some ...Kind) comparison.Needs {
 	return needs
 }
 
-// Fitting returns the default chart for a workload, with its options. It picks the first
-// of these that applies: the candidates of a sizing experiment, the steps of a capacity search, fault impact, the stores over emulated
-// latencies, a sweep of the only parameter that varies, scaling
-// with the thread count, or bars of the primary metrics.
-func Fitting(l *comparison.Workload) (Kind, Options) {
-	if l.AboutSizing() {
-		return OfSizing()[0].Kind, Options{}
-	}
-	l = l.Charted()
-	var swept []string
-	for _, key := range l.Keys {
-		if strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key) {
-			swept = append(swept, key)
-		}
-	}
-	name, options := "answers", Options{}
-	perThread, byThreads := onlyPerThread(l), selection.Varies(l.Runs, "threads") && !l.Grouped()
-	switch searches := searchesOf(l, ""); {
-	case len(searches) > 0:
-		name, options.Over = "sweep", selection.ParamPrefix+searches[0].Param
-	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil && !l.AboutAnomalies():
-		name = "outage"
-	case hardwareOf(l) != nil:
-		name = "hardware"
-	case len(swept) == 1:
-		name, options.Over = "sweep", swept[0]
-	case byThreads && (perThread || isMatrix(l)):
-		name = "threads"
-	case byThreads:
-		name, options.Over = "sweep", "threads"
-	case aboutStability(l):
-		name = "stability"
-	case perThread:
-		name = "throughput"
-	}
-	kind, _ := Find(name)
-	return kind, options
-}
-
-// onlyPerThread reports whether throughput per thread is the only primary metric.
-func onlyPerThread(l *comparison.Workload) bool {
-	return slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
-}
-
 // Duplicates returns the name of another kind that shows everything that this kind would show
 // with default options, or "".
 //
@@ -420,27 +204,4 @@ func (k Kind) Duplicates(l *comparison.Workload) string {
 		}
 	}
 	return ""
-}
-
-// legend returns the legend entries for a workload's series.
-func legend(l *comparison.Workload) []chart.Series {
-	names := make([]chart.Series, len(l.Series))
-	v := variantsOf(l, l.Keys)
-	for i, s := range l.Series {
-		names[i] = v.series(s.Rows[0].Run, l.Keys, s.Values)
-	}
-	return names
-}
-
-// words returns the components of a series name, one for each key.
-func words(keys, values []string) []string {
-	words := make([]string, len(keys))
-	for i := range keys {
-		if keys[i] == transport.SharingKey && values[i] != transport.NoSharing {
-			words[i] = transport.DescribeSharing(values[i])
-		} else if !transport.OmitsSharing(keys, values, i) {
-			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
-		}
-	}
-	return words
 }

@@ -10,7 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -123,4 +125,104 @@ func noteBasis(f *chart.Figure, l *comparison.Workload, o Options) string {
 		}
 	}
 	return text
+}
+
+// makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
+// its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
+func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, error) {
+	if l.Details.Environments == nil && whole.Details.Environments != nil { // Read describes the testbed of all selected runs
+		narrowed := *l
+		narrowed.Details.Environments = whole.Details.Environments
+		narrowed.Details.GivenOptions = whole.Details.GivenOptions
+		narrowed.Details.Undated = whole.Details.Undated
+		l = &narrowed
+	}
+	if searches := searchesOf(l, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
+		if o.inDeck {
+			return chart.Figure{}, errkind.Errorf(ErrBrief, "the steps of a search have no brief chart")
+		}
+		f := capacitySweep(l, searches)
+		f.Provenance = provenance(k.Name, l, o, l)
+		f.Provenance.Basis = cmp.Or(o.Basis, l.Summarize().Basis)
+		return withNames(f, l.Runs), nil
+	}
+	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
+		f, err := k.build(l, o)
+		return withNames(f, l.Runs), err
+	}
+	f, err := buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
+	return withNames(f, l.Runs), err
+}
+
+// build builds the figure of all runs of a workload.
+func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
+	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
+	if k.compare != nil {
+		return k.buildComparison(l, o)
+	}
+	selected := l
+	if o.Brief && !k.ofSizing && k.Name != "history" { // those choose their main setup themselves
+		l = withMainSetup(l, k.sweptKeys(l, o)...)
+	}
+	if k.ofAnswers {
+		var err error
+		if l, err = withMetrics(l, o.Metric); err != nil {
+			return chart.Figure{}, err
+		}
+	}
+	judged := l
+	if k.Name == "verdict" || k.Name == "grid" { // their tests allow for all setups, however few they draw
+		judged = selected
+		o.drawn = l
+	}
+	f, err := k.make(judged, o)
+	if err != nil {
+		return f, err
+	}
+	basis := f.Provenance.Basis
+	if k.ofSizing {
+		basis = cmp.Or(o.Basis, l.OmittedFromSizing())
+	}
+	if basis != "" {
+		f.Notes = append(f.Notes, asSentence(basis))
+	}
+	if !k.described {
+		all := f.Series
+		if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return !anySucceeded(s) }) {
+			all = legend(l) // a figure's series may stand for several setups
+		}
+		var empty []chart.Series
+		if f, empty = f.WithoutEmpty(); len(f.Series) > 0 { // otherwise f.Missing already covers all series
+			f.Missing = append(f.Missing, emptySeriesNotes(l, all, empty)...)
+		}
+		if k.unmarked {
+			noteTroubles(&f, l)
+		}
+		stateTargets(&f, l, k.Name != "timeline")
+		f.Title = slideTitle(l, f.Title, k.question)
+		basis = noteBasis(&f, l, o)
+		f.Provenance.Basis = basis
+		k.footer(&f, l)
+		describe(&f, l, nil, cmp.Or(asSentence(k.says), k.describeAverages(f, l)))
+	}
+	f.Title = cmp.Or(f.Title, k.question)
+	f.Provenance = provenance(k.Name, selected, o, selected)
+	f.Provenance.Basis = basis
+	return f, nil
+}
+
+// provenance describes a chart of the workload l that was computed from the runs of some workloads.
+func provenance(kind string, l *comparison.Workload, o Options, from ...*comparison.Workload) chart.Provenance {
+	p := chart.Provenance{Kind: kind, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
+	if given := l.GivenTargets(); given != nil {
+		p.Options["require"] = strings.Join(given, " ")
+	}
+	for _, load := range from {
+		for _, run := range slices.Concat(load.Runs, load.UncomparedForTargets()) {
+			if run.UID != "" { // every archived run has a UID
+				p.Runs = append(p.Runs, run.UID)
+			}
+		}
+	}
+	return p
 }

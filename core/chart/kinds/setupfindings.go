@@ -2,11 +2,9 @@ package kinds
 
 import (
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
@@ -35,11 +33,3 @@ func noteOmissions(f *chart.Figure, s *comparison.Summary) {
 		f.Missing = append(f.Missing, text)
 	}
 }
-
-func setupLabel(s finding.Setup) string {
-	size := selection.Name([]string{"nodes", "threads"}, []string{s.Size[finding.Nodes], s.Size[finding.Threads]})
-	return joinWords(size, strings.TrimPrefix(s.Settings, "with "))
-}
-
-// joinWords joins the non-empty words with commas.
-func joinWords(words ...string) string { return chart.Series{Words: words}.Name() }

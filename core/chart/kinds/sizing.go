@@ -1,7 +1,9 @@
 package kinds
 
 import (
+	"cmp"
 	"errors"
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -15,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -247,4 +250,72 @@ func barScale(m comparison.CapacityMeasure, values chart.Estimates) chart.Scale 
 		scale.To = &top
 	}
 	return scale
+}
+
+func isMissed(step comparison.CapacityStep) bool {
+	return step.Result == comparison.StepFail || step.Result == comparison.StepMixed
+}
+
+func isUnjudged(step comparison.CapacityStep) bool { return isOpen(step.Result) }
+
+func isOpen(result comparison.StepResult) bool {
+	return result == comparison.StepNotJudged || result == comparison.StepTooClose
+}
+
+func nameMeasure(m comparison.CapacityMeasure) string {
+	return capital(m.Name) + phrase.If(metric.Of(m.Metric).Percent > 0, " latency")
+}
+
+const allTargets = "the target"
+
+// nameDrawnTargets names the targets that a slide with some measures may claim. It returns "" if it draws none.
+func nameDrawnTargets(s *comparison.Sizing, drawn []comparison.CapacityMeasure) string {
+	drawn = slices.DeleteFunc(slices.Clone(drawn), func(m comparison.CapacityMeasure) bool { return m.Limit == nil })
+	latencies := slices.DeleteFunc(slices.Clone(s.Measures), func(m comparison.CapacityMeasure) bool { return metric.Of(m.Metric).Group != metric.Latency })
+	switch {
+	case len(drawn) == len(s.Measures):
+		return allTargets
+	case len(drawn) == 0:
+		return ""
+	case len(drawn) > 1:
+		return "these targets"
+	case len(latencies) == 1:
+		return "the latency target"
+	}
+	return "the " + drawn[0].Name + " target"
+}
+
+// describeSizingValue says how the runs of a step give the value that is drawn.
+func describeSizingValue(s *comparison.Sizing, measures []comparison.CapacityMeasure, steps []comparison.CapacityStep) string {
+	name := "value"
+	if len(measures) == 1 {
+		name = measures[0].Name
+	}
+	if !s.Pooled || s.Latency().Limit == nil || metric.Of(s.Latency().Metric).Percent == 0 {
+		return "the worst " + name + " of any operation in " + runsOfSteps(steps)
+	}
+	both := slices.ContainsFunc(steps, func(step comparison.CapacityStep) bool { return len(step.Slow) > 1 })
+	return "the " + name + phrase.If(both, " of the slower of reads and writes") + " in " + runsOfSteps(steps)
+}
+
+// missingValues names the steps that were executed, but have no latency to draw.
+func missingValues(s *comparison.Sizing, steps func(*comparison.Candidate) []comparison.CapacityStep) (notes []string) {
+	m := s.Latency()
+	for _, c := range s.Candidates {
+		var multiples []string
+		cause := ""
+		for _, step := range steps(c) {
+			if len(step.Runs) > 0 && worstOf(step, m).N == 0 {
+				multiples = append(multiples, format.Exact(step.Size)+"×")
+				cause = cmp.Or(cause, step.Runs[0].Cause)
+			}
+		}
+		if len(multiples) > 1 {
+			cause = "at " + multiples[0] + ", " + cause
+		}
+		if len(multiples) > 0 {
+			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", storename.Label(c.Name()), m.Name, finding.List(multiples), cause))
+		}
+	}
+	return notes
 }

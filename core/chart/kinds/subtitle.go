@@ -8,14 +8,11 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 var loadInSubtitle = []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
@@ -83,29 +80,6 @@ func joinSentences(texts ...string) (joined string) {
 	return joined
 }
 
-// describeAverages says how the runs were combined.
-func (k Kind) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
-	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
-		return "Each value is from one run."
-	}
-	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + countRuns(drawn))
-}
-
-// countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
-func countRuns(l *comparison.Workload) string {
-	i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
-	if i < 0 {
-		return runsPerSeries(l)
-	}
-	nodes := l.Series[i].Rows[0].Nodes
-	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
-		return runsPerSeries(l)
-	}
-	repeated := *l
-	repeated.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Runs == 1 })
-	return runsPerSeries(&repeated) + "; on " + format.Count(nodes, "node") + ", one run"
-}
-
 func (b *briefing) describe(f *chart.Figure, k Kind) {
 	drawn := b.source.withRunsDrawn(b.shown)
 	var facts []string
@@ -148,87 +122,6 @@ func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []c
 	}
 }
 
-// useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
-func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
-	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
-	f.Findings = nil
-	f.Finding = nil
-	writeFooter(f, drawn, stated...)
-}
-
-// writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
-func writeFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
-	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
-		if text != "" { // it may begin with a store's name, which keeps its case
-			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
-		}
-	}
-	f.Conditions = condition.Of(drawn).Footer(stated...)
-	dates := condition.Dates(drawn)
-	if dates != "" {
-		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
-	}
-	for _, text := range f.Missing {
-		const longest = 200 // a longer list would displace the values
-		setWording(f, text, asSentence(text))
-		if len(text) > longest {
-			setWording(f, text, "Many results are missing; the file's description lists them.")
-		}
-	}
-	isEmpty := func(text string) bool { return text == "" }
-	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)
-	stores := selection.ValuesOf(drawn.Runs, "store")
-	f.Notes = slices.DeleteFunc(document.Map(f.Notes, func(note string) string { return noteAsSentence(note, stores) }), isEmpty)
-}
-
-// noteAsSentence is like asSentence, but a store's name keeps its case.
-func noteAsSentence(note string, stores []string) string {
-	first, _, _ := strings.Cut(note, " ")
-	if slices.Contains(stores, strings.TrimRight(first, ",:")) && note != "" {
-		return strings.Trim(note, ",. ") + "."
-	}
-	return asSentence(note)
-}
-
-func setWording(f *chart.Figure, text, sentence string) {
-	if f.Wordings == nil {
-		f.Wordings = map[string]string{}
-	}
-	f.Wordings[text] = sentence
-}
-
 func asSentence(text string) string {
 	return phrase.If(text != "", capital(strings.Trim(text, ",. "))+".")
-}
-
-// nameOperations names the operations of a panel, as in "writes" or "local reads". It names them one by one
-// if other panels have writes or reads too. A part without an operation stands for its phase.
-func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
-	var names []string
-	all := b.l.Parts
-	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
-		all = b.l.Answering()
-	}
-	for _, p := range all {
-		covers := func(own comparison.Part) bool {
-			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
-			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || ofPhase && p.Op != sample.OpWatch.String())
-		}
-		access := finding.AccessOf(p.Op)
-		alike := func(other comparison.Part) bool { return other != p && finding.AccessOf(other.Op) == access }
-		switch {
-		case !slices.ContainsFunc(parts, covers):
-		case access == "" || p.Group != "" || slices.ContainsFunc(all, alike):
-			names = append(names, p.Name)
-			plural = false
-		default:
-			names = append(names, phrase.If(access == finding.Reads, condition.ReadMode(b.shown.Runs))+access)
-			plural = true
-		}
-	}
-	const mostNamed = 3
-	if len(names) == 0 || len(parts) == 1 && (len(names) > mostNamed || parts[0].Group != "") {
-		return parts[0].Name, false
-	}
-	return finding.List(names), plural
 }
