@@ -103,7 +103,15 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	if err != nil {
 		return nil, errors.Join(explain(path, "open", err), writer.Close())
 	}
-	a := &Archive{path: path, writer: writer, reader: reader, schema: Schema, changes: Changes{From: from}, lost: log.lostSome(), open: map[*RunWriter]struct{}{}}
+	a := &Archive{
+		path:    path,
+		writer:  writer,
+		reader:  reader,
+		schema:  Schema,
+		changes: Changes{From: from},
+		lost:    log.lostSome(),
+		open:    map[*RunWriter]struct{}{},
+	}
 	if me, _, err := self(ctx); err == nil { // BeginRun reports the error
 		a.alive = me.holdLock(filepath.Dir(path))
 	}

@@ -80,7 +80,11 @@ func (a *Archive) vacant(path string, replace bool) error {
 	}
 	for _, suffix := range []string{"-wal", "-journal"} {
 		if beside(path, suffix) {
-			return &archiveError{text: fmt.Sprintf("%s%s exists, and SQLite would treat it as part of the backup: close any program that uses %s, or name another file", path, suffix, path), kinds: []error{ErrExists}}
+			return &archiveError{
+				text: fmt.Sprintf("%s%s exists, and SQLite would treat it as part of the backup: "+
+					"close any program that uses %s, or name another file", path, suffix, path),
+				kinds: []error{ErrExists},
+			}
 		}
 	}
 	info, err := os.Lstat(path)

@@ -47,7 +47,8 @@ var parts = []part{
 	{table: "failures", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "events", rows: "run_id = ?1", but: []string{"run_id", "id"}},
 	{table: "verdicts", rows: "run_id = ?1 order by rowid", but: []string{"run_id"}},
-	{table: "chunks", rows: "run_id = ?1", pruned: true, columns: "phase, thread, first, count, substr(data, 1, 5) as data"}, // the first bytes hold the chunk's checksum
+	// The first bytes hold the chunk's checksum.
+	{table: "chunks", rows: "run_id = ?1", pruned: true, columns: "phase, thread, first, count, substr(data, 1, 5) as data"},
 	{table: "faults", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "hosts", rows: "run_id = ?1", but: []string{"run_id"}},
 	{table: "clocks", rows: "run_id = ?1", but: []string{"run_id"}},

@@ -113,7 +113,8 @@ func (a *Archive) counts(ctx context.Context, doing string, ids []int64) (map[in
 // countPhases adds each phase to the counts that `of` returns for its run, unless they are nil.
 func (a *Archive) countPhases(ctx context.Context, doing string, ids []int64, of func(run int64) *counted) error {
 	var run, phase, samples, warmup int64
-	err := eachRow(ctx, a.reader, "select run_id, phase, samples, warmup from phases"+whereIn("run_id", ids), values(ids), []any{&run, &phase, &samples, &warmup}, func() error {
+	query := "select run_id, phase, samples, warmup from phases" + whereIn("run_id", ids)
+	err := eachRow(ctx, a.reader, query, values(ids), []any{&run, &phase, &samples, &warmup}, func() error {
 		if c := of(run); c != nil && !c.add(phase, samples, warmup) {
 			return unreadablef("run %d has an impossible number of samples", run)
 		}
@@ -256,11 +257,13 @@ func operations(summaries []record.Summary) map[int64]int64 {
 // plausible returns an error if a summary has impossible values.
 func plausible(s *record.Summary) error {
 	if s.Ops < 0 || s.Errors < 0 || !(s.Seconds >= 0) || math.IsInf(s.Seconds, 0) || !(s.Throughput >= 0) || math.IsInf(s.Throughput, 0) {
-		return unreadablef("run %d, phase %s, %s: %d operations, %d errors and %v ops/s in %v seconds are implausible", s.RunID, s.Phase, s.Op, s.Ops, s.Errors, s.Throughput, s.Seconds)
+		return unreadablef("run %d, phase %s, %s: %d operations, %d errors and %v ops/s in %v seconds are implausible",
+			s.RunID, s.Phase, s.Op, s.Ops, s.Errors, s.Throughput, s.Seconds)
 	}
 	// Throughput must match the count and the duration that it was computed from.
 	if rate := float64(s.Ops) / s.Seconds; s.Seconds > 0 && math.Abs(rate-s.Throughput) > 1e-6*rate {
-		return unreadablef("run %d, phase %s, %s: %d operations in %v seconds contradict a throughput of %v ops/s", s.RunID, s.Phase, s.Op, s.Ops, s.Seconds, s.Throughput)
+		return unreadablef("run %d, phase %s, %s: %d operations in %v seconds contradict a throughput of %v ops/s",
+			s.RunID, s.Phase, s.Op, s.Ops, s.Seconds, s.Throughput)
 	}
 	last := int64(0)
 	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {

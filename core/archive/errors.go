@@ -171,7 +171,8 @@ func checkWritable(path string) error {
 	case !info.IsDir():
 		return hint.With(hint.OtherArchive, archiveErrorf(ErrMissing, "%s is not a directory, so it cannot contain an archive", directory))
 	case !writable(directory):
-		return hint.With(hint.WritableArchive, archiveErrorf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", directory, filepath.Base(path)))
+		return hint.With(hint.WritableArchive,
+			archiveErrorf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", directory, filepath.Base(path)))
 	}
 	switch err := checkFile(path); {
 	case errors.Is(err, os.ErrNotExist):

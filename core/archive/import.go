@@ -46,7 +46,15 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", doing, err)
 	}
-	experiment := archivedExperiment{Experiment: record.Experiment{UID: uid, CreatedAt: time.Now(), Plan: json.RawMessage(`{"version":1,"runs":[]}`), Command: secret.Input.Command(command)}, owner: identity}
+	experiment := archivedExperiment{
+		Experiment: record.Experiment{
+			UID:       uid,
+			CreatedAt: time.Now(),
+			Plan:      json.RawMessage(`{"version":1,"runs":[]}`),
+			Command:   secret.Input.Command(command),
+		},
+		owner: identity,
+	}
 	err = a.commitDurably(ctx, doing, func(tx *sql.Tx) error {
 		ids, experiment.ID = nil, 0
 		shared, err := readShared(ctx, tx)

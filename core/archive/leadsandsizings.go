@@ -57,21 +57,23 @@ var leadTable = table[derived.Lead]{"leads", append(sourceColumns(func(l *derive
 	{"incomparable", func(l *derived.Lead) any { return &l.Incomparable }},
 }...)}
 
-var sizingTable = table[derived.Sizing]{"sizings", slices.Concat(sourceColumns(func(s *derived.Sizing) *derived.Source { return &s.Source }), []column[derived.Sizing]{
-	{"candidate", func(s *derived.Sizing) any { return &s.Candidate }},
-	{"store", func(s *derived.Sizing) any { return &s.Store }},
-	{"version", func(s *derived.Sizing) any { return optional[string]{at: &s.Version} }},
-	{"nodes", func(s *derived.Sizing) any { return optional[int]{at: &s.Nodes} }},
-	{"verdict", func(s *derived.Sizing) any { return &s.Verdict }},
-	{"measure", func(s *derived.Sizing) any { return optional[string]{at: &s.Measure} }},
-	{"value", func(s *derived.Sizing) any { return &s.Value }},
-	{"headroom", func(s *derived.Sizing) any { return &s.Headroom }},
-	{"missed_at", func(s *derived.Sizing) any { return &s.MissedAt }},
-	{"crash_outage_ns", func(s *derived.Sizing) any { return &s.Crash.Duration }},
-	{"crash_at_least", func(s *derived.Sizing) any { return &s.Crash.AtLeast }},
-	{"silence_outage_ns", func(s *derived.Sizing) any { return &s.Silence.Duration }},
-	{"silence_at_least", func(s *derived.Sizing) any { return &s.Silence.AtLeast }},
-}, sizingClientColumns, sizingLibraryColumns)}
+var sizingTable = table[derived.Sizing]{"sizings", slices.Concat(
+	sourceColumns(func(s *derived.Sizing) *derived.Source { return &s.Source }),
+	[]column[derived.Sizing]{
+		{"candidate", func(s *derived.Sizing) any { return &s.Candidate }},
+		{"store", func(s *derived.Sizing) any { return &s.Store }},
+		{"version", func(s *derived.Sizing) any { return optional[string]{at: &s.Version} }},
+		{"nodes", func(s *derived.Sizing) any { return optional[int]{at: &s.Nodes} }},
+		{"verdict", func(s *derived.Sizing) any { return &s.Verdict }},
+		{"measure", func(s *derived.Sizing) any { return optional[string]{at: &s.Measure} }},
+		{"value", func(s *derived.Sizing) any { return &s.Value }},
+		{"headroom", func(s *derived.Sizing) any { return &s.Headroom }},
+		{"missed_at", func(s *derived.Sizing) any { return &s.MissedAt }},
+		{"crash_outage_ns", func(s *derived.Sizing) any { return &s.Crash.Duration }},
+		{"crash_at_least", func(s *derived.Sizing) any { return &s.Crash.AtLeast }},
+		{"silence_outage_ns", func(s *derived.Sizing) any { return &s.Silence.Duration }},
+		{"silence_at_least", func(s *derived.Sizing) any { return &s.Silence.AtLeast }},
+	}, sizingClientColumns, sizingLibraryColumns)}
 
 // librariesSchema is the version that added librariesView and the column behind it.
 const (
@@ -231,7 +233,8 @@ func (a *Archive) checkDerived(ctx context.Context, query string, args []any) (w
 	if ended := len(lacking) - len(warnings); ended > 0 {
 		return nil, a.underivedError(format.Count(ended, "experiment"))
 	}
-	failed, err := readTexts(ctx, a.reader, "select format('leads and sizings lack experiment %d: %s', experiment, error) from derivations where error is not null")
+	failed, err := readTexts(ctx, a.reader,
+		"select format('leads and sizings lack experiment %d: %s', experiment, error) from derivations where error is not null")
 	return append(warnings, failed...), explain(a.path, "read derivations", err)
 }
 

@@ -51,7 +51,8 @@ func (m Merged) Err() error {
 	if n == 0 {
 		return nil
 	}
-	return archiveErrorf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `%s` for details", m.From, n, nextcommand.Verify(m.From))
+	return archiveErrorf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `%s` for details",
+		m.From, n, nextcommand.Verify(m.From))
 }
 
 // Merge copies the runs that this archive lacks from another archive, along with all rows
@@ -113,7 +114,8 @@ func LackingWith(ctx context.Context, into *Archive, options MergeOptions, from 
 			return nil, err
 		}
 		if m.Runs = len(m.lacking); m.Runs > 0 {
-			err := other.reader.QueryRowContext(ctx, "select coalesce(sum(count), 0) from chunks"+whereIn("run_id", m.lacking), values(m.lacking)...).Scan(&m.Samples)
+			query := "select coalesce(sum(count), 0) from chunks" + whereIn("run_id", m.lacking)
+			err := other.reader.QueryRowContext(ctx, query, values(m.lacking)...).Scan(&m.Samples)
 			if err != nil {
 				return nil, m.theirs(err)
 			}
@@ -246,7 +248,8 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		case duplicate:
 			m.Present++
 		case present && differ(&known, r):
-			m.leave(r.ID, "the destination has a different copy of this run, which was kept: to use the source's copy instead, merge the source and then the destination into a new archive")
+			m.leave(r.ID, "the destination has a different copy of this run, which was kept: "+
+				"to use the source's copy instead, merge the source and then the destination into a new archive")
 		case present:
 			m.Present++
 		case m.skipsRun(r.ID):

@@ -86,7 +86,8 @@ func connectWith(lite *sqlite3.SQLiteDriver, path, settings string, connections 
 }
 
 func sourceName(absolute, settings string) string {
-	return fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no", // database/sql already serializes each connection
+	// _mutex=no is safe, because database/sql already serializes each connection.
+	return fmt.Sprintf("file:%s?%s&_busy_timeout=%d&_synchronous=normal&_stmt_cache_size=32&_cache_size=-%d&_mutex=no",
 		(&url.URL{Path: absolute}).EscapedPath(), settings, busyTimeout.Milliseconds(), cacheKiB)
 }
 

@@ -90,7 +90,8 @@ func (c guestConnector) openShared() (driver.Conn, error) {
 		return c.lite.Open(c.name)
 	}
 	if !hasSideFiles(c.path) {
-		return nil, archiveErrorf(ErrReadOnly, "archive %s has a -wal file but no -shm file, which only its owner should create: copy the archive and its -wal file, and read the copy", c.path)
+		return nil, archiveErrorf(ErrReadOnly, "archive %s has a -wal file but no -shm file, which only its owner should create: "+
+			"copy the archive and its -wal file, and read the copy", c.path)
 	}
 	conn, err := c.lite.Open(c.name + "&readonly_shm=1")
 	if err != nil {
@@ -180,7 +181,8 @@ func checkSideFiles(path string) error {
 		if hasLoggedCommits(path) {
 			remedy = "have that user give you write access to the -wal and -shm files; do not remove them, because they hold the latest commits"
 		}
-		return archiveErrorf(ErrReadOnly, "archive %s cannot be written, because %s belongs to user %d and is read-only for you: %s", path, filepath.Base(name), fileOwner(info), remedy)
+		return archiveErrorf(ErrReadOnly, "archive %s cannot be written, because %s belongs to user %d and is read-only for you: %s",
+			path, filepath.Base(name), fileOwner(info), remedy)
 	}
 	return nil
 }

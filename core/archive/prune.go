@@ -185,7 +185,9 @@ func (a *Archive) rewrite(ctx context.Context) (err error) {
 		_, err = db.ExecContext(ctx, "vacuum")
 	}
 	if err = explain(a.path, shrinking, err); errors.Is(err, ErrFull) {
-		return archiveErrorf(ErrFull, "the data was deleted, but there is not enough disk space to shrink archive %s; its disk and the temporary directory each need as much free space as the remaining data: free some space and prune again, or let later runs reuse the space", a.path)
+		return archiveErrorf(ErrFull, "the data was deleted, but there is not enough disk space to shrink archive %s; "+
+			"its disk and the temporary directory each need as much free space as the remaining data: "+
+			"free some space and prune again, or let later runs reuse the space", a.path)
 	}
 	return err
 }

@@ -72,7 +72,10 @@ func (a *Archive) Run(ctx context.Context, id int64) (record.Run, error) {
 		return record.Run{}, err
 	}
 	if len(found) == 0 {
-		return record.Run{}, &archiveError{text: fmt.Sprintf("no run %d in archive %s; `benchctl runs` lists the available ones", id, a.path), kinds: []error{ErrNoRun}}
+		return record.Run{}, &archiveError{
+			text:  fmt.Sprintf("no run %d in archive %s; `benchctl runs` lists the available ones", id, a.path),
+			kinds: []error{ErrNoRun},
+		}
 	}
 	return found[0], nil
 }

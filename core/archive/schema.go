@@ -89,7 +89,8 @@ func identify(ctx context.Context, path string, db *sql.DB) (int64, error) {
 	version, err := appliedSchema(ctx, db)
 	for err == nil {
 		if version > Schema {
-			return 0, archiveErrorf(ErrTooNew, "archive %s was written by a newer benchctl (schema %d, this one knows %d); upgrade benchctl to use it", path, version, Schema)
+			return 0, archiveErrorf(ErrTooNew, "archive %s was written by a newer benchctl (schema %d, this one knows %d); upgrade benchctl to use it",
+				path, version, Schema)
 		}
 		wrong, looked := checkSchema(ctx, db, version), version
 		// Another process may have migrated the archive between the two queries.

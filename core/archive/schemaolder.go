@@ -32,16 +32,21 @@ var since = withRunColumns([]addition{
 	}, map[string]string{"verdicts": "run_id, phase, property, result, checked, detail, history"}},
 	{4, map[string][]string{
 		"experiments": {uidOf("a", "created_at",
-			"coalesce((select zero_unix_ns from main.runs where experiment = experiments.id and zero_unix_ns is not null order by id limit 1), seed)") + " as uid"},
+			"coalesce((select zero_unix_ns from main.runs where experiment = experiments.id "+
+				"and zero_unix_ns is not null order by id limit 1), seed)") + " as uid"},
 		"node_seconds": {"1.0 as seconds"},
 	}, nil},
 	{5, map[string][]string{
 		"environments": {"0.0 as cpu_limit", "0 as memory_limit_bytes"},
-		"phases":       {"null as offered_rate", "null as bound", "null as idle_ns", "null as foreign_cpu_seconds", "null as stolen_cpu_seconds", "null as throttled_ns", "null as pressure_ns"},
+		"phases": {
+			"null as offered_rate", "null as bound", "null as idle_ns",
+			"null as foreign_cpu_seconds", "null as stolen_cpu_seconds", "null as throttled_ns", "null as pressure_ns",
+		},
 		"node_seconds": {"null as handed_bytes"},
 	}, map[string]string{"failures": "run_id, phase, warmup, op, status, count, first_ns, error"}},
 	{8, nil, map[string]string{"faults": `run_id, fault, phase, action, target, nodes, detail, injected_ns, lifted_ns, undone_ns,
-		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
+		outage_ns, thread_outage_ns, outage_before_ns, first_ack_ns, recovered_ns, rate_before, ` +
+		`lost_ops, failed, unknown, reads, sessions_lost, sessions_expired,
 		p99_before_ns, p99_during_ns, p99_after_ns, watches_missed, watches_late, watch_delay_ns, watch_delay_before_ns,
 		restart_ns, catch_up_ns, stall_ns, unended, unmeasured, ends_phase`}},
 	{9, nil, map[string]string{

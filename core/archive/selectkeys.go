@@ -15,19 +15,22 @@ import (
 // table are defined in runColumns. Keys for parameters, options, variables and labels are
 // defined in keyDocuments.
 var keyColumns = withRunKeys(withDimensions(map[string]string{
-	"durability": `case when ` + warned(warning.DurabilityContradicted) + ` or instr(r.guarantees, '` + unchecked + `') and r.guarantees ->> '$.durability' = 'fsync' then 'not-known'
+	"durability": `case when ` + warned(warning.DurabilityContradicted) + ` or instr(r.guarantees, '` + unchecked + `') ` +
+		`and r.guarantees ->> '$.durability' = 'fsync' then 'not-known'
 		else coalesce(r.guarantees ->> '$.durability', 'not-known') end`,
 	"held-by": `case when ` + warned(warning.ReplicationContradicted) + ` then 'not-known'
 		else coalesce(r.guarantees ->> '$.held_by', iif(r.guarantees ->> '$.durability' is null, 'not-known', 'majority')) end`,
-	"hosts":              "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
-	"endpoints":          "(select group_concat(value, ',') from (select value from json_each(r.setup, '$.endpoints') where r.setup ->> '$.external' order by value))",
-	"paired":             "iif(r.setup ->> '$.paired', 'true', 'false')",
-	"profile":            "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
-	"without":            "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
-	"promised":           "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
-	"machine":            controllerNumber, // see withTestbeds
-	"controller":         controllerNumber,
-	"filesystem":         "case when r.fsync_ns > 0 or r.origin is not null then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
+	"hosts": "(select group_concat(value, ',') from json_each(r.setup, '$.hosts'))",
+	"endpoints": "(select group_concat(value, ',') from (select value from json_each(r.setup, '$.endpoints') " +
+		"where r.setup ->> '$.external' order by value))",
+	"paired":     "iif(r.setup ->> '$.paired', 'true', 'false')",
+	"profile":    "coalesce((select group_concat(value, '+') from json_each(r.setup, '$.profile')), 'none')",
+	"without":    "(select group_concat(value, '+') from json_each(r.setup, '$.without'))",
+	"promised":   "coalesce(nullif(r.guarantees ->> '$.reads', ''), r.setup ->> '$.reads')",
+	"machine":    controllerNumber, // see withTestbeds
+	"controller": controllerNumber,
+	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null " +
+		"then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
 	transport.SharingKey: "coalesce(nullif(" + givenConnections + ", ''), '" + transport.NoSharing + "')",
 	"phase":              "s.phase",
 	"op":                 "s.op",

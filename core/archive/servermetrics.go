@@ -108,7 +108,8 @@ func (w *RunWriter) ServerMetrics(metrics []record.ServerMetric) error {
 // ServerSeconds records the values of the curated metrics for intervals between
 // consecutive scrapes.
 func (w *RunWriter) ServerSeconds(seconds []record.ServerSecond) error {
-	return putRows(w, seconds, func(s *record.ServerSecond) *int64 { return &s.RunID }, func(ctx context.Context, tx *sql.Tx, rows []record.ServerSecond) error {
+	runID := func(s *record.ServerSecond) *int64 { return &s.RunID }
+	return putRows(w, seconds, runID, func(ctx context.Context, tx *sql.Tx, rows []record.ServerSecond) error {
 		return insertSealed(ctx, tx, serverSecondTable, rows, w.totals.sealed)
 	})
 }

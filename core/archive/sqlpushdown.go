@@ -51,7 +51,8 @@ func byChunk(query string) string {
 		})
 	}
 	parts := overSamples.FindStringSubmatch(plain)
-	if parts == nil || !addedUp.MatchString(parts[2]) || len(held) > 0x100 || strings.ContainsFunc(query, func(r rune) bool { return r >= 0xE000 && r <= 0xE0FF }) {
+	isPlaceholder := func(r rune) bool { return r >= 0xE000 && r <= 0xE0FF }
+	if parts == nil || !addedUp.MatchString(parts[2]) || len(held) > 0x100 || strings.ContainsFunc(query, isPlaceholder) {
 		return query
 	}
 	columns, known := splitColumns(parts[2]), besideChunks

@@ -120,7 +120,13 @@ func newAggregate(run record.Run, phases []record.Phase) *aggregate {
 	a := &aggregate{runID: run.ID, threads: run.Threads, numbers: run.Threads + run.Watchers, sealed: tally{}, decoder: sample.NewDecoder()}
 	for i, p := range phases {
 		p.Index = i
-		a.phases = append(a.phases, &phaseTotals{Phase: p, threads: map[int]*threadTotals{}, groups: make([]byOp, len(p.Groups)), first: math.MaxInt64, last: math.MinInt64})
+		a.phases = append(a.phases, &phaseTotals{
+			Phase:   p,
+			threads: map[int]*threadTotals{},
+			groups:  make([]byOp, len(p.Groups)),
+			first:   math.MaxInt64,
+			last:    math.MinInt64,
+		})
 	}
 	return a
 }

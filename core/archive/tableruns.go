@@ -31,8 +31,9 @@ type runColumn struct {
 
 var runColumns = []runColumn{
 	{name: "id", compared: true, key: "run", field: func(r *archivedRun) any { return optional[int64]{at: &r.ID} }},
-	{name: "uid", compared: true, schema: 4, before: uidOf("b", "started_at", "coalesce(zero_unix_ns, (owner ->> 'started') * 4194304 + (owner ->> 'pid'), seed)"),
-		field: func(r *archivedRun) any { return optional[string]{at: &r.UID} }},
+	{name: "uid", compared: true, schema: 4,
+		before: uidOf("b", "started_at", "coalesce(zero_unix_ns, (owner ->> 'started') * 4194304 + (owner ->> 'pid'), seed)"),
+		field:  func(r *archivedRun) any { return optional[string]{at: &r.UID} }},
 	{name: "experiment", compared: true, key: "experiment", field: func(r *archivedRun) any { return &r.Experiment }},
 	{name: "position", compared: true, schema: 2, field: func(r *archivedRun) any { return optional[int]{&r.Position, -1} }},
 	{name: "state", compared: true, key: "state", field: func(r *archivedRun) any { return &r.State }},
@@ -65,8 +66,9 @@ var runColumns = []runColumn{
 	{name: "environment", compared: true, field: func(r *archivedRun) any { return &r.Environment }},
 	{name: "fsync_ns", compared: true, schema: 5, before: "(select e.fsync_ns from main.environments e where e.id = environment)",
 		field: func(r *archivedRun) any { return optional[time.Duration]{at: &r.Fsync} }},
-	{name: "lost_nodes", compared: true, key: "lost", schema: 5, before: "(select count(distinct node) from main.events where run_id = runs.id and kind = 'node-exited' and at_ns >= 0)",
-		field: func(r *archivedRun) any { return &r.LostNodes }},
+	{name: "lost_nodes", compared: true, key: "lost", schema: 5,
+		before: "(select count(distinct node) from main.events where run_id = runs.id and kind = 'node-exited' and at_ns >= 0)",
+		field:  func(r *archivedRun) any { return &r.LostNodes }},
 	{name: "labels", compared: true, field: func(r *archivedRun) any { return encodedIn(&r.Labels, map[string]string{}) }},
 	{name: "warnings", compared: true, field: func(r *archivedRun) any { return encodedIn(&r.Warnings, []string{}) }},
 	{name: "warning_details", compared: true, schema: 11, field: func(r *archivedRun) any { return sharedIn(&r.WarningDetails) }},

@@ -36,7 +36,8 @@ func migrate(ctx context.Context, path string, db *sql.DB) (err error) {
 		return err
 	}
 	if mode != "wal" {
-		return hint.With(hint.LocalArchive, archiveErrorf(ErrReadOnly, "archive %s is on a filesystem that does not support SQLite's write-ahead log (journal mode %s)", path, mode))
+		return hint.With(hint.LocalArchive,
+			archiveErrorf(ErrReadOnly, "archive %s is on a filesystem that does not support SQLite's write-ahead log (journal mode %s)", path, mode))
 	}
 	tx, err := db.BeginTx(ctx, nil)
 	if err != nil {

@@ -45,7 +45,8 @@ func saveUserObjects(ctx context.Context, tx *sql.Tx, schema int64) (saved userO
 	if saved.columns, err = readColumns(ctx, tx); err != nil {
 		return saved, err
 	}
-	rows, err := tx.QueryContext(ctx, "select type, name, tbl_name, sql from sqlite_schema where type in ('index', 'view', 'trigger') and sql is not null order by rowid")
+	rows, err := tx.QueryContext(ctx,
+		"select type, name, tbl_name, sql from sqlite_schema where type in ('index', 'view', 'trigger') and sql is not null order by rowid")
 	if err != nil {
 		return saved, err
 	}

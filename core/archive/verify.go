@@ -191,7 +191,8 @@ func (v *verifier) runs(ctx context.Context) error {
 		v.note("the samples of %d of %d runs were dropped, so their results cannot be checked against samples", v.pruned, v.Runs)
 	}
 	if v.unsealed > 0 {
-		v.note("%d of %d runs have no checksum (older benchctl releases wrote none), so their results are checked only against their samples", v.unsealed, v.Runs)
+		v.note("%d of %d runs have no checksum (older benchctl releases wrote none), so their results are checked only against their samples",
+			v.unsealed, v.Runs)
 	}
 	return nil
 }

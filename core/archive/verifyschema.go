@@ -49,7 +49,8 @@ func definitions(ctx context.Context, schema int64) ([]definition, error) {
 }
 
 func readDefinitions(ctx context.Context, db queryer) ([]definition, error) {
-	rows, err := db.QueryContext(ctx, "select type, name, coalesce(sql, '') from main.sqlite_schema where name not like 'sqlite%' and name not like 'goose%' order by name")
+	rows, err := db.QueryContext(ctx,
+		"select type, name, coalesce(sql, '') from main.sqlite_schema where name not like 'sqlite%' and name not like 'goose%' order by name")
 	if err != nil {
 		return nil, err
 	}
@@ -64,7 +65,8 @@ func (v *verifier) definitions(ctx context.Context) error {
 		return err
 	}
 	var applied int64
-	err = v.archive.reader.QueryRowContext(ctx, "select count(distinct version_id) from goose_db_version where is_applied and version_id between 1 and ?", schema).Scan(&applied)
+	err = v.archive.reader.QueryRowContext(ctx,
+		"select count(distinct version_id) from goose_db_version where is_applied and version_id between 1 and ?", schema).Scan(&applied)
 	if err != nil {
 		return err
 	}

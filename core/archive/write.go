@@ -170,7 +170,8 @@ func (w *RunWriter) OtherHosts(phase int, did map[string]record.Surroundings) er
 		return err
 	}
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
-		_, err := tx.ExecContext(ctx, "update phases set hosts = ? where run_id = ? and phase = ?", encodedIf[map[string]record.Surroundings]{&did}, w.id, phase)
+		_, err := tx.ExecContext(ctx, "update phases set hosts = ? where run_id = ? and phase = ?",
+			encodedIf[map[string]record.Surroundings]{&did}, w.id, phase)
 		return err
 	}})
 }
@@ -244,7 +245,8 @@ func (w *RunWriter) Verdict(v record.Verdict) error {
 // Client records the load generator's own statistics.
 func (w *RunWriter) Client(c record.Client) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
-		_, err := tx.ExecContext(ctx, "update runs set client_cpu_seconds = ?, client_stalls = ?, client_stalled_ns = ?, client_spilled_bytes = ?, client_hop_ns = nullif(?, 0) where id = ?",
+		_, err := tx.ExecContext(ctx, "update runs set client_cpu_seconds = ?, client_stalls = ?, client_stalled_ns = ?, "+
+			"client_spilled_bytes = ?, client_hop_ns = nullif(?, 0) where id = ?",
 			c.CPUSeconds, c.Stalls, c.Stalled.Nanoseconds(), c.SpilledBytes, c.Hop.Nanoseconds(), w.id)
 		return err
 	}})

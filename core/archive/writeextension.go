@@ -47,7 +47,8 @@ func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, p
 	return a.commitDurably(ctx, fmt.Sprintf("extend experiment %d", id), func(tx *sql.Tx) error {
 		var original int
 		var document string
-		err := tx.QueryRowContext(ctx, "select json_array_length(plan, '$.runs'), coalesce(extension, '') from experiments where id = ?", id).Scan(&original, &document)
+		const query = "select json_array_length(plan, '$.runs'), coalesce(extension, '') from experiments where id = ?"
+		err := tx.QueryRowContext(ctx, query, id).Scan(&original, &document)
 		if err != nil {
 			return err
 		}
@@ -67,7 +68,13 @@ func (a *Archive) ExtendExperiment(ctx context.Context, id int64, planned int, p
 		if err := checkNoResultFrom(ctx, tx, id, longer.Len()); err != nil {
 			return err
 		}
-		text, err := json.Marshal(experimentplan.Extension{First: original, Runs: append(current.Runs, longer.Runs[listed:]...), Secrets: longer.Secrets, End: longer.End})
+		extended := experimentplan.Extension{
+			First:   original,
+			Runs:    append(current.Runs, longer.Runs[listed:]...),
+			Secrets: longer.Secrets,
+			End:     longer.End,
+		}
+		text, err := json.Marshal(extended)
 		if err != nil {
 			return err
 		}

@@ -57,6 +57,7 @@ func (w *RunWriter) lock() {
 
 // lockedTooLong returns the error for a queue that filled up while the archive was locked.
 func (w *RunWriter) lockedTooLong() error {
-	return archiveErrorf(ErrBusy, "archive run %d: another program kept archive %s locked until the %d MB write buffer was full; earlier measurements are kept: close that program, then resume the experiment",
+	return archiveErrorf(ErrBusy, "archive run %d: another program kept archive %s locked until the %d MB write buffer was full; "+
+		"earlier measurements are kept: close that program, then resume the experiment",
 		w.id, w.archive.path, heldBytes>>20)
 }

@@ -64,7 +64,9 @@ func (c Cells) draw(a area) {
 				continue
 			}
 			const overlap = 0.6 // neighbours overlap by more than a pixel to avoid hairline gaps
-			addRectangle(&alike[heat], vg.Rectangle{Min: vg.Point{X: left, Y: bottom}, Max: vg.Point{X: min(right+overlap, a.Max.X), Y: min(top+overlap, a.Max.Y)}})
+			bottomLeft := vg.Point{X: left, Y: bottom}
+			topRight := vg.Point{X: min(right+overlap, a.Max.X), Y: min(top+overlap, a.Max.Y)}
+			addRectangle(&alike[heat], vg.Rectangle{Min: bottomLeft, Max: topRight})
 		}
 	}
 	out.end()

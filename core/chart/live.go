@@ -179,7 +179,8 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 	}
 	b.WriteString("<g fill=\"none\" pointer-events=\"all\">\n")
 	for _, v := range c.values {
-		fmt.Fprintf(b, "<circle data-value=\"%d\" cx=\"%s\" cy=\"%s\" r=\"7\"><title>%s</title></circle>\n", v.series, places(v.at.X.Points(), 1), places(v.at.Y.Points(), 1), inXML(v.text))
+		fmt.Fprintf(b, "<circle data-value=\"%d\" cx=\"%s\" cy=\"%s\" r=\"7\"><title>%s</title></circle>\n",
+			v.series, places(v.at.X.Points(), 1), places(v.at.Y.Points(), 1), inXML(v.text))
 	}
 	b.WriteString("</g>\n")
 }
@@ -187,7 +188,8 @@ func (c *svgCanvas) writeValues(b *bytes.Buffer) {
 // writeLive writes an interactive SVG for embedding in a page.
 func (c *svgCanvas) writeLive(w io.Writer, f Figure) error {
 	var b bytes.Buffer
-	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
+	fmt.Fprintf(&b, "<svg xmlns=\"http://www.w3.org/2000/svg\" xmlns:xlink=\"http://www.w3.org/1999/xlink\" "+
+		"role=\"img\" aria-label=\"%s\" viewBox=\"0 0 %s %s\">\n",
 		inXML(strings.TrimPrefix(f.Title+": "+f.Subtitle, ": ")), places(c.theme.Width.Points(), 2), places(c.theme.Height.Points(), 2))
 	if err := c.writeParts(&b); err != nil {
 		return err

@@ -145,7 +145,8 @@ func (c *pdfCanvas) write(w io.Writer, f Figure) error {
 	c.doc.SetCreator("benchctl", true)
 	c.doc.SetLang("en")
 	c.doc.SetXmpMetadata(fmt.Appendf(nil, `<?xpacket begin="" id="W5M0MpCehiHzreSzNTczkc9d"?>
-<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#"><rdf:Description rdf:about="">%s</rdf:Description></rdf:RDF></x:xmpmeta>
+<x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">`+
+		`<rdf:Description rdf:about="">%s</rdf:Description></rdf:RDF></x:xmpmeta>
 <?xpacket end="r"?>`, provenance))
 	return c.doc.Output(w)
 }

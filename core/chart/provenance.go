@@ -103,7 +103,8 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 	case !chart:
 		return Provenance{}, errkind.Errorf(ErrProvenance, "not a chart: name an SVG, PNG or PDF created by benchctl")
 	case !found:
-		return Provenance{}, errkind.Errorf(ErrProvenance, "the chart has no provenance metadata: it was not created by benchctl, comes from an older version, or was rewritten by another program")
+		return Provenance{}, errkind.Errorf(ErrProvenance, "the chart has no provenance metadata: "+
+			"it was not created by benchctl, comes from an older version, or was rewritten by another program")
 	}
 	var p embedded
 	if err := json.Unmarshal(document, &p); err != nil {

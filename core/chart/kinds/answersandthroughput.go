@@ -150,7 +150,8 @@ func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, p
 		}
 	}
 	if worst > 0 {
-		f.Subtitle = joinSentences(f.Subtitle, fmt.Sprintf("A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where))
+		note := fmt.Sprintf("A median of zero hides a run with %s %s (%s)", definition.Unit.Format(worst), definition.Label, where)
+		f.Subtitle = joinSentences(f.Subtitle, note)
 	}
 }
 

@@ -69,7 +69,9 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	explainMarks(&f, l)
 	if len(f.Panels) == 0 && requested == nil {
-		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, or no phase covered a whole second of the run; measure for at least 2 s, or draw the metric node-cpu, which short runs may have"}
+		f.Missing = []string{"no servers were monitored: they ran remotely or in the same process as the load, " +
+			"or no phase covered a whole second of the run; " +
+			"measure for at least 2 s, or draw the metric node-cpu, which short runs may have"}
 	}
 	return f, nil
 }

@@ -115,7 +115,14 @@ func latencies(c *comparison.Course, name string, most int) [][]string {
 			continue
 		}
 		at := c.Begin + c.Width*time.Duration(first)
-		rows = append(rows, []string{name, format.Moment(at), format.Integer(sum.Latency.N()), latencyAt(&sum, 50), latencyAt(&sum, 99), format.Duration(time.Duration(sum.Latency.Most()))})
+		rows = append(rows, []string{
+			name,
+			format.Moment(at),
+			format.Integer(sum.Latency.N()),
+			latencyAt(&sum, 50),
+			latencyAt(&sum, 99),
+			format.Duration(time.Duration(sum.Latency.Most())),
+		})
 	}
 	return rows
 }

@@ -108,9 +108,11 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 	}
 	switch len(keys) {
 	case 0:
-		return "", "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but the selected runs all have the same parameters, threads and nodes"))
+		return "", "", hint.With(hint.RunSweep,
+			errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but the selected runs all have the same parameters, threads and nodes"))
 	case 1:
-		return "", "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but only %s varies in the selected runs", nameOf(keys[0])))
+		return "", "", hint.With(hint.RunSweep,
+			errkind.Errorf(ErrNothingSwept, "a grid needs two swept parameters, but only %s varies in the selected runs", nameOf(keys[0])))
 	case 2:
 		return keys[0], keys[1], nil
 	}

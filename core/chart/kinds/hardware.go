@@ -23,7 +23,8 @@ func hardwareOf(l *comparison.Workload) *finding.Hardware {
 
 func withHardware(l *comparison.Workload) error {
 	if hardwareOf(l.Charted()) == nil {
-		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; plot a sweep for one store")
+		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; " +
+			"plot a sweep for one store")
 	}
 	return nil
 }

@@ -83,7 +83,8 @@ func chosenChange(h *comparison.History, o Options) (*comparison.HistoryChange, 
 	case o.Change == 0:
 		return nil, nil
 	case o.Change < 0 || o.Change > len(h.Changes):
-		return nil, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s", o.Change, format.Count(len(h.Changes), "change"))
+		return nil, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
+			o.Change, format.Count(len(h.Changes), "change"))
 	}
 	return h.Changes[o.Change-1], nil
 }

@@ -33,7 +33,8 @@ func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
 		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
 		f.Panels[i].Y.Log = true // equal multiples of the fsync time are then equally far from it
 	}
-	f.Subtitle = joinSentences(f.Subtitle, fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync)))
+	note := fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync))
+	f.Subtitle = joinSentences(f.Subtitle, note)
 	var multiples []string
 	for i, s := range l.Series {
 		runs := runsOf(s.Rows)

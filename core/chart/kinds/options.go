@@ -64,5 +64,17 @@ func (o Options) given() map[string]string {
 func OptionsOf(p chart.Provenance) Options {
 	o := p.Options
 	change, _ := strconv.Atoi(o["change"]) // 0 if it is not set
-	return Options{Basis: p.Basis, Change: change, Over: o["over"], By: o["by"], Versus: o["vs"], Margin: o["margin"], Metric: o["metric"], ServerMetric: o["server-metric"], Published: o["published"] == "true", Floor: o["floor"] == "true", Brief: o["brief"] == "true"}
+	return Options{
+		Basis:        p.Basis,
+		Change:       change,
+		Over:         o["over"],
+		By:           o["by"],
+		Versus:       o["vs"],
+		Margin:       o["margin"],
+		Metric:       o["metric"],
+		ServerMetric: o["server-metric"],
+		Published:    o["published"] == "true",
+		Floor:        o["floor"] == "true",
+		Brief:        o["brief"] == "true",
+	}
 }

@@ -25,7 +25,8 @@ type lines struct {
 }
 
 func linesOver(l *comparison.Workload, key string) lines {
-	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" }) // these imported runs have no x position
+	// An imported run without a value for the key has no x position.
+	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" })
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
 	values := selection.ValuesOf(runs, key)
 	slices.SortStableFunc(values, func(a, b string) int { return l.Order([]string{key}, []string{a}, []string{b}) })

@@ -29,7 +29,8 @@ func replication(b *briefing, f *chart.Figure) error {
 		return err
 	}
 	if !selection.Differs(b.l.Runs, "nodes") {
-		return hint.With(hint.RunNodeCounts, errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(b.l.Runs[0].Nodes, "node")))
+		return hint.With(hint.RunNodeCounts,
+			errkind.Errorf(ErrOneNumber, "all selected runs have %s, but this chart needs several cluster sizes", format.Count(b.l.Runs[0].Nodes, "node")))
 	}
 	b.claimNodes(s)
 	over := b.linesOver(f, "nodes")

@@ -157,11 +157,15 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 	keys = append(keys, settings...)
 	switch {
 	case over == "" && len(varying) == 0 && len(settings) > 0:
-		return "", hint.WithValue(hint.ChooseOver, settings[0], errkind.Errorf(ErrNothingSwept, "the selected runs differ in no parameter, only in %s", nameAll(settings)))
+		return "", hint.WithValue(hint.ChooseOver, settings[0],
+			errkind.Errorf(ErrNothingSwept, "the selected runs differ in no parameter, only in %s", nameAll(settings)))
 	case over == "" && len(varying) == 0:
-		return "", hint.With(hint.RunSweep, errkind.Errorf(ErrNothingSwept, "nothing was swept: the selected runs all have the same parameters, threads and nodes"))
+		return "", hint.With(hint.RunSweep,
+			errkind.Errorf(ErrNothingSwept, "nothing was swept: the selected runs all have the same parameters, threads and nodes"))
 	case over == "" && len(varying) > 1:
-		return "", hint.WithValue(hint.ChooseOver, nameOf(varying[0]), errkind.Errorf(ErrManySwept, "the selected runs differ in %s, but the chart can be drawn over only one of them", nameAll(varying)))
+		return "", hint.WithValue(hint.ChooseOver, nameOf(varying[0]),
+			errkind.Errorf(ErrManySwept, "the selected runs differ in %s, but the chart can be drawn over only one of them",
+				nameAll(varying)))
 	case over == "":
 		return varying[0], nil
 	}
@@ -175,13 +179,18 @@ func swept(runs []*comparison.Run, over string) (string, error) {
 		keys, i = append(keys, over), len(keys)
 	}
 	if i < 0 {
-		return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot over %s: the selected runs have no such parameter, only %s", over, nameAll(keys)))
+		return "", hint.With(hint.ChangeOver,
+			errkind.Errorf(ErrOver, "cannot plot over %s: the selected runs have no such parameter, only %s", over, nameAll(keys)))
 	}
-	if lacking := slices.IndexFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil && r.Value(keys[i]) == "" }); lacking >= 0 && isSetting(keys[i]) {
-		return "", errkind.Errorf(ErrOver, "cannot plot over %s: run %d of %s has no value for it; select only the runs that have one, as in 'NOT %s:\"\"'", over, runs[lacking].ID, runs[lacking].Store, keys[i])
+	lacking := slices.IndexFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil && r.Value(keys[i]) == "" })
+	if lacking >= 0 && isSetting(keys[i]) {
+		return "", errkind.Errorf(ErrOver, "cannot plot over %s: run %d of %s has no value for it; "+
+			"select only the runs that have one, as in 'NOT %s:\"\"'",
+			over, runs[lacking].ID, runs[lacking].Store, keys[i])
 	}
 	if !vary(keys[i]) {
-		return "", hint.With(hint.ChangeOver, errkind.Errorf(ErrOver, "cannot plot over %s: it is %s in all selected runs, and a sweep needs at least two values", over, runs[0].Value(keys[i])))
+		return "", hint.With(hint.ChangeOver,
+			errkind.Errorf(ErrOver, "cannot plot over %s: it is %s in all selected runs, and a sweep needs at least two values", over, runs[0].Value(keys[i])))
 	}
 	return keys[i], nil
 }

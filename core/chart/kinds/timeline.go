@@ -29,7 +29,8 @@ func oneRun(l *comparison.Workload) error {
 	if l.Compared == 1 {
 		return nil
 	}
-	return errkind.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest", l.Compared, l.Runs[len(l.Runs)-1].ID)
+	return errkind.Errorf(ErrSeveralRuns, "a timeline shows one run, but %d are selected: select one, such as run:%d, or last:1 for the newest",
+		l.Compared, l.Runs[len(l.Runs)-1].ID)
 }
 
 // timeline shows one run over time, in strips that share the time axis. The upper strips show the load, and

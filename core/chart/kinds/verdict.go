@@ -79,7 +79,8 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 		groups = cellsOfSeries(d, groups, o.drawn.Series)
 	}
 	if len(groups) == 0 {
-		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
+		return chart.Figure{}, errkind.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; "+
+			"compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
 	}
 	f := figure("", "compared with "+storename.Label(d.Label(0)), l)
 	for side := range d.Sides {
@@ -323,7 +324,11 @@ func stateCell(c comparison.Compared) string {
 
 // leadsTable lists the differences of a panel.
 func leadsTable(d *comparison.Differences, cells []comparison.Compared) chart.Values {
-	table := chart.Values{Title: nounOf(cells[0].Table.Name), Words: 1, Columns: []string{"result", "verdict", "compared with " + d.Label(0), "confidence interval"}}
+	table := chart.Values{
+		Title:   nounOf(cells[0].Table.Name),
+		Words:   1,
+		Columns: []string{"result", "verdict", "compared with " + d.Label(0), "confidence interval"},
+	}
 	for _, c := range cells {
 		effect, interval := c.Lead()
 		name := joinWords(storename.Label(d.Label(c.Side)), resultName(d, c))

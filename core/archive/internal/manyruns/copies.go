@@ -69,7 +69,8 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 		load := e % len(loads)
 		experiment := int64(len(loads) + e + 1)
 		began := time.Now().Add(-time.Duration(count-e) * interval * time.Hour).UTC()
-		if _, err := tx.ExecContext(ctx, "insert into begun values (?, ?, ?, ?)", experiment, uuid.Must(uuid.NewV7()).String(), load, stamp(began)); err != nil {
+		uid := uuid.Must(uuid.NewV7()).String()
+		if _, err := tx.ExecContext(ctx, "insert into begun values (?, ?, ?, ?)", experiment, uid, load, stamp(began)); err != nil {
 			return err
 		}
 		combinations := byLoad[load]
@@ -87,8 +88,12 @@ func plan(ctx context.Context, tx *sql.Tx, rng *rand.Rand, originals []original,
 			}
 			// Each machine has a different speed, and each run has random noise.
 			faster := (1 + 0.1*float64(e*machines/count)) * math.Exp(0.04*rng.NormFloat64())
-			_, err := insert.ExecContext(ctx, id, uuid.Must(uuid.NewV7()).String(), combinations[position%len(combinations)].id, experiment, position, position/len(combinations),
-				state, failure, warnings, stamp(started), stamp(started.Add(7*time.Second)), started.UnixNano(), 1+e*machines/count, faster, made > runs-recentRuns)
+			uid := uuid.Must(uuid.NewV7()).String()
+			original := combinations[position%len(combinations)].id
+			machine := 1 + e*machines/count
+			recent := made > runs-recentRuns
+			_, err := insert.ExecContext(ctx, id, uid, original, experiment, position, position/len(combinations),
+				state, failure, warnings, stamp(started), stamp(started.Add(7*time.Second)), started.UnixNano(), machine, faster, recent)
 			if err != nil {
 				return err
 			}
@@ -109,8 +114,11 @@ func multiply(ctx context.Context, tx *sql.Tx) error {
 		}
 		return others
 	}
-	summaries := inTime("mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns service_mean_ns service_p50_ns service_p90_ns service_p95_ns service_p99_ns service_p999_ns service_max_ns")
-	summaries["seconds"], summaries["throughput"], summaries["throughput_per_thread"] = "t.seconds / c.faster", "t.throughput * c.faster", "t.throughput_per_thread * c.faster"
+	summaries := inTime("mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns " +
+		"service_mean_ns service_p50_ns service_p90_ns service_p95_ns service_p99_ns service_p999_ns service_max_ns")
+	summaries["seconds"] = "t.seconds / c.faster"
+	summaries["throughput"] = "t.throughput * c.faster"
+	summaries["throughput_per_thread"] = "t.throughput_per_thread * c.faster"
 	run := map[string]string{}
 	for _, name := range strings.Fields("id uid experiment position repeat state error warnings started_at ended_at zero_unix_ns environment") {
 		run[name] = "c." + name
@@ -120,14 +128,17 @@ func multiply(ctx context.Context, tx *sql.Tx) error {
 		table, from string
 		others      map[string]string
 	}{
-		{"environments", "environments t, (select 2 as id union select 3) c where t.id = 1", map[string]string{"id": "c.id", "memory_bytes": "t.memory_bytes * c.id"}},
+		{"environments", "environments t, (select 2 as id union select 3) c where t.id = 1",
+			map[string]string{"id": "c.id", "memory_bytes": "t.memory_bytes * c.id"}},
 		{"experiments", "begun c join experiments t on t.id = c.load + 1", map[string]string{"id": "c.id", "uid": "c.uid", "created_at": "c.created_at"}},
 		{"runs", "copies c join runs t on t.id = c.original", run},
-		{"phases", "copies c join phases t on t.run_id = c.original", map[string]string{"run_id": "c.id", "samples": "case c.state when 'failed' then 0 else t.samples end"}},
+		{"phases", "copies c join phases t on t.run_id = c.original",
+			map[string]string{"run_id": "c.id", "samples": "case c.state when 'failed' then 0 else t.samples end"}},
 		{"summaries", "copies c join summaries t on t.run_id = c.original where c.state != 'failed' order by c.id, t.rowid", summaries},
 		{"verdicts", "copies c join verdicts t on t.run_id = c.original where c.state = 'complete'", map[string]string{"run_id": "c.id"}},
 		{"node_seconds", "copies c join node_seconds t on t.run_id = c.original", map[string]string{"run_id": "c.id"}},
-		{"thread_seconds", "copies c join thread_seconds t on t.run_id = c.original where c.recent and c.state != 'failed'", inTime("mean_ns p50_ns p99_ns max_ns")},
+		{"thread_seconds", "copies c join thread_seconds t on t.run_id = c.original where c.recent and c.state != 'failed'",
+			inTime("mean_ns p50_ns p99_ns max_ns")},
 	} {
 		rows, err := tx.QueryContext(ctx, "select name from pragma_table_info(?)", step.table)
 		if err != nil {
@@ -148,7 +159,8 @@ func multiply(ctx context.Context, tx *sql.Tx) error {
 		if err := rows.Err(); err != nil {
 			return err
 		}
-		_, err = tx.ExecContext(ctx, fmt.Sprintf("insert into %s (%s) select %s from %s", step.table, strings.Join(names, ", "), strings.Join(values, ", "), step.from))
+		statement := fmt.Sprintf("insert into %s (%s) select %s from %s", step.table, strings.Join(names, ", "), strings.Join(values, ", "), step.from)
+		_, err = tx.ExecContext(ctx, statement)
 		if err != nil {
 			return fmt.Errorf("multiply %s: %w", step.table, err)
 		}

@@ -28,7 +28,8 @@ var stores = []store{
 	{"etcd", "3.6.8", 900 * time.Microsecond, 250 * time.Microsecond,
 		`{"durability":"fsync","reads":"linearizable","connections":1,"notes":["a write is acknowledged when a majority has it in its log"]}`},
 	{"raftembed", "hashicorp/raft 1.7.3", 700 * time.Microsecond, 3 * time.Microsecond,
-		`{"durability":"fsync","reads":"linearizable","connections":0,"notes":["nodes and load generator share one process; writes go to the leader by a call, without a network"]}`},
+		`{"durability":"fsync","reads":"linearizable","connections":0,` +
+			`"notes":["nodes and load generator share one process; writes go to the leader by a call, without a network"]}`},
 	{"zookeeper", "3.8.0", 1100 * time.Microsecond, 180 * time.Microsecond,
 		`{"durability":"fsync","reads":"sequential","connections":1}`},
 }
@@ -90,7 +91,11 @@ func writeOriginals(ctx context.Context, path string, rng *rand.Rand) (originals
 		if err != nil {
 			return nil, err
 		}
-		experiment, err := into.BeginExperiment(ctx, record.Experiment{Seed: 1, Plan: json.RawMessage(`{"version":1,"runs":[]}`), Command: "benchctl run " + l.name})
+		experiment, err := into.BeginExperiment(ctx, record.Experiment{
+			Seed:    1,
+			Plan:    json.RawMessage(`{"version":1,"runs":[]}`),
+			Command: "benchctl run " + l.name,
+		})
 		if err != nil {
 			return nil, err
 		}
@@ -164,7 +169,14 @@ func writeOriginal(ctx context.Context, into *archive.Archive, rng *rand.Rand, r
 				name = record.ClientNode
 			}
 			covered := min(1, at.Seconds()-float64(second))
-			err := w.NodeSecond(record.NodeSecond{Node: name, Second: second, Seconds: covered, CPUSeconds: covered * (0.2 + rng.Float64()), RSSBytes: 50 << 20, WrittenBytes: new(int64(1 << 20))})
+			err := w.NodeSecond(record.NodeSecond{
+				Node:         name,
+				Second:       second,
+				Seconds:      covered,
+				CPUSeconds:   covered * (0.2 + rng.Float64()),
+				RSSBytes:     50 << 20,
+				WrittenBytes: new(int64(1 << 20)),
+			})
 			if err != nil {
 				return 0, err
 			}
