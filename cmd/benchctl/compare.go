@@ -5,12 +5,10 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -22,19 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/shortanswer"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
-	"github.com/benchctl/benchctl/internal/values/hint"
 )
-
-// noBaseline is the error for a missing --baseline archive.
-type noBaseline struct {
-	error
-	file string
-}
-
-func (e *noBaseline) Error() string {
-	return fmt.Sprintf("--baseline: there is no archive at %s", e.file)
-}
-func (e *noBaseline) Unwrap() error { return e.error }
 
 func (a *app) compareCommand() *cobra.Command {
 	var by, versus, baseline, layout, margin string
@@ -179,65 +165,6 @@ func (a *app) experimentWithStores(ctx context.Context, args []string) ([]string
 		return nil, usagef("experiment %d has only the store %s: name two selections, or use --by KEY or --baseline FILE", id, runs[0].Store)
 	}
 	return []string{word}, nil
-}
-
-// checkGateFlags rejects combinations of the flags that `compare` and `history` share.
-func checkGateFlags(failOn, accept []string, strict bool, layout string, asJSON bool) error {
-	switch {
-	case len(accept) > 0 && len(failOn) == 0:
-		return usagef("--accept needs --fail-on")
-	case strict && len(failOn) == 0:
-		return usagef("--fail-on-inconclusive needs --fail-on")
-	case asJSON && layout != "":
-		return usagef("--json cannot be used with --format")
-	case layout != "" && layout != "text" && layout != "markdown":
-		return usagef("invalid --format %q: want text or markdown", layout)
-	}
-	return nil
-}
-
-// gateCriteria parses --margin, --metric, --fail-on and --accept.
-func gateCriteria(margin string, metrics, failOn, accept []string) (comparison.Criteria, error) {
-	criteria, err := criteriaOf(margin)
-	if err != nil {
-		return criteria, err
-	}
-	if criteria.Metrics, err = parseMetrics(metrics); err != nil {
-		return criteria, err
-	}
-	for _, text := range failOn {
-		threshold, err := comparison.ParseThreshold(text)
-		if err != nil {
-			return criteria, &usageError{err}
-		}
-		criteria.Thresholds = append(criteria.Thresholds, threshold)
-	}
-	if err := comparison.CheckAccept(accept); err != nil {
-		return criteria, usagef("--accept: %w", err)
-	}
-	criteria.Accept = accept
-	return criteria, nil
-}
-
-func marginFlag(cmd *cobra.Command, margin *string) {
-	cmd.Flags().StringVar(margin, "margin", "", "call two groups equivalent if the confidence interval of their difference lies within `PERCENT` (default 5%)")
-}
-
-// criteriaOf parses --margin.
-func criteriaOf(margin string) (comparison.Criteria, error) {
-	criteria, err := comparison.WithMargin(margin)
-	if err != nil {
-		return criteria, &usageError{err}
-	}
-	return criteria, nil
-}
-
-func acceptFlag(flags *pflag.FlagSet, into *[]string) {
-	flags.StringSliceVar(into, "accept", nil, "apply the thresholds even if the sides differ in these `ASPECTS`: durability, held-by (how many nodes hold a write), reads (their consistency), transport (in-process, sockets or TLS)")
-}
-
-func inconclusiveFlag(flags *pflag.FlagSet, into *bool) {
-	flags.BoolVar(into, "fail-on-inconclusive", false, "also exit with code 6 if a confidence interval includes its threshold")
 }
 
 // compareFlags holds the flags of `compare` that choose the sides and the output.
@@ -385,85 +312,4 @@ func (a *app) terminalForSides(ctx context.Context, from *archive.Archive, q res
 		t.Plot = fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())
 	}
 	return t
-}
-
-// sameFile reports whether two paths refer to the same file.
-func sameFile(a, b string) bool {
-	x, errX := os.Stat(a)
-	y, errY := os.Stat(b)
-	return errX == nil && errY == nil && os.SameFile(x, y)
-}
-
-// areFiles reports whether all arguments name regular files. Such arguments are probably
-// not selections.
-func areFiles(words []string) bool {
-	return !slices.ContainsFunc(words, func(word string) bool {
-		info, err := os.Stat(word)
-		return err != nil || !info.Mode().IsRegular()
-	})
-}
-
-// openBaseline opens the archive of --baseline.
-func (a *app) openBaseline(ctx context.Context, file string) (*archive.Archive, error) {
-	if sameFile(file, a.archivePath) {
-		return nil, usagef("--baseline %s is the archive itself: choose a different archive to compare with --archive", file)
-	}
-	baseline, err := a.openToRead(ctx, file)
-	if errors.Is(err, archive.ErrMissing) {
-		return nil, &noBaseline{hint.Without(err), file}
-	}
-	if err != nil {
-		return nil, fmt.Errorf("--baseline: %w", hint.Without(err)) // drop the hints, which refer to --archive
-	}
-	return baseline, nil
-}
-
-// warnOfThresholds warns about the thresholds that have no clear result.
-func (a *app) warnOfThresholds(v *comparison.FinalVerdict) {
-	var notes []string
-	for _, c := range v.Gate.Checked {
-		for _, what := range c.Unsure {
-			notes = append(notes, fmt.Sprintf("beyond %s, but not significantly: %s", c.Threshold, what))
-		}
-		if c.Unjudged != "" && v.Status == comparison.StatusRegression { // otherwise the command's error reports it
-			notes = append(notes, fmt.Sprintf("%s cannot be judged: %s", c.Threshold, c.Unjudged))
-		}
-		if c.Blind() {
-			notes = append(notes, fmt.Sprintf("%s is not exceeded, but the test has low power: %s", c.Threshold, c.Hidden()))
-		}
-	}
-	report.Notes(a.stderr, "!", notes)
-}
-
-// compareSelf runs an A/A test, which compares identical runs with each other.
-func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) error {
-	words, _, err := a.expandSides(ctx, words, true, false)
-	if err != nil {
-		return err
-	}
-	from, err := a.readArchive(ctx)
-	if err != nil {
-		return err
-	}
-	defer from.Close()
-	expression, err := selected(ctx, from, words)
-	if err != nil {
-		return err
-	}
-	c, err := comparison.Select(ctx, from, expression, comparison.Needs{Latency: true})
-	if err != nil {
-		return a.explainNoRuns(ctx, from, err)
-	}
-	a.warnOfUnmatched(ctx, from, c.Missing)
-	all, tooFew := c.Self()
-	if len(all) == 0 {
-		return fmt.Errorf("--self needs at least %d complete runs of the same configuration, and no series has that many", comparison.FewestForSelf)
-	}
-	if tooFew > 0 {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, comparison.FewestForSelf)})
-	}
-	if asJSON {
-		return report.WriteJSON(a.json, report.Self{Version: report.DocumentVersion, Selection: c.Selection, Alarms: all})
-	}
-	return report.PrintSelf(a.stdout, all, c)
 }

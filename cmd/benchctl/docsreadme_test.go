@@ -1,8 +1,6 @@
 package main
 
 import (
-	"compress/gzip"
-	"io"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -20,13 +18,6 @@ var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
 func screenOf(t *testing.T, file string, args ...string) string {
 	t.Helper()
 	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(usualWidth)}, file, args...))
-}
-
-// bothSuites returns an archive of a comparison and a sizing, from release 0.10.0. It is pruned, and the
-// thread_seconds of the sizing are summed over its threads.
-func bothSuites(t *testing.T) string {
-	t.Helper()
-	return unpackArchive(t, "review.db.gz")
 }
 
 func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
@@ -96,24 +87,6 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	if regexp.MustCompile(`inconclusive[^|]*\| (ZooKeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
 		t.Errorf("the report has a second verdict on throughput, or one on reserved memory:\n%s", markdown)
 	}
-}
-
-// unpackArchive returns the path of a copy of an archive in testdata, which may be compressed.
-func unpackArchive(t testing.TB, name string) string {
-	t.Helper()
-	original, err := os.Open(filepath.Join("testdata", name))
-	orFatal(t, err)
-	defer original.Close()
-	var unpacked io.Reader = original
-	if strings.HasSuffix(name, ".gz") {
-		unpacked, err = gzip.NewReader(original)
-		orFatal(t, err)
-	}
-	content, err := io.ReadAll(unpacked)
-	orFatal(t, err)
-	file := filepath.Join(t.TempDir(), "archive.db")
-	orFatal(t, os.WriteFile(file, content, 0o600))
-	return file
 }
 
 func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {

@@ -9,6 +9,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
@@ -100,4 +101,25 @@ func printUsage(cmd *cobra.Command) error {
 	}
 	_, err := io.WriteString(cmd.OutOrStderr(), b.String())
 	return err
+}
+
+// helpCommand replaces cobra's help command, which exits with 0 for an unknown topic.
+func helpCommand() *cobra.Command {
+	return &cobra.Command{
+		Use:   "help [COMMAND | commands | exit-codes]",
+		Short: "Show help for a command or a topic",
+		Args:  cobra.ArbitraryArgs,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if topic := helpTopics[strings.Join(args, " ")]; topic != nil {
+				_, err := fmt.Fprint(cmd.OutOrStdout(), topic(cmd.Root()))
+				return err
+			}
+			of, left, err := cmd.Root().Find(args)
+			if err != nil || len(left) > 0 {
+				return usagef("there is no command %q%s: `%s --help` lists them", strings.Join(args, " "),
+					spelling.Meant(strings.Join(left, " "), helpSubjects(of)), cmd.Root().Name())
+			}
+			return of.Help()
+		},
+	}
 }

@@ -3,6 +3,8 @@ package main
 import (
 	"regexp"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // archiveCommand matches a quoted command that works on an existing archive.
@@ -17,4 +19,12 @@ func (a *app) completeCommands(text string) string {
 		}
 		return strings.TrimSuffix(quoted, "`") + a.archiveFlag() + "`"
 	})
+}
+
+// archiveFlag returns the flag that a suggested command needs to find the archive.
+func (a *app) archiveFlag() string {
+	if a.archivePath == a.defaultArchivePath() {
+		return ""
+	}
+	return " --archive " + escape.Shell(a.archivePath)
 }

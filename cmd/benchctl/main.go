@@ -1,5 +1,3 @@
-// Benchctl benchmarks coordination stores. It runs versioned workloads against real
-// clusters, records every operation in one archive and charts the results.
 package main
 
 import (

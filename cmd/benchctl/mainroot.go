@@ -2,16 +2,13 @@ package main
 
 import (
 	"cmp"
-	"errors"
 	"fmt"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/core/host/kube"
-	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -112,44 +109,6 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 	}
 	a.fallBackToDemo(cmd)
 	return cmp.Or(a.checkClientsFlag(cmd), a.checkReadsFlag(cmd))
-}
-
-// helpCommand replaces cobra's help command, which exits with 0 for an unknown topic.
-func helpCommand() *cobra.Command {
-	return &cobra.Command{
-		Use:   "help [COMMAND | commands | exit-codes]",
-		Short: "Show help for a command or a topic",
-		Args:  cobra.ArbitraryArgs,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if topic := helpTopics[strings.Join(args, " ")]; topic != nil {
-				_, err := fmt.Fprint(cmd.OutOrStdout(), topic(cmd.Root()))
-				return err
-			}
-			of, left, err := cmd.Root().Find(args)
-			if err != nil || len(left) > 0 {
-				return usagef("there is no command %q%s: `%s --help` lists them", strings.Join(args, " "),
-					spelling.Meant(strings.Join(left, " "), helpSubjects(of)), cmd.Root().Name())
-			}
-			return of.Help()
-		},
-	}
-}
-
-// flagMeant suggests the closest flag if err is about an unknown long flag.
-func flagMeant(cmd *cobra.Command, err error) string {
-	var unknown *pflag.NotExistError
-	if !errors.As(err, &unknown) || unknown.GetSpecifiedShortnames() != "" {
-		return ""
-	}
-	name := unknown.GetSpecifiedName()
-	var known []string
-	add := func(flag *pflag.Flag) { known = append(known, flag.Name) }
-	cmd.Flags().VisitAll(add)
-	cmd.InheritedFlags().VisitAll(add)
-	if nearest := spelling.Nearest(name, known); nearest != "" {
-		return spelling.Meant("--"+name, []string{"--" + nearest})
-	}
-	return ""
 }
 
 // jsonFlag adds the standard --json flag.

@@ -9,6 +9,7 @@ import (
 	"math/rand/v2"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 )
 
@@ -176,4 +177,20 @@ func checkWritable(flag, file string) error {
 		return existing.Close() // the file can be overwritten in place
 	}
 	return usagef("%s %s: %v: name a file in a writable directory", flag, file, unwrapped(err))
+}
+
+// sameFile reports whether two paths refer to the same file.
+func sameFile(a, b string) bool {
+	x, errX := os.Stat(a)
+	y, errY := os.Stat(b)
+	return errX == nil && errY == nil && os.SameFile(x, y)
+}
+
+// areFiles reports whether all arguments name regular files. Such arguments are probably
+// not selections.
+func areFiles(words []string) bool {
+	return !slices.ContainsFunc(words, func(word string) bool {
+		info, err := os.Stat(word)
+		return err != nil || !info.Mode().IsRegular()
+	})
 }

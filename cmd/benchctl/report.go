@@ -9,12 +9,10 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
@@ -147,18 +145,6 @@ func asksForOwnAnswers(r *results.Result) bool {
 	}
 	sources := r.Review.Sources
 	return len(r.Review.LeftOut) > 0 || len(sources) != 2 || sources[0].Sizing == sources[1].Sizing
-}
-
-func requireFlag(flags *pflag.FlagSet, targets *[]string) {
-	flags.StringArrayVar(targets, "require", nil, "exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
-}
-
-// asRequireError turns the error for an invalid target into a usage error, and returns any other as it is.
-func asRequireError(err error) error {
-	if errors.Is(err, comparison.ErrTarget) {
-		return usagef("--require: %w", err)
-	}
-	return err
 }
 
 // printReport prints a comparison as tables or as JSON.

@@ -202,14 +202,6 @@ func (a *app) resumeCommand(id int64) string {
 	return fmt.Sprintf("benchctl run --resume %d%s", id, a.archiveFlag())
 }
 
-// archiveFlag returns the flag that a suggested command needs to find the archive.
-func (a *app) archiveFlag() string {
-	if a.archivePath == a.defaultArchivePath() {
-		return ""
-	}
-	return " --archive " + escape.Shell(a.archivePath)
-}
-
 // command returns benchctl's command line, quoted for a shell.
 func (a *app) command() string {
 	words := []string{"benchctl"}

@@ -1,50 +1,15 @@
 package main
 
 import (
-	"context"
-	"errors"
-	"fmt"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
-
-// readArchive opens the archive read-only. Reads warn about corrupt runs and skip them.
-func (a *app) readArchive(ctx context.Context) (*archive.Archive, error) {
-	return a.openToRead(ctx, a.archivePath)
-}
-
-func (a *app) openToRead(ctx context.Context, path string) (*archive.Archive, error) {
-	from, err := archive.OpenReadOnly(ctx, path)
-	if err != nil {
-		return nil, err
-	}
-	a.warnOfLostLog(from)
-	from.OnDamage(func(p archive.Problem) {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, nextcommand.Verify(path))})
-	})
-	return from, nil
-}
-
-func (a *app) warnOfLostLog(from *archive.Archive) {
-	if lost := from.Lost(); lost != "" {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("archive %s: %s", from.Path(), lost)})
-	}
-}
-
-// openQuietly opens the archive read-only without printing warnings. It is for callers that
-// report corruption themselves, and for shell completion.
-func (a *app) openQuietly(ctx context.Context) (*archive.Archive, error) {
-	return archive.OpenReadOnly(ctx, a.archivePath)
-}
 
 func (a *app) runsCommand() *cobra.Command {
 	var all, asJSON bool
@@ -138,63 +103,6 @@ func (a *app) warnOfUnsummarized(runs ...int64) {
 		report.Notes(a.stderr, "!", []string{"samples recorded before benchctl was killed are archived but not yet summarized: run " + strings.Join(numbers, ", ") +
 			"; `benchctl archive upgrade` or the next run will summarize them"})
 	}
-}
-
-// newest is the id that stands for the newest run or experiment.
-const newest = -1
-
-// parseNumber parses the number of a run or experiment, or "last".
-func parseNumber(text string) (int64, error) {
-	if text == selection.Last {
-		return newest, nil
-	}
-	n, err := strconv.ParseInt(text, 10, 64)
-	if err == nil && n < 1 {
-		err = errors.New("numbers start at 1")
-	}
-	return n, err
-}
-
-func (a *app) showCommand() *cobra.Command {
-	var asJSON bool
-	cmd := &cobra.Command{
-		Use:     "show RUN",
-		Short:   "Show the details of a run, given its number or \"last\"",
-		Example: "  benchctl show last",
-		Args:    cobra.ExactArgs(1),
-		RunE: func(cmd *cobra.Command, args []string) error {
-			id, err := parseNumber(args[0])
-			if err != nil {
-				return usagef("invalid run %q: want a run number or \"last\"; `benchctl runs` lists the runs", args[0])
-			}
-			from, err := a.readArchive(cmd.Context())
-			if err != nil {
-				return err
-			}
-			defer from.Close()
-			if id == newest {
-				if id, _, err = from.Newest(cmd.Context()); err != nil {
-					return err
-				}
-				if id == 0 {
-					return a.explainNoRuns(cmd.Context(), from, &comparison.NoRuns{})
-				}
-			}
-			account, err := from.Account(cmd.Context(), id)
-			if err != nil {
-				return err
-			}
-			if account.State == record.Interrupted && account.EndedAt.IsZero() {
-				a.warnOfUnsummarized(id)
-			}
-			if asJSON {
-				return a.writeJSON([]record.Account{account})
-			}
-			return report.Show(a.stdout, account)
-		},
-	}
-	jsonFlag(cmd, &asJSON)
-	return cmd
 }
 
 // writeJSON prints the details of runs as JSON.

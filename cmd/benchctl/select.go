@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -134,4 +135,19 @@ func (a *app) explainNoRuns(ctx context.Context, from *archive.Archive, err erro
 		why += fmt.Sprintf(" (did you mean %s?)", strings.Join(near, " or "))
 	}
 	return fmt.Errorf("no run%s matches %q%s%s: %s lists all %d", in, none.Selection, both, why, list, none.Of)
+}
+
+// newest is the id that stands for the newest run or experiment.
+const newest = -1
+
+// parseNumber parses the number of a run or experiment, or "last".
+func parseNumber(text string) (int64, error) {
+	if text == selection.Last {
+		return newest, nil
+	}
+	n, err := strconv.ParseInt(text, 10, 64)
+	if err == nil && n < 1 {
+		err = errors.New("numbers start at 1")
+	}
+	return n, err
 }

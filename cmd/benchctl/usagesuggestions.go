@@ -1,12 +1,14 @@
 package main
 
 import (
+	"errors"
 	"os"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/cmd/benchctl/internal/suites"
 	"github.com/benchctl/benchctl/core/launch"
@@ -261,6 +263,23 @@ func (a *app) flagInstead(cmd *cobra.Command, name string) string {
 		return insteadOf(name, runFlagSynonyms)
 	case cmd.Annotations[selects] != "":
 		return insteadOf(name, selectionFlagSynonyms)
+	}
+	return ""
+}
+
+// flagMeant suggests the closest flag if err is about an unknown long flag.
+func flagMeant(cmd *cobra.Command, err error) string {
+	var unknown *pflag.NotExistError
+	if !errors.As(err, &unknown) || unknown.GetSpecifiedShortnames() != "" {
+		return ""
+	}
+	name := unknown.GetSpecifiedName()
+	var known []string
+	add := func(flag *pflag.Flag) { known = append(known, flag.Name) }
+	cmd.Flags().VisitAll(add)
+	cmd.InheritedFlags().VisitAll(add)
+	if nearest := spelling.Nearest(name, known); nearest != "" {
+		return spelling.Meant("--"+name, []string{"--" + nearest})
 	}
 	return ""
 }
