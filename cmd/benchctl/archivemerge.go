@@ -38,7 +38,8 @@ unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			others, err := a.openSources(cmd.Context(), args)
 			defer func() {
-				for _, other := range slices.Backward(others) { // close in reverse: if a file was opened twice, only the first handle knows whether to remove the side files
+				// Close in reverse: if a file was opened twice, only the first handle knows whether to remove the side files.
+				for _, other := range slices.Backward(others) {
 					other.Close()
 				}
 			}()

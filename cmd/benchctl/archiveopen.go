@@ -21,7 +21,8 @@ func (a *app) openToRead(ctx context.Context, path string) (*archive.Archive, er
 	}
 	a.warnOfLostLog(from)
 	from.OnDamage(func(p archive.Problem) {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, nextcommand.Verify(path))})
+		note := fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, nextcommand.Verify(path))
+		report.Notes(a.stderr, "!", []string{note})
 	})
 	return from, nil
 }

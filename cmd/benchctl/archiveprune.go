@@ -65,7 +65,8 @@ selects the runs.`,
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&olderThan, "older-than", "", "prune only runs that started more than `AGE` ago, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
+	cmd.Flags().StringVar(&olderThan, "older-than", "",
+		"prune only runs that started more than `AGE` ago, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report how much would be deleted, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -119,6 +120,8 @@ func (a *app) printPruned(p archive.Pruned, dryRun bool) {
 
 func (a *app) warnOfUnusedSpace(p archive.Pruned) {
 	if p.Unused > 0 {
-		report.Notes(a.stderr, "!", []string{format.Size(p.Unused) + " could not be freed because a run is in progress: later runs will reuse the space, or the next prune or removal frees it"})
+		note := format.Size(p.Unused) + " could not be freed because a run is in progress: " +
+			"later runs will reuse the space, or the next prune or removal frees it"
+		report.Notes(a.stderr, "!", []string{note})
 	}
 }

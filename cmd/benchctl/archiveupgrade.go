@@ -61,7 +61,8 @@ func (a *app) beforeUpgrade(ctx context.Context, preflight func(old *archive.Arc
 
 func (a *app) reportUpgrade(from int64) {
 	if from > 0 && from < archive.Schema {
-		fmt.Fprintf(a.stderr, "archive %s was upgraded from schema %d to %d; older versions of benchctl can no longer open it\n", a.archivePath, from, archive.Schema)
+		fmt.Fprintf(a.stderr, "archive %s was upgraded from schema %d to %d; older versions of benchctl can no longer open it\n",
+			a.archivePath, from, archive.Schema)
 	}
 }
 

@@ -207,7 +207,9 @@ func (a *app) printLeftovers(runs []cleanedRun, root string) error {
 		fmt.Fprintf(a.stdout, "\nTo remove the keys and leases of %s, add --remove.\n", format.Count(n, "dead run"))
 	}
 	if left[leftoverkeys.Unknown] > 0 {
-		fmt.Fprintln(a.stdout, "\nA directory in the state unknown has no heartbeat from benchctl, and may belong to another application. If you are sure that a dead run wrote it, add --remove DIRECTORY.")
+		fmt.Fprintln(a.stdout,
+			"\nA directory in the state unknown has no heartbeat from benchctl, and may belong to another application. "+
+				"If you are sure that a dead run wrote it, add --remove DIRECTORY.")
 	}
 	return nil
 }

@@ -57,7 +57,8 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	case unnamed && spec.Kind().Search:
 		return usagef("--endpoints applies to a single store: name exactly one with --store")
 	case unnamed:
-		return usagef("--endpoints does not say which store it is for: write --endpoints STORE=URL,... for each running store, STORE/NAME=URL,... for each of several clusters of one store, or name exactly one with --store")
+		return usagef("--endpoints does not say which store it is for: write --endpoints STORE=URL,... for each running store, " +
+			"STORE/NAME=URL,... for each of several clusters of one store, or name exactly one with --store")
 	case !given("store"):
 		replaceStores(spec, named)
 	default:
@@ -76,7 +77,8 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	largest := 0
 	for _, store := range named {
 		if !slices.Contains(spec.Stores, store) {
-			return usagef("--endpoints names the store %s, but --store has only %s; to name a cluster, write STORE/NAME=URL,...", store, strings.Join(spec.Stores, ", "))
+			return usagef("--endpoints names the store %s, but --store has only %s; to name a cluster, write STORE/NAME=URL,...",
+				store, strings.Join(spec.Stores, ", "))
 		}
 		if err := experiment.CheckEndpoints(store, byStore[store]); err != nil {
 			return &usageError{err}

@@ -79,8 +79,11 @@ which an operation was due, and service time from the time at which it started.
 		Annotations: map[string]string{selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			postponeGC()
+			hasSideFlags := by != "" || baseline != "" || versus != ""
+			hasGateFlags := strict || len(failOn)+len(accept)+len(require) > 0
+			hasResultFlags := explain || layout != "" || margin != "" || len(metrics) > 0
 			switch {
-			case self && (explain || strict || by != "" || baseline != "" || versus != "" || len(failOn)+len(accept)+len(require) > 0 || layout != "" || margin != "" || len(metrics) > 0):
+			case self && (hasSideFlags || hasGateFlags || hasResultFlags):
 				return usagef("--self cannot be used with other comparison flags, except --json")
 			case self:
 				return a.compareSelf(cmd.Context(), args, asJSON)
@@ -91,7 +94,8 @@ which an operation was due, and service time from the time at which it started.
 			case by == "" && versus != "":
 				return usagef("--vs chooses the baseline among the values of --by: add --by KEY")
 			case by == "" && baseline == "" && len(args) == 2 && areFiles(args):
-				return usagef("%s and %s are files: compare them with --baseline %s --archive %s", args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
+				return usagef("%s and %s are files: compare them with --baseline %s --archive %s",
+					args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
 			}
 			if err := checkGateFlags(failOn, accept, strict, layout, asJSON); err != nil {
 				return err

@@ -78,7 +78,8 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 				list.Experiments, err = printExperiments(page, list.Experiments)
 			}
 			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
-				report.Notes(a.stderr, "·", []string{fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)})
+				note := fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)
+				report.Notes(a.stderr, "·", []string{note})
 			}
 			return err
 		},

@@ -79,7 +79,9 @@ docs/format/export.md lists the columns and units.`,
 	}
 	metricFlag(cmd, &metrics, "with --format benchfmt, also write")
 	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(exportFormats(), ", ")+" (default: from the extension of FILE)")
-	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries), "the `DATA` to export: summaries (a row per phase and type of operation), seconds (per thread and second), samples (per executed operation), server-phases (server metrics per phase) or server-seconds (server metrics over time)")
+	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries),
+		"the `DATA` to export: summaries (a row per phase and type of operation), seconds (per thread and second), "+
+			"samples (per executed operation), server-phases (server metrics per phase) or server-seconds (server metrics over time)")
 	cmd.Flags().BoolVar(&warmups, "warmup", false, "include warm-up phases in csv and jsonl summaries")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write to `FILE`, or for parquet to a directory")
 	return cmd

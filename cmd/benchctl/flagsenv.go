@@ -14,7 +14,9 @@ import (
 // registerEnv adds --env. Plugins and servers inherit only a few of the caller's
 // environment variables.
 func registerEnv(flags *pflag.FlagSet, into *[]string) {
-	flags.StringArrayVar(into, "env", nil, "set an environment variable for plugins and servers, as `NAME=VALUE`, or as NAME to pass on its current value; the value is archived, unless the name suggests a secret, as in PGPASSWORD (repeatable)")
+	flags.StringArrayVar(into, "env", nil,
+		"set an environment variable for plugins and servers, as `NAME=VALUE`, or as NAME to pass on its current value; "+
+			"the value is archived, unless the name suggests a secret, as in PGPASSWORD (repeatable)")
 }
 
 // parseEnv parses the --env values. A bare name takes its value from benchctl's

@@ -49,7 +49,8 @@ func (a *app) warnOfAbsentMetrics(all []*comparison.Differences, names []string)
 	for _, d := range all {
 		for _, name := range names {
 			if !slices.ContainsFunc(d.Tables, func(t comparison.Table) bool { return t.Name == name }) {
-				report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name)})
+				note := fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name)
+				report.Notes(a.stderr, "!", []string{note})
 			}
 		}
 	}

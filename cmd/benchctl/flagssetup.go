@@ -49,7 +49,9 @@ func registerKeyPrefix(flags *pflag.FlagSet, prefix *string) {
 }
 
 func registerAllow(flags *pflag.FlagSet, effects *[]string) {
-	flags.StringSliceVar(effects, "allow", nil, "allow these `EFFECTS` on an existing cluster, although they can disturb its other clients: compaction, defragmentation, leader-transfer, snapshot, or overload (by a capacity search or a sizing)")
+	flags.StringSliceVar(effects, "allow", nil,
+		"allow these `EFFECTS` on an existing cluster, although they can disturb its other clients: "+
+			"compaction, defragmentation, leader-transfer, snapshot, or overload (by a capacity search or a sizing)")
 }
 
 func parseKeyPrefix(text string) (string, error) {

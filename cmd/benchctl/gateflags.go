@@ -63,7 +63,9 @@ func criteriaOf(margin string) (comparison.Criteria, error) {
 }
 
 func acceptFlag(flags *pflag.FlagSet, into *[]string) {
-	flags.StringSliceVar(into, "accept", nil, "apply the thresholds even if the sides differ in these `ASPECTS`: durability, held-by (how many nodes hold a write), reads (their consistency), transport (in-process, sockets or TLS)")
+	flags.StringSliceVar(into, "accept", nil,
+		"apply the thresholds even if the sides differ in these `ASPECTS`: "+
+			"durability, held-by (how many nodes hold a write), reads (their consistency), transport (in-process, sockets or TLS)")
 }
 
 func inconclusiveFlag(flags *pflag.FlagSet, into *bool) {
@@ -88,7 +90,8 @@ func (a *app) warnOfThresholds(v *comparison.FinalVerdict) {
 }
 
 func requireFlag(flags *pflag.FlagSet, targets *[]string) {
-	flags.StringArrayVar(targets, "require", nil, "exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
+	flags.StringArrayVar(targets, "require", nil,
+		"exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
 }
 
 // asRequireError turns the error for an invalid target into a usage error, and returns any other as it is.

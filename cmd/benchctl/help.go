@@ -20,7 +20,8 @@ const helpWidth = 100
 type flagHeading struct{ title, flags string }
 
 var runFlagHeadings = []flagHeading{
-	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) + "option env endpoints key-prefix allow free-space storage-limit connection-limit"},
+	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) +
+		"option env endpoints key-prefix allow free-space storage-limit connection-limit"},
 	{"Workload", "workload threads param duration warmup timeout verify seed"},
 	{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
 	{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},

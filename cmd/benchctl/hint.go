@@ -38,8 +38,9 @@ var remedies = [hint.Count]string{
 	hint.AllowOverload:       "give that duration with --duration, or pass --allow overload",
 	hint.ChangeTimeout:       "to limit the time of a request, pass --timeout",
 
-	hint.LongerRuns:     "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
-	hint.InspectRun:     "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; to find where operations began to fail, pass --metric error-rate",
+	hint.LongerRuns: "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
+	hint.InspectRun: "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; " +
+		"to find where operations began to fail, pass --metric error-rate",
 	hint.WorkingEnd:     "if operations timed out, allow more time with --timeout; otherwise read `benchctl show RUN`, and choose an end whose runs complete",
 	hint.FreshBisection: "remove the cause and pass --fresh, or choose another --metric",
 

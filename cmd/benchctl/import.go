@@ -141,7 +141,8 @@ func (a *app) readImport(ctx context.Context, files []string, f importFlags) ([]
 	case len(files) == 0 && (as != "" || len(f.columns)+len(f.values) > 0):
 		return nil, usagef("--format, --set and --column apply to files: name a file, or omit the flag")
 	case len(files) == 0 && !known:
-		return nil, usagef("--published %s is not a bundled result set%s: choose from %s, or name a FILE", input.Quote(source), spelling.Meant(source, names), strings.Join(names, ", "))
+		return nil, usagef("--published %s is not a bundled result set%s: choose from %s, or name a FILE",
+			input.Quote(source), spelling.Meant(source, names), strings.Join(names, ", "))
 	}
 	archived := map[string]record.Workload{}
 	loads := func(ref string) (record.Workload, bool) {
@@ -243,7 +244,8 @@ func unversionedWarnings(runs []archive.External, archived map[string]record.Wor
 	for _, w := range workloadsOf(runs) {
 		for _, ref := range slices.Sorted(maps.Keys(archived)) {
 			if w.Version == 0 && archived[ref].Name == w.Name && archived[ref].Version > 0 {
-				warnings = append(warnings, fmt.Sprintf("the results of %s will not be compared with measured runs of %s: if that is their workload, write %[2]s", w.Name, ref))
+				warnings = append(warnings, fmt.Sprintf("the results of %s will not be compared with measured runs of %s: "+
+					"if that is their workload, write %[2]s", w.Name, ref))
 			}
 		}
 	}

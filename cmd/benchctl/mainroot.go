@@ -79,9 +79,29 @@ func newRoot(env environment) (*cobra.Command, *app) {
 	root.SetHelpFunc(withShortHelp(root.HelpFunc()))
 	root.SetHelpCommand(helpCommand())
 	root.AddCommand(
-		a.runCommand(), a.suiteCommand(), a.bisectCommand(), a.experimentsCommand(), a.runsCommand(), a.showCommand(), a.explainCommand(), a.compareCommand(), a.historyCommand(), a.plotCommand(), a.reportCommand(), a.serveCommand(), a.sqlCommand(),
-		a.profileCommand(), a.exportCommand(), a.importCommand(),
-		a.workloadCommand(), a.pluginCommand(), a.hostsCommand(), a.cleanCommand(), a.archiveCommand(), a.versionCommand(), a.manCommand(),
+		a.runCommand(),
+		a.suiteCommand(),
+		a.bisectCommand(),
+		a.experimentsCommand(),
+		a.runsCommand(),
+		a.showCommand(),
+		a.explainCommand(),
+		a.compareCommand(),
+		a.historyCommand(),
+		a.plotCommand(),
+		a.reportCommand(),
+		a.serveCommand(),
+		a.sqlCommand(),
+		a.profileCommand(),
+		a.exportCommand(),
+		a.importCommand(),
+		a.workloadCommand(),
+		a.pluginCommand(),
+		a.hostsCommand(),
+		a.cleanCommand(),
+		a.archiveCommand(),
+		a.versionCommand(),
+		a.manCommand(),
 	)
 	root.InitDefaultHelpCmd()
 	root.InitDefaultCompletionCmd()

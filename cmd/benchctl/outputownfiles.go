@@ -88,7 +88,8 @@ func (o *ownFiles) notes() []string {
 	if len(o.backups) == 0 {
 		return nil
 	}
-	return []string{fmt.Sprintf("kept a copy of each replaced file that was edited, or not listed in %s: %s", outputfile.Manifest, strings.Join(o.backups, ", "))}
+	return []string{fmt.Sprintf("kept a copy of each replaced file that was edited, or not listed in %s: %s",
+		outputfile.Manifest, strings.Join(o.backups, ", "))}
 }
 
 // failure returns an error if a user's file was in the way, because a pipeline would take it for the

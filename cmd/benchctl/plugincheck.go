@@ -234,7 +234,8 @@ func (a *app) checkOne(ctx context.Context, console *console, plugins launcher.P
 	if err != nil || len(f.cases) > 0 || len(conformance.Violations(c.Results)) > 0 {
 		return err
 	}
-	c.Unfilled, err = f.findUnfilled(ctx, drivergaps.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster})
+	subject := drivergaps.Subject{Plugin: launched, Description: description, Setup: setup, Guarantees: guarantees, Cluster: cluster}
+	c.Unfilled, err = f.findUnfilled(ctx, subject)
 	return err
 }
 

@@ -94,7 +94,8 @@ func (a *app) stage(ctx context.Context, what, directory string) (string, error)
 		return binary, copyProgram(what, binary)
 	}
 	if !strings.Contains(what, "@") {
-		return "", usagef("%s is neither a file nor a Go package with its version, such as example.com/mystore/cmd/%smystore@latest", what, protocol.BinaryPrefix)
+		return "", usagef("%s is neither a file nor a Go package with its version, such as example.com/mystore/cmd/%smystore@latest",
+			what, protocol.BinaryPrefix)
 	}
 	build := exec.CommandContext(ctx, "go", "install", what)
 	build.Env = append(os.Environ(), "GOBIN="+directory)

@@ -55,7 +55,8 @@ func (a *app) pluginListCommand() *cobra.Command {
 			case asJSON:
 				return report.WriteJSON(a.json, found)
 			case len(found) == 0:
-				return fmt.Errorf("no plugins found: put binaries named %sNAME in benchctl's directory, on PATH or in a directory in $BENCHCTL_PLUGIN_PATH", protocol.BinaryPrefix)
+				return fmt.Errorf("no plugins found: put binaries named %sNAME in benchctl's directory, on PATH or in a directory in $BENCHCTL_PLUGIN_PATH",
+					protocol.BinaryPrefix)
 			}
 			return printPlugins(a.stdout, found)
 		},
@@ -99,7 +100,14 @@ func (a *app) listed(ctx context.Context, f launch.Found, lock launch.Lock) plug
 // printPlugins prints a table of the usable plugins, followed by notes on the unusable
 // ones and on the stores that cannot be deployed.
 func printPlugins(out io.Writer, found []pluginDocument) error {
-	t := report.Table{Columns: []report.Column{{Name: "plugin"}, {Name: "version"}, {Name: "protocol", Right: true}, {Name: "locked"}, {Name: "capabilities"}, {Name: "path"}}}
+	t := report.Table{Columns: []report.Column{
+		{Name: "plugin"},
+		{Name: "version"},
+		{Name: "protocol", Right: true},
+		{Name: "locked"},
+		{Name: "capabilities"},
+		{Name: "path"},
+	}}
 	var notes []string
 	for _, p := range found {
 		if !p.Usable {

@@ -53,14 +53,17 @@ benchmarked as it is. Then replace the placeholder with your store.`,
 				fmt.Fprintln(a.stdout, filepath.Join(output, name))
 			}
 			if p.Source != "" {
-				fmt.Fprintf(a.stdout, "\ngo.mod uses the benchctl source in %s, because this build is not a published version. README.md explains how to change that.\n", p.Source)
+				fmt.Fprintf(a.stdout, "\ngo.mod uses the benchctl source in %s, because this build is not a published version. "+
+					"README.md explains how to change that.\n", p.Source)
 			}
 			fmt.Fprintf(a.stdout, "\nNext: cd %s && make test check run\n", output)
 			return nil
 		},
 	}
 	cmd.Flags().StringVar(&p.Module, "module", "", "the Go module `PATH` (default: example.com/NAME)")
-	cmd.Flags().StringVar(&p.Source, "source", "", "depend on benchctl's source in `DIR` (default: the published version, or else the source that was installed with this benchctl or that it was built from)")
+	cmd.Flags().StringVar(&p.Source, "source", "",
+		"depend on benchctl's source in `DIR` (default: the published version, "+
+			"or else the source that was installed with this benchctl or that it was built from)")
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write the module to `DIR`, which must be new or empty (default: NAME)")
 	return cmd
 }

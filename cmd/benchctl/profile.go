@@ -65,7 +65,8 @@ are written unmerged, one for each run, phase and node.`,
 				}
 			}
 			if len(w.taken) == 0 {
-				return errors.New("the selected complete runs have no profiles: capture some with `benchctl run --store etcd --profile cpu,heap`; pruning deletes them")
+				return errors.New("the selected complete runs have no profiles: capture some with `benchctl run --store etcd --profile cpu,heap`; " +
+					"pruning deletes them")
 			}
 			return nil
 		},

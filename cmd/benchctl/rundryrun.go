@@ -39,7 +39,8 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	foreseen, known := a.estimatePower(ctx, plan, repeats)
 	if phases := crowdedPhases(runs); len(phases) > 0 && plan.Suite == nil { // a suite does not report recovery time
 		report.Notes(a.stderr, "!", []string{fmt.Sprintf(
-			"recovery time cannot be measured for some faults in %s: each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
+			"recovery time cannot be measured for some faults in %s: "+
+				"each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	report.Notes(a.stderr, "!", omittedPhases(runs))
@@ -107,7 +108,8 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)
 	}
 	if paired := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return !plan.IsPaired(r) }); len(paired) > 0 {
-		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n", atMost(plan), format.Count(len(plan.Rounds(paired)), "round"))
+		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n",
+			atMost(plan), format.Count(len(plan.Rounds(paired)), "round"))
 		if guests := len(slices.DeleteFunc(paired, func(r experiment.Run) bool { return !r.Guest })); guests > 0 {
 			fmt.Fprintf(a.stdout, "shared clusters: %s will use the cluster that a run with more threads has warmed up\n", format.Count(guests, "run"))
 		}
@@ -116,7 +118,8 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		decisions.Foretell(a.stdout)
 	}
 	if known {
-		fmt.Fprintf(a.stdout, "%s can detect a throughput difference of %s (80 %% power, single comparison), or %s in the noisiest case (%s); %s would detect %s. Estimated from the variance of %s in %s.\n",
+		fmt.Fprintf(a.stdout, "%s can detect a throughput difference of %s (80 %% power, single comparison), or %s in the noisiest case (%s); "+
+			"%s would detect %s. Estimated from the variance of %s in %s.\n",
 			format.Count(repeats, "repeat"), format.Share(foreseen.Share), format.Share(foreseen.Worst), foreseen.Of,
 			format.Integer(2*repeats), format.Share(foreseen.Double), format.Count(foreseen.Runs, "similar run"), a.archivePath)
 	}

@@ -74,48 +74,80 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.String(workloadFlag, "", "the same as the argument `WORKLOAD`")
 	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "cluster `SIZES` to deploy for each store; the default adapts to the sizes that the stores support")
 	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "thread `COUNTS`")
-	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local}, "run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
+	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local},
+		"run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
 	flags.StringArrayVar(&f.params, "param", nil, "set a workload parameter, as `KEY=VALUE,...`; each value gets its own runs (repeatable)")
-	flags.StringArrayVar(&f.faults, "fault", nil, "inject a fault in each measured phase, as `ACTION:TARGET@TIME`, such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
+	flags.StringArrayVar(&f.faults, "fault", nil,
+		"inject a fault in each measured phase, as `ACTION:TARGET@TIME`, "+
+			"such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; "+
+			"kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
 	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a verdict needs at least 4")
-	flags.StringVar(&f.untilDecided, "until-decided", "", "repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
-	flags.StringSliceVar(&f.profile, "profile", nil, "capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
-	flags.BoolVar(&f.paired, "paired", false, "deploy the compared stores or setups together and measure them in short alternating slices, which cancels most of the machine's noise (see docs/guides/trust.md)")
+	flags.StringVar(&f.untilDecided, "until-decided", "",
+		"repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
+	flags.StringSliceVar(&f.profile, "profile", nil,
+		"capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
+	flags.BoolVar(&f.paired, "paired", false,
+		"deploy the compared stores or setups together and measure them in short alternating slices, "+
+			"which cancels most of the machine's noise (see docs/guides/trust.md)")
 	requireFlag(flags, &f.require)
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/sizing.md)")
 	flags.StringSliceVar(&f.axes, "axis", nil, "in the suite capacity, search only for the limits of these `AXES`: data, keys, clients or kubernetes")
 	acceptFlag(flags, &f.accept)
-	flags.DurationVar(&f.budget, "budget", 0, "for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; --repeat is then the maximum. For a capacity search, DURATION is the time limit for each store, and for the suite compare-stores the total time limit")
+	flags.DurationVar(&f.budget, "budget", 0,
+		"for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; "+
+			"--repeat is then the maximum. For a capacity search, DURATION is the time limit for each store, "+
+			"and for the suite compare-stores the total time limit")
 	inconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; each value gets its own runs (repeatable)")
-	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running; STORE/NAME=URL,... names one of several clusters of a store")
+	flags.StringSliceVar(&f.endpoints, "endpoints", nil,
+		"use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running; "+
+			"STORE/NAME=URL,... names one of several clusters of a store")
 	registerKeyPrefix(flags, &f.keyPrefix)
 	registerAllow(flags, &f.allow)
-	flags.StringVar(&f.storageLimit, "storage-limit", "", "state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB (see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less (default: a published limit that is not on memory, or else a small budget)")
+	flags.StringVar(&f.storageLimit, "storage-limit", "",
+		"state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB "+
+			"(see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less "+
+			"(default: a published limit that is not on memory, or else a small budget)")
 	flags.StringVar(&f.freeSpace, "free-space", "", "write at most half of `SIZE` to an existing cluster; this never raises the budget (see --storage-limit)")
-	flags.IntVar(&f.connections, "connection-limit", 0, "state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; benchctl uses at most three quarters of N (default: the store's default limit)")
+	flags.IntVar(&f.connections, "connection-limit", 0,
+		"state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; "+
+			"benchctl uses at most three quarters of N (default: the store's default limit)")
 	f.dimensions = registerDimensions(flags)
-	flags.StringSliceVar(&f.hardware, "hardware", nil, "set --disk and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/guides/hardware.md)")
+	flags.StringSliceVar(&f.hardware, "hardware", nil,
+		"set --disk and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/guides/hardware.md)")
 	registerEnv(flags, &f.env)
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
-	flags.StringVar(&f.warmup, "warmup", "", "short for --param warmup=`DURATION`; auto warms up until performance is steady, and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation")
+	flags.StringVar(&f.warmup, "warmup", "",
+		"short for --param warmup=`DURATION`; auto warms up until performance is steady, "+
+			"and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation")
 	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "fail the run if a node is not ready after `DURATION`")
-	flags.StringVar(&f.verify, "verify", string(defaults.Verify), "verify acknowledged operations at this `LEVEL`: none, read-back (check each key's final value) or linearizable (also check the history of operations)")
+	flags.StringVar(&f.verify, "verify", string(defaults.Verify),
+		"verify acknowledged operations at this `LEVEL`: none, read-back (check each key's final value) or linearizable "+
+			"(also check the history of operations)")
 	flags.StringVar(&f.dataDir, "data-dir", "", "keep the nodes' data in `DIR` during a run (default $TMPDIR, else /tmp, or /var/tmp if /tmp is in memory)")
 	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
-	flags.BoolVar(&f.reuse, "reuse-clusters", false, "deploy each store once for all runs with the same deployment settings instead of once per run; idle clusters still use some resources")
+	flags.BoolVar(&f.reuse, "reuse-clusters", false,
+		"deploy each store once for all runs with the same deployment settings instead of once per run; idle clusters still use some resources")
 	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
-	flags.BoolVar(&f.trustPlan, "trust-plan", false, "with --resume, use the files, programs and endpoints that the archived experiment names, although it last ran on another machine or before the last reboot")
+	flags.BoolVar(&f.trustPlan, "trust-plan", false,
+		"with --resume, use the files, programs and endpoints that the archived experiment names, "+
+			"although it last ran on another machine or before the last reboot")
 	flags.BoolVar(&f.allowChanged, "allow-changed-plugin", false, "resume even though a plugin's binary has changed; the new runs get a warning")
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
-	flags.StringVar(&f.plot, "plot", "", "write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
+	flags.StringVar(&f.plot, "plot", "",
+		"write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
 	presetFlag(flags, &f.preset)
-	flags.BoolVar(&f.metrics, "server-metrics", true, "archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. Unless you pass this flag, the suite sizing reads them only between phases, and compare-stores not at all")
-	flags.StringVar(&f.report, "report", "", "write the Markdown report of a suite, scorecard or gate to `FILE` (default: named after the archive and the experiment, such as benchctl-etcd-release.md); the suite compare-stores writes its HTML report to this directory")
+	flags.BoolVar(&f.metrics, "server-metrics", true,
+		"archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. "+
+			"Unless you pass this flag, the suite sizing reads them only between phases, and compare-stores not at all")
+	flags.StringVar(&f.report, "report", "",
+		"write the Markdown report of a suite, scorecard or gate to `FILE` "+
+			"(default: named after the archive and the experiment, such as benchctl-etcd-release.md); "+
+			"the suite compare-stores writes its HTML report to this directory")
 	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+nearby+")")
 	flags.Lookup("serve").NoOptDefVal = nearby
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")

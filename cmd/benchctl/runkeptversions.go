@@ -41,7 +41,8 @@ func (a *app) readKeptVersions(ctx context.Context) keptVersions {
 		kept, err = lastVersions(ctx, from, a.command())
 	}
 	if err != nil && ctx.Err() == nil {
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf("the versions that this command last ran are unknown, so a name without a version means the newest: %v", err)})
+		note := fmt.Sprintf("the versions that this command last ran are unknown, so a name without a version means the newest: %v", err)
+		report.Notes(a.stderr, "!", []string{note})
 	}
 	return kept
 }

@@ -30,7 +30,8 @@ func (a *app) warnOfLookAlikeLabels(ctx context.Context, in *archive.Archive, la
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		other, found := names.Add(name)
 		if found {
-			notes = append(notes, fmt.Sprintf("label %s looks like %s, but the names differ and are treated as separate", input.Quote(name), input.Quote(other)))
+			notes = append(notes, fmt.Sprintf("label %s looks like %s, but the names differ and are treated as separate",
+				input.Quote(name), input.Quote(other)))
 		}
 	}
 	report.Notes(a.stderr, "!", notes)

@@ -95,7 +95,15 @@ func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int
 	if err != nil {
 		return err
 	}
-	document := report.Document{Version: report.DocumentVersion, Experiment: id, Archive: a.archivePath, Decisions: decisions, Runs: accounts, Targets: c.Targets, Verdict: c.Verdict}
+	document := report.Document{
+		Version:    report.DocumentVersion,
+		Experiment: id,
+		Archive:    a.archivePath,
+		Decisions:  decisions,
+		Runs:       accounts,
+		Targets:    c.Targets,
+		Verdict:    c.Verdict,
+	}
 	document.OverTime = c.OverTime
 	for _, l := range c.Workloads {
 		if l.Summary != nil {
@@ -162,7 +170,8 @@ func (a *app) writeHistories(ctx context.Context, from *archive.Archive, id int6
 		if v.History == "" {
 			continue
 		}
-		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)), v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
+		stem := strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))
+		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", stem, v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
 		text := fmt.Sprintf("run %d, phase %s: %s %s: %s\n\n%s\n", v.RunID, v.Phase, v.Property, v.Result, v.Detail, strings.TrimSpace(v.History))
 		written, err := a.writeOwn(name, writing([]byte(text)))
 		if err != nil {

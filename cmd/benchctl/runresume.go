@@ -13,8 +13,11 @@ import (
 )
 
 // resumeFlags lists the flags allowed with --resume. Only --repeat changes the plan's runs.
-var resumeFlags = []string{"resume", "repeat", "allow", "storage-limit", "free-space", "connection-limit", "allow-changed-plugin", "trust-plan", "locked", "dry-run", "json", "notes", "plot", "preset", "report", "serve", "archive", "verbose",
-	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience"}
+var resumeFlags = []string{
+	"resume", "repeat", "allow", "storage-limit", "free-space", "connection-limit", "allow-changed-plugin", "trust-plan", "locked",
+	"dry-run", "json", "notes", "plot", "preset", "report", "serve", "archive", "verbose",
+	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience",
+}
 
 func checkResumeFlags(flags *pflag.FlagSet, args []string) error {
 	if len(args) > 0 {
@@ -43,7 +46,13 @@ func (a *app) resume(ctx context.Context, f *runFlags, extend bool) (err error) 
 		}
 	}
 	x := a.newExecution(f)
-	job, err := x.runner.PrepareResume(ctx, runner.Resumption{Experiment: f.resume, Repeat: repeat, TrustPlan: f.trustPlan, AllowChangedPlugin: f.allowChanged, Amend: f.applyConsent})
+	job, err := x.runner.PrepareResume(ctx, runner.Resumption{
+		Experiment:         f.resume,
+		Repeat:             repeat,
+		TrustPlan:          f.trustPlan,
+		AllowChangedPlugin: f.allowChanged,
+		Amend:              f.applyConsent,
+	})
 	if err != nil {
 		return err
 	}

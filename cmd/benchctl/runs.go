@@ -100,8 +100,9 @@ func (a *app) warnOfUnsummarized(runs ...int64) {
 		numbers = append(numbers, strconv.FormatInt(id, 10))
 	}
 	if len(numbers) > 0 {
-		report.Notes(a.stderr, "!", []string{"samples recorded before benchctl was killed are archived but not yet summarized: run " + strings.Join(numbers, ", ") +
-			"; `benchctl archive upgrade` or the next run will summarize them"})
+		note := "samples recorded before benchctl was killed are archived but not yet summarized: run " + strings.Join(numbers, ", ") +
+			"; `benchctl archive upgrade` or the next run will summarize them"
+		report.Notes(a.stderr, "!", []string{note})
 	}
 }
 

@@ -232,7 +232,14 @@ func (c commands) Plot(kind, selection string, o kinds.Options) string {
 	if !slices.ContainsFunc(terms, needsQuotes) {
 		words = append(words[:2], terms...)
 	}
-	for _, flag := range []struct{ name, value string }{{"--over", o.Over}, {"--by", o.By}, {"--vs", o.Versus}, {"--margin", o.Margin}, {"--metric", o.Metric}} {
+	valueFlags := []struct{ name, value string }{
+		{"--over", o.Over},
+		{"--by", o.By},
+		{"--vs", o.Versus},
+		{"--margin", o.Margin},
+		{"--metric", o.Metric},
+	}
+	for _, flag := range valueFlags {
 		if flag.value != "" {
 			words = append(words, flag.name, flag.value)
 		}

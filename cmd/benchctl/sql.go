@@ -101,7 +101,8 @@ docs/format/archive.md.`,
 	}
 	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(report.Formats, ", "))
 	cmd.Flags().DurationVar(&timeout, "timeout", 0, "abort the query after `DURATION` (default: no limit)")
-	cmd.Flags().Int64Var(&memory, "memory", 0, "abort the query if benchctl uses more than `MIB` mebibytes of memory (default: half of the memory available to it)")
+	cmd.Flags().Int64Var(&memory, "memory", 0,
+		"abort the query if benchctl uses more than `MIB` mebibytes of memory (default: half of the memory available to it)")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "short for --format json")
 	return cmd
 }

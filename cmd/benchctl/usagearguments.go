@@ -55,7 +55,9 @@ func checkArguments(check cobra.PositionalArgs) cobra.PositionalArgs {
 		case most == 0:
 			return usagef("%s takes no arguments: remove %s", path, strings.Join(quoted(args), " "))
 		}
-		return usagef("%s has too many arguments: after %s, remove %s; %s", path, strings.Join(quoted(args[:most]), " "), strings.Join(quoted(args[most:]), " "), wanted[path])
+		accepted := strings.Join(quoted(args[:most]), " ")
+		surplus := strings.Join(quoted(args[most:]), " ")
+		return usagef("%s has too many arguments: after %s, remove %s; %s", path, accepted, surplus, wanted[path])
 	}
 }
 

@@ -41,7 +41,8 @@ func (a *app) workloadCommand() *cobra.Command {
 			return a.listWorkloads(cmd.Context(), stores, &setup, format)
 		},
 	}
-	list.Flags().StringSliceVar(&stores, "store", nil, "show whether the stores with these `NAMES` can run each workload, and which features are missing; the other flags choose the setup")
+	list.Flags().StringSliceVar(&stores, "store", nil,
+		"show whether the stores with these `NAMES` can run each workload, and which features are missing; the other flags choose the setup")
 	list.Flags().StringVar(&format, "format", format, "output `FORMAT`: table, markdown or json")
 	setup.register(list.Flags())
 	jsonFlag(list, &listJSON)
