@@ -10,7 +10,7 @@ import (
 // BenchmarkReading measures the commands that read the README's experiments. It runs them in this process, so
 // that -cpuprofile works.
 func BenchmarkReading(b *testing.B) {
-	archive := unpackArchive(b, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(b, "archives/both-suites-4-repeated.db.gz")
 	for name, command := range map[string]string{
 		"page":        "report -o " + filepath.Join(b.TempDir(), "review"),
 		"report":      "report",

@@ -279,7 +279,7 @@ func (s shell) try(t *testing.T, line string) {
 		}
 		s.must(t, line+" --archive grid.db")
 	case strings.Contains(line, "plot history --brief"), strings.Contains(line, "plot history --preset slide"): // needs a comparison that was repeated
-		s.must(t, line+" --archive "+unpackArchive(t, "weeks.db.gz"))
+		s.must(t, line+" --archive "+unpackArchive(t, "archives/invented-weeks.db.gz"))
 	case strings.Contains(line, "| benchstat"):
 		if out, err := exec.Command("go", "build", "-o", filepath.Join(s.dir, "benchstat"), "golang.org/x/perf/cmd/benchstat").CombinedOutput(); err != nil {
 			t.Fatalf("%v\n%s", err, out)

@@ -20,10 +20,9 @@ const (
 	firstSlideImage = "review.svg"
 	// screenshot shows the web UI.
 	screenshot = "web-charts.png"
-	// manualArchive has the README's two suites. It is pruned, and the thread_seconds of the sizing are summed
-	// over its threads. Replace it whenever these experiments are run again.
-	manualArchive = "manual.db.gz"
-	// mainOfTwoStores selects one setup of two stores in readme.db.gz.
+	// manualArchive has the README's two suites. Replace it whenever these experiments are run again.
+	manualArchive = "archives/both-suites-5-adapters.db.gz"
+	// mainOfTwoStores selects one setup of two stores in archives/fsync-matrix.db.gz.
 	mainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
 )
 
@@ -31,28 +30,26 @@ const (
 // archive in testdata.
 type manualImage struct{ file, archive, plot string }
 
-// samples.db.gz is an experiment of the suite compare-stores, without server metrics and with the
-// samples of run 4 only. nights.db.gz is the import of docs/guides/history.md. weeks.db.gz is twelve
-// invented weeks, in which the machine is 30 % slower in week 4, and alpha gains 30 % in week 7.
+// testdata/archives/README.md describes the archives.
 var manualImages = []manualImage{
 	{"etcd-zookeeper.svg", manualArchive, "answers experiment:1 --brief --preset slide"},
 	{"etcd-zookeeper-threads.svg", manualArchive, "threads experiment:1 --brief --preset slide"},
-	{"hardware.svg", "readme.db.gz", "hardware"},
+	{"hardware.svg", "archives/fsync-matrix.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
-	{"setups-over-time.svg", "weeks.db.gz", "history --preset slide"},
+	{"setups-over-time.svg", "archives/invented-weeks.db.gz", "history --preset slide"},
 	{"matrix.svg", manualArchive, "threads"},
-	{"over-time.svg", "nights.db.gz", "history --metric p99"},
-	{"charts/boxplot.svg", "readme.db.gz", "boxplot " + mainOfTwoStores + ""},
-	{"charts/cdf.svg", "samples.db.gz", "cdf nodes:3 threads:16"},
-	{"charts/cost.svg", "samples.db.gz", "cost nodes:3 threads:16"},
-	{"charts/fairness.svg", "samples.db.gz", "fairness run:4"},
-	{"charts/grid.svg", "readme.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd"},
-	{"charts/heatmap.svg", "samples.db.gz", "heatmap run:4"},
-	{"charts/latency.svg", "readme.db.gz", "latency " + mainOfTwoStores + ""},
-	{"charts/outage.svg", "sizing.db.gz", "outage nodes:3 phase:load_failover"},
+	{"over-time.svg", "archives/invented-nights.db.gz", "history --metric p99"},
+	{"charts/boxplot.svg", "archives/fsync-matrix.db.gz", "boxplot " + mainOfTwoStores + ""},
+	{"charts/cdf.svg", "archives/compare-stores-1-samples.db.gz", "cdf nodes:3 threads:16"},
+	{"charts/cost.svg", "archives/compare-stores-1-samples.db.gz", "cost nodes:3 threads:16"},
+	{"charts/fairness.svg", "archives/compare-stores-1-samples.db.gz", "fairness run:4"},
+	{"charts/grid.svg", "archives/fsync-matrix.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd"},
+	{"charts/heatmap.svg", "archives/compare-stores-1-samples.db.gz", "heatmap run:4"},
+	{"charts/latency.svg", "archives/fsync-matrix.db.gz", "latency " + mainOfTwoStores + ""},
+	{"charts/outage.svg", "archives/sizing-1.db.gz", "outage nodes:3 phase:load_failover"},
 	{"charts/target.svg", manualArchive, "target experiment:2 --preset slide"},
 	{"charts/throughput.svg", manualArchive, "throughput"},
-	{"charts/verdict.svg", "readme.db.gz", "verdict " + mainOfTwoStores + ""},
+	{"charts/verdict.svg", "archives/fsync-matrix.db.gz", "verdict " + mainOfTwoStores + ""},
 }
 
 // programVersion matches the version in a chart's provenance, which differs between builds.

@@ -39,11 +39,11 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 		archive, command string
 	}{
 		{"start.md", 0, manualArchive, "report 1"},
-		{"history.md", 0, "etcd-zookeeper.db.gz", "history workload:put-then-get"},
+		{"history.md", 0, "archives/both-suites-4-repeated.db.gz", "history workload:put-then-get"},
 		{"sizing.md", 0, manualArchive, "report 2"},
 		{"sizing.md", 1, manualArchive, "report 2"},
-		{"trust.md", 0, "readme.db.gz", "report last"},
-		{"hardware.md", 0, "readme.db.gz", "report last"},
+		{"trust.md", 0, "archives/fsync-matrix.db.gz", "report last"},
+		{"hardware.md", 0, "archives/fsync-matrix.db.gz", "report last"},
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
@@ -63,7 +63,7 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "compare-stores-2.db.gz")
+	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
 	dir := t.TempDir()
 	archiveOutput(t, archive, "report", "-o", dir)
 	archiveOutput(t, archive, "plot", "answers", "--brief", "--preset", "slide", "-o", filepath.Join(dir, "plotted.svg"))
@@ -91,7 +91,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 
 func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
 	t.Parallel()
-	archive := unpackArchive(t, "compare-stores-2.db.gz")
+	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
 	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
 	screen := screenOf(t, archive, "report", "run:"+runs)
 	expectMentions(t, screen, "Geometric means of 3 runs", "confidence intervals", "ZooKeeper writes 1.8× and", "shared 2 cores")

@@ -132,7 +132,7 @@ func TestTheDemoAnswersBeforeItBuildsTheOtherPlugins(t *testing.T) {
 func TestOnlyQueriesReadTheDemo(t *testing.T) {
 	t.Parallel()
 	s := newcomerShell(t, `exec "$REAL" "$@"`)
-	orFatal(t, os.Symlink(unpackArchive(t, "nights.db.gz"), filepath.Join(s.dir, demoLink)))
+	orFatal(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, demoLink)))
 	for line, want := range map[string]int{
 		"benchctl history":                           exitDone,
 		"benchctl history --fail-on 'p99>+90%'":      exitArchive,

@@ -27,9 +27,8 @@ func unpackArchive(t testing.TB, name string) string {
 	return file
 }
 
-// bothSuites returns an archive of a comparison and a sizing, from release 0.10.0. It is pruned, and the
-// thread_seconds of the sizing are summed over its threads.
+// bothSuites returns an archive of a comparison and a sizing, from release 0.10.0.
 func bothSuites(t *testing.T) string {
 	t.Helper()
-	return unpackArchive(t, "review.db.gz")
+	return unpackArchive(t, "archives/both-suites-5.db.gz")
 }

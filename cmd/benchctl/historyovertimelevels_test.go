@@ -9,6 +9,6 @@ import (
 func TestTheTableAndTheListGiveAChangeOneSize(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	out := string(archiveOutput(t, unpackArchive(t, "nights.db.gz"), "history", "--notes"))
+	out := string(archiveOutput(t, unpackArchive(t, "archives/invented-nights.db.gz"), "history", "--notes"))
 	expectMentions(t, out, "set rose by 43 %", "+43 % *", "p99 of set rose 43 %", "12 results (1 Mar to 12 Mar 2026)")
 }

@@ -14,7 +14,7 @@ import (
 func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := unpackArchive(t, "weeks.db.gz")
+	file := unpackArchive(t, "archives/invented-weeks.db.gz")
 	dir := t.TempDir()
 	read := func(name string) []byte {
 		t.Helper()

@@ -25,7 +25,7 @@ func TestANightlyJobContinuesAfterAnUpgrade(t *testing.T) {
 				needSeccomp(t)
 			}
 			s := historyShell(t)
-			s.env = append(s.env, "BENCHCTL_ARCHIVE="+unpackArchive(t, "nights-2021348d.db.gz"))
+			s.env = append(s.env, "BENCHCTL_ARCHIVE="+unpackArchive(t, "archives/nightly-jobs-2021348d.db.gz"))
 			gate := "benchctl history --fail-on 'throughput<-90%' workload:" + c.workload
 			// adviceAfter ignores the exit code, which depends on this machine.
 			adviceAfter := func(nights int) []string {

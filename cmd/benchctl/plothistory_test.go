@@ -18,7 +18,7 @@ import (
 func TestHistoryChartHasTheMarksOfTheTables(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "weeks.db.gz")
+	archive := unpackArchive(t, "archives/invented-weeks.db.gz")
 	file, again := filepath.Join(t.TempDir(), "first.svg"), filepath.Join(t.TempDir(), "again.svg")
 	archiveOutput(t, archive, "plot", "history", "-o", file)
 	archiveOutput(t, archive, "plot", "--from", file, "-o", again)

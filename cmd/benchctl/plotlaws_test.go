@@ -29,13 +29,13 @@ const clientGroup = "members"
 const everySelection = "answers boxplot history latency threads throughput "
 
 var chartedArchives = []chartedArchive{
-	{"comparison", "review.db.gz", "experiment:1", everySelection + "cdf cost grid replication sweep tradeoff verdict"},
-	{"one store", "review.db.gz", "experiment:1 store:etcd nodes:3", everySelection + "cdf cost sweep tradeoff verdict"},
-	{"matrix", "readme.db.gz", "", everySelection + "cdf grid hardware replication verdict"},
-	{"one run", "samples.db.gz", "run:4", everySelection + "cdf cost fairness heatmap timeline"},
+	{"comparison", "archives/both-suites-5.db.gz", "experiment:1", everySelection + "cdf cost grid replication sweep tradeoff verdict"},
+	{"one store", "archives/both-suites-5.db.gz", "experiment:1 store:etcd nodes:3", everySelection + "cdf cost sweep tradeoff verdict"},
+	{"matrix", "archives/fsync-matrix.db.gz", "", everySelection + "cdf grid hardware replication verdict"},
+	{"one run", "archives/compare-stores-1-samples.db.gz", "run:4", everySelection + "cdf cost fairness heatmap timeline"},
 	{"fault", "compat/2ea75c2/archive.db", "run:7", everySelection + "cdf heatmap outage recovery stability timeline"},
-	{"sizing", "sizing.db.gz", "", everySelection + "cdf cost failover headroom outage recovery replication sweep target tradeoff verdict"},
-	{"weeks", "weeks.db.gz", "", everySelection + "grid replication sweep tradeoff verdict"},
+	{"sizing", "archives/sizing-1.db.gz", "", everySelection + "cdf cost failover headroom outage recovery replication sweep target tradeoff verdict"},
+	{"weeks", "archives/invented-weeks.db.gz", "", everySelection + "grid replication sweep tradeoff verdict"},
 }
 
 func svgOf(t *testing.T, f chart.Figure, theme chart.Theme) []byte {
@@ -153,9 +153,9 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for archive, setups := range map[string]map[string]int{
-		"review.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12,
+		"archives/both-suites-5.db.gz": {"answers": 14, "boxplot": 14, "cdf": 14, "cost": 6, "latency": 12,
 			"replication": 8, "sweep": 12, "threads": 12, "throughput": 14, "tradeoff": 12},
-		"readme.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12,
+		"archives/fsync-matrix.db.gz": {"answers": 36, "boxplot": 36, "cdf": 36, "hardware": 9, "latency": 12,
 			"replication": 12, "threads": 12, "throughput": 36},
 	} {
 		t.Run(archive, func(t *testing.T) {
@@ -186,7 +186,7 @@ func TestLawAFileHoldsEverySetup(t *testing.T) {
 func TestLawASlideHoldsEverySetup(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for _, archive := range []string{"review.db.gz", "readme.db.gz"} {
+	for _, archive := range []string{"archives/both-suites-5.db.gz", "archives/fsync-matrix.db.gz"} {
 		file := unpackArchive(t, archive)
 		for _, kind := range []string{"answers", "boxplot", "throughput", "latency", "replication", "threads"} {
 			whole := filepath.Join(t.TempDir(), "whole.svg")
@@ -212,10 +212,10 @@ func TestBriefNarrowsAChartAndKeepsItsForm(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ archive, selection, kind, other string }{
-		{"readme.db.gz", "", "grid", "1 node"},
-		{"readme.db.gz", "threads:16", "sweep", "1 node"},
-		{"sizing.db.gz", "", "target", "5 nodes"},
-		{"sizing.db.gz", "", "headroom", "5 nodes"},
+		{"archives/fsync-matrix.db.gz", "", "grid", "1 node"},
+		{"archives/fsync-matrix.db.gz", "threads:16", "sweep", "1 node"},
+		{"archives/sizing-1.db.gz", "", "target", "5 nodes"},
+		{"archives/sizing-1.db.gz", "", "headroom", "5 nodes"},
 	} {
 		kind, _ := kinds.Find(c.kind)
 		figures := drawnCharts(t, unpackArchive(t, c.archive), c.selection, kind)
@@ -264,9 +264,9 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 	band := regexp.MustCompile(`<[^>]*opacity[^>]*>`)
 	colour := regexp.MustCompile(`#[0-9a-f]{6}`)
 	for _, c := range []struct{ archive, selection, stores string }{
-		{"review.db.gz", "", "etcd,ZooKeeper"},
-		{"readme.db.gz", "", "etcd,raftembed,ZooKeeper"},
-		{"weeks.db.gz", "", "alpha,beta"},
+		{"archives/both-suites-5.db.gz", "", "etcd,ZooKeeper"},
+		{"archives/fsync-matrix.db.gz", "", "etcd,raftembed,ZooKeeper"},
+		{"archives/invented-weeks.db.gz", "", "alpha,beta"},
 		{"compat/5cb01816/archive.db", "experiment:6", "etcd 3.4.23,etcd 3.7.4"},
 	} {
 		t.Run(c.archive, func(t *testing.T) {
@@ -308,10 +308,10 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 		where id = (select max(id) from runs where experiment = 9);
 		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
 	for _, c := range []struct{ name, archive, change, selection, slides string }{
-		{"both suites", "review.db.gz", "", "", "review features target headroom failover stores replication threads latency"},
+		{"both suites", "archives/both-suites-5.db.gz", "", "", "review features target headroom failover stores replication threads latency"},
 		{"a violation", "compat/5cb01816/archive.db", violation, "experiment:9,10", "review stores latency target"},
 		{"a warning", "compat/5cb01816/archive.db", "", "experiment:6", "review stores latency"},
-		{"weeks", "weeks.db.gz", "", "", "over-time stores"},
+		{"weeks", "archives/invented-weeks.db.gz", "", "", "over-time stores"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()

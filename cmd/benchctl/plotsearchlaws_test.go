@@ -77,7 +77,7 @@ func TestChartsOfSearchesDrawNoSecondConclusion(t *testing.T) {
 	t.Parallel()
 	const released = "compat/fe603a43/archive.db"
 	for name, test := range map[string]struct{ archive, search, step string }{
-		"a sizing that passed":            {"sizing.db.gz", "nodes:3", "phase:load"},
+		"a sizing that passed":            {"archives/sizing-1.db.gz", "nodes:3", "phase:load"},
 		"a capacity search":               {released, "experiment:4", "param.need:1,2"},
 		"a search that reached its limit": {released, "experiment:14", "param.keys:20"},
 	} {

@@ -86,7 +86,7 @@ func checkPictures(t *testing.T, archive, selection string, stores []string) {
 func TestLawAChartDrawsTheStoresAndSetupsOfItsTitle(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(t, "archives/both-suites-4-repeated.db.gz")
 	for _, selection := range []string{"experiment:2", "experiment:3", "workload:put-then-get"} {
 		checkPictures(t, archive, selection, []string{"etcd", "zookeeper"})
 	}
@@ -96,7 +96,7 @@ func TestEachVersionHasAShadeOfItsStore(t *testing.T) {
 	t.Parallel()
 	answers, _ := kinds.Find("answers")
 	var shades []float64
-	figures := drawnCharts(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "experiment:1,2 nodes:3 threads:64", answers)
+	figures := drawnCharts(t, unpackArchive(t, "archives/both-suites-4-repeated.db.gz"), "experiment:1,2 nodes:3 threads:64", answers)
 	for _, s := range figures["answers"].Series {
 		if s.Store == "etcd" {
 			shades = append(shades, s.Shade)

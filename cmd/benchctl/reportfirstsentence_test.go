@@ -53,8 +53,8 @@ func TestRecordedAnswersBeginWithAShortSentence(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archives := map[string]string{}
-	for _, name := range []string{"compare-stores-2", "review", "etcd-zookeeper", "readme", "samples", "sizing"} {
-		archives[name] = unpackArchive(t, name+".db.gz")
+	for _, name := range []string{"compare-stores-2", "both-suites-5", "both-suites-4-repeated", "fsync-matrix", "compare-stores-1-samples", "sizing-1"} {
+		archives[name] = unpackArchive(t, "archives/"+name+".db.gz")
 	}
 	for _, release := range []string{"ebc548c9", "5cb01816"} {
 		archives[release] = releaseArchive(t, release)

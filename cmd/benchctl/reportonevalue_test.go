@@ -43,10 +43,10 @@ func TestLawSQLAndJSONAgreeOnEveryResult(t *testing.T) {
 		archive, change string
 		geometric       bool
 	}{
-		"paired, with a budget": {"compare-stores-2.db.gz", "", true},
-		"only paired":           {"compare-stores-2.db.gz", withoutBudget, true},
-		"only a budget":         {"compare-stores-2.db.gz", withoutPairing, true},
-		"neither":               {"compare-stores-2.db.gz", withoutBudget + withoutPairing, false},
+		"paired, with a budget": {"archives/compare-stores-2.db.gz", "", true},
+		"only paired":           {"archives/compare-stores-2.db.gz", withoutBudget, true},
+		"only a budget":         {"archives/compare-stores-2.db.gz", withoutPairing, true},
+		"neither":               {"archives/compare-stores-2.db.gz", withoutBudget + withoutPairing, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			archive := unpackArchive(t, c.archive)
@@ -99,7 +99,7 @@ const (
 func TestLawOneResultHasOneValueInEveryView(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "compare-stores-2.db.gz")
+	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
 	dir := t.TempDir()
 	archiveOutput(t, archive, "report", "-o", dir)
 	views := map[string]string{

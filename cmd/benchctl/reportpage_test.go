@@ -357,7 +357,7 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	})
 	t.Run("first screen of a laptop", func(t *testing.T) {
 		dir := t.TempDir()
-		archiveOutput(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "2,3", "-o", dir)
+		archiveOutput(t, unpackArchive(t, "archives/both-suites-4-repeated.db.gz"), "report", "2,3", "-o", dir)
 		open(t, "laptop", "file://"+filepath.Join(dir, "index.html"))
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 720)))
 		expectOnFirstScreen(ctx, t, ".finding", ".scorecard tbody:first-of-type")

@@ -58,7 +58,7 @@ func TestBundledDriversDeclareTheirFeatures(t *testing.T) {
 func TestTheReviewDescribesTheStoresOfAnOldArchive(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "etcd-zookeeper.db.gz")
+	archive := unpackArchive(t, "archives/both-suites-4-repeated.db.gz")
 	expect := func(r *comparison.Review, rows map[string]string) {
 		t.Helper()
 		for name, want := range rows {

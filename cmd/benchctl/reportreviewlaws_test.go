@@ -343,7 +343,7 @@ func TestASizeThatWasNotJudgedHidesNoMiss(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	var output bytes.Buffer
-	args := []string{"report", "--require", "p99<5ms", "--archive", unpackArchive(t, "etcd-zookeeper.db.gz")}
+	args := []string{"report", "--require", "p99<5ms", "--archive", unpackArchive(t, "archives/both-suites-4-repeated.db.gz")}
 	code := run(t.Context(), environment{args: args, stdout: &output, stderr: &output, getenv: func(string) string { return "" }})
 	if code == exitDone || !regexp.MustCompile(`meets p99 < 5 ms +no, on 3 nodes +no, on 3 nodes`).Match(output.Bytes()) {
 		t.Errorf("exit code %d:\n%s", code, &output)

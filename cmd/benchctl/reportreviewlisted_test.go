@@ -35,7 +35,7 @@ func TestAReportAnswersForEveryListedExperiment(t *testing.T) {
 	} {
 		expectMentions(t, string(archiveOutput(t, archive, "report", listed)), stores...)
 	}
-	withSharing := readOverTime(t, unpackArchive(t, "etcd-zookeeper.db.gz"), "report", "1,2").Workloads[0].Summary
+	withSharing := readOverTime(t, unpackArchive(t, "archives/both-suites-4-repeated.db.gz"), "report", "1,2").Workloads[0].Summary
 	if len(withSharing.Setups) == 0 || withSharing.Matrix == nil {
 		t.Errorf("with shared connections, no setup is ranked: %s", withSharing.Headline)
 	}

@@ -99,7 +99,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	archive := unpackArchive(t, "readme.db.gz")
+	archive := unpackArchive(t, "archives/fsync-matrix.db.gz")
 	dir := t.TempDir()
 	changeArchive(t, archive, "update runs set store = store || '/production-cluster-in-eu-west' where store = 'etcd'")
 	if deckOf(t, dir, archive)["latency-part2"] == nil {
@@ -108,7 +108,7 @@ func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	if deckOf(t, dir, archive, "op:set")["latency-part2"] != nil {
 		t.Error("the page of an earlier report is left")
 	}
-	if deckOf(t, dir, unpackArchive(t, "sizing.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
+	if deckOf(t, dir, unpackArchive(t, "archives/sizing-1.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
 		t.Error("a slide of another kind of experiment is left")
 	}
 }

@@ -102,7 +102,7 @@ func TestNodeCPUOfModelledStores(t *testing.T) {
 func TestNodeCPUOfEarlierRuns(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	from, err := archive.OpenReadOnly(t.Context(), unpackArchive(t, "etcd-zookeeper.db.gz"))
+	from, err := archive.OpenReadOnly(t.Context(), unpackArchive(t, "archives/both-suites-4-repeated.db.gz"))
 	orFatal(t, err)
 	defer from.Close()
 	for experiment, derived := range map[int64]bool{2: false, 3: true} { // 2 is paired

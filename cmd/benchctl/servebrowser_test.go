@@ -39,8 +39,8 @@ func TestListsOfAUsedArchiveFitTheScreen(t *testing.T) {
 func TestTheFirstPageInABrowser(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
-	for _, name := range []string{"review", "weeks"} { // the slides of twelve weeks load afterwards
-		address := served(t, unpackArchive(t, name+".db.gz"))
+	for _, name := range []string{"both-suites-5", "invented-weeks"} { // the slides of twelve weeks load afterwards
+		address := served(t, unpackArchive(t, "archives/"+name+".db.gz"))
 		for _, width := range []int64{360, 1280} {
 			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), chromedp.Navigate(address)))
 			eventually(t, "the slides", func() bool { return evaluated[bool](ctx, t, `!!document.querySelector(".deck svg")`) })

@@ -26,11 +26,11 @@ func TestLawThePrintedCommandDrawsThePagesChart(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for _, c := range []struct{ name, archive, query, with, without string }{
-		{"comparison", "review.db.gz", "option.connections=0", "answers threads replication latency over-time", "target heatmap"},
-		{"one store", "review.db.gz", "store=etcd&nodes=3&option.connections=0&metric=p99", "threads", "replication"},
-		{"sizing", "review.db.gz", "experiment=2&nodes=3", "target headroom failover", "threads"},
-		{"imported", "weeks.db.gz", "nodes=3&experiment=12&select=threads:1+OR+threads:64", "over-time", "cdf timeline"},
-		{"one run", "samples.db.gz", "select=run:4", "timeline heatmap", "threads replication verdict"},
+		{"comparison", "archives/both-suites-5.db.gz", "option.connections=0", "answers threads replication latency over-time", "target heatmap"},
+		{"one store", "archives/both-suites-5.db.gz", "store=etcd&nodes=3&option.connections=0&metric=p99", "threads", "replication"},
+		{"sizing", "archives/both-suites-5.db.gz", "experiment=2&nodes=3", "target headroom failover", "threads"},
+		{"imported", "archives/invented-weeks.db.gz", "nodes=3&experiment=12&select=threads:1+OR+threads:64", "over-time", "cdf timeline"},
+		{"one run", "archives/compare-stores-1-samples.db.gz", "select=run:4", "timeline heatmap", "threads replication verdict"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			t.Parallel()
@@ -50,7 +50,7 @@ func TestLawThePrintedCommandDrawsThePagesChart(t *testing.T) {
 	}
 	t.Run("released parameters", func(t *testing.T) {
 		t.Parallel()
-		file := unpackArchive(t, "review.db.gz")
+		file := unpackArchive(t, "archives/both-suites-5.db.gz")
 		address := served(t, file)
 		for _, page := range []string{
 			"threads",
@@ -110,8 +110,8 @@ func expectSameChart(t *testing.T, file, address, path string) {
 
 // BenchmarkFilterClick unticks a store in archives with 2 and with 100 experiments, in turns.
 func BenchmarkFilterClick(b *testing.B) {
-	large := unpackArchive(b, "review.db.gz")
-	small := unpackArchive(b, "review.db.gz")
+	large := unpackArchive(b, "archives/both-suites-5.db.gz")
+	small := unpackArchive(b, "archives/both-suites-5.db.gz")
 	work := twoStores()
 	work.nodes = []int{1, 3}
 	work.threads = []int{1, 2, 4}

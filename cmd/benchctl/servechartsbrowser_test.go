@@ -17,7 +17,7 @@ import (
 func TestAChartByClicking(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
-	for kind, archive := range map[string]string{"threads": "review.db.gz", "over-time": "weeks.db.gz"} {
+	for kind, archive := range map[string]string{"threads": "archives/both-suites-5.db.gz", "over-time": "archives/invented-weeks.db.gz"} {
 		dir := t.TempDir()
 		allowDownloads := chromedp.Func(func(ctx context.Context, t *chromedp.Target) error {
 			params := cdpbrowser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir}
@@ -59,7 +59,7 @@ func TestAChartByClicking(t *testing.T) {
 func TestFiltersFitTheScreen(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
-	address := served(t, unpackArchive(t, "review.db.gz"))
+	address := served(t, unpackArchive(t, "archives/both-suites-5.db.gz"))
 	for i, page := range []string{"charts/threads?experiment=1&option.connections=0", "charts?filter=store", "runs?experiment=1&nodes=1"} {
 		for width, scheme := range map[int64]string{1280: "light", 360: "dark"} {
 			orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(width, 770), media("", scheme), chromedp.Navigate(address+page)))

@@ -35,7 +35,7 @@ func TestTheWebUIHasTheDeckOfTheReport(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
-	for _, name := range []string{"review.db.gz", "weeks.db.gz"} {
+	for _, name := range []string{"archives/both-suites-5.db.gz", "archives/invented-weeks.db.gz"} {
 		file := unpackArchive(t, name)
 		dir := t.TempDir()
 		screenOf(t, file, "report", "-o", dir)
@@ -89,7 +89,7 @@ func TestAViolationPrecedesTheSlides(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
-	for _, name := range []string{"review.db.gz", "readme.db.gz"} { // with and without a review
+	for _, name := range []string{"archives/both-suites-5.db.gz", "archives/fsync-matrix.db.gz"} { // with and without a review
 		s := historyShell(t)
 		file := filepath.Join(s.dir, "benchctl.db")
 		orFatal(t, os.Rename(unpackArchive(t, name), file))
@@ -136,7 +136,7 @@ func TestAListHasOneShortFindingOfAComparison(t *testing.T) {
 func BenchmarkFirstPage(b *testing.B) {
 	bin, err := built()
 	orFatal(b, err)
-	file := unpackArchive(b, "review.db.gz")
+	file := unpackArchive(b, "archives/both-suites-5.db.gz")
 	into, err := archive.Open(b.Context(), file)
 	orFatal(b, err)
 	for range 98 {

@@ -256,7 +256,7 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 func TestQualifiersOfARealComparison(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	file := unpackArchive(t, "compare-stores-2.db.gz")
+	file := unpackArchive(t, "archives/compare-stores-2.db.gz")
 	const generator = "load generator explains most of ZooKeeper's lead over etcd for reads"
 	for selection, want := range map[string]bool{"nodes:1,3": false, "nodes:1": false, "threads:1,4,16": true, "threads:1": true} {
 		screen := strings.Join(strings.Fields(string(archiveOutput(t, file, "report", selection))), " ")

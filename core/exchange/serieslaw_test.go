@@ -129,7 +129,7 @@ func TestLawSeededSeriesLookDifferent(t *testing.T) {
 func TestLawRecordedSeriesLookDifferent(t *testing.T) {
 	testenv.Slow(t)
 	const testdata = "../../cmd/benchctl/testdata/"
-	packed, _ := filepath.Glob(testdata + "*.db.gz")
+	packed, _ := filepath.Glob(testdata + "archives/*.db.gz")
 	released, _ := filepath.Glob(testdata + "compat/*/archive.db")
 	if len(packed) == 0 || len(released) == 0 {
 		t.Fatal("the recorded archives are missing")

@@ -202,7 +202,7 @@ func TestRecoveryDrawsADistributionOnlyOfManyFaults(t *testing.T) {
 }
 
 func TestFailoverHasAPanelForEachLibrary(t *testing.T) {
-	o := openArchive(t, "manual.db.gz")
+	o := openArchive(t, "archives/both-suites-5-adapters.db.gz")
 	c, err := comparison.Experiment(o.Context(), o.archive, 2, NeedsOf(All...))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))

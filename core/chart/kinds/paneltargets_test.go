@@ -29,7 +29,7 @@ func (o sqlOracle) withTarget(target string) *comparison.Workload {
 
 func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 	testenv.Slow(t)
-	o := openArchive(t, "readme.db.gz")
+	o := openArchive(t, "archives/fsync-matrix.db.gz")
 	for _, c := range []struct {
 		target, primary, axis string
 		limit                 float64
@@ -71,7 +71,7 @@ func TestEveryPanelOfATargetsMetricDrawsIt(t *testing.T) {
 
 func TestAScopedTargetLeadsOnlyItsOperation(t *testing.T) {
 	testenv.Slow(t)
-	o := openArchive(t, "readme.db.gz")
+	o := openArchive(t, "archives/fsync-matrix.db.gz")
 	l := o.withTarget("set:p99<20ms")
 	for _, r := range l.Summarize().Ranking {
 		if r.Op != "set" {

@@ -98,7 +98,7 @@ func TestLawAChartAgreesWithItsSlide(t *testing.T) {
 
 func TestOnSharedCoresCPUTimeLeadsReplication(t *testing.T) {
 	testenv.Slow(t)
-	o := openArchive(t, "review.db.gz")
+	o := openArchive(t, "archives/both-suites-5.db.gz")
 	for _, selected := range []string{"experiment = 1", "experiment = 1 and store = 'etcd' and threads = 1"} {
 		o.selected = selected
 		full := o.draw("replication", "runs")
@@ -158,7 +158,7 @@ func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
 }
 
 func TestTheBarsOfOneSetupShareTheirScale(t *testing.T) {
-	o := openArchive(t, "review.db.gz")
+	o := openArchive(t, "archives/both-suites-5.db.gz")
 	o.selected = "id = 1"
 	f := o.draw("throughput", "runs")
 	values := f.Estimates()

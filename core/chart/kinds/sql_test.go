@@ -260,7 +260,7 @@ var alongLines = map[string]string{"replication": "same threads", "threads": "sa
 
 func TestSlidesAgreeWithSQL(t *testing.T) {
 	testenv.Slow(t)
-	o := openArchive(t, "readme.db.gz")
+	o := openArchive(t, "archives/fsync-matrix.db.gz")
 	o.selected = "true"
 	for _, slide := range Slides() {
 		f := o.drawWith(slide.Name, "kept", slide.Options)
@@ -280,7 +280,7 @@ func TestSlidesAgreeWithSQL(t *testing.T) {
 func TestChartsAgreeWithSQL(t *testing.T) {
 	testenv.Slow(t)
 	const all, native = "true", "emulated = '0s'"
-	readme := openArchive(t, "readme.db.gz")
+	readme := openArchive(t, "archives/fsync-matrix.db.gz")
 	covered := map[string]bool{}
 	for _, c := range []struct{ kind, runs, x, y string }{
 		{"answers", native, "", ""},

@@ -12,7 +12,7 @@ import (
 )
 
 // sizingArchive holds a measured sizing experiment, without its samples.
-const sizingArchive = "sizing.db.gz"
+const sizingArchive = "archives/sizing-1.db.gz"
 
 // sizingFigures returns the charts of the archive's first experiment, by kind.
 func sizingFigures(o sqlOracle) map[string]chart.Figure {

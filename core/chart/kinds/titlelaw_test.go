@@ -309,7 +309,7 @@ func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
 
 func TestALongSetupIsShortenedToKeepTheClaim(t *testing.T) {
 	testenv.Slow(t)
-	o := openArchive(t, "review.db.gz")
+	o := openArchive(t, "archives/both-suites-5.db.gz")
 	o.selected = "experiment = 1"
 	got := o.draw("cdf", "runs").Title
 	if !strings.HasPrefix(got, "On 3 nodes with 64 connections, ZooKeeper has the lower p99") {

@@ -69,7 +69,7 @@ func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
 }
 
 func TestCostStatesTheHeapOfAJVM(t *testing.T) {
-	o := openArchive(t, "review.db.gz")
+	o := openArchive(t, "archives/both-suites-5.db.gz")
 	for store, want := range map[string]bool{"zookeeper": true, "etcd": false} {
 		o.selected = "experiment = 1 and store = '" + store + "'"
 		subtitle := o.draw("cost", "runs").Subtitle
@@ -80,7 +80,7 @@ func TestCostStatesTheHeapOfAJVM(t *testing.T) {
 }
 
 func TestAStoreThatNeverLeadsIsNotMissing(t *testing.T) {
-	o := openArchive(t, "review.db.gz")
+	o := openArchive(t, "archives/both-suites-5.db.gz")
 	o.selected = "experiment = 1"
 	f := o.drawWith("verdict", "runs", Options{Brief: true})
 	if len(f.Missing) > 0 || len(f.Estimates()) == 0 {
