@@ -8,12 +8,12 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/host/ssh/sshtest"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 func TestEveryKindSurvivesALostHost(t *testing.T) {
 	t.Parallel()
-	for _, k := range experimentkind.All {
+	for _, k := range kind.All {
 		t.Run(k.Noun, func(t *testing.T) {
 			t.Parallel()
 			server := sshtest.Servers(t, 1)[0]

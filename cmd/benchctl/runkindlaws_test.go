@@ -20,7 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -32,20 +32,20 @@ const (
 )
 
 // kindExamples holds the fields of a small experiment of each kind.
-var kindExamples = map[*experimentkind.Kind]string{
-	experimentkind.Plain:            exampleStores + "repeat: 4, workloads: [creates.yaml]",
-	experimentkind.UntilDecided:     exampleStores + "repeat: 8, until_decided: 5%, workloads: [creates.yaml]",
-	experimentkind.Headline:         exampleStores + "repeat: 7, budget: 1h, workloads: [creates.yaml]",
-	experimentkind.Scorecard:        exampleStores + "repeat: 2, scorecard: true, workloads: [creates.yaml, large.yaml]",
-	experimentkind.DecidedScorecard: exampleStores + "repeat: 8, scorecard: true, until_decided: 5%, workloads: [creates.yaml, large.yaml]",
-	experimentkind.Gate:             exampleGate + "repeat: 6",
-	experimentkind.AdaptiveGate:     exampleGate + "repeat: 7, budget: 1h",
-	experimentkind.Capacity:         exampleStores + "require: [" + exampleTarget + "], workloads: [{workload: creates.yaml, params: {ops: [10, 20, 40]}, raise: ops}]",
-	experimentkind.Sizing:           exampleStores + "require: [" + exampleTarget + "], sizing: [1, 2], workloads: [paced.yaml]",
+var kindExamples = map[*kind.Kind]string{
+	kind.Plain:            exampleStores + "repeat: 4, workloads: [creates.yaml]",
+	kind.UntilDecided:     exampleStores + "repeat: 8, until_decided: 5%, workloads: [creates.yaml]",
+	kind.Headline:         exampleStores + "repeat: 7, budget: 1h, workloads: [creates.yaml]",
+	kind.Scorecard:        exampleStores + "repeat: 2, scorecard: true, workloads: [creates.yaml, large.yaml]",
+	kind.DecidedScorecard: exampleStores + "repeat: 8, scorecard: true, until_decided: 5%, workloads: [creates.yaml, large.yaml]",
+	kind.Gate:             exampleGate + "repeat: 6",
+	kind.AdaptiveGate:     exampleGate + "repeat: 7, budget: 1h",
+	kind.Capacity:         exampleStores + "require: [" + exampleTarget + "], workloads: [{workload: creates.yaml, params: {ops: [10, 20, 40]}, raise: ops}]",
+	kind.Sizing:           exampleStores + "require: [" + exampleTarget + "], sizing: [1, 2], workloads: [paced.yaml]",
 }
 
 func TestEveryKindHasAnExample(t *testing.T) {
-	for _, k := range experimentkind.All {
+	for _, k := range kind.All {
 		g := exampleDir(t, k)
 		spec, err := experiment.ParseFile("example.yaml", []byte(g.read("example.yaml")), func(name string) (*workload.Definition, error) {
 			return workload.Parse(name, []byte(g.read(name)))
@@ -56,7 +56,7 @@ func TestEveryKindHasAnExample(t *testing.T) {
 	}
 }
 
-func exampleDir(t *testing.T, k *experimentkind.Kind) gateDir {
+func exampleDir(t *testing.T, k *kind.Kind) gateDir {
 	g := newGateDir(t, map[string]string{"example.yaml": "{" + kindExamples[k] + "}"})
 	orFatal(t, os.CopyFS(g.dir, os.DirFS("testdata/kinds")))
 	return g
@@ -73,7 +73,7 @@ func (g gateDir) ended(args ...string) *started {
 // measuredExample is the example of a kind, as experiment 1 of its own archive.
 type measuredExample struct {
 	gateDir
-	kind *experimentkind.Kind
+	kind *kind.Kind
 	run  *started // the command that finished it
 }
 
@@ -87,7 +87,7 @@ func TestLawsOfKinds(t *testing.T) {
 		"steps stay inside": measuredExample.checkStepsStayInside,
 		"other targets":     measuredExample.checkOtherTargets,
 	}
-	for _, k := range experimentkind.All {
+	for _, k := range kind.All {
 		t.Run(k.Noun, func(t *testing.T) {
 			t.Parallel()
 			g := exampleDir(t, k)
@@ -179,7 +179,7 @@ func states(text, sentence string) bool {
 
 func (m measuredExample) checkOneConclusion() {
 	compare := []string{"compare", "--by", "store"}
-	if m.kind.Fields&experimentkind.HasFailOn != 0 {
+	if m.kind.Fields&kind.HasFailOn != 0 {
 		compare = []string{"compare", "--by", results.SetupKey, "--vs", "slow"}
 	}
 	want := m.reported("report")
@@ -196,7 +196,7 @@ func (m measuredExample) checkOneConclusion() {
 		"experiments": fmt.Sprint(m.listed().Findings),
 		"the page":    m.experimentPage(),
 	}
-	if m.kind.Fields&experimentkind.HasScorecard != 0 { // its text has only the scorecard
+	if m.kind.Fields&kind.HasScorecard != 0 { // its text has only the scorecard
 		views["run"] = m.benchctl(exitDone, "run", "--resume", "1", "--json")
 	}
 	for name, text := range views {
@@ -338,7 +338,7 @@ func (m measuredExample) checkOtherTargets() {
 func TestSizingChartHasTheNamedStores(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	g := exampleDir(t, experimentkind.Sizing)
+	g := exampleDir(t, kind.Sizing)
 	g.ended("run", "example.yaml", "--repeat", "1")
 	g.ended("run", "example.yaml", "--repeat", "1", "--store", "memory")
 	g.benchctl(exitDone, "run", "large.yaml", "--store", "memory", "--nodes", "1", "--threads", "1")

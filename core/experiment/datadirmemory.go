@@ -5,7 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // A generous model of a node's files, which keep every write.
@@ -30,7 +30,7 @@ func (p *Plan) memoryDataDir() string {
 
 // memoryDataBytes returns the space that the largest cluster needs in memory, or 0 if the data belongs on a disk.
 func (p *Plan) memoryDataBytes() (need float64) {
-	if p.Kind() != experimentkind.Sizing || p.DataDir != "" || p.KeepData {
+	if p.Kind() != kind.Sizing || p.DataDir != "" || p.KeepData {
 		return 0
 	}
 	for _, run := range p.Runs {

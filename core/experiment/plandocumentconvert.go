@@ -1,8 +1,8 @@
 package experiment
 
 import (
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // The exported types of this package cannot be aliases of internal types, so they are converted
@@ -26,7 +26,7 @@ func planFromDocument(d *experimentplan.Plan) *Plan {
 }
 
 // Kind returns the kind of the experiment. Its type is internal to benchctl.
-func (t Terms) Kind() *experimentkind.Kind { return t.toDesign().Kind() }
+func (t Terms) Kind() *kind.Kind { return t.toDesign().Kind() }
 
 func (t Terms) toDesign() experimentplan.Terms {
 	terms := experimentplan.Terms{

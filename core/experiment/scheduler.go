@@ -6,7 +6,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // scheduler chooses the runs of an experiment. The implementations
@@ -74,7 +74,7 @@ func (e *execution) newScheduler() (scheduler, error) {
 			return nil, errors.New("the plan runs until it is decided, but the executor has no decider: package runner supplies one")
 		}
 		return &sequentialScheduler{fixedScheduler: fixed}, nil
-	case k == experimentkind.Capacity:
+	case k == kind.Capacity:
 		steps, ok := e.executor.Scheduler.(StepScheduler)
 		if !ok {
 			return nil, errors.New("the plan is a capacity search, but the executor has no scheduler for it: package runner supplies one")

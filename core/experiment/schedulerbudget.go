@@ -7,8 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
@@ -22,7 +22,7 @@ type Scheduler interface {
 }
 
 // Adaptive reports whether the experiment is a gate with a time budget.
-func (t Terms) Adaptive() bool { return t.Kind() == experimentkind.AdaptiveGate }
+func (t Terms) Adaptive() bool { return t.Kind() == kind.AdaptiveGate }
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
 func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }

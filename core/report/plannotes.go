@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // planNotes describes the parts of the method that only the plans record.
@@ -30,7 +30,7 @@ func (r Review) planNotes() (notes []string) {
 		if plan.Suite != nil && len(plan.Suite.Adapted) > 0 {
 			add(fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
 		}
-		if plan.Kind() == experimentkind.Headline {
+		if plan.Kind() == kind.Headline {
 			goal := experimentplan.DescribeGoal(plan.Precision)
 			if plan.Precision > 0 && slices.ContainsFunc(plan.Runs, func(run experimentplan.Run) bool { return run.WarmUpFactor > 0 }) {
 				goal = experimentplan.DescribeGoal(0) + "; " + experimentplan.DescribeRefinement(plan.Precision, plan.Budget)

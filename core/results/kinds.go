@@ -6,7 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/execution/experimentkind"
+	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // rules is what a kind of experiment makes of its archived runs.
@@ -19,17 +19,17 @@ type rules struct {
 	remaining func(*Scheduler, context.Context, int64, []experiment.Run) ([]experiment.Run, error)
 }
 
-// rulesOf has a row for each of [experimentkind.All].
+// rulesOf has a row for each of [kind.All].
 func rulesOf(plan *experiment.Plan) rules {
-	return map[*experimentkind.Kind]rules{
-		experimentkind.Plain:            {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).allRuns},
-		experimentkind.UntilDecided:     {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).undecidedRuns},
-		experimentkind.Headline:         {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).headlineRuns},
-		experimentkind.Scorecard:        {(*Result).readScorecard, (*Result).judgeScorecard, (*Scheduler).allRuns},
-		experimentkind.DecidedScorecard: {(*Result).readScorecard, (*Result).judgeScorecard, (*Scheduler).undecidedRuns},
-		experimentkind.Gate:             {(*Result).readGate, (*Result).judgeGate, (*Scheduler).allRuns},
-		experimentkind.AdaptiveGate:     {(*Result).readGate, (*Result).judgeGate, (*Scheduler).gateRuns},
-		experimentkind.Capacity:         {(*Result).readCapacity, (*Result).judgeCapacity, (*Scheduler).capacityRuns},
-		experimentkind.Sizing:           {(*Result).readSizing, (*Result).judgeSizing, (*Scheduler).sizingRuns},
+	return map[*kind.Kind]rules{
+		kind.Plain:            {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).allRuns},
+		kind.UntilDecided:     {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).undecidedRuns},
+		kind.Headline:         {(*Result).readLatest, (*Result).judgeComparison, (*Scheduler).headlineRuns},
+		kind.Scorecard:        {(*Result).readScorecard, (*Result).judgeScorecard, (*Scheduler).allRuns},
+		kind.DecidedScorecard: {(*Result).readScorecard, (*Result).judgeScorecard, (*Scheduler).undecidedRuns},
+		kind.Gate:             {(*Result).readGate, (*Result).judgeGate, (*Scheduler).allRuns},
+		kind.AdaptiveGate:     {(*Result).readGate, (*Result).judgeGate, (*Scheduler).gateRuns},
+		kind.Capacity:         {(*Result).readCapacity, (*Result).judgeCapacity, (*Scheduler).capacityRuns},
+		kind.Sizing:           {(*Result).readSizing, (*Result).judgeSizing, (*Scheduler).sizingRuns},
 	}[plan.Kind()]
 }

@@ -1,6 +1,6 @@
-// Package experimentkind is the table of the kinds of experiment. Code that depends on the kind asks this table,
+// Package kind is the table of the kinds of experiment. Code that depends on the kind asks this table,
 // and does not inspect the plan. Package results gives each kind its conclusion and its remaining runs.
-package experimentkind
+package kind
 
 // Kind describes one kind of experiment.
 type Kind struct {

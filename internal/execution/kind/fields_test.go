@@ -1,4 +1,4 @@
-package experimentkind
+package kind
 
 import (
 	"slices"
