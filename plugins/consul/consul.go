@@ -48,8 +48,18 @@ func (consul) Info() driver.Info {
 		Summary: "Consul's key-value store, on agents in server mode",
 		Options: append([]driver.Option{
 			{Name: "binary", Type: driver.Program, Help: "Consul binary to deploy, as a path or a name on PATH; empty: consul"},
-			{Name: optionMultiplier, Type: driver.Int, Default: "1", Help: "Consul's raft_multiplier, 1 to 10: the election timeout in seconds; Consul recommends 1 for production and defaults to 5"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "20s", Help: "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this"},
+			{
+				Name:    optionMultiplier,
+				Type:    driver.Int,
+				Default: "1",
+				Help:    "Consul's raft_multiplier, 1 to 10: the election timeout in seconds; Consul recommends 1 for production and defaults to 5",
+			},
+			{
+				Name:    driver.OptionSessionTimeout,
+				Type:    driver.Duration,
+				Default: "20s",
+				Help:    "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this",
+			},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "PUT /v1/kv"},
@@ -74,7 +84,13 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		WatchCoalesces: true, LargestValue: valueWithin(largestRequest), LargestTransaction: maxSteps / 2,
 		Features: features,
 	}
-	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(8500), setup.CheckExternal(name), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	err := cmp.Or(
+		checkSchemes(setup),
+		setup.CheckEndpoints(8500),
+		setup.CheckExternal(name),
+		setup.CheckQuorum(name),
+		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
+	)
 	if err != nil {
 		return g, err
 	}
@@ -86,7 +102,8 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		return g, errors.New("consul.raft-multiplier should be at least 1 and at most 10")
 	}
 	if setup.Reads == driver.Sequential {
-		g.Notes = append(g.Notes, "the leader serves reads without confirming its leadership, so after a failover a session may briefly read older data than it has already seen")
+		g.Notes = append(g.Notes, "the leader serves reads without confirming its leadership, "+
+			"so after a failover a session may briefly read older data than it has already seen")
 	}
 	if setup.External {
 		err = inspect(ctx, setup, &g)

@@ -139,7 +139,8 @@ func unknown(g *driver.Guarantees, why error) {
 func (s *store) CheckAccess(ctx context.Context) error {
 	a, err := s.once(ctx, http.MethodPut, s.probePath()+"?cas=1")
 	if a.status == http.StatusForbidden {
-		return fmt.Errorf("the token of consul.credentials may not write below %s: it needs key_prefix %q { policy = \"write\" }", s.setup.Root(), s.setup.Root()[1:]+"/")
+		return fmt.Errorf("the token of consul.credentials may not write below %s: it needs key_prefix %q { policy = \"write\" }",
+			s.setup.Root(), s.setup.Root()[1:]+"/")
 	}
 	if err == nil && a.status != http.StatusOK {
 		return a

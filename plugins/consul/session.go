@@ -29,7 +29,12 @@ type session struct {
 }
 
 func newSession(s *store, number int) *session {
-	opened := &session{store: s, connection: connection{store: s, number: number, notifies: true}, waits: connection{store: s, number: number}, sequences: map[string]uint64{}}
+	opened := &session{
+		store:      s,
+		connection: connection{store: s, number: number, notifies: true},
+		waits:      connection{store: s, number: number},
+		sequences:  map[string]uint64{},
+	}
 	opened.guard = driver.NewGuard(s.setup.Timeout, opened.connection.abort)
 	opened.lease.session = opened
 	opened.lifetime, opened.leave = context.WithCancel(context.Background())

@@ -102,7 +102,12 @@ func (c cleaner) revoke(ctx context.Context, record []byte) error {
 
 // cleanRequest sends a request with a timeout that allows for a busy server. It waits for a
 // connection, because a fault may just have restarted the server.
-func cleanRequest[Request, Response any](ctx context.Context, s *store, send func(context.Context, Request, ...grpc.CallOption) (Response, error), request Request) (Response, error) {
+func cleanRequest[Request, Response any](
+	ctx context.Context,
+	s *store,
+	send func(context.Context, Request, ...grpc.CallOption) (Response, error),
+	request Request,
+) (Response, error) {
 	ctx, cancel := context.WithTimeout(ctx, max(s.setup.Timeout, driver.AskWithin))
 	defer cancel()
 	response, err := send(ctx, request, grpc.WaitForReady(true))

@@ -40,13 +40,15 @@ func simplify(err error) error {
 	case errors.Is(known, rpctypes.ErrUserEmpty):
 		return driver.Refused(errors.New("the server requires a user and password: see the option etcd.credentials"))
 	case errors.Is(known, rpctypes.ErrNoSpace):
-		return driver.Refused(errors.New("the server's database is full: compact and defragment it or raise the quota, and then run `etcdctl alarm disarm` if `etcdctl alarm list` shows nothing but NOSPACE"))
+		return driver.Refused(errors.New("the server's database is full: " +
+			"compact and defragment it or raise the quota, and then run `etcdctl alarm disarm` if `etcdctl alarm list` shows nothing but NOSPACE"))
 	case isLearner(err):
 		return driver.Refused(errors.New("the member is a learner, which accepts no writes: list only voting members"))
 	case strings.Contains(text, "x509:"), strings.Contains(text, "tls: "):
 		return driver.Refused(fmt.Errorf("%s: %s", text, clustertls.Advice(name, text)))
 	case strings.Contains(text, "authentication handshake failed") && closedByPeer(text):
-		return driver.Refused(errors.New("the server closed the connection during the TLS handshake: if it does not use TLS, use http:// and omit the etcd.tls-* options; without TLS, a password is sent in clear text"))
+		return driver.Refused(errors.New("the server closed the connection during the TLS handshake: " +
+			"if it does not use TLS, use http:// and omit the etcd.tls-* options; without TLS, a password is sent in clear text"))
 	case status.Code(err) == codes.Unimplemented, strings.Contains(text, "http2: frame too large"), strings.Contains(text, "unexpected HTTP status code"):
 		return driver.Refused(fmt.Errorf("the server does not speak etcd's gRPC API (%s): use the client port of an etcd server", text))
 	case closedByPeer(text):

@@ -50,11 +50,26 @@ func (etcd) Info() driver.Info {
 			{Name: "binary", Type: driver.Program, Help: "etcd server to deploy, as a path or a name on PATH; empty: the bundled server, " + version.Version},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged; false needs etcd 3.4.10 or later"},
 			{Name: "heartbeat", Type: driver.Duration, Default: "100ms", Help: "interval between the leader's heartbeats"},
-			{Name: "election", Type: driver.Duration, Default: "1s", Help: "election timeout: how long a node waits for the leader before it starts an election"},
+			{
+				Name:    "election",
+				Type:    driver.Duration,
+				Default: "1s",
+				Help:    "election timeout: how long a node waits for the leader before it starts an election",
+			},
 			{Name: "quota", Type: driver.Int, Default: "8", Help: "maximum size of a node's database, in GiB"},
 			sharedconn.Option("0"),
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "lease TTL: ephemeral keys expire this long after their client's last keep-alive"},
-			{Name: optionKeepAlive, Type: driver.String, Help: "in a sizing's failovers, the interval of clientv3's keep-alive pings (DialKeepAliveTime), such as 10s; empty: none, the library's default"},
+			{
+				Name:    driver.OptionSessionTimeout,
+				Type:    driver.Duration,
+				Default: "5s",
+				Help:    "lease TTL: ephemeral keys expire this long after their client's last keep-alive",
+			},
+			{
+				Name: optionKeepAlive,
+				Type: driver.String,
+				Help: "in a sizing's failovers, the interval of clientv3's keep-alive pings (DialKeepAliveTime), such as 10s; " +
+					"empty: none, the library's default",
+			},
 			{Name: optionFlags, Type: driver.String, Help: "any other flag of the deployed servers, such as flag.snapshot-count=1000"},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
@@ -78,7 +93,14 @@ var features = driver.Features{
 
 func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority, Reads: setup.Reads, Connections: 1, TLS: clustertls.Enabled(setup)}
-	err := cmp.Or(setup.CheckEndpoints(2379), checkSchemes(setup.Endpoints), setup.CheckExternal(name), clustertls.Check(name, setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(
+		setup.CheckEndpoints(2379),
+		checkSchemes(setup.Endpoints),
+		setup.CheckExternal(name),
+		clustertls.Check(name, setup),
+		setup.CheckQuorum(name),
+		setup.CheckReads(name, driver.Linearizable, driver.Sequential),
+	)
 	if err != nil {
 		return g, err
 	}
@@ -189,7 +211,12 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 	}
 	if clustertls.Enabled(setup) {
 		for _, side := range []string{"--", "--peer-"} {
-			flags = append(flags, side+"cert-file", clustertls.Pair, side+"key-file", clustertls.Pair, side+"trusted-ca-file", clustertls.CA, side+"client-cert-auth")
+			flags = append(flags,
+				side+"cert-file", clustertls.Pair,
+				side+"key-file", clustertls.Pair,
+				side+"trusted-ca-file", clustertls.CA,
+				side+"client-cert-auth",
+			)
 		}
 	}
 	flags = append(flags, extraFlags(setup)...)

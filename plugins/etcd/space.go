@@ -79,8 +79,10 @@ func (s *store) Space(ctx context.Context) (driver.Space, error) {
 		return driver.Space{}, fmt.Errorf("get the database size: %w", failure)
 	}
 	fullest.Setting = "quota-backend-bytes"
-	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION`, which cancels other clients' watches that are behind REVISION, and `etcdctl defrag`, which blocks the member while it runs"
-	fullest.Recover = "the cluster rejects all writes until `etcdctl alarm disarm`: run that once the database is below its quota, and only if `etcdctl alarm list` shows nothing but NOSPACE"
+	fullest.Reclaim = "etcd keeps deleted keys until `etcdctl compact REVISION`, which cancels other clients' watches that are behind REVISION, " +
+		"and `etcdctl defrag`, which blocks the member while it runs"
+	fullest.Recover = "the cluster rejects all writes until `etcdctl alarm disarm`: " +
+		"run that once the database is below its quota, and only if `etcdctl alarm list` shows nothing but NOSPACE"
 	return *fullest, nil
 }
 

@@ -50,7 +50,8 @@ func (s *session) CompactHistory(ctx context.Context, prefix []byte) (bool, erro
 	case current-oldest <= retainedRevisions:
 		return false, nil
 	}
-	return false, fmt.Errorf("%w: revision %d of %d is still readable; kine needs version 0.13.17 or later, --compact-interval=0, and a --compact-min-retain below that difference",
+	return false, fmt.Errorf("%w: revision %d of %d is still readable; "+
+		"kine needs version 0.13.17 or later, --compact-interval=0, and a --compact-min-retain below that difference",
 		errCompactionIgnored, oldest, current)
 }
 

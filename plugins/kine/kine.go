@@ -49,8 +49,19 @@ func (kine) Info() driver.Info {
 		Summary: "kine, the etcd replacement of k3s and k0s, on SQLite or PostgreSQL",
 		Options: append([]driver.Option{
 			{Name: "binary", Type: driver.Program, Help: "kine server to deploy, as a path or a name on PATH; empty: kine"},
-			{Name: optionBackend, Type: driver.String, Default: backendSQLite, Allowed: []string{backendSQLite, backendPostgres}, Help: "database to deploy with kine"},
-			{Name: optionSync, Type: driver.Bool, Default: "true", Help: "fsync the database's log before a write is acknowledged; on SQLite, kine's own default is false"},
+			{
+				Name:    optionBackend,
+				Type:    driver.String,
+				Default: backendSQLite,
+				Allowed: []string{backendSQLite, backendPostgres},
+				Help:    "database to deploy with kine",
+			},
+			{
+				Name:    optionSync,
+				Type:    driver.Bool,
+				Default: "true",
+				Help:    "fsync the database's log before a write is acknowledged; on SQLite, kine's own default is false",
+			},
 			{Name: optionPostgres, Type: driver.Program, Help: "PostgreSQL server to deploy; empty: postgres on PATH, or the newest in " + debianPostgres},
 			sharedconn.Option(""),
 		}, tlsOptions()...),
@@ -110,7 +121,9 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 func checkSchemes(setup driver.Setup) error {
 	for _, endpoint := range setup.Endpoints {
 		if scheme, _, ok := strings.Cut(endpoint, "://"); ok && !slices.Contains([]string{"http", "https", "unix", "unixs"}, scheme) {
-			return fmt.Errorf("endpoint %s has the scheme %s: write kine's listen address as host:port, optionally after http:// or https://, or as unix://PATH", endpoint, scheme)
+			return fmt.Errorf("endpoint %s has the scheme %s: write kine's listen address as host:port, "+
+				"optionally after http:// or https://, or as unix://PATH",
+				endpoint, scheme)
 		}
 	}
 	return nil

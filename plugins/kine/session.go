@@ -196,7 +196,15 @@ func (s *session) end(err error) error {
 
 // noSpaceTexts are the out-of-space errors of SQLite, PostgreSQL, MySQL and etcd. kine passes
 // on only their text.
-var noSpaceTexts = []string{"database or disk is full", "No space left on device", "no space left on device", "SQLSTATE 53100", "Disk quota exceeded", "' is full", "database space exceeded"}
+var noSpaceTexts = []string{
+	"database or disk is full",
+	"No space left on device",
+	"no space left on device",
+	"SQLSTATE 53100",
+	"Disk quota exceeded",
+	"' is full",
+	"database space exceeded",
+}
 
 func classify(err error) error {
 	if text := err.Error(); slices.ContainsFunc(noSpaceTexts, func(full string) bool { return strings.Contains(text, full) }) {

@@ -172,7 +172,8 @@ func (s *store) diagnose(err error) error {
 	case errors.Is(err, nats.ErrNoInfoReceived):
 		return driver.Refused(errors.New("the server does not speak the NATS protocol: use the client port of a nats-server"))
 	case s.setup.External && errors.As(err, &failed) && failed.Op == "read" && failed.Timeout():
-		return driver.Refused(errors.New("the server accepts connections but sends no NATS greeting: it is paused, expects TLS first (handshake_first), or this is not the client port of a nats-server"))
+		return driver.Refused(errors.New("the server accepts connections but sends no NATS greeting: " +
+			"it is paused, expects TLS first (handshake_first), or this is not the client port of a nats-server"))
 	}
 	return err
 }

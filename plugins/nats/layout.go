@@ -81,7 +81,8 @@ func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) dr
 		g.Reads = driver.Stale
 		if !l.readsDirect(setup.Reads) {
 			g.Reads = driver.Sequential
-			g.Notes = append(g.Notes, "reads are not declared linearizable: the leader serves them without confirming its leadership, and lists come from any replica, which may lag")
+			g.Notes = append(g.Notes, "reads are not declared linearizable: "+
+				"the leader serves them without confirming its leadership, and lists come from any replica, which may lag")
 		}
 	}
 	if b.Replicas != setup.Nodes {

@@ -42,10 +42,23 @@ func (natsDriver) Info() driver.Info {
 		StoreVersion: "nats-server " + server.VERSION,
 		Summary:      "NATS JetStream's key-value store, using the bundled server or another binary",
 		Options: append([]driver.Option{
-			{Name: "binary", Type: driver.Program, Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION},
-			{Name: "sync-interval", Type: driver.String, Default: always, Help: "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default"},
+			{
+				Name: "binary",
+				Type: driver.Program,
+				Help: "nats-server to deploy (2.12 or later), as a path or a name on PATH; empty: the bundled server, " + server.VERSION,
+			},
+			{
+				Name:    "sync-interval",
+				Type:    driver.String,
+				Default: always,
+				Help:    "when servers fsync: always (before each write is acknowledged), or at an interval such as 2m, the NATS default",
+			},
 			sharedconn.Option(""),
-			{Name: optionPing, Type: driver.String, Help: "in a sizing's failovers, the interval of nats.go's pings (PingInterval), such as 2s; empty: 2m, the library's default"},
+			{
+				Name: optionPing,
+				Type: driver.String,
+				Help: "in a sizing's failovers, the interval of nats.go's pings (PingInterval), such as 2s; empty: 2m, the library's default",
+			},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "a JetStream publish"},
@@ -71,7 +84,13 @@ func (natsDriver) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gu
 
 // serverGuarantees validates a setup, and returns the guarantees of its servers and streams.
 func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	err := cmp.Or(checkSchemes(setup), setup.CheckEndpoints(4222), setup.CheckExternal(name), checkNodes(setup), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	err := cmp.Or(
+		checkSchemes(setup),
+		setup.CheckEndpoints(4222),
+		setup.CheckExternal(name),
+		checkNodes(setup),
+		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
+	)
 	if err != nil {
 		return driver.Guarantees{}, err
 	}
@@ -124,7 +143,8 @@ func checkSchemes(setup driver.Setup) error {
 
 func checkNodes(setup driver.Setup) error {
 	if !setup.External && (setup.Nodes > maxReplicas || setup.Nodes%2 == 0) {
-		return fmt.Errorf("nats runs on 1, 3 or 5 nodes, not %d: a bucket has at most %d replicas, and an even number adds no fault tolerance", setup.Nodes, maxReplicas)
+		return fmt.Errorf("nats runs on 1, 3 or 5 nodes, not %d: a bucket has at most %d replicas, and an even number adds no fault tolerance",
+			setup.Nodes, maxReplicas)
 	}
 	return nil
 }

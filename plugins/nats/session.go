@@ -166,7 +166,8 @@ func (s *session) List(ctx context.Context, prefix []byte) (keys []string, err e
 		return nil, nil
 	}
 	err = s.do(ctx, func(ctx context.Context) error {
-		last, err := s.consume(ctx, jetstream.ConsumerConfig{FilterSubject: subject(prefix) + ">", DeliverPolicy: jetstream.DeliverLastPerSubjectPolicy, HeadersOnly: true})
+		config := jetstream.ConsumerConfig{FilterSubject: subject(prefix) + ">", DeliverPolicy: jetstream.DeliverLastPerSubjectPolicy, HeadersOnly: true}
+		last, err := s.consume(ctx, config)
 		if err != nil {
 			return err
 		}

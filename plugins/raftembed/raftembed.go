@@ -43,12 +43,23 @@ func (*raftembed) Info() driver.Info {
 		StoreVersion: "raftembed " + version + " (hashicorp/raft 1.8.0)",
 		Summary:      "a key-value store on hashicorp/raft, embedded or as processes",
 		Options: []driver.Option{
-			{Name: "placement", Type: driver.String, Default: embedded, Allowed: []string{embedded, processes}, Help: "where nodes run: in the plugin's process, or each in a separate process"},
+			{
+				Name:    "placement",
+				Type:    driver.String,
+				Default: embedded,
+				Allowed: []string{embedded, processes},
+				Help:    "where nodes run: in the plugin's process, or each in a separate process",
+			},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged"},
 			{Name: "heartbeat", Type: driver.Duration, Default: "500ms", Help: "how long a follower waits for the leader before it starts an election"},
 			{Name: "election", Type: driver.Duration, Default: "500ms", Help: "how long a candidate waits before it starts another election"},
 			{Name: "snapshot-threshold", Type: driver.Int, Default: "100000", Help: "number of log entries between snapshots"},
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: "5s", Help: "ephemeral keys expire this long after their client's last keep-alive"},
+			{
+				Name:    driver.OptionSessionTimeout,
+				Type:    driver.Duration,
+				Default: "5s",
+				Help:    "ephemeral keys expire this long after their client's last keep-alive",
+			},
 		},
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "a put command"},
@@ -172,7 +183,14 @@ func (d *raftembed) Provision(_ context.Context, setup driver.Setup, places []dr
 		if servesMetrics(setup) {
 			command = append(command, "-metrics", places[i].Address(portMetrics))
 		}
-		nodes = append(nodes, driver.Node{Name: p.Name, Endpoint: p.Client, Command: command, Ready: driver.Probe{Address: p.Client}, Leads: leads(places[i]), Data: "data"})
+		nodes = append(nodes, driver.Node{
+			Name:     p.Name,
+			Endpoint: p.Client,
+			Command:  command,
+			Ready:    driver.Probe{Address: p.Client},
+			Leads:    leads(places[i]),
+			Data:     "data",
+		})
 		pprofserver.Enable(&nodes[i], setup, places[i])
 	}
 	return nodes, nil
@@ -196,7 +214,8 @@ func (d *raftembed) Open(ctx context.Context, setup driver.Setup) (driver.Store,
 		return nil, fmt.Errorf("raftembed at %s: %w", strings.Join(setup.Endpoints, ", "), driver.Refused(err))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("no raftembed leader is ready at %s: %w: check that a majority of the nodes is running", strings.Join(setup.Endpoints, ", "), err)
+		return nil, fmt.Errorf("no raftembed leader is ready at %s: %w: check that a majority of the nodes is running",
+			strings.Join(setup.Endpoints, ", "), err)
 	}
 	return &store{client, setup}, nil
 }

@@ -58,7 +58,8 @@ return key`
 
 func (s *session) createSequential(ctx context.Context, prefix, value []byte, owner string) (string, error) {
 	text, _ := s.versioned(value)
-	key, err := s.eval(ctx, createSequential, []string{string(prefix), s.store.counters + string(prefix)}, text, owner, s.ephemeral.milliseconds(), s.store.owners)
+	keys := []string{string(prefix), s.store.counters + string(prefix)}
+	key, err := s.eval(ctx, createSequential, keys, text, owner, s.ephemeral.milliseconds(), s.store.owners)
 	if err != nil {
 		return "", err
 	}
@@ -127,7 +128,8 @@ func (e *ephemeral) extendAll() {
 			last = time.Now() // any key that is created from now on lives for a full timeout
 		}
 		for keys := range slices.Chunk(all, keysPerScript) {
-			gone, err := s.store.shared.Do(s.lifetime, s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()).AsStrSlice()
+			command := s.store.shared.B().Eval().Script(extend).Numkeys(int64(len(keys))).Key(keys...).Arg(e.id, e.milliseconds(), s.store.owners).Build()
+			gone, err := s.store.shared.Do(s.lifetime, command).AsStrSlice()
 			if err != nil {
 				break // retry on the next tick
 			}

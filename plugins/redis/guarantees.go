@@ -56,7 +56,12 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	g := driver.Guarantees{HeldBy: driver.Primary, Reads: driver.Linearizable, Connections: 1, WatchConnections: 1, WatchCoalesces: true}
 	g.ClientLibrary = clientlibrary.Name("rueidis", "github.com/redis/rueidis")
 	g.Features = features
-	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(6379), setup.CheckExternal(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale))
+	err := cmp.Or(
+		checkAddresses(setup),
+		setup.CheckEndpoints(6379),
+		setup.CheckExternal(name),
+		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
+	)
 	if err != nil {
 		return g, err
 	}
@@ -118,7 +123,8 @@ func checkAddresses(setup driver.Setup) error {
 		if u, err := url.Parse(endpoint); err == nil && u.Hostname() != "" {
 			example = net.JoinHostPort(u.Hostname(), cmp.Or(u.Port(), "6379"))
 		}
-		return fmt.Errorf("a redis endpoint cannot be a URL or a socket: write host:port, such as %s, and use the options redis.credentials and redis.tls-ca for a password and TLS", example)
+		return fmt.Errorf("a redis endpoint cannot be a URL or a socket: "+
+			"write host:port, such as %s, and use the options redis.credentials and redis.tls-ca for a password and TLS", example)
 	}
 	return nil
 }
@@ -183,7 +189,8 @@ func inspectExternal(ctx context.Context, setup driver.Setup, g *driver.Guarante
 	}
 	err = s.visit(ctx, primary.endpoint, func(client rueidis.Client) error {
 		if _, err := primary.members(); err != nil {
-			online, err := client.Do(background, client.B().Wait().Numreplicas(max(s.copies, 1)).Timeout(min(replicaWait, setup.Timeout).Milliseconds()+1).Build()).AsInt64()
+			timeoutMS := min(replicaWait, setup.Timeout).Milliseconds() + 1
+			online, err := client.Do(background, client.B().Wait().Numreplicas(max(s.copies, 1)).Timeout(timeoutMS).Build()).AsInt64()
 			if err != nil && (s.copies > 0 || errorCode(err) == "") {
 				return diagnose(err)
 			}

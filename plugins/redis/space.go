@@ -65,7 +65,11 @@ func (n *node) space(replica memoryLimit) (driver.Space, error) {
 	if buffers, err := n.number("mem_not_counted_for_evict"); err == nil && buffers < used { // otherwise usage errs on the high side
 		used -= buffers
 	}
-	space := driver.Space{Used: used, Setting: "maxmemory", Recover: "if Redis still rejects writes, raise maxmemory, but only as far as its container or machine has memory to spare"}
+	space := driver.Space{
+		Used:    used,
+		Setting: "maxmemory",
+		Recover: "if Redis still rejects writes, raise maxmemory, but only as far as its container or machine has memory to spare",
+	}
 	if n.evicts() {
 		space.Recover = "check evicted_keys in INFO stats, because Redis may have evicted the keys of other clients"
 	}
@@ -114,13 +118,16 @@ func checkMemory(primary *node, replicas []*node, g *driver.Guarantees) error {
 		return nil //nolint:nilerr // Space reports the error, and the storage guard then keeps to a small budget
 	}
 	if space.Limit > 0 && headroom(space) <= 0 {
-		return driver.Refused(fmt.Errorf("the primary uses %d bytes, more than %d%% of %d (%s): free memory or raise the limit", space.Used, ceilingPercent, space.Limit, space.Setting))
+		return driver.Refused(fmt.Errorf("the primary uses %d bytes, more than %d%% of %d (%s): free memory or raise the limit",
+			space.Used, ceilingPercent, space.Limit, space.Setting))
 	}
 	if !space.Unlimited && primary.evicts() {
-		g.Notes = append(g.Notes, "at maxmemory the server may evict the keys of any client (maxmemory-policy "+cmp.Or(primary.info["maxmemory_policy"], "not known")+")")
+		policy := cmp.Or(primary.info["maxmemory_policy"], "not known")
+		g.Notes = append(g.Notes, "at maxmemory the server may evict the keys of any client (maxmemory-policy "+policy+")")
 	}
 	if online := primary.replicas(); known < online {
-		g.Notes = append(g.Notes, fmt.Sprintf("the maxmemory of %d of %d replicas is not known, and is assumed to be no lower than the primary's", online-known, online))
+		g.Notes = append(g.Notes, fmt.Sprintf("the maxmemory of %d of %d replicas is not known, and is assumed to be no lower than the primary's",
+			online-known, online))
 	}
 	return nil
 }

@@ -21,7 +21,8 @@ const (
 	notifySetting = "notify-keyspace-events"
 )
 
-var errNoNotifications = driver.Classed(driver.Other, fmt.Errorf("the server does not send the required keyspace notifications: add %s to its notify-keyspace-events, and keep the present flags, which other clients may need", events))
+var errNoNotifications = driver.Classed(driver.Other, fmt.Errorf("the server does not send the required keyspace notifications: "+
+	"add %s to its notify-keyspace-events, and keep the present flags, which other clients may need", events))
 
 // subscription is a pooled connection that receives messages.
 type subscription struct {

@@ -29,7 +29,8 @@ const (
 // errConnectionClosed reports a connection that was closed without a reply, which is how a
 // TLS server reacts to a plaintext client. A proxy does the same when its backend is down,
 // so the error is final only if no primary is found.
-var errConnectionClosed = errors.New("the server closed the connection without a reply: if it requires TLS, set the option redis.tls-ca; otherwise check that it is a Redis server")
+var errConnectionClosed = errors.New("the server closed the connection without a reply: if it requires TLS, set the option redis.tls-ca; " +
+	"otherwise check that it is a Redis server")
 
 // node holds the information that the server at an endpoint reports.
 type node struct {
@@ -71,7 +72,8 @@ func (s *store) survey(ctx context.Context) (primary *node, others []*node, err 
 		case !n.primary:
 			others = append(others, n)
 		case primary != nil:
-			return nil, nil, driver.Refused(fmt.Errorf("%s and %s are both primaries: name one primary and its replicas, each once", primary.endpoint, n.endpoint))
+			return nil, nil, driver.Refused(fmt.Errorf("%s and %s are both primaries: name one primary and its replicas, each once",
+				primary.endpoint, n.endpoint))
 		default:
 			primary = n
 		}
@@ -113,7 +115,8 @@ func (s *store) inspect(ctx context.Context, endpoint string) *node {
 	if s.tls != nil { // a plaintext server treats the TLS handshake as an unfinished command, and never replies
 		defer time.AfterFunc(min(plaintextAfter, s.setup.Timeout/2), func() {
 			if answersPlaintext(ctx, endpoint) {
-				cancel(driver.Refused(errors.New("the server does not use TLS: omit the options redis.tls-ca, redis.tls-cert and redis.tls-key, or use its tls-port; without TLS, a password is sent in clear text")))
+				cancel(driver.Refused(errors.New("the server does not use TLS: " +
+					"omit the options redis.tls-ca, redis.tls-cert and redis.tls-key, or use its tls-port; without TLS, a password is sent in clear text")))
 			}
 		}).Stop()
 	}
@@ -167,7 +170,8 @@ func (n *node) hello(client rueidis.Client) error {
 	case reply["mode"] == "sentinel":
 		return driver.Refused(errors.New("the server is a Redis Sentinel, which holds no data: name the primary and its replicas instead" + monitored(client)))
 	case reply["mode"] == "cluster":
-		return driver.Refused(errors.New("the server is a node of a Redis Cluster, which is not supported: name a standalone server, or a primary and its replicas, instead"))
+		return driver.Refused(errors.New("the server is a node of a Redis Cluster, which is not supported: " +
+			"name a standalone server, or a primary and its replicas, instead"))
 	case err == nil && major < 7:
 		return driver.Refused(fmt.Errorf("the server is %s, and 7.0 or later is needed", n.version))
 	}
@@ -218,7 +222,8 @@ func (n *node) replicas() (online int64) {
 // checkReplicas fails if every write would time out in WAIT.
 func (s *store) checkReplicas(online int64) error {
 	if online < s.copies {
-		return fmt.Errorf("the primary has %d replicas online, and writes wait for %d: connect the replicas, or set the option redis.wait=none", online, s.copies)
+		return fmt.Errorf("the primary has %d replicas online, and writes wait for %d: connect the replicas, or set the option redis.wait=none",
+			online, s.copies)
 	}
 	return nil
 }

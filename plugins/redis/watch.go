@@ -58,7 +58,12 @@ type watch struct {
 // is lost, the watch ends, because the events missed in the meantime are unknown.
 func (s *session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
 	ctx, cancel := s.sessionContext(ctx)
-	w := &watch{prefix: string(prefix), channel: s.store.private("watch") + "/" + newID(), wake: make(chan struct{}, 1), pending: map[string]*driver.WatchEvent{}}
+	w := &watch{
+		prefix:  string(prefix),
+		channel: s.store.private("watch") + "/" + newID(),
+		wake:    make(chan struct{}, 1),
+		pending: map[string]*driver.WatchEvent{},
+	}
 	sub, err := s.store.listen(ctx, w.channel, w.prefix)
 	if err != nil {
 		cancel()

@@ -69,7 +69,11 @@ func (s *session) await(ctx context.Context, znode string, awaited zk.EventType,
 }
 
 // checkOnce calls the function `check` with the session's read consistency.
-func (s *session) checkOnce(ctx context.Context, znode string, check func(string) (bool, <-chan zk.Event, error)) (seen bool, changed <-chan zk.Event, err error) {
+func (s *session) checkOnce(
+	ctx context.Context,
+	znode string,
+	check func(string) (bool, <-chan zk.Event, error),
+) (seen bool, changed <-chan zk.Event, err error) {
 	if err := s.begin(ctx); err != nil {
 		return false, nil, err
 	}

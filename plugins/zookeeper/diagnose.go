@@ -24,7 +24,8 @@ var (
 	errUnanswered = errors.New("the server closes connections without a response")
 	errReadOnly   = errors.New("the server is in read-only mode, because it has lost contact with the majority of its ensemble")
 	errNeedsTLS   = errors.New("the server requires TLS: set the option zookeeper.tls-ca")
-	errNoTLS      = errors.New("the server does not speak TLS: omit the options zookeeper.tls-ca, zookeeper.tls-cert and zookeeper.tls-key, or use its secureClientPort; without TLS, a password is sent in clear text")
+	errNoTLS      = errors.New("the server does not speak TLS: omit the options zookeeper.tls-ca, " +
+		"zookeeper.tls-cert and zookeeper.tls-key, or use its secureClientPort; without TLS, a password is sent in clear text")
 )
 
 // status returns a server's response to srvr, the only four-letter command that is always

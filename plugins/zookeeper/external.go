@@ -46,7 +46,8 @@ func (s *store) inspect(ctx context.Context, g *driver.Guarantees) (alone bool, 
 	}
 	asked := s.setup.Duration(driver.OptionSessionTimeout)
 	if i := slices.IndexFunc(members, func(m member) bool { return m.sessionID != 0 && m.granted != asked }); i >= 0 {
-		clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)", members[i].endpoint, members[i].granted, asked)
+		clamped := fmt.Sprintf("%s grants a session timeout of %v instead of %v (minSessionTimeout, maxSessionTimeout)",
+			members[i].endpoint, members[i].granted, asked)
 		if asked != defaultSessionTimeout { // otherwise the archive would record a timeout that did not apply
 			return false, fmt.Errorf("%s: set zookeeper.session-timeout=%v", clamped, members[i].granted)
 		}

@@ -67,7 +67,8 @@ func findJava() (string, error) {
 	}
 	java, err := exec.LookPath("java")
 	if err != nil {
-		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: install a runtime, on Debian with `apt-get install default-jre-headless`")
+		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: " +
+			"install a runtime, on Debian with `apt-get install default-jre-headless`")
 	}
 	return java, nil
 }
@@ -116,7 +117,8 @@ func checkHome(setting, home string) error {
 		return fmt.Errorf("%s is %s, but a directory on the class path cannot contain %q: move the release elsewhere", setting, home, os.PathListSeparator)
 	}
 	if len(serverJars(home)) == 0 {
-		return fmt.Errorf("%s is %s, which contains no zookeeper-*.jar: set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", setting, home)
+		return fmt.Errorf("%s is %s, which contains no zookeeper-*.jar: "+
+			"set it to the directory of an unpacked release, or unset it and install Debian's package with `apt-get install zookeeper`", setting, home)
 	}
 	return nil
 }
@@ -161,7 +163,8 @@ func findRelease(parents ...string) (string, error) {
 	}
 	switch len(homes) {
 	case 0:
-		return "", errors.New("ZooKeeper's libraries are missing: install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
+		return "", errors.New("ZooKeeper's libraries are missing: " +
+			"install Debian's package with `apt-get install zookeeper`, or set ZOOKEEPER_HOME to the directory of an unpacked release")
 	case 1:
 		return homes[0], nil
 	}

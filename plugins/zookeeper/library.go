@@ -37,7 +37,8 @@ func (zookeeper) OpenLibraryClient(_ context.Context, setup driver.Setup) (drive
 			c.expired.Store(true)
 		}
 	}
-	c.conn, _, err = zk.Connect(setup.Endpoints, setup.Duration(driver.OptionSessionTimeout), zk.WithDialer(dial), zk.WithEventCallback(noteExpiry), zk.WithLogger(silent))
+	timeout := setup.Duration(driver.OptionSessionTimeout)
+	c.conn, _, err = zk.Connect(setup.Endpoints, timeout, zk.WithDialer(dial), zk.WithEventCallback(noteExpiry), zk.WithLogger(silent))
 	if err != nil {
 		return nil, err
 	}

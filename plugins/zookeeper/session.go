@@ -397,7 +397,8 @@ const quotaExceeded = "unknown error: -125"
 // authenticationRequired is the same for the code SESSIONCLOSEDREQUIRESASLAUTH.
 const authenticationRequired = "unknown error: -124"
 
-var errNeedsSASL = errors.New("the server requires SASL, which benchctl does not support, or another login (see the options zookeeper.credentials and zookeeper.tls-cert): " +
+var errNeedsSASL = errors.New("the server requires SASL, which benchctl does not support, " +
+	"or another login (see the options zookeeper.credentials and zookeeper.tls-cert): " +
 	"if it accepts only SASL, leave its authentication as it is, and omit --endpoints to measure a cluster that benchctl deploys")
 
 // classify converts an error of the client library to a driver error.

@@ -20,10 +20,13 @@ var ownedKeys = []struct {
 	names  *regexp.Regexp
 	reason string
 }{
-	{regexp.MustCompile(`^((client|secureClient)Port(Address)?|observerMasterPort|quorumListenOnAllIPs|admin\.(enableServer|serverPort|serverAddress))$`), "benchctl assigns the nodes' addresses"},
+	{regexp.MustCompile(`^((client|secureClient)Port(Address)?|observerMasterPort|quorumListenOnAllIPs|admin\.(enableServer|serverPort|serverAddress))$`),
+		"benchctl assigns the nodes' addresses"},
 	{regexp.MustCompile(`^data(Log)?Dir$`), "benchctl assigns the nodes' directories"},
-	{regexp.MustCompile(`^(server\..*|group.*|weight.*|peerType|dynamicConfigFile|reconfigEnabled|standaloneEnabled|oraclePath)$`), "benchctl manages the ensemble's membership"},
-	{regexp.MustCompile(`^(sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store\..*)$`), "benchctl makes the certificates; set zookeeper.tls=true"},
+	{regexp.MustCompile(`^(server\..*|group.*|weight.*|peerType|dynamicConfigFile|reconfigEnabled|standaloneEnabled|oraclePath)$`),
+		"benchctl manages the ensemble's membership"},
+	{regexp.MustCompile(`^(sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store\..*)$`),
+		"benchctl makes the certificates; set zookeeper.tls=true"},
 	{regexp.MustCompile(`^4lw\.commands\.whitelist$`), "benchctl monitors the servers with these commands"},
 	{regexp.MustCompile(`^tickTime$`), "set zookeeper.tick-time instead"},
 	{regexp.MustCompile(`^jute\.maxbuffer$`), "ZooKeeper ignores it in zoo.cfg; set zookeeper.jvm-flags=-Djute.maxbuffer=BYTES instead"},
@@ -74,7 +77,12 @@ func configInt(setup driver.Setup, key string, fallback int) int {
 
 // jvmFlags returns the user's JVM flags in the order in which the JVM applies them.
 func jvmFlags(setup driver.Setup) []string {
-	flags := strings.Fields(strings.Join([]string{setup.Env["JAVA_TOOL_OPTIONS"], setup.Env["JDK_JAVA_OPTIONS"], setup.Option("jvm-flags"), setup.Env["_JAVA_OPTIONS"]}, " "))
+	flags := strings.Fields(strings.Join([]string{
+		setup.Env["JAVA_TOOL_OPTIONS"],
+		setup.Env["JDK_JAVA_OPTIONS"],
+		setup.Option("jvm-flags"),
+		setup.Env["_JAVA_OPTIONS"],
+	}, " "))
 	for i, flag := range flags {
 		flags[i] = strings.NewReplacer(`"`, "", "'", "").Replace(flag)
 	}

@@ -38,16 +38,36 @@ func (zookeeper) Info() driver.Info {
 		Version: version,
 		Summary: "Apache ZooKeeper, from Debian's package or $ZOOKEEPER_HOME",
 		Options: append([]driver.Option{
-			{Name: optionBinary, Type: driver.Program, Help: "ZooKeeper installation to deploy: the path of an unpacked release; empty: $ZOOKEEPER_HOME, or else Debian's package"},
-			{Name: "heap", Type: driver.String, Default: "512m", BulkDefault: heapAuto, Help: "heap of each server's JVM (-Xms and -Xmx); auto, the default for a workload with much data, lets a host's servers grow to 60 % of its memory"},
+			{
+				Name: optionBinary,
+				Type: driver.Program,
+				Help: "ZooKeeper installation to deploy: the path of an unpacked release; empty: $ZOOKEEPER_HOME, or else Debian's package",
+			},
+			{
+				Name:        "heap",
+				Type:        driver.String,
+				Default:     "512m",
+				BulkDefault: heapAuto,
+				Help: "heap of each server's JVM (-Xms and -Xmx); " +
+					"auto, the default for a workload with much data, lets a host's servers grow to 60 % of its memory",
+			},
 			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
 			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
 			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			sharedconn.Option(""),
-			{Name: driver.OptionSessionTimeout, Type: driver.Duration, Default: defaultSessionTimeout.String(), Help: "a session and its ephemeral keys expire this long after the client's last request or ping"},
-			{Name: optionConfig, Type: driver.String, Help: "any other line of the deployed servers' zoo.cfg, such as config.syncLimit=2 or config.commitLogCount=1000"},
+			{
+				Name:    driver.OptionSessionTimeout,
+				Type:    driver.Duration,
+				Default: defaultSessionTimeout.String(),
+				Help:    "a session and its ephemeral keys expire this long after the client's last request or ping",
+			},
+			{
+				Name: optionConfig,
+				Type: driver.String,
+				Help: "any other line of the deployed servers' zoo.cfg, such as config.syncLimit=2 or config.commitLogCount=1000",
+			},
 			clustertls.Option,
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
@@ -81,7 +101,15 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		ClientLibrary:  libraryName(),
 		Features:       features,
 	}
-	err := cmp.Or(checkAddresses(setup), setup.CheckEndpoints(2181), setup.CheckExternal(name), clustertls.Check(name, setup), checkConfig(setup), setup.CheckQuorum(name), setup.CheckReads(name, driver.Linearizable, driver.Sequential))
+	err := cmp.Or(
+		checkAddresses(setup),
+		setup.CheckEndpoints(2181),
+		setup.CheckExternal(name),
+		clustertls.Check(name, setup),
+		checkConfig(setup),
+		setup.CheckQuorum(name),
+		setup.CheckReads(name, driver.Linearizable, driver.Sequential),
+	)
 	if err != nil {
 		return g, err
 	}

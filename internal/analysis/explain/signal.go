@@ -116,7 +116,8 @@ func metricsOf(index int, c Case) []signal {
 		case m.Kind == record.Counter:
 			per, statistic := counterOf(c, m)
 			count := func(r Run) float64 { return r.servers().Denominator(per) }
-			add(m, perOp, m.Label+" per "+string(per), resolution/medians(c, count)[0], func(r Run) float64 { return r.servers().Value(m, statistic) / count(r) })
+			perOpResolution := resolution / medians(c, count)[0]
+			add(m, perOp, m.Label+" per "+string(per), perOpResolution, func(r Run) float64 { return r.servers().Value(m, statistic) / count(r) })
 		case m.Kind == record.Gauge:
 			derive(level, metric.Usual, resolution)
 		case m.Kind == record.Histogram:

@@ -18,7 +18,14 @@ func loadOf(c Case) load {
 	means, tails := medians(c, func(r Run) float64 { return r.Mean }), medians(c, func(r Run) float64 { return r.P99 })
 	ops := medians(c, func(r Run) float64 { return r.Ops })
 	change := func(v [2]float64) float64 { return max(math.Abs(v[1]-v[0]), v[0]/10, 1e-6) }
-	return load{throughput: math.Log(rate[1] / rate[0]), slower: means[1] - means[0], rate: min(rate[0], rate[1]), ops: min(ops[0], ops[1]), mean: change(means), p99: change(tails)}
+	return load{
+		throughput: math.Log(rate[1] / rate[0]),
+		slower:     means[1] - means[0],
+		rate:       min(rate[0], rate[1]),
+		ops:        min(ops[0], ops[1]),
+		mean:       change(means),
+		p99:        change(tails),
+	}
 }
 
 // weight returns a score from 0 to 1 for how much the absolute size of a change matters to

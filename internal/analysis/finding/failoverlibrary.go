@@ -261,9 +261,10 @@ func (f LeaderFailures) Caveats() []string {
 			caveats = append(caveats, l.Caveat)
 		}
 	}
+	ofStores := textIf(len(frozen) < len(f.Stores), " of "+joinFewNames(frozen))
 	return nonEmpty(slices.Concat([]string{
 		textIf(frozen != nil, "without CAP_NET_ADMIN or the permission to trace it, a leader only freezes"),
-		textIf(frozen != nil, "unlike a machine without power, the frozen leader"+textIf(len(frozen) < len(f.Stores), " of "+joinFewNames(frozen))+" still acknowledged packets"),
+		textIf(frozen != nil, "unlike a machine without power, the frozen leader"+ofStores+" still acknowledged packets"),
 		textIf(accepting != nil, "the frozen leader of "+joinFewNames(accepting)+" still accepted connections"),
 	}, caveats)...)
 }

@@ -139,7 +139,9 @@ func (a Axes) Label(l hardware.Latencies) string {
 	case !a.Disk:
 		return format.ExactDuration(l.Distance)
 	}
-	return join(" + ", textIf(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l)), textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips"))
+	storage := textIf(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l))
+	distance := textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips")
+	return join(" + ", storage, distance)
 }
 
 // stretch is a sequence of conditions with the same outcome.

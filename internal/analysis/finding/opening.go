@@ -76,7 +76,14 @@ func (m Medians) After(fault string) Medians {
 // DescribeFault describes a fault in words that can follow "after".
 func DescribeFault(fault string) string {
 	action, target, _ := strings.Cut(fault, ":")
-	verb := map[string]string{"kill": "killing", "stop": "stopping", "pause": "pausing", "partition": "partitioning", "defragment": "defragmenting", "replace-member": "replacing"}[action]
+	verb := map[string]string{
+		"kill":           "killing",
+		"stop":           "stopping",
+		"pause":          "pausing",
+		"partition":      "partitioning",
+		"defragment":     "defragmenting",
+		"replace-member": "replacing",
+	}[action]
 	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes", "any": "a node", "each": "each node"}[target]
 	if verb == "" || object == "" {
 		return "the fault " + fault

@@ -103,7 +103,8 @@ func (m Setups) scopedMain() scoped {
 		return main.scoped()
 	}
 	own := main.scoped()
-	own.where = join(", ", join(" and ", main.Size.describe(main.Voters), m.Sharing.NameOwnConnections()), main.Settings, main.Shared, prefix("for ", main.Subject))
+	size := join(" and ", main.Size.describe(main.Voters), m.Sharing.NameOwnConnections())
+	own.where = join(", ", size, main.Settings, main.Shared, prefix("for ", main.Subject))
 	own.essential = textIf(m.Sharing.shrinks(main), "with separate connections")
 	return own
 }

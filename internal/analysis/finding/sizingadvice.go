@@ -92,7 +92,8 @@ func TooFewRequests(have, need int64, class, measure string) string {
 
 // StateObserved says for how long each candidate was measured at the stated load.
 func StateObserved(shortest, longest time.Duration) string {
-	return "Each candidate was measured for " + StateLengths(shortest, longest) + " at this load, which can miss rarer stalls, a slow rise in latency, or an occasional bad deployment."
+	return "Each candidate was measured for " + StateLengths(shortest, longest) +
+		" at this load, which can miss rarer stalls, a slow rise in latency, or an occasional bad deployment."
 }
 
 // StateLengths returns a range of measured times, such as "60 s to 90 s".

@@ -25,7 +25,8 @@ func (s Sizing) Headrooms() (sentences []string) {
 		switch {
 		case n == 0:
 		case multiple > 0:
-			clauses = append(clauses, format.Exact(multiple)+"×"+textIf(i == 0, " the required one")+" for "+strings.Replace(who, allCandidates, "all candidates", 1))
+			candidates := strings.Replace(who, allCandidates, "all candidates", 1)
+			clauses = append(clauses, format.Exact(multiple)+"×"+textIf(i == 0, " the required one")+" for "+candidates)
 		case n == len(s.Candidates):
 			without = append(without, "No candidate is known to pass at any load.")
 		default:

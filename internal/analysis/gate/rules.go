@@ -106,7 +106,8 @@ func checkConfounder(e Evidence) (Obstacle, bool) {
 	return e.Confounder, e.Confounder.Reason != ""
 }
 
-const remedyForMissing = "remove the cause of each missing value and repeat those runs, with longer phases if they had too few samples, or narrow the threshold or target"
+const remedyForMissing = "remove the cause of each missing value and repeat those runs, with longer phases if they had too few samples, " +
+	"or narrow the threshold or target"
 
 func checkMissing(e Evidence) (Obstacle, bool) {
 	return Obstacle{e.Missing, remedyForMissing}, e.Missing != ""
@@ -194,5 +195,6 @@ func checkSettled(e Evidence) (Obstacle, bool) {
 }
 
 func checkSteady(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.Rising, "raise the workload's duration to see whether the latency levels off, and if it does, raise its warmup to cover the rise"}, e.Rising != ""
+	const remedy = "raise the workload's duration to see whether the latency levels off, and if it does, raise its warmup to cover the rise"
+	return Obstacle{e.Rising, remedy}, e.Rising != ""
 }

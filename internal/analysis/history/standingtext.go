@@ -23,7 +23,8 @@ func (h *History) DescribeStanding(l *Line, s Standing, points []int) string {
 	if s.Alarm == Recurring {
 		return fmt.Sprintf("%s in %d of the %d results since %s: the bad results recur", text, s.Bad, results, since)
 	}
-	text += fmt.Sprintf(", and beyond the threshold in %s%s since %s", phrase.If(s.Bad < results, format.Integer(s.Bad)+" of "), format.Count(results, "result"), since)
+	badOf := phrase.If(s.Bad < results, format.Integer(s.Bad)+" of ")
+	text += fmt.Sprintf(", and beyond the threshold in %s%s since %s", badOf, format.Count(results, "result"), since)
 	return text + "; " + h.causeSince(l, s.Since)
 }
 

@@ -69,7 +69,9 @@ func (h *History) describe() {
 	case len(h.Series) == 0:
 		h.Headline = "No selected run has a result"
 	case searched == 0:
-		h.Headline = fmt.Sprintf("Too few results to find a change: a series needs %d experiments on one machine and workload version, and the longest has %d in all", stats.FewestForChanges, longest)
+		h.Headline = fmt.Sprintf("Too few results to find a change: "+
+			"a series needs %d experiments on one machine and workload version, and the longest has %d in all",
+			stats.FewestForChanges, longest)
 	default:
 		h.Headline = fmt.Sprintf("No change%s was detected in %s, %s", phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more"), countSeries(searched), span)
 		if len(recent) > 0 {
@@ -82,12 +84,15 @@ func (h *History) describe() {
 		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
 	}
 	if searched > 0 && unsearched > 0 {
-		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d results on one machine and workload version", countSeries(unsearched), stats.FewestForChanges))
+		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d results on one machine and workload version",
+			countSeries(unsearched), stats.FewestForChanges))
 	}
 	h.noteGaps()
 	h.noteConditions()
 	if i := slices.IndexFunc(h.Series, func(s *Series) bool { return s.Baseline != nil }); i >= 0 {
-		h.Notes = append(h.Notes, "results relative to a baseline, such as ["+h.Series[i].Baseline.Name+"], are their ratio to it in the same experiment, times the baseline's median")
+		baseline := h.Series[i].Baseline.Name
+		h.Notes = append(h.Notes,
+			"results relative to a baseline, such as ["+baseline+"], are their ratio to it in the same experiment, times the baseline's median")
 	}
 }
 
@@ -111,7 +116,8 @@ func (h *History) listValues(s *Series) {
 				values = append(values, l.Format(v))
 			}
 		}
-		h.Values = append(h.Values, fmt.Sprintf("%s in [%s], %s: %s", h.Subject(l), s.Name, h.period(s.Points[first].Time, s.Points[len(s.Points)-1].Time), strings.Join(values, ", ")))
+		period := h.period(s.Points[first].Time, s.Points[len(s.Points)-1].Time)
+		h.Values = append(h.Values, fmt.Sprintf("%s in [%s], %s: %s", h.Subject(l), s.Name, period, strings.Join(values, ", ")))
 	}
 }
 
@@ -145,7 +151,8 @@ func (h *History) describeChange(c *Change) {
 	if len(c.Events) == 0 {
 		pause = "; "
 	}
-	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), lead.Line.Format(lead.Before), lead.Line.Format(lead.After),
+	before, after := lead.Line.Format(lead.Before), lead.Line.Format(lead.After)
+	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), before, after,
 		phrase.If(len(h.Series) > 1, " in "+where), pause, c.Cause)
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
@@ -155,7 +162,8 @@ func (h *History) describeChange(c *Change) {
 		c.Notes = append(c.Notes, note)
 	}
 	if first, last := c.window(); first < last && lead.End == 0 {
-		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", h.Date(points[first].Time), h.Date(points[last].Time)))
+		earliest, latest := h.Date(points[first].Time), h.Date(points[last].Time)
+		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", earliest, latest))
 	}
 	if c.undone() {
 		note := "back at the earlier level since "
@@ -206,7 +214,8 @@ func (e Effect) seriesNames() string {
 
 // Subject names a line's metric and part, and its workload if there are several.
 func (h *History) Subject(l *Line) string {
-	return l.Subject + phrase.If(l.Relative, " relative to the baseline") + phrase.If(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
+	severalWorkloads := h.Series[0].Workload != h.Series[len(h.Series)-1].Workload
+	return l.Subject + phrase.If(l.Relative, " relative to the baseline") + phrase.If(severalWorkloads, " ("+l.Series.Workload+")")
 }
 
 // Movement gives the direction and the size of a shift, as in "rose 60 %".

@@ -110,7 +110,8 @@ func (t *Table) describeSizings() {
 		}
 	}
 	if len(t.Sentences) == 0 {
-		t.Sentences = []string{fmt.Sprintf("No verdict changed in %s, from %s to %s.", format.Count(len(complete), "sizing"), t.Date(complete[0]), t.Date(slices.Max(complete)))}
+		first, last := t.Date(complete[0]), t.Date(slices.Max(complete))
+		t.Sentences = []string{fmt.Sprintf("No verdict changed in %s, from %s to %s.", format.Count(len(complete), "sizing"), first, last)}
 	}
 	t.Headline = t.Sentences[0][:len(t.Sentences[0])-1]
 }

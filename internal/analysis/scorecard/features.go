@@ -26,12 +26,17 @@ type feature struct {
 const builtByDriver = "built by the driver"
 
 var features = []feature{
-	{"Ephemeral keys", "EphemeralCreator", "EphemeralKeys", driver.CapabilityCreateEphemeral, func(f driver.Features) driver.Support { return f.EphemeralKeys }, builtByDriver},
-	{"Sequential keys", "SequentialCreator", "SequentialKeys", driver.CapabilityCreateSequential, func(f driver.Features) driver.Support { return f.SequentialKeys }, builtByDriver},
+	{"Ephemeral keys", "EphemeralCreator", "EphemeralKeys", driver.CapabilityCreateEphemeral,
+		func(f driver.Features) driver.Support { return f.EphemeralKeys }, builtByDriver},
+	{"Sequential keys", "SequentialCreator", "SequentialKeys", driver.CapabilityCreateSequential,
+		func(f driver.Features) driver.Support { return f.SequentialKeys }, builtByDriver},
 	{"Watches", "Watcher", "Watches", driver.CapabilityWatch, func(f driver.Features) driver.Support { return f.Watches }, builtByDriver},
-	{"Compare-and-set", "CompareAndSetter", "CompareAndSet", driver.CapabilityCompareAndSet, func(f driver.Features) driver.Support { return f.CompareAndSet }, builtByDriver},
-	{"Transactions", "Transactor", "Transactions", driver.CapabilityTransaction, func(f driver.Features) driver.Support { return f.Transactions }, builtByDriver},
-	{"Locks", "EphemeralSequentialCreator", "Locks", driver.CapabilityEphemeralSequential, func(f driver.Features) driver.Support { return f.Locks }, "by a client recipe"},
+	{"Compare-and-set", "CompareAndSetter", "CompareAndSet", driver.CapabilityCompareAndSet,
+		func(f driver.Features) driver.Support { return f.CompareAndSet }, builtByDriver},
+	{"Transactions", "Transactor", "Transactions", driver.CapabilityTransaction,
+		func(f driver.Features) driver.Support { return f.Transactions }, builtByDriver},
+	{"Locks", "EphemeralSequentialCreator", "Locks", driver.CapabilityEphemeralSequential,
+		func(f driver.Features) driver.Support { return f.Locks }, "by a client recipe"},
 }
 
 // FeatureRow is a row of [Columns.Capabilities], with the Go names through which a driver fills it.

@@ -48,7 +48,8 @@ func Parse(name string) (h Name, err error) {
 	if name == selection.OnNetwork {
 		return Name{Network: true}, nil
 	}
-	return h, errkind.Usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces", name, selection.OnNetwork)
+	return h, errkind.Usagef("invalid host %q: want ssh:NAME for a host reachable with `ssh NAME`, kube:3 for three pods, or %s for local network namespaces",
+		name, selection.OnNetwork)
 }
 
 // Reacher connects to hosts.

@@ -69,7 +69,8 @@ func merge(store string, answers []preparation) (preparation, error) {
 			merged.guarantees.Servers = append(merged.guarantees.Servers, server)
 		}
 		if answer.ports != merged.ports || answer.guarantees.Promise() != merged.guarantees.Promise() {
-			return merged, &experiment.Refused{Reason: fmt.Sprintf("the guarantees or ports of %s differ between the node hosts: install the same version on each", store)}
+			reason := fmt.Sprintf("the guarantees or ports of %s differ between the node hosts: install the same version on each", store)
+			return merged, &experiment.Refused{Reason: reason}
 		}
 	}
 	return merged, nil

@@ -244,7 +244,13 @@ func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]candidate,
 		}
 		runs := r.runsOf(e.Experiment)
 		if len(runs) > 0 && q.Lacking(runs) == "" {
-			candidates = append(candidates, candidate{key: fmt.Sprint(e.Experiment), workload: runs[0].Workload, runs: e.Runs, reviewed: true, sizing: e.Sizing})
+			candidates = append(candidates, candidate{
+				key:      fmt.Sprint(e.Experiment),
+				workload: runs[0].Workload,
+				runs:     e.Runs,
+				reviewed: true,
+				sizing:   e.Sizing,
+			})
 		}
 	}
 	if oneWorkload {

@@ -109,9 +109,11 @@ func (o *origin) history(ctx context.Context, goodName, badName string) ([]Revis
 	case err != nil:
 		return nil, nil, err
 	case len(chain) == 0:
-		return nil, nil, errkind.Usagef("the bad revision %q is an ancestor of the good revision %q; the good revision must be the older one", badName, goodName)
+		return nil, nil, errkind.Usagef("the bad revision %q is an ancestor of the good revision %q; the good revision must be the older one",
+			badName, goodName)
 	case start == "":
-		return nil, nil, errkind.Usagef("the first parents of the bad revision %q share no commit with the history of the good revision %q%s", badName, goodName, o.shallowAdvice())
+		return nil, nil, errkind.Usagef("the first parents of the bad revision %q share no commit with the history of the good revision %q%s",
+			badName, goodName, o.shallowAdvice())
 	}
 	revisions, _, err := o.list(ctx, "--max-count=1", start)
 	if err != nil {

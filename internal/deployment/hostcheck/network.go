@@ -101,7 +101,8 @@ func blockedLinks(ctx context.Context, to *Member, addresses assignment) ([]link
 	address := addresses[to]
 	for _, from := range to.Clients {
 		if from.surveyor != nil && from.has(address) && !from.sameMachine(to) {
-			return nil, fmt.Errorf("the nodes on %s would listen on %s, which on %s is a local address: give the host's address on their shared network, as in ssh:%[1]s=ADDRESS", to.name(), address, from.name())
+			return nil, fmt.Errorf("the nodes on %s would listen on %s, which on %s is a local address: "+
+				"give the host's address on their shared network, as in ssh:%[1]s=ADDRESS", to.name(), address, from.name())
 		}
 	}
 	listeners, err := to.surveyor.Listen(ctx, address.String())

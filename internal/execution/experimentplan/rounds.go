@@ -26,7 +26,8 @@ func FirstStop(paired bool, precision float64) int { return FewestRounds(paired 
 
 // DescribeRefinement completes the stopping rule of an experiment that focuses on its main setup.
 func DescribeRefinement(precision float64, budget time.Duration) string {
-	return fmt.Sprintf("a decided headline that is less precise than ±%.3g %% gets another repeat only if that fits into the first %s", 100*precision, format.ExactDuration(budget/2))
+	return fmt.Sprintf("a decided headline that is less precise than ±%.3g %% gets another repeat only if that fits into the first %s",
+		100*precision, format.ExactDuration(budget/2))
 }
 
 // DescribeGoal says what the headline must be for such an experiment to stop.

@@ -49,7 +49,8 @@ func twoDigits(d time.Duration) string {
 }
 
 // FormerHardwareNote says how to repeat runs whose named hardware meant a fixed delay.
-const FormerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
+const FormerHardwareNote = "Some of these runs are from a release in which `--hardware` set `--fsync`. " +
+	"It now sets `--disk`, so give `--fsync` and `--distance` to repeat them."
 
 // HardwareFlag is part of every command that names its hardware.
 const HardwareFlag = " --hardware"

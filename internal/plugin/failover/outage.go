@@ -15,7 +15,12 @@ const (
 // TimeOutage returns the longest wait for a write since the leader failed. It gives up just after a wait
 // has exceeded the limit, and the outage is then a lower bound. `await` is [Probe.AwaitWrite], whose
 // request and reply each take the time `transit`.
-func TimeOutage(ctx context.Context, failed time.Time, limit, transit time.Duration, await func(context.Context) error) (outage time.Duration, ended bool, err error) {
+func TimeOutage(
+	ctx context.Context,
+	failed time.Time,
+	limit, transit time.Duration,
+	await func(context.Context) error,
+) (outage time.Duration, ended bool, err error) {
 	since := failed
 	for range 1 + confirmations {
 		// A deadline would travel to the plugin, whose copy could expire first.

@@ -37,7 +37,8 @@ func (r Resource) CheckMemory(space *driver.Space, named map[string]int64) error
 	if limit <= 0 || heap <= 0 || heapFits(heap, limit) {
 		return nil
 	}
-	return fmt.Errorf("a Java heap of %s needs up to %s of memory, but you gave a %s of %s, so any load could get a server killed: lower its -Xmx, or give it more memory",
+	return fmt.Errorf("a Java heap of %s needs up to %s of memory, but you gave a %s of %s, so any load could get a server killed: "+
+		"lower its -Xmx, or give it more memory",
 		format.Size(heap), format.Size(jvmMemory(heap)), memoryLimit.name, format.Size(limit))
 }
 

@@ -35,12 +35,16 @@ const (
 
 // memoryLimitCommand prints the lowest memory limit of a process's cgroup and its ancestors, or nothing
 // if there is none. It works with both cgroup versions, and both inside and outside a container.
-const memoryLimitCommand = `grep -Ehsx '[0-9]{1,15}' /dev/null $(awk -F: '$2 ~ /^(memory)?$/ {for (d = "/sys/fs/cgroup/" $2 $3 "/"; sub("/[^/]*$", "", d);) print d "/memory.max", d "/memory.limit_in_bytes"}' /proc/PID/cgroup) | sort -n | head -1`
+const memoryLimitCommand = `grep -Ehsx '[0-9]{1,15}' /dev/null $(awk -F: '$2 ~ /^(memory)?$/ ` +
+	`{for (d = "/sys/fs/cgroup/" $2 $3 "/"; sub("/[^/]*$", "", d);) print d "/memory.max", d "/memory.limit_in_bytes"}' /proc/PID/cgroup) ` +
+	`| sort -n | head -1`
 
 var (
-	memoryLimit  = figure{"memory-limit", "the output of `" + memoryLimitCommand + "` with the server's process ID as PID (`free` does not show a container's limit), or, if that prints nothing, the machine's memory minus that of other programs"}
-	unusedMemory = figure{"unused-memory", "the memory limit of the server's container or service minus its usage (`free` does not show that limit), or the machine's available memory if there is no such limit"}
-	unusedDisk   = figure{"unused-disk", "the space available on the volume that holds the database, looked up on the database's own machine"}
+	memoryLimit = figure{"memory-limit", "the output of `" + memoryLimitCommand + "` with the server's process ID as PID " +
+		"(`free` does not show a container's limit), or, if that prints nothing, the machine's memory minus that of other programs"}
+	unusedMemory = figure{"unused-memory", "the memory limit of the server's container or service minus its usage (`free` does not show that limit), " +
+		"or the machine's available memory if there is no such limit"}
+	unusedDisk = figure{"unused-disk", "the space available on the volume that holds the database, looked up on the database's own machine"}
 
 	etcdQuota = Resource{
 		Title:     "etcd's quota",
@@ -52,8 +56,9 @@ var (
 		limit:     figure{"heap", "the output of `" + heapCommand + "`"},
 		findUsage: "the output of `" + usedHeapCommand + "`",
 		memory:    memoryLimit,
-		otherWay:  "if there is no jcmd, as in the official image, or the container is near its memory limit, add mntr and envi to 4lw.commands.whitelist instead, and state only " + memoryLimit.name,
-		reserved:  1.0 / 3, // the young generation of the parallel and serial collectors
+		otherWay: "if there is no jcmd, as in the official image, or the container is near its memory limit, " +
+			"add mntr and envi to 4lw.commands.whitelist instead, and state only " + memoryLimit.name,
+		reserved: 1.0 / 3, // the young generation of the parallel and serial collectors
 	}
 	redisMemory = Resource{
 		Title:     "Redis's maxmemory",

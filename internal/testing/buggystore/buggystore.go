@@ -32,9 +32,20 @@ func (d planted) Info() driver.Info {
 	info := d.Driver.Info()
 	info.Name, info.Session = "planted", (*session)(nil)
 	info.Options = append(info.Options,
-		driver.Option{Name: "lose", Type: driver.String, Default: Nothing, Allowed: []string{Nothing, Create, Overwrite, Delete}, Help: "the kind of the write that is lost"},
+		driver.Option{
+			Name:    "lose",
+			Type:    driver.String,
+			Default: Nothing,
+			Allowed: []string{Nothing, Create, Overwrite, Delete},
+			Help:    "the kind of the write that is lost",
+		},
 		driver.Option{Name: "at", Type: driver.Int, Default: "500", Help: "which of the acknowledged writes of that kind it is, from 1"},
-		driver.Option{Name: "timeouts", Type: driver.Int, Default: "0", Help: "one of so many writes times out, and every second of those takes effect; 0: none"},
+		driver.Option{
+			Name:    "timeouts",
+			Type:    driver.Int,
+			Default: "0",
+			Help:    "one of so many writes times out, and every second of those takes effect; 0: none",
+		},
 	)
 	return info
 }

@@ -48,10 +48,11 @@ var Reads = &Dimension{
 
 // NodeHosts is the list of machines that the nodes run on.
 var NodeHosts = &Dimension{
-	Key:      "node-hosts",
-	Noun:     "node host",
-	Help:     "remote hosts of the nodes, such as ssh:n1,ssh:n2",
-	Usage:    "place the nodes round-robin on these `HOSTS`, such as ssh:n1, kube:3 for three pods, or network for one local network namespace per node (default: this machine; see docs/guides/hosts.md)",
+	Key:  "node-hosts",
+	Noun: "node host",
+	Help: "remote hosts of the nodes, such as ssh:n1,ssh:n2",
+	Usage: "place the nodes round-robin on these `HOSTS`, such as ssh:n1, kube:3 for three pods, " +
+		"or network for one local network namespace per node (default: this machine; see docs/guides/hosts.md)",
 	Heading:  HostsHeading,
 	Syntax:   hostName(),
 	Arity:    Joined,
@@ -75,10 +76,11 @@ var Distance = &Dimension{
 
 // Disk is the latency of an emulated disk, on which a sync takes as long as its device writes.
 var Disk = &Dimension{
-	Key:         "disk",
-	Noun:        "disk latency",
-	Help:        "emulated disk, by the mean sync time of etcd's fio test on it, such as 3ms",
-	Usage:       "emulate disks on which etcd's fio test has these mean sync times (`DURATIONS`), such as 0s,1ms,3ms; 0s is the real disk (see docs/guides/hardware.md)",
+	Key:  "disk",
+	Noun: "disk latency",
+	Help: "emulated disk, by the mean sync time of etcd's fio test on it, such as 3ms",
+	Usage: "emulate disks on which etcd's fio test has these mean sync times (`DURATIONS`), such as 0s,1ms,3ms; " +
+		"0s is the real disk (see docs/guides/hardware.md)",
 	UsageOfOne:  "emulate a disk on which etcd's fio test has this mean sync time (`DURATION`)",
 	Heading:     HardwareHeading,
 	Syntax:      latency(limits.SyncDuration),

@@ -56,7 +56,11 @@ func RoundTripWaits(samples []Sample) (waits []float64, from, to time.Duration) 
 
 // slopes uses the highest latencies, because at low ones the cores hide some of the waits. The
 // other latency is held at its lowest value that allows a slope.
-func slopes(samples []Sample, requested func(Sample) (x, other time.Duration), growth func(low, high Sample) float64) (waits []float64, from, to time.Duration) {
+func slopes(
+	samples []Sample,
+	requested func(Sample) (x, other time.Duration),
+	growth func(low, high Sample) float64,
+) (waits []float64, from, to time.Duration) {
 	values := map[time.Duration][]time.Duration{}
 	for _, s := range samples {
 		if x, other := requested(s); !slices.Contains(values[other], x) {

@@ -12,8 +12,9 @@ import (
 var (
 	// timeOfDay matches a time with its optional AM or PM and zone. It skips
 	// the zone name that Go prints after the offset.
-	timeOfDay = regexp.MustCompile(`(?:T|,? )(\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)? ?(?:(?:UTC|GMT)?([+-]\d\d)(?::?(\d\d))?(?: [A-Z]{3,5}\b)?|(Z|UTC|GMT))?`)
-	yearLast  = regexp.MustCompile(`^(\d\d?)([/-])(\d\d?)[/-](\d{4})$`)
+	timeOfDay = regexp.MustCompile(`(?:T|,? )(\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)? ?` +
+		`(?:(?:UTC|GMT)?([+-]\d\d)(?::?(\d\d))?(?: [A-Z]{3,5}\b)?|(Z|UTC|GMT))?`)
+	yearLast = regexp.MustCompile(`^(\d\d?)([/-])(\d\d?)[/-](\d{4})$`)
 
 	dayLayouts = []string{
 		"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2.1.2006",

@@ -9,5 +9,6 @@ const NoNodeCPUEvent = "no-node-cpu"
 
 // nodeCPU completes the metric [NodeCPU].
 func nodeCPU(m Metric) Metric {
-	return recorded(m, "nodes that benchctl deployed as separate processes, and that ran and could be read throughout the phase; before 0.10.0, also an unpaired phase of 3 whole seconds")
+	return recorded(m, "nodes that benchctl deployed as separate processes, and that ran and could be read throughout the phase; "+
+		"before 0.10.0, also an unpaired phase of 3 whole seconds")
 }

@@ -85,5 +85,6 @@ const checkedReads = "verification, and a phase that gets and overwrites the sam
 
 // freshness completes a metric that describes stale reads further.
 func freshness(name, label string, group Group, unit Unit, help string) Metric {
-	return recorded(Metric{Name: name, Label: label, Short: label, Help: help, Group: group, Unit: unit, Better: Lower, Anomaly: true, DetailOf: StaleReads}, checkedReads)
+	m := Metric{Name: name, Label: label, Short: label, Help: help, Group: group, Unit: unit, Better: Lower, Anomaly: true, DetailOf: StaleReads}
+	return recorded(m, checkedReads)
 }

@@ -53,7 +53,8 @@ func GroupName(keys []string, name string) string {
 func LabelNotices(labels map[string]string) (notices []string) {
 	for _, name := range slices.Sorted(maps.Keys(labels)) {
 		if (*Set)(nil).maskLabel(name, labels[name]) != labels[name] {
-			notices = append(notices, fmt.Sprintf("label %q seems to hold a secret, so it is archived as %s with a fingerprint that keeps different values apart", name, Mask))
+			notice := fmt.Sprintf("label %q seems to hold a secret, so it is archived as %s with a fingerprint that keeps different values apart", name, Mask)
+			notices = append(notices, notice)
 		}
 	}
 	return notices

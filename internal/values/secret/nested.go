@@ -9,8 +9,9 @@ import (
 var (
 	// namePattern matches what precedes a value: `name=`, `"name":`, `--name `, a line of
 	// redis.conf, or a selection term. Exactly one group matches, which is the name.
-	namePattern = regexp.MustCompile(`([\w.-]+)(?:=| = )|"([\w.-]+)": ?|(?:^|[\s"'=])(--?[A-Za-z][\w.-]*)\s+|\b(requirepass|masterauth) +|\b(?:env|option|label)\.([\w.-]+):`)
-	urlPattern  = regexp.MustCompile(`([A-Za-z][A-Za-z0-9+]*)://`)
+	namePattern = regexp.MustCompile(`([\w.-]+)(?:=| = )|"([\w.-]+)": ?|(?:^|[\s"'=])(--?[A-Za-z][\w.-]*)\s+|` +
+		`\b(requirepass|masterauth) +|\b(?:env|option|label)\.([\w.-]+):`)
+	urlPattern = regexp.MustCompile(`([A-Za-z][A-Za-z0-9+]*)://`)
 	// addressPattern matches user:password@ before host:port or a MySQL address.
 	addressPattern = regexp.MustCompile(`([\w.-]+:)([^\s/]\S*?)@(?:(?:tcp|unix)\(|[\w.-]+:\d|\[[0-9a-fA-F:]+\]:\d)`)
 	portPattern    = regexp.MustCompile(`^[^:]*:\d+[/,?]|^\[`)

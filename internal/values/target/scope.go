@@ -238,5 +238,6 @@ func (t Target) misplaced(name string, all []Clients, finest int) error {
 	}
 	slices.Sort(known)
 	known = slices.Compact(known)
-	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s", name, spelling.Meant(name, known), strings.Join(known, ", "))
+	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s",
+		name, spelling.Meant(name, known), strings.Join(known, ", "))
 }

@@ -6,8 +6,9 @@ var (
 		Code: "node-exited", Scope: node, Severity: invalid,
 		Template: "{node} exited unexpectedly[ ({detail})][ {at_ns} into the phase]; later results are from the remaining nodes",
 		Meaning:  "A server process ended during the run, and no injected fault explains it. If no phase is named, it ended before the load began.",
-		Effect:   "The results describe a smaller cluster than planned. Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
-		Remedy:   "Read the node's log in `benchctl show RUN`.",
+		Effect: "The results describe a smaller cluster than planned. " +
+			"Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
+		Remedy: "Read the node's log in `benchctl show RUN`.",
 	})
 	DataDirFull = define(Kind{
 		Code: "data-dir-full", Scope: run, Severity: invalid,
@@ -27,8 +28,9 @@ var (
 		Code: "node-unresponsive", Scope: node, Severity: invalid,
 		Template: "{node} did not respond after the load; results may be from the remaining nodes only",
 		Meaning:  "A node failed its health check after the load. The time of its failure is unknown.",
-		Effect:   "The results may describe a smaller cluster than planned. Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
-		Remedy:   "Read the node's log in `benchctl show RUN`.",
+		Effect: "The results may describe a smaller cluster than planned. " +
+			"Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
+		Remedy: "Read the node's log in `benchctl show RUN`.",
 	})
 	NodeRestarted = define(Kind{
 		Code: "node-restarted", Scope: node, Severity: caution,
@@ -40,9 +42,10 @@ var (
 	StepStopped = define(Kind{
 		Code: "step-stopped", Scope: run, Severity: note,
 		Template: "the step was stopped: {detail}",
-		Meaning:  "A capacity search raises a workload parameter in steps, with a run for each step. It lacked the time, memory or disk space for this step, or an existing cluster lacked the storage or connections. The run is archived as interrupted.",
-		Effect:   "The step says nothing about the store, and no larger step runs.",
-		Remedy:   "Resume the experiment, which starts a new time budget and checks these resources again.",
+		Meaning: "A capacity search raises a workload parameter in steps, with a run for each step. It lacked the time, " +
+			"memory or disk space for this step, or an existing cluster lacked the storage or connections. The run is archived as interrupted.",
+		Effect: "The step says nothing about the store, and no larger step runs.",
+		Remedy: "Resume the experiment, which starts a new time budget and checks these resources again.",
 	})
 	ClusterReplaced = define(Kind{
 		Code: "cluster-replaced", Scope: run, Severity: note,
@@ -89,9 +92,10 @@ var (
 	RecoveryUnmeasured = define(Kind{
 		Code: "recovery-unmeasured", Scope: phase, Severity: note,
 		Template: "the restart or catch-up after {fault} was not timed: {reason}",
-		Meaning:  "The workload's field `until-recovered` makes a phase wait until the cluster has recovered from a fault. benchctl could not observe the end of the recovery, and waited only until the nodes were ready.",
-		Effect:   "The metric `restart` or `catch-up` has no value for this fault, so a target on that metric is not judged.",
-		Remedy:   "Implement `WriteAwaiter` and `CatchUpAwaiter` in the driver, or remove the target.",
+		Meaning: "The workload's field `until-recovered` makes a phase wait until the cluster has recovered from a fault. " +
+			"benchctl could not observe the end of the recovery, and waited only until the nodes were ready.",
+		Effect: "The metric `restart` or `catch-up` has no value for this fault, so a target on that metric is not judged.",
+		Remedy: "Implement `WriteAwaiter` and `CatchUpAwaiter` in the driver, or remove the target.",
 	})
 	LibraryUnmeasured = define(Kind{
 		Code: "library-unmeasured", Scope: phase, Severity: note,
@@ -117,9 +121,11 @@ var (
 	DurabilityContradicted = define(Kind{
 		Code: "durability-contradicted", Scope: run, Severity: caution,
 		Template: "the setup declares fsync, but the servers report {fsyncs} for at least {writes} in a row, so its durability is not known",
-		Meaning:  "The servers' metrics show too few fsyncs for the writes that one thread made. The thread waited for each acknowledgement before its next write, so these writes could not share an fsync. A setting that the driver cannot see may have turned fsync off.",
-		Effect:   "Writes may be faster than durable ones. Comparisons treat the run's durability as unknown, so they call neither side better.",
-		Remedy:   "Check the server's binary, flags and configuration. To measure without fsync, use the driver's option for that.",
+		Meaning: "The servers' metrics show too few fsyncs for the writes that one thread made. " +
+			"The thread waited for each acknowledgement before its next write, so these writes could not share an fsync. " +
+			"A setting that the driver cannot see may have turned fsync off.",
+		Effect: "Writes may be faster than durable ones. Comparisons treat the run's durability as unknown, so they call neither side better.",
+		Remedy: "Check the server's binary, flags and configuration. To measure without fsync, use the driver's option for that.",
 	})
 	ReplicationContradicted = define(Kind{
 		Code: "replication-contradicted", Scope: run, Severity: caution,
@@ -131,9 +137,10 @@ var (
 	ActionContradicted = define(Kind{
 		Code: "action-contradicted", Scope: phase, Severity: invalid,
 		Template: "{action} was acknowledged, but the server metric {metric} shows none[ on {detail}]",
-		Meaning:  "benchctl requested a compaction, defragmentation, snapshot or leader transfer. The store reported success, but the servers' own metrics did not count the action.",
-		Effect:   "The action did not happen, so the phase does not show its impact.",
-		Remedy:   "Check that the endpoints are the servers themselves, and that they support the action.",
+		Meaning: "benchctl requested a compaction, defragmentation, snapshot or leader transfer. " +
+			"The store reported success, but the servers' own metrics did not count the action.",
+		Effect: "The action did not happen, so the phase does not show its impact.",
+		Remedy: "Check that the endpoints are the servers themselves, and that they support the action.",
 	})
 	EffectOmitted = define(Kind{
 		Code: "effect-omitted", Scope: run, Severity: caution,
@@ -153,22 +160,26 @@ var (
 		Code: "members-without-endpoint", Scope: run, Severity: note,
 		Template: "the cluster has {members} but only {endpoints}, so server metrics and the storage guard may cover only some members",
 		Meaning:  "An endpoint is a proxy or a load balancer, or some members have no endpoint.",
-		Effect:   "The load may be spread unevenly. Behind a load balancer, successive readings of server metrics may come from different members. The storage guard, which stops a run before it fills the cluster, may miss a member that is nearly full.",
-		Remedy:   "Give one endpoint for each member.",
+		Effect: "The load may be spread unevenly. Behind a load balancer, successive readings of server metrics may come from different members. " +
+			"The storage guard, which stops a run before it fills the cluster, may miss a member that is nearly full.",
+		Remedy: "Give one endpoint for each member.",
 	})
 	StorageBudget = define(Kind{
 		Code: "storage-budget", Scope: run, Severity: note,
 		Template: "{detail}",
-		Meaning:  "An existing cluster has no storage limit, its limit or usage could not be read, or the memory for its limit may not exist, so benchctl writes no more than a fixed number of bytes, its budget.",
-		Effect:   "Phases are shortened to fit the budget, and a plan that cannot fit is rejected. A cluster with less free space than the budget can still fill up.",
-		Remedy:   "State the store's own limit with `--storage-limit NAME=SIZE`. benchctl prints the name, and how to look up the size.",
+		Meaning: "An existing cluster has no storage limit, its limit or usage could not be read, " +
+			"or the memory for its limit may not exist, so benchctl writes no more than a fixed number of bytes, its budget.",
+		Effect: "Phases are shortened to fit the budget, and a plan that cannot fit is rejected. " +
+			"A cluster with less free space than the budget can still fill up.",
+		Remedy: "State the store's own limit with `--storage-limit NAME=SIZE`. benchctl prints the name, and how to look up the size.",
 	})
 	StorageAssumedFree = define(Kind{
 		Code: "storage-assumed-free", Scope: run, Severity: note,
-		Template: "the cluster's usage is unknown, so benchctl may write the whole limit of {limit_bytes} that you gave: that much must be free, or the servers may fail",
-		Meaning:  "`--storage-limit` was given without a name, and benchctl cannot subtract the data that the cluster already holds.",
-		Effect:   "None on the results. The run can fill the cluster.",
-		Remedy:   "State the limit and its usage by name, with `--storage-limit NAME=SIZE,used-NAME=SIZE`.",
+		Template: "the cluster's usage is unknown, so benchctl may write the whole limit of {limit_bytes} that you gave: " +
+			"that much must be free, or the servers may fail",
+		Meaning: "`--storage-limit` was given without a name, and benchctl cannot subtract the data that the cluster already holds.",
+		Effect:  "None on the results. The run can fill the cluster.",
+		Remedy:  "State the limit and its usage by name, with `--storage-limit NAME=SIZE,used-NAME=SIZE`.",
 	})
 	PhaseShortened = define(Kind{
 		Code: "phase-shortened", Scope: phase, Severity: caution, Rank: "omitted_ns",

@@ -4,10 +4,13 @@ package warning
 var (
 	FewRepeats = define(Kind{
 		Code: "few-repeats", Scope: operation, Severity: caution,
-		Template: "too few repeats for {interval}: {repeats} of the {needed} needed[ in {short} of {results} results][; the range of the runs is shown instead, with {confidence} confidence]",
-		Meaning:  "A 95 % confidence interval needs 4 runs for a geometric mean, and 6 for a median. With 5 runs, the range from minimum to maximum is shown with a median instead. The intervals of geometric means and their ratios assume normal noise, which a note says if there are fewer than 6 runs.",
-		Effect:   "The run-to-run variation is unknown, so differences may be noise.",
-		Remedy:   "Run at least 6 repeats.",
+		Template: "too few repeats for {interval}: {repeats} of the {needed} needed[ in {short} of {results} results][; " +
+			"the range of the runs is shown instead, with {confidence} confidence]",
+		Meaning: "A 95 % confidence interval needs 4 runs for a geometric mean, and 6 for a median. " +
+			"With 5 runs, the range from minimum to maximum is shown with a median instead. " +
+			"The intervals of geometric means and their ratios assume normal noise, which a note says if there are fewer than 6 runs.",
+		Effect: "The run-to-run variation is unknown, so differences may be noise.",
+		Remedy: "Run at least 6 repeats.",
 	})
 	ShortPhase = define(Kind{
 		Code: "short-phase", Scope: phase, Severity: caution,
@@ -20,15 +23,17 @@ var (
 		Code: "extended", Scope: run, Severity: note,
 		Template: "the experiment was extended after a verdict at {repeats} repeats, so the intervals of differences are wider",
 		Meaning:  "Repeats were added to an experiment that already had enough for a verdict.",
-		Effect:   "Every verdict is a chance of a false positive. To keep the total chance at 5 %, later verdicts use confidence levels above 95 %, so they need more repeats.",
-		Remedy:   "None is needed. An experiment that is planned with all its repeats has narrower intervals.",
+		Effect: "Every verdict is a chance of a false positive. " +
+			"To keep the total chance at 5 %, later verdicts use confidence levels above 95 %, so they need more repeats.",
+		Remedy: "None is needed. An experiment that is planned with all its repeats has narrower intervals.",
 	})
 	ExtensionCutShort = define(Kind{
 		Code: "extension-cut-short", Scope: run, Severity: note,
 		Template: "the extension has not reached its {planned} planned repeats, so the intervals of differences are wider",
 		Meaning:  "Repeats were added to an experiment with `--resume` and `--repeat`, and not all of them have run.",
-		Effect:   "You may have stopped because of the results so far. benchctl therefore counts every added repeat as another chance of a false verdict, and widens the intervals to compensate.",
-		Remedy:   "If a result is inconclusive, resume the experiment with the planned number of repeats.",
+		Effect: "You may have stopped because of the results so far. " +
+			"benchctl therefore counts every added repeat as another chance of a false verdict, and widens the intervals to compensate.",
+		Remedy: "If a result is inconclusive, resume the experiment with the planned number of repeats.",
 	})
 	NotSteady = define(Kind{
 		Code: "not-steady", Scope: run, Severity: caution,
@@ -40,9 +45,10 @@ var (
 	StoreClimbing = define(Kind{
 		Code: "store-climbing", Scope: run, Severity: caution,
 		Template: "{store} was not at steady state: on average, it was {fraction} faster in the second half of phase {during} than in the first",
-		Meaning:  "Over all runs of a store with one number of nodes, throughput rose significantly, and by more than 5 %, from the first half of a phase to the second. A rise that the other stores shared in a paired round does not count.",
-		Effect:   "The store looks slower than it is at steady state.",
-		Remedy:   "Lengthen the warm-up.",
+		Meaning: "Over all runs of a store with one number of nodes, throughput rose significantly, and by more than 5 %, " +
+			"from the first half of a phase to the second. A rise that the other stores shared in a paired round does not count.",
+		Effect: "The store looks slower than it is at steady state.",
+		Remedy: "Lengthen the warm-up.",
 	})
 	Drift = define(Kind{
 		Code: "drift", Scope: run, Severity: caution,
@@ -60,59 +66,69 @@ var (
 	})
 	OperationsFailed = define(Kind{
 		Code: "operations-failed", Scope: operation, Severity: note, Grade: Grade{By: "fraction", Caution: 0.001, Invalid: 0.5}, Rank: "fraction",
-		Template: "{failed} of {total} {ops} operations failed and are excluded from throughput and latency[; {most_common} failed with {detail}][ (the worst of {cases} results with failures)]",
-		Meaning:  "Operations returned errors or timed out. A result is one type of operation in one phase of a series. If more than six results have failures, only the worst is shown.",
-		Effect:   "Latency covers only the successful operations, so it can look better than clients experienced.",
-		Remedy:   "Unless a fault was injected, fix the cause. `benchctl show RUN` lists all errors.",
+		Template: "{failed} of {total} {ops} operations failed and are excluded from throughput and latency[; " +
+			"{most_common} failed with {detail}][ (the worst of {cases} results with failures)]",
+		Meaning: "Operations returned errors or timed out. A result is one type of operation in one phase of a series. " +
+			"If more than six results have failures, only the worst is shown.",
+		Effect: "Latency covers only the successful operations, so it can look better than clients experienced.",
+		Remedy: "Unless a fault was injected, fix the cause. `benchctl show RUN` lists all errors.",
 	})
 	SearchWithoutRate = define(Kind{
 		Code: "search-without-rate", Scope: phase, Severity: caution,
-		Template: "no rate met the latency target in {missed} of {runs}; those runs count as 0 in the median rate, and their other results are from the lowest rate",
-		Meaning:  "Some runs of a series have the warning target-never-met.",
-		Effect:   "The median rate includes zeros, and the other results mix different rates.",
-		Remedy:   "Start the search at a lower rate, or relax the target.",
+		Template: "no rate met the latency target in {missed} of {runs}; those runs count as 0 in the median rate, " +
+			"and their other results are from the lowest rate",
+		Meaning: "Some runs of a series have the warning target-never-met.",
+		Effect:  "The median rate includes zeros, and the other results mix different rates.",
+		Remedy:  "Start the search at a lower rate, or relax the target.",
 	})
 	SearchAtCeiling = define(Kind{
 		Code: "search-at-ceiling", Scope: phase, Severity: caution,
-		Template: "the rate search ended at its ceiling of {rate}/s in {limited} of {runs}: raise `rate-to` and `steps` (in find-max-rate, the parameters `to` and `tries`)",
-		Meaning:  "A rate search looks for the highest request rate that meets a latency target. Every rate that it tried met the target, until it reached the workload's highest rate (`rate-to`) or number of tries (`steps`).",
-		Effect:   "The reported rate is only a lower bound. Comparisons never call it equivalent to another rate, and it cannot pass a gate's threshold.",
-		Remedy:   "Raise `rate-to`. Each try doubles the rate, so `steps` must allow enough tries to reach `rate-to`.",
+		Template: "the rate search ended at its ceiling of {rate}/s in {limited} of {runs}: " +
+			"raise `rate-to` and `steps` (in find-max-rate, the parameters `to` and `tries`)",
+		Meaning: "A rate search looks for the highest request rate that meets a latency target. " +
+			"Every rate that it tried met the target, until it reached the workload's highest rate (`rate-to`) or number of tries (`steps`).",
+		Effect: "The reported rate is only a lower bound. Comparisons never call it equivalent to another rate, and it cannot pass a gate's threshold.",
+		Remedy: "Raise `rate-to`. Each try doubles the rate, so `steps` must allow enough tries to reach `rate-to`.",
 	})
 	FewTailSamples = define(Kind{
 		Code: "few-tail-samples", Scope: operation, Severity: note,
 		Template: "a {percentile} from {samples} samples of {ops} lies between the true {low} and {high} in 95 % of runs[ (one of {cases} such results)]",
-		Meaning:  "A latency percentile that is a primary metric, or that you requested, has too few samples. For example, with fewer than about 800 samples, the reported p99 may really be the p98 or lower.",
-		Effect:   "The percentile varies widely between runs, and can understate the tail.",
-		Remedy:   "Lengthen the phase, or use a lower percentile.",
+		Meaning: "A latency percentile that is a primary metric, or that you requested, has too few samples. " +
+			"For example, with fewer than about 800 samples, the reported p99 may really be the p98 or lower.",
+		Effect: "The percentile varies widely between runs, and can understate the tail.",
+		Remedy: "Lengthen the phase, or use a lower percentile.",
 	})
 	OutageUnended = define(Kind{
 		Code: "outage-unended", Scope: phase, Severity: caution,
 		Template: "after {fault}, no write was acknowledged before the phase ended or the next fault began ({times} of {faults})[, the worst of {cases} cases]",
 		Meaning:  "The store was still unavailable when the observation ended.",
-		Effect:   "The length of the outage is unknown, so it counts as longer than any other. If the median of the outages is such an outage, no median is shown.",
-		Remedy:   "Lengthen the phase, or space the faults further apart.",
+		Effect: "The length of the outage is unknown, so it counts as longer than any other. " +
+			"If the median of the outages is such an outage, no median is shown.",
+		Remedy: "Lengthen the phase, or space the faults further apart.",
 	})
 	NotRecovered = define(Kind{
 		Code: "not-recovered", Scope: phase, Severity: caution,
-		Template: "after {fault}, throughput had not recovered before the phase ended or the next fault began ({times} of {faults})[, the worst of {cases} cases]",
-		Meaning:  "Writes succeeded again, but throughput had not returned to its earlier level when the observation ended.",
-		Effect:   "The recovery time of those faults is unknown.",
-		Remedy:   "Lengthen the phase, or space the faults further apart.",
+		Template: "after {fault}, throughput had not recovered before the phase ended or the next fault began ({times} of {faults})[, " +
+			"the worst of {cases} cases]",
+		Meaning: "Writes succeeded again, but throughput had not returned to its earlier level when the observation ended.",
+		Effect:  "The recovery time of those faults is unknown.",
+		Remedy:  "Lengthen the phase, or space the faults further apart.",
 	})
 	NoFailover = define(Kind{
 		Code: "no-failover", Scope: phase, Severity: caution,
-		Template: "these outages do not prove a failover, because benchctl brought the leader back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
-		Meaning:  "No write was acknowledged while the leader was down.",
-		Effect:   "The outage reflects the length of the fault. A failover takes longer, or never happens.",
-		Remedy:   "Lengthen the fault and its phase. The warning names the parameters, if the workload has them.",
+		Template: "these outages do not prove a failover, " +
+			"because benchctl brought the leader back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
+		Meaning: "No write was acknowledged while the leader was down.",
+		Effect:  "The outage reflects the length of the fault. A failover takes longer, or never happens.",
+		Remedy:  "Lengthen the fault and its phase. The warning names the parameters, if the workload has them.",
 	})
 	OutageIsTimeout = define(Kind{
 		Code: "outage-is-timeout", Scope: phase, Severity: caution,
 		Template: "these outages measure the operation timeout, not the store's recovery: {outages}",
-		Meaning:  "An outage is the longest time after a fault in which no write was acknowledged. Here, operations timed out, and the outage lasted about one or two operation timeouts.",
-		Effect:   "The store may have recovered much sooner, while clients were still waiting.",
-		Remedy:   "Shorten the operation timeout.",
+		Meaning: "An outage is the longest time after a fault in which no write was acknowledged. " +
+			"Here, operations timed out, and the outage lasted about one or two operation timeouts.",
+		Effect: "The store may have recovered much sooner, while clients were still waiting.",
+		Remedy: "Shorten the operation timeout.",
 	})
 	UnequalGuarantees = define(Kind{
 		Code: "unequal-guarantees", Scope: run, Severity: caution,
@@ -140,21 +156,24 @@ var (
 		Template: "the loads are not alike: runs of {stores} without {effects} are compared with runs that include it",
 		Meaning:  "Only some of the compared runs have the warning effect-omitted.",
 		Effect:   "Those runs were spared some background work, so they may look faster.",
-		Remedy:   "Select only one kind of run, with a term such as `without:compaction` or `NOT without:compaction`. Alternatively, repeat those runs with a flag such as `--allow compaction`.",
+		Remedy: "Select only one kind of run, with a term such as `without:compaction` or `NOT without:compaction`. " +
+			"Alternatively, repeat those runs with a flag such as `--allow compaction`.",
 	})
 	SyncedReads = define(Kind{
 		Code: "synced-reads", Scope: operation, Severity: caution,
 		Template: "each read of {stores} is a sync and a read, and is compared with reads of one request",
-		Meaning:  "Only some of the compared runs send a sync request before each read, as ZooKeeper does with `--reads linearizable`. The request makes the server catch up with the leader, and is not a disk sync.",
-		Effect:   "Each read is two requests, a sync and a read, while others send one.",
-		Remedy:   "To compare sequential reads, pass `--reads sequential`.",
+		Meaning: "Only some of the compared runs send a sync request before each read, as ZooKeeper does with `--reads linearizable`. " +
+			"The request makes the server catch up with the leader, and is not a disk sync.",
+		Effect: "Each read is two requests, a sync and a read, while others send one.",
+		Remedy: "To compare sequential reads, pass `--reads sequential`.",
 	})
 	NativeLock = define(Kind{
 		Code: "native-lock", Scope: operation, Severity: caution,
 		Template: "the native {primitive} of {stores} is compared with the generic recipe",
-		Meaning:  "Some of the compared runs use their store's own lock or election. The others use the generic recipe, which benchctl builds from simple key operations. A difference may therefore come from the algorithms rather than from the stores.",
-		Effect:   "The store's native lock or election is a different algorithm from the generic recipe that others use.",
-		Remedy:   "Run the workloads `lock@1` or `election@1` (version 1), which use the recipe on every store.",
+		Meaning: "Some of the compared runs use their store's own lock or election. The others use the generic recipe, " +
+			"which benchctl builds from simple key operations. A difference may therefore come from the algorithms rather than from the stores.",
+		Effect: "The store's native lock or election is a different algorithm from the generic recipe that others use.",
+		Remedy: "Run the workloads `lock@1` or `election@1` (version 1), which use the recipe on every store.",
 	})
 	RunsIncomplete = define(Kind{
 		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
@@ -215,37 +234,44 @@ var (
 	ReusedClusters = define(Kind{
 		Code: "reused-clusters", Scope: run, Severity: note,
 		Template: "clusters were reused, so a median has one repeat for each cluster, not for each run; this affects {series}",
-		Meaning:  "Runs on one cluster share its leader, data and process history, so they are not independent repeats. benchctl combines them into one value, their median, and then takes the median over the clusters.",
-		Effect:   "A median needs 6 clusters for a 95 % confidence interval. Sides that ran on the same cluster are still compared, but the verdict holds only for that cluster.",
-		Remedy:   "Run without `--reuse-clusters`.",
+		Meaning: "Runs on one cluster share its leader, data and process history, so they are not independent repeats. " +
+			"benchctl combines them into one value, their median, and then takes the median over the clusters.",
+		Effect: "A median needs 6 clusters for a 95 % confidence interval. " +
+			"Sides that ran on the same cluster are still compared, but the verdict holds only for that cluster.",
+		Remedy: "Run without `--reuse-clusters`.",
 	})
 	FewClusters = define(Kind{
 		Code: "few-clusters", Scope: run, Severity: caution,
 		Template: "no verdict on {sides} against {baseline}: clusters were reused, and all runs on one cluster count as one repeat",
-		Meaning:  "Each side ran on its own clusters, and had too few of them for a verdict. One cluster can be consistently faster than another with the same setup.",
-		Effect:   "A difference between the sides may be only a chance difference between their clusters. More runs on the same clusters do not help.",
-		Remedy:   "Run without `--reuse-clusters`.",
+		Meaning: "Each side ran on its own clusters, and had too few of them for a verdict. " +
+			"One cluster can be consistently faster than another with the same setup.",
+		Effect: "A difference between the sides may be only a chance difference between their clusters. More runs on the same clusters do not help.",
+		Remedy: "Run without `--reuse-clusters`.",
 	})
 	StoppedEarly = define(Kind{
 		Code: "stopped-early", Scope: run, Severity: note,
-		Template: "the experiment could stop early, and ran {repeats} of at most {most} repeats; the intervals of medians and secondary metrics do not allow for that",
-		Meaning:  "With `--until-decided`, the results decide the number of repeats. Only the tests of the primary metric are corrected for that.",
-		Effect:   "The other intervals may be too narrow.",
-		Remedy:   "To judge another metric, run a fixed number of repeats.",
+		Template: "the experiment could stop early, and ran {repeats} of at most {most} repeats; " +
+			"the intervals of medians and secondary metrics do not allow for that",
+		Meaning: "With `--until-decided`, the results decide the number of repeats. Only the tests of the primary metric are corrected for that.",
+		Effect:  "The other intervals may be too narrow.",
+		Remedy:  "To judge another metric, run a fixed number of repeats.",
 	})
 	UncorrectedStopping = define(Kind{
 		Code: "uncorrected-stopping", Scope: run, Severity: caution,
 		Template: "the verdict on {sides} against {baseline} does not allow for early stopping, because these are not the runs that the experiment tested",
-		Meaning:  "An experiment with `--until-decided` stops once its results are decided, and its verdicts are corrected for that. The correction does not apply here, because the selection omits some of its runs, adds other runs, or compares two sides that the experiment did not compare.",
-		Effect:   "A false verdict is more likely than the confidence level says.",
-		Remedy:   "Select the whole experiment and nothing else, or run a fixed number of repeats.",
+		Meaning: "An experiment with `--until-decided` stops once its results are decided, and its verdicts are corrected for that. " +
+			"The correction does not apply here, because the selection omits some of its runs, adds other runs, " +
+			"or compares two sides that the experiment did not compare.",
+		Effect: "A false verdict is more likely than the confidence level says.",
+		Remedy: "Select the whole experiment and nothing else, or run a fixed number of repeats.",
 	})
 	ScrapesIncluded = define(Kind{
 		Code: "scrapes-included", Scope: run, Severity: caution,
 		Template: "the values of {metrics} include the cost of benchctl's scrapes, which these runs did not measure",
-		Meaning:  "A scrape is one reading of a server's metrics, and causes work in the server. benchctl normally subtracts that work. It could not here, because the runs are from an earlier benchctl release, or had several or remote load generators.",
-		Effect:   "The scrapes inflate the server's work per operation, and do so more in a run with lower throughput.",
-		Remedy:   "Measure again with one local load generator, or at a fixed rate.",
+		Meaning: "A scrape is one reading of a server's metrics, and causes work in the server. benchctl normally subtracts that work. " +
+			"It could not here, because the runs are from an earlier benchctl release, or had several or remote load generators.",
+		Effect: "The scrapes inflate the server's work per operation, and do so more in a run with lower throughput.",
+		Remedy: "Measure again with one local load generator, or at a fixed rate.",
 	})
 	UsageUnknown = define(Kind{
 		Code: "usage-unknown", Scope: run, Severity: note,

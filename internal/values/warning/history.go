@@ -19,9 +19,10 @@ var (
 	RoundAbandoned = define(Kind{
 		Code: "round-abandoned", Scope: run, Severity: invalid,
 		Template: "the round was abandoned because run {run} ({detail}) failed",
-		Meaning:  "Another run of a paired round failed. This run was interrupted because it used the same cluster as the failed run, or because no other side was left to compare it with.",
-		Effect:   "The run is incomplete and is not compared.",
-		Remedy:   "Fix the failure of the other run, then resume the experiment.",
+		Meaning: "Another run of a paired round failed. " +
+			"This run was interrupted because it used the same cluster as the failed run, or because no other side was left to compare it with.",
+		Effect: "The run is incomplete and is not compared.",
+		Remedy: "Fix the failure of the other run, then resume the experiment.",
 	})
 	HostLost = define(Kind{
 		Code: "host-lost", Scope: run, Severity: invalid,
@@ -75,9 +76,10 @@ var (
 	RecordChanged = define(Kind{
 		Code: "record-changed", Scope: run, Severity: caution,
 		Template: "this run's row in the table {table} was changed after the run had ended",
-		Meaning:  "Several runs share the archive's row for their machine, workload or experiment. `benchctl archive verify --repair` found that such a row no longer matches this run's checksum.",
-		Effect:   "The measurements are intact, but their machine, workload or experiment may be described wrongly.",
-		Remedy:   "Compare with a backup of the archive.",
+		Meaning: "Several runs share the archive's row for their machine, workload or experiment. " +
+			"`benchctl archive verify --repair` found that such a row no longer matches this run's checksum.",
+		Effect: "The measurements are intact, but their machine, workload or experiment may be described wrongly.",
+		Remedy: "Compare with a backup of the archive.",
 	})
 	RunCorrupt = define(Kind{
 		Code: "run-corrupt", Scope: run, Severity: caution,

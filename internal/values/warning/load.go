@@ -5,16 +5,19 @@ var (
 	GeneratorStalled = define(Kind{
 		Code: "generator-stalled", Scope: phase, Severity: caution, Grade: Grade{By: "fraction", Invalid: 0.25}, Rank: "duration_ns",
 		Template: "the load generator stalled for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls] (suspended or starved of CPU)",
-		Meaning:  "In a stall, no operation finishes and the load generator's own timers do not fire for at least 50 ms. One stall lasted 1 s or more, or all stalls together took at least 200 ms and at least 1 % of a measured phase. `t` is the start of the longest stall, counted from the start of the run. `fraction` is the part of the phase that all stalls took.",
-		Effect:   "Nothing was measured in that time. The measured throughput is too low, and the latency of the operations in flight includes the stall.",
-		Remedy:   "Find out why the process was suspended (swapping, a paused VM, a CPU limit), and repeat the run.",
+		Meaning: "In a stall, no operation finishes and the load generator's own timers do not fire for at least 50 ms. " +
+			"One stall lasted 1 s or more, or all stalls together took at least 200 ms and at least 1 % of a measured phase. " +
+			"`t` is the start of the longest stall, counted from the start of the run. `fraction` is the part of the phase that all stalls took.",
+		Effect: "Nothing was measured in that time. The measured throughput is too low, and the latency of the operations in flight includes the stall.",
+		Remedy: "Find out why the process was suspended (swapping, a paused VM, a CPU limit), and repeat the run.",
 	})
 	StoreStalled = define(Kind{
 		Code: "store-stalled", Scope: phase, Severity: caution, Rank: "duration_ns",
 		Template: "no operation finished for {duration_ns} at t={at_ns}[, the longest of {stalls} stalls]: the store or the network stalled",
-		Meaning:  "Operations were in flight or due, but none finished for at least 1 s, or for 10 times the median latency if that is longer. `t` is the start of the longest stall, counted from the start of the run. Phases with injected faults are not checked.",
-		Effect:   "The stall is real and is part of the result. It lowers throughput and sets the maximum latency.",
-		Remedy:   "Look for an election, a snapshot or a slow disk in the run's timeline and events.",
+		Meaning: "Operations were in flight or due, but none finished for at least 1 s, or for 10 times the median latency if that is longer. " +
+			"`t` is the start of the longest stall, counted from the start of the run. Phases with injected faults are not checked.",
+		Effect: "The stall is real and is part of the result. It lowers throughput and sets the maximum latency.",
+		Remedy: "Look for an election, a snapshot or a slow disk in the run's timeline and events.",
 	})
 	EncoderBacklog = define(Kind{
 		Code: "encoder-backlog", Scope: run, Severity: note, Grade: Grade{By: "fraction", Caution: 0.01, Invalid: 0.25}, Rank: "fraction",
@@ -33,9 +36,10 @@ var (
 	RateNotReached = define(Kind{
 		Code: "rate-not-reached", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.01}, Rank: "fraction",
 		Template: "the threads did not keep up with the rate: {unstarted} of {arrivals} had not started when the phase ended",
-		Meaning:  "In an open loop, operations became due faster than the threads could execute them. `fraction` is the part of the due operations that never started.",
-		Effect:   "Latency is measured from the intended start, so it includes queueing and grows with the length of the phase.",
-		Remedy:   "Lower the rate, or add threads if the store is not saturated.",
+		Meaning: "In an open loop, operations became due faster than the threads could execute them. " +
+			"`fraction` is the part of the due operations that never started.",
+		Effect: "Latency is measured from the intended start, so it includes queueing and grows with the length of the phase.",
+		Remedy: "Lower the rate, or add threads if the store is not saturated.",
 	})
 	WarmUpNotSteady = define(Kind{
 		Code: "warmup-not-steady", Scope: run, Severity: caution,
@@ -54,9 +58,10 @@ var (
 	ThroughputRising = define(Kind{
 		Code: "throughput-rising", Scope: phase, Severity: caution,
 		Template: "throughput had not reached steady state: it rose during the measurement; warm up for longer",
-		Meaning:  "In a closed-loop phase of at least 2 s, throughput rose and then settled more than 5 % above its average for the whole phase. In a paired run, a rise does not count if other clusters share it after a successful automatic warm-up, because the machine then became faster.",
-		Effect:   "Throughput is below its steady-state value.",
-		Remedy:   "Lengthen the warm-up.",
+		Meaning: "In a closed-loop phase of at least 2 s, throughput rose and then settled more than 5 % above its average for the whole phase. " +
+			"In a paired run, a rise does not count if other clusters share it after a successful automatic warm-up, because the machine then became faster.",
+		Effect: "Throughput is below its steady-state value.",
+		Remedy: "Lengthen the warm-up.",
 	})
 	FixedWarmUp = define(Kind{
 		Code: "fixed-warmup", Scope: run, Severity: note,
@@ -69,8 +74,9 @@ var (
 		Code: "per-thread-arrivals", Scope: run, Severity: caution,
 		Template: "plugin {plugin} gives each thread its own arrivals and session, so latency includes waiting for a busy thread",
 		Meaning:  "The workload has `threads: auto` or `clients`, and the plugin was built with an SDK that predates these fields.",
-		Effect:   "Tail latency is too high, and the store has more sessions than the workload has clients. A missed latency target is not judged if the service time meets it.",
-		Remedy:   "Rebuild the plugin with the current SDK.",
+		Effect: "Tail latency is too high, and the store has more sessions than the workload has clients. " +
+			"A missed latency target is not judged if the service time meets it.",
+		Remedy: "Rebuild the plugin with the current SDK.",
 	})
 	WarmUpFailed = define(Kind{
 		Code: "warmup-failed", Scope: phase, Severity: caution, Rank: "failed",
@@ -89,9 +95,10 @@ var (
 	CompactionSkipped = define(Kind{
 		Code: "compaction-skipped", Scope: phase, Severity: caution, Rank: "times",
 		Template: "scheduled compaction discarded nothing {times}",
-		Meaning:  "The store had too little history, or another client had already compacted it. kine always keeps its latest 1,000 revisions, and ignores compaction requests while the kine server's flag `--compact-interval` is set.",
-		Effect:   "The results lack the cost of those compactions.",
-		Remedy:   "Write more before the phase, or compact less often.",
+		Meaning: "The store had too little history, or another client had already compacted it. " +
+			"kine always keeps its latest 1,000 revisions, and ignores compaction requests while the kine server's flag `--compact-interval` is set.",
+		Effect: "The results lack the cost of those compactions.",
+		Remedy: "Write more before the phase, or compact less often.",
 	})
 	OperationNeverSucceeded = define(Kind{
 		Code: "operation-never-succeeded", Scope: operation, Severity: invalid, Rank: "failed",
@@ -103,9 +110,11 @@ var (
 	FillIncomplete = define(Kind{
 		Code: "fill-incomplete", Scope: phase, Severity: caution, Rank: "missing",
 		Template: "{missing} of {keys} shared keys could not be created, so operations on them may find nothing",
-		Meaning:  "A fill phase, which creates the keys that all threads share, failed to create some of them. Verification does not report these keys as lost.",
-		Effect:   "Later operations on those keys may fail, or be cheaper than intended. The run's absolute targets are reported as not judged, so they cannot pass.",
-		Remedy:   "Check the phase's errors in `benchctl show RUN`.",
+		Meaning: "A fill phase, which creates the keys that all threads share, failed to create some of them. " +
+			"Verification does not report these keys as lost.",
+		Effect: "Later operations on those keys may fail, or be cheaper than intended. " +
+			"The run's absolute targets are reported as not judged, so they cannot pass.",
+		Remedy: "Check the phase's errors in `benchctl show RUN`.",
 	})
 	PhaseOmitted = define(Kind{
 		Code: "phase-omitted", Scope: phase, Severity: note,
@@ -144,10 +153,12 @@ var (
 	})
 	IPCThroughput = define(Kind{
 		Code: "ipc-throughput", Scope: operation, Severity: caution,
-		Template: "throughput is understated: between operations, threads wait for IPC with the driver's process for more than {fraction} of the median latency of {ops}",
-		Meaning:  "The driver runs in a separate process from the load generator, and threads wait for inter-process communication (IPC) between their operations.",
-		Effect:   "The measured throughput is too low. Latency is not affected.",
-		Remedy:   "Add threads, or compare latency instead.",
+		Template: "throughput is understated: " +
+			"between operations, threads wait for IPC with the driver's process for more than {fraction} of the median latency of {ops}",
+		Meaning: "The driver runs in a separate process from the load generator, " +
+			"and threads wait for inter-process communication (IPC) between their operations.",
+		Effect: "The measured throughput is too low. Latency is not affected.",
+		Remedy: "Add threads, or compare latency instead.",
 	})
 	WatchEventsMissed = define(Kind{
 		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed",
@@ -187,9 +198,10 @@ var (
 	LeaderUnknown = define(Kind{
 		Code: "leader-unknown", Scope: run, Severity: note,
 		Template: "the clients were placed by node number and not by role, because {detail}",
-		Meaning:  "benchctl spreads the clients over the nodes, starting with the leader. It did not know the leader in this run, so it started with the first node.",
-		Effect:   "If the store has a leader, a result with few threads depends on which node won the election.",
-		Remedy:   "Use a thread count that is a multiple of the number of nodes. For an existing cluster, you can list the leader's endpoint first.",
+		Meaning: "benchctl spreads the clients over the nodes, starting with the leader. " +
+			"It did not know the leader in this run, so it started with the first node.",
+		Effect: "If the store has a leader, a result with few threads depends on which node won the election.",
+		Remedy: "Use a thread count that is a multiple of the number of nodes. For an existing cluster, you can list the leader's endpoint first.",
 	})
 	EndpointsNotReady = define(Kind{
 		Code: "endpoints-not-ready", Scope: run, Severity: caution, Rank: "not_ready",
@@ -215,16 +227,19 @@ var (
 	GeneratorsStopSkew = define(Kind{
 		Code: "stop-skew", Scope: phase, Severity: caution, Rank: "fraction",
 		Template: "a thread ran out of keys, and the last load generator stopped {skew_ns} later ({fraction} of the phase)",
-		Meaning:  "The phase had to end because one thread had used up its keys, for example by deleting them all. The other load generators kept running for more than 1 % of the phase after that.",
-		Effect:   "Throughput is computed over the whole time, so it is slightly too low.",
-		Remedy:   "Create more keys, or use hosts with a shorter RTT to benchctl.",
+		Meaning: "The phase had to end because one thread had used up its keys, for example by deleting them all. " +
+			"The other load generators kept running for more than 1 % of the phase after that.",
+		Effect: "Throughput is computed over the whole time, so it is slightly too low.",
+		Remedy: "Create more keys, or use hosts with a shorter RTT to benchctl.",
 	})
 	WatchClockOffset = define(Kind{
 		Code: "watch-clock-offset", Scope: operation, Severity: caution, Grade: Grade{By: "fraction", Invalid: 1}, Rank: "fraction",
 		Template: "clock offsets between load generators may distort watch delays by {offset_ns}; the median delay is {median_ns}",
-		Meaning:  "A watch delay is the time from a write until a watcher receives its event. Writer and watcher ran on load generators with different clocks. `fraction` is the uncertainty of the clock offset divided by the median delay, and is over 0.1.",
-		Effect:   "Watch delays may be too high or too low by up to the uncertainty of the clock offset.",
-		Remedy:   "Use one load generator, or hosts with a shorter RTT to benchctl.",
+		Meaning: "A watch delay is the time from a write until a watcher receives its event. " +
+			"Writer and watcher ran on load generators with different clocks. " +
+			"`fraction` is the uncertainty of the clock offset divided by the median delay, and is over 0.1.",
+		Effect: "Watch delays may be too high or too low by up to the uncertainty of the clock offset.",
+		Remedy: "Use one load generator, or hosts with a shorter RTT to benchctl.",
 	})
 	Unverified = define(Kind{
 		Code: "unverified", Scope: phase, Severity: invalid,

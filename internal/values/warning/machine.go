@@ -40,16 +40,18 @@ var (
 	CPUThrottled = define(Kind{
 		Code: "cpu-throttled", Scope: phase, Severity: note, Grade: Grade{By: "fraction", Caution: 0.1}, Rank: "fraction",
 		Template: "CPU throttling[ at a quota of {cores}][ on {host}] lasted {throttled_ns} in {duration_ns}, summed over CPUs",
-		Meaning:  "A cgroup CPU quota, such as a container's limit, suspended the run for over 1 % of a measured phase of at least 1 s. `fraction` is the throttled time divided by the phase's duration.",
-		Effect:   "The pauses add to tail latency and reduce throughput.",
-		Remedy:   "Raise or remove the CPU limit.",
+		Meaning: "A cgroup CPU quota, such as a container's limit, suspended the run for over 1 % of a measured phase of at least 1 s. " +
+			"`fraction` is the throttled time divided by the phase's duration.",
+		Effect: "The pauses add to tail latency and reduce throughput.",
+		Remedy: "Raise or remove the CPU limit.",
 	})
 	GeneratorSaturated = define(Kind{
 		Code: "generator-saturated", Scope: run, Severity: caution, Rank: "fraction",
 		Template: "the load generator[ {name}] used {fraction} of {cores} and may have limited throughput",
-		Meaning:  "The load generator used over 90 % of the cores available to it: on average over the measured phases or, on a remote host, in at least one second.",
-		Effect:   "Throughput may be limited by the load generator rather than by the store.",
-		Remedy:   "Give the load generator more cores, or spread the load over several hosts.",
+		Meaning: "The load generator used over 90 % of the cores available to it: " +
+			"on average over the measured phases or, on a remote host, in at least one second.",
+		Effect: "Throughput may be limited by the load generator rather than by the store.",
+		Remedy: "Give the load generator more cores, or spread the load over several hosts.",
 	})
 	MachineSaturated = define(Kind{
 		Code: "machine-saturated", Scope: run, Severity: caution, Rank: "fraction",
@@ -68,9 +70,10 @@ var (
 	DiskReads = define(Kind{
 		Code: "disk-reads", Scope: run, Severity: note, Rank: "bytes",
 		Template: "the nodes read {bytes} from disk during the measurement, so some of their data was not in the page cache",
-		Meaning:  "The nodes read over 8 MiB from storage while they were measured. Memory was short, the kernel had reclaimed idle pages, or a node restarted.",
-		Effect:   "Requests that wait for these reads can dominate the tail latency of the run.",
-		Remedy:   "Unless production reads from disk too, use a machine with more memory and without proactive memory reclaim.",
+		Meaning: "The nodes read over 8 MiB from storage while they were measured. " +
+			"Memory was short, the kernel had reclaimed idle pages, or a node restarted.",
+		Effect: "Requests that wait for these reads can dominate the tail latency of the run.",
+		Remedy: "Unless production reads from disk too, use a machine with more memory and without proactive memory reclaim.",
 	})
 	EmulatedNetwork = define(Kind{
 		Code: "emulated-network", Scope: run, Severity: note, Rank: "overhead_ns",
@@ -82,23 +85,29 @@ var (
 	DiskModel = define(Kind{
 		Code: "disk-model", Scope: run, Severity: note, Rank: "fraction",
 		Template: "the {disk_ns} disk is emulated: a sync took {fsync_ns} on average",
-		Meaning:  "benchctl delayed each sync of the nodes by the device writes that ext4 would need for it. The disk is named after the mean sync time of etcd's fio test. A store's syncs are shorter than that if they overwrite, and longer if they allocate blocks.",
-		Effect:   "A real disk with the same result in fio may give worse results, because its slowest syncs take longer and its throughput is limited.",
-		Remedy:   "Confirm a close decision on the real disk.",
+		Meaning: "benchctl delayed each sync of the nodes by the device writes that ext4 would need for it. " +
+			"The disk is named after the mean sync time of etcd's fio test. " +
+			"A store's syncs are shorter than that if they overwrite, and longer if they allocate blocks.",
+		Effect: "A real disk with the same result in fio may give worse results, because its slowest syncs take longer and its throughput is limited.",
+		Remedy: "Confirm a close decision on the real disk.",
 	})
 	EmulatedDisk = define(Kind{
 		Code: "emulated-disk", Scope: run, Severity: note, Rank: "fraction",
 		Template: "the disk is emulated: a sync took {fsync_ns} on average, for a request of {requested_ns}",
-		Meaning:  "benchctl delayed every disk sync of the nodes, such as an fsync, so that it took at least the requested time. The average covers the measured phases.",
-		Effect:   "The result describes no real disk, on which a sync that overwrites is faster than one that allocates blocks. Stores may rank differently there.",
-		Remedy:   "To predict results on a cloud disk, emulate it with the setting `disk` instead of `fsync`.",
+		Meaning: "benchctl delayed every disk sync of the nodes, such as an fsync, so that it took at least the requested time. " +
+			"The average covers the measured phases.",
+		Effect: "The result describes no real disk, on which a sync that overwrites is faster than one that allocates blocks. " +
+			"Stores may rank differently there.",
+		Remedy: "To predict results on a cloud disk, emulate it with the setting `disk` instead of `fsync`.",
 	})
 	FsyncSlower = define(Kind{
 		Code: "fsync-slower", Scope: run, Severity: caution, Rank: "fraction",
 		Template: "a sync took {fsync_ns} on average instead of the requested {requested_ns}; the real disk needed {native_fsync_ns}",
-		Meaning:  "The emulated syncs exceeded the requested time by more than 25 % and by more than 0.1 ms. The real disk is slower than the requested time, or the cores were too busy to end the syncs on time. With the setting `disk`, the requested time is the mean that these syncs would take on that disk.",
-		Effect:   "The result is labelled with the requested sync time, but describes a slower disk.",
-		Remedy:   "Put the data directory on a faster disk, or use more cores.",
+		Meaning: "The emulated syncs exceeded the requested time by more than 25 % and by more than 0.1 ms. " +
+			"The real disk is slower than the requested time, or the cores were too busy to end the syncs on time. " +
+			"With the setting `disk`, the requested time is the mean that these syncs would take on that disk.",
+		Effect: "The result is labelled with the requested sync time, but describes a slower disk.",
+		Remedy: "Put the data directory on a faster disk, or use more cores.",
 	})
 	FsyncNotSeen = define(Kind{
 		Code: "fsync-not-seen", Scope: run, Severity: invalid,
@@ -110,9 +119,10 @@ var (
 	FsyncBypassed = define(Kind{
 		Code: "fsync-bypassed", Scope: run, Severity: caution,
 		Template: "the nodes used asynchronous I/O or synchronous files whose syncs the emulated disk cannot delay",
-		Meaning:  "A node used io_uring or kernel AIO, or wrote with O_SYNC or O_DSYNC to a file that benchctl lacked the permission to open. benchctl cannot delay such syncs.",
-		Effect:   "If the store syncs in that way, it looks faster than on a real disk with this latency.",
-		Remedy:   "Configure the store to use fsync or fdatasync, or measure on a real disk.",
+		Meaning: "A node used io_uring or kernel AIO, or wrote with O_SYNC or O_DSYNC to a file that benchctl lacked the permission to open. " +
+			"benchctl cannot delay such syncs.",
+		Effect: "If the store syncs in that way, it looks faster than on a real disk with this latency.",
+		Remedy: "Configure the store to use fsync or fdatasync, or measure on a real disk.",
 	})
 	FaultDisks = define(Kind{
 		Code: "fault-disks", Scope: run, Severity: note, Rank: "fsync_ns",
@@ -124,9 +134,11 @@ var (
 	PairingDeferredWork = define(Kind{
 		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
 		Template: "used {used} of {cores} during the other sides' slices, which may distort the ratio",
-		Meaning:  "In a paired run, the store used over 5 % of the cores during the other sides' slices, which together lasted at least 1 s. Typical causes are garbage collection, compaction and JIT compilation.",
-		Effect:   "The ratio can be off in either direction: the work slows the other sides down, but a store that is still busy with it is often slow in its own slices too.",
-		Remedy:   "Warm up for longer, or confirm the difference between the sides with unpaired runs.",
+		Meaning: "In a paired run, the store used over 5 % of the cores during the other sides' slices, which together lasted at least 1 s. " +
+			"Typical causes are garbage collection, compaction and JIT compilation.",
+		Effect: "The ratio can be off in either direction: " +
+			"the work slows the other sides down, but a store that is still busy with it is often slow in its own slices too.",
+		Remedy: "Warm up for longer, or confirm the difference between the sides with unpaired runs.",
 	})
 	PairingShortSlices = define(Kind{
 		Code: "short-slices", Scope: phase, Severity: caution, Rank: "latency_ns",

@@ -74,7 +74,8 @@ phases:
 	// A property file has no version, and an archive rejects a changed definition that
 	// reuses a version number. The version is therefore derived from a checksum.
 	version := 1 + crc32.ChecksumIEEE([]byte(body))%1_000_000
-	head := fmt.Sprintf("name: %q\nversion: %d\nsummary: A YCSB core workload\nsource: a YCSB property file\ndescription: |\n  %s\n", nameOf(path), version, description)
+	head := fmt.Sprintf("name: %q\nversion: %d\nsummary: A YCSB core workload\nsource: a YCSB property file\ndescription: |\n  %s\n",
+		nameOf(path), version, description)
 	if scan.note != "" {
 		head += "  The " + scan.note + ".\n"
 	}
@@ -107,7 +108,8 @@ func (r *reader) length() (params, fields string) {
 	count := fmt.Sprintf("ops: {default: %d, help: operations of all threads together}", ops)
 	switch {
 	case ops > 0 && seconds > 0:
-		return count + fmt.Sprintf("\n  duration: {default: %ds, help: the longest that the mix is measured}", seconds), "total-ops: $ops, time-limit: $duration"
+		duration := fmt.Sprintf("\n  duration: {default: %ds, help: the longest that the mix is measured}", seconds)
+		return count + duration, "total-ops: $ops, time-limit: $duration"
 	case seconds > 0:
 		return fmt.Sprintf("duration: {default: %ds, help: how long the mix is measured}", seconds), "for: $duration"
 	case ops == 0:
@@ -172,7 +174,10 @@ func (r *reader) mix(records int64) (mix string, scan scans) {
 		property, op string
 		fallback     float64
 	}{
-		{"readproportion", "get", 0.95}, {"updateproportion", "set", 0.05}, {"insertproportion", "create", 0}, {"readmodifywriteproportion", "read-modify-write", 0},
+		{"readproportion", "get", 0.95},
+		{"updateproportion", "set", 0.05},
+		{"insertproportion", "create", 0},
+		{"readmodifywriteproportion", "read-modify-write", 0},
 		{"scanproportion", "range", 0},
 	} {
 		if weight := r.number(o.property, o.fallback, 0, heaviest); weight > 0 {

@@ -17,7 +17,7 @@ import (
 // TLS returns a driver whose servers use TLS for client connections and require a client
 // certificate from the same CA.
 func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
-	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		nodes, err := own.Provision(ctx, setup, places)
 		for i := range nodes {
 			n := &nodes[i]
@@ -35,7 +35,8 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 			}
 		}
 		return nodes, err
-	}}
+	}
+	return drivertest.Provisioned{Driver: d, By: provision}
 }
 
 // RequirePassword enables authentication on a cluster and creates the user root with full

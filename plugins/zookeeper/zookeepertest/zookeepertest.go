@@ -24,7 +24,7 @@ import (
 // TLS returns a driver whose servers use TLS for client connections and require a client
 // certificate from the same CA.
 func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
-	return drivertest.Provisioned{Driver: d, By: func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 		var pair []byte
 		for _, file := range []string{files.Key, files.Certificate} {
 			content, err := os.ReadFile(file)
@@ -37,7 +37,8 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 		for i := range nodes {
 			n := &nodes[i]
 			n.Files["pair.pem"] = string(pair)
-			n.Files["zoo.cfg"] = strings.NewReplacer("clientPort=", "secureClientPort=", "clientPortAddress=", "secureClientPortAddress=").Replace(n.Files["zoo.cfg"]) + strings.Join([]string{
+			secure := strings.NewReplacer("clientPort=", "secureClientPort=", "clientPortAddress=", "secureClientPortAddress=")
+			n.Files["zoo.cfg"] = secure.Replace(n.Files["zoo.cfg"]) + strings.Join([]string{
 				"serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory",
 				"ssl.keyStore.location=" + filepath.Join(places[i].Dir, "pair.pem"),
 				"ssl.trustStore.location=" + files.CA,
@@ -46,7 +47,8 @@ func TLS(d driver.Driver, files drivertest.Certificates) driver.Driver {
 			n.Ready = driver.Probe{Address: n.Endpoint}
 		}
 		return nodes, err
-	}}
+	}
+	return drivertest.Provisioned{Driver: d, By: provision}
 }
 
 // RequirePassword creates /benchctl, the default key prefix, with an ACL for only one

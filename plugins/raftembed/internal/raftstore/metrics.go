@@ -22,10 +22,16 @@ func newMetrics() *metrics {
 		return prometheus.NewHistogram(prometheus.HistogramOpts{Name: name, Help: help, Buckets: prometheus.ExponentialBuckets(50e-6, 2, 18)})
 	}
 	return &metrics{
-		fsync:     seconds("raftembed_fsync_seconds", "Duration of the log's fsyncs."),
-		commit:    seconds("raftembed_commit_seconds", "Time from proposing a log entry until it is applied."),
-		committed: prometheus.NewCounter(prometheus.CounterOpts{Name: "raftembed_proposals_committed_total", Help: "Commands that this node proposed and applied."}),
-		failed:    prometheus.NewCounter(prometheus.CounterOpts{Name: "raftembed_proposals_failed_total", Help: "Commands whose log entry could not be committed."}),
+		fsync:  seconds("raftembed_fsync_seconds", "Duration of the log's fsyncs."),
+		commit: seconds("raftembed_commit_seconds", "Time from proposing a log entry until it is applied."),
+		committed: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "raftembed_proposals_committed_total",
+			Help: "Commands that this node proposed and applied.",
+		}),
+		failed: prometheus.NewCounter(prometheus.CounterOpts{
+			Name: "raftembed_proposals_failed_total",
+			Help: "Commands whose log entry could not be committed.",
+		}),
 	}
 }
 
