@@ -8,6 +8,7 @@ linters:
     - depguard
     - errorlint
     - gocritic
+    - lll
     - misspell
     - revive
     - unconvert
@@ -21,6 +22,9 @@ linters:
         - fmt.Fprintln
         - (*bufio.Writer).Write # keeps its first error for Flush
         - (*bufio.Writer).WriteString
+    lll:
+      line-length: 160
+      tab-width: 4
     # docs/imports_test.go checks the order of the layers. These rules are stricter, mostly to keep the
     # SDK small. Most deny this whole module except the listed packages; a trailing $ means an exact match.
     depguard:
@@ -145,7 +149,7 @@ linters:
     presets: [std-error-handling]
     rules:
       - path: _test\.go
-        linters: [errcheck, bodyclose]
+        linters: [errcheck, bodyclose, lll]
       - path: plugins/starter/optional/ # unused parameter names document the API for plugin authors
         text: unused-parameter
         linters: [revive]
