@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -73,7 +74,7 @@ func (r *Run) meanEvidence(name string) float64 {
 // if the series kept up with a fixed rate on cores that had time to spare.
 func (s *Series) Limit() string {
 	limits, measured := limitsOf(s.Rows)
-	return nameIf(measured, string(hardware.Prevailing(limits)))
+	return phrase.If(measured, string(hardware.Prevailing(limits)))
 }
 
 // limitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.
@@ -195,7 +196,7 @@ func (g *setupGrid) rising() (all []finding.Pair) {
 			}
 		}
 		for i := range own {
-			own[i].Operation = nameIf(len(own) < len(results), own[i].Operation)
+			own[i].Operation = phrase.If(len(own) < len(results), own[i].Operation)
 		}
 		all = append(all, own...)
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/capacity"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -283,7 +284,7 @@ func (r *targetRun) stepResult(missed, unjudged []string, targets int) (StepResu
 	limit := r.warned(warning.GeneratorLimit.Code)
 	harmless := r.tails != nil && gate.OnlySlows(limit) // see sizingStep.disturbance
 	if r.Verified != record.Violated {                  // the test bed cannot excuse data loss
-		e.Confounder.Reason = cmp.Or(nameIf(!harmless, limit.Message), r.settingLimit().Reason)
+		e.Confounder.Reason = cmp.Or(phrase.If(!harmless, limit.Message), r.settingLimit().Reason)
 	}
 	failure := r.describeFailure(missed)
 	switch {

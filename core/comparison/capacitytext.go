@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
@@ -138,7 +139,7 @@ func (c *Capacity) describe(omitted []record.Warning) {
 	for i, s := range c.Steps {
 		switch {
 		case i != best+1 && s.count(StepPass) < len(s.Runs):
-			c.Details = append(c.Details, capitalized(c.describeStep(s))+".")
+			c.Details = append(c.Details, phrase.Capitalize(c.describeStep(s))+".")
 		case s.Stopped != "" && (i != best+1 || len(s.Runs) > 0):
 			c.Details = append(c.Details, fmt.Sprintf("A run at %s was stopped: %s.", c.Size(s.Size), s.Stopped))
 		}
@@ -215,7 +216,7 @@ func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
 		return nil
 	}
 	first, last, top := sizes[0], sizes[len(sizes)-1], worst[len(worst)-1]
-	text := fmt.Sprintf("%s is %s at %s", capitalized(m.Name), m.Format(top), c.Size(last))
+	text := fmt.Sprintf("%s is %s at %s", phrase.Capitalize(m.Name), m.Format(top), c.Size(last))
 	if len(worst) < capacity.FewestForGrowth {
 		return []string{text + "."}
 	}
@@ -225,11 +226,4 @@ func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
 	}
 	smaller := worst[:len(worst)-1]
 	return []string{fmt.Sprintf("%s, and %s to %s at the smaller steps.", text, m.Format(slices.Min(smaller)), m.Format(slices.Max(smaller)))}
-}
-
-func capitalized(text string) string {
-	if len(text) > 1 && text[1] >= '0' && text[1] <= '9' { // a percentile
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/transport"
@@ -154,5 +155,5 @@ func incomparable(guarantees, transports bool) string {
 // Incomparable returns UnequalGuarantees, DifferentTransports or "reserved memory" if the cell's side
 // cannot be called better or worse than the baseline, and otherwise "".
 func (c Cell) Incomparable() string {
-	return cmp.Or(incomparable(c.Unequal, c.OtherTransport), nameIf(c.ReservedBy != "", reservedMemory))
+	return cmp.Or(incomparable(c.Unequal, c.OtherTransport), phrase.If(c.ReservedBy != "", reservedMemory))
 }

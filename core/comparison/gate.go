@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Gate is the result of checking thresholds on several workloads as one decision.
@@ -76,12 +77,12 @@ func (r GateResult) Name() string { return r.Of.Workload.Name + ": " + r.subject
 
 // result names the metric and the operation or phase of a cell.
 func (c Compared) result() string {
-	return c.Table.noun() + nameIf(!c.Table.phase || len(c.Table.Rows) > 1, " of "+c.Of.rowName(c.Row))
+	return c.Table.noun() + phrase.If(!c.Table.phase || len(c.Table.Rows) > 1, " of "+c.Of.rowName(c.Row))
 }
 
 // subject names the result of a cell, and its side if there are several.
 func (c Compared) subject() string {
-	return c.result() + nameIf(len(c.Of.Sides) > 2, " on "+c.Of.Label(c.Side))
+	return c.result() + phrase.If(len(c.Of.Sides) > 2, " on "+c.Of.Label(c.Side))
 }
 
 // Suspect reports whether an inconclusive result has changed significantly towards its

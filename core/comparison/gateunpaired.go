@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -59,7 +60,7 @@ func (g *Gate) newUnpairedResults(workloads []*Workload) *unpairedResults {
 
 func (u *unpairedResults) addSides(sides []*Side, baseline string) {
 	for _, s := range sides {
-		name := nameIf(s.Name != baseline, s.Name)
+		name := phrase.If(s.Name != baseline, s.Name)
 		for _, r := range s.runs {
 			u.sides[r.ID] = name
 		}

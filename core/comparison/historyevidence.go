@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file collects the evidence about one line of a history.
@@ -56,7 +57,7 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 	}
 	e, s.points = g.newestEvidence(t, start), points
 	if accepted == 0 && len(points) < stats.FewestForChanges {
-		scope := nameIf(start > 0, " on this machine and workload version"+nameIf(l.baseline != nil, ", and with this baseline"))
+		scope := phrase.If(start > 0, " on this machine and workload version"+phrase.If(l.baseline != nil, ", and with this baseline"))
 		e.TooFew = fmt.Sprintf("too few results%s: %d of %d needed", scope, len(points), stats.FewestForChanges)
 		e.Unlike = g.unlike(l, s.Standing)
 		g.carry(t, &e, &s)

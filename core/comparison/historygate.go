@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // historyGate chooses the lines and runs that thresholds apply to, and reports the decisions on them.
@@ -300,7 +301,7 @@ func (g *historyGate) attempts(newest *Comparison, corrupt []corruptRun) Attempt
 }
 
 func (h *History) resultOf(l *HistoryLine) string {
-	return h.analysis.Subject(l.analysis) + nameIf(len(h.Series) > 1, " in ["+l.Series.Name+"]")
+	return h.analysis.Subject(l.analysis) + phrase.If(len(h.Series) > 1, " in ["+l.Series.Name+"]")
 }
 
 // describe compares a gated result with its reference level.

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // A JVM fills the heap that it is given, whatever its data needs. This file keeps such memory usage
@@ -52,11 +53,11 @@ func reservationOf(name string, rows []*Row) reservation {
 		return reservation{}
 	}
 	setting := rows[0].ReservedMemory()
-	return reservation{rows[0].Store, nameIf(setting != "", rows[0].Store+"."+setting)}
+	return reservation{rows[0].Store, phrase.If(setting != "", rows[0].Store+"."+setting)}
 }
 
 // group is equal for the sides that can be ranked against each other.
-func (r reservation) group() string { return nameIf(r.option != "", r.store) }
+func (r reservation) group() string { return phrase.If(r.option != "", r.store) }
 
 // against names the options that keep two sides from being ranked, or returns "".
 func (r reservation) against(other reservation) string {
@@ -76,6 +77,6 @@ func joinOptions(options ...string) string {
 func (s *Summary) noteReservedMemory(l *Workload) {
 	shown := l.Answers.Has(metric.Memory) || slices.Contains(l.requested, metric.Memory)
 	if shown && l.ReservedMemory() != "" {
-		s.Notes = append(s.Notes, finding.Capitalize(finding.StateReservedMemory(l.ReservedMemory()))+".")
+		s.Notes = append(s.Notes, phrase.Capitalize(finding.StateReservedMemory(l.ReservedMemory()))+".")
 	}
 }

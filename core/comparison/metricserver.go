@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -269,7 +270,7 @@ func undeclared(name string, catalog []record.ServerMetric) error {
 	}
 	meant := cmp.Or(spelling.Meant(name, all), spelling.Meant(strings.TrimPrefix(name, metric.ServerPrefix), all))
 	slices.Sort(usual)
-	return fmt.Errorf("no server metric %.80q%s%s", name, meant, nameIf(len(usual) > 0, "; there are "+strings.Join(usual, ", ")))
+	return fmt.Errorf("no server metric %.80q%s%s", name, meant, phrase.If(len(usual) > 0, "; there are "+strings.Join(usual, ", ")))
 }
 
 // readLeaderChanges reads the servers' counts of leader changes in the runs with faults.

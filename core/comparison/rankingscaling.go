@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -115,7 +116,7 @@ func (g *setupGrid) compareCounts(key string, store int, a, b *setupRow) (pairs 
 	for _, r := range results {
 		for _, p := range r.pairs([]string{a.run.Value(key), b.run.Value(key)}) {
 			p.At[finding.Stores] = g.stores[store]
-			p.Operation = nameIf(len(results) > 1, r.label)
+			p.Operation = phrase.If(len(results) > 1, r.label)
 			if p.Ratio.Known() {
 				pairs = append(pairs, p)
 			}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -176,7 +177,7 @@ func (g *setupGrid) chooseMain() (planned finding.Position) {
 
 // sizeOf omits a count of zero, which stands for an unknown count.
 func sizeOf(nodes, threads int) finding.Position {
-	return finding.Position{finding.Nodes: nameIf(nodes > 0, strconv.Itoa(nodes)), finding.Threads: nameIf(threads > 0, strconv.Itoa(threads))}
+	return finding.Position{finding.Nodes: phrase.If(nodes > 0, strconv.Itoa(nodes)), finding.Threads: phrase.If(threads > 0, strconv.Itoa(threads))}
 }
 
 // alongside returns the setups that differ from the main one in no other keys than the given ones.
@@ -253,7 +254,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	setup.Series = row.seriesNames()
 	setup.OtherRounds = row.otherRounds
 	for _, r := range row.results {
-		result := finding.SetupResult{Name: nameIf(len(row.results) > 1, r.label), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
+		result := finding.SetupResult{Name: phrase.If(len(row.results) > 1, r.label), Operations: r.operations, Combined: r.combined, Pairs: r.pairs(g.stores)}
 		result.Estimates = r.estimates()
 		if len(result.Pairs) > 0 {
 			ranking := r.rank(g.Differences, row.values(g.Keys))

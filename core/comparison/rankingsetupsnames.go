@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -45,7 +46,7 @@ func (g *setupGrid) subject() string {
 			names = append(names, op.Op)
 		}
 	}
-	return nameIf(len(g.units) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
+	return phrase.If(len(g.units) == 1 && len(names) > 1, "a mix of ") + finding.List(names)
 }
 
 // measuresBothWays reports whether the stores were measured with shared connections, and without them.
@@ -57,7 +58,7 @@ func (g *setupGrid) measuresBothWays() bool {
 func (g *setupGrid) commonSharing() string {
 	runs := g.Workload.Runs
 	common := len(g.stores) > 1 && runs[0].sharesConnections() && !selection.Varies(runs, transport.SharingKey)
-	return nameIf(common, "with "+transport.DescribeSharing(runs[0].Value(transport.SharingKey)))
+	return phrase.If(common, "with "+transport.DescribeSharing(runs[0].Value(transport.SharingKey)))
 }
 
 // namedSettings returns the settings that are named by their keys and values.

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -151,7 +152,7 @@ func (v *variants) name(r *Run, nameKey func(string) string) string {
 // qualify names a key, after its store if the other stores lack it.
 func (v *variants) qualify(key string) string {
 	stores := v.storesWith(key)
-	return nameIf(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
+	return phrase.If(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
 }
 
 func (v *variants) describe(row *setupRow, m Metric) finding.Setup {
@@ -170,7 +171,7 @@ func (v *variants) describe(row *setupRow, m Metric) finding.Setup {
 			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
 		}
 		result := finding.SetupResult{Operations: unit}
-		result.Name = nameIf(len(units) > 1, cmp.Or(nameIf(len(unit) == 1, unit[0].Name), unit[0].Phase))
+		result.Name = phrase.If(len(units) > 1, cmp.Or(phrase.If(len(unit) == 1, unit[0].Name), unit[0].Phase))
 		for _, s := range row.series {
 			result.Estimates = append(result.Estimates, unit.estimateIn(s, workload.Figure(m.Name)))
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -56,7 +57,7 @@ func worstRun(m Metric, median float64, rows []*Row) string {
 		return ""
 	}
 	worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
-	return nameIf(worst > 0, " (worst run: "+metric.Unit(m.Unit).Format(worst)+")")
+	return phrase.If(worst > 0, " (worst run: "+metric.Unit(m.Unit).Format(worst)+")")
 }
 
 // underFault reports whether a result is an anomaly in a phase with faults, where failed operations

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // rank marks the best cells within each group of comparable columns. rows holds the rows of
@@ -31,7 +32,7 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 	}
 	whyApart := func(a, b Entry) string {
 		reservedBy := reservationOf(m.Name, rows[of[a.side]]).against(reservationOf(m.Name, rows[of[b.side]]))
-		return cmp.Or(incomparable(under(a).differ(under(b))), nameIf(reservedBy != "", reservedMemory))
+		return cmp.Or(incomparable(under(a).differ(under(b))), phrase.If(reservedBy != "", reservedMemory))
 	}
 	invalid, undecided := map[int]bool{}, map[int]bool{} // by group
 	for _, e := range entries {

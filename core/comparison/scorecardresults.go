@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -274,7 +275,7 @@ func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
 	case cell.Estimate.Value == 0 && m.Unit == Nanoseconds: // a watch event can arrive before the write's acknowledgement
 		cell.Text = "0 ms"
 	default:
-		cell.Text = nameIf(cell.Estimate.AtLeast, "at least ") + metric.Unit(m.Unit).Format(cell.Estimate.Value)
+		cell.Text = phrase.If(cell.Estimate.AtLeast, "at least ") + metric.Unit(m.Unit).Format(cell.Estimate.Value)
 		if m.Unit == PerSecond {
 			cell.Text += "/s"
 		}

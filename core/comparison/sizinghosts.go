@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file has the results of a sizing experiment that depend on its remote hosts.
@@ -55,7 +56,7 @@ func (c *Candidate) sharedHosts() string {
 
 // hostDetails returns the facts about a candidate's hosts that qualify its result.
 func (c *Candidate) hostDetails() []string {
-	details := []string{nameIf(c.changedHosts(), gate.ChangedHosts().Reason), c.sharedHosts()}
+	details := []string{phrase.If(c.changedHosts(), gate.ChangedHosts().Reason), c.sharedHosts()}
 	if c.MachineLimited && c.runs[0].bed != nil {
 		step := slices.IndexFunc(c.Steps, CapacityStep.MachineLimited)
 		details = append(details, describeSizingStep(c.Steps[step]))

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
@@ -159,7 +160,7 @@ func poolRises(runs []pooledRun) (result CapacityRun, undecided bool) {
 	e := gate.Evidence{Position: gate.Within}
 	rises, undecided := headroom.JudgeRises(len(rising), len(runs))
 	if rises {
-		e.Rising = nameIf(len(runs) > 1, finding.InSomeRuns(len(rising), len(runs), "")) + rising[0].rise
+		e.Rising = phrase.If(len(runs) > 1, finding.InSomeRuns(len(rising), len(runs), "")) + rising[0].rise
 	}
 	return resultOf(e, ""), undecided
 }

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -51,7 +52,7 @@ func (s *Sizing) Verdict(violated int) *FinalVerdict {
 		Sizing:    s,
 	}
 	if s.LoadTooFar() {
-		v.Findings = append(v.Findings, finding.Capitalize(s.distanceCause())+".")
+		v.Findings = append(v.Findings, phrase.Capitalize(s.distanceCause())+".")
 	}
 	for _, m := range s.Measures {
 		v.Required = append(v.Required, m.Target)

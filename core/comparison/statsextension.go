@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -163,7 +164,7 @@ func (s *Summary) repeatsToExtendTo() int {
 
 // adviceToRepeat returns the advice of a summary that has a command.
 func (s *Summary) adviceToRepeat() string {
-	text := nameIf(s.couldBePaired, "A new experiment with "+nextcommand.Paired+" usually needs fewer repeats. ")
+	text := phrase.If(s.couldBePaired, "A new experiment with "+nextcommand.Paired+" usually needs fewer repeats. ")
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -110,7 +111,7 @@ func (s *Summary) Advice() string {
 	case !s.needsAdvice():
 		return ""
 	case s.RepeatsNeeded > practicalRepeats:
-		return "More repeats are unlikely to settle it: use " + nameIf(!s.paired, "paired runs, ") + "a quieter machine or a wider margin."
+		return "More repeats are unlikely to settle it: use " + phrase.If(!s.paired, "paired runs, ") + "a quieter machine or a wider margin."
 	}
 	if s.Command == "" {
 		return "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it, if it includes all setups."
@@ -154,7 +155,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		used := cmp.Or(l.Summary.of, l)
 		command := commands[used.Runs[0].Experiment]
 		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
-		l.Summary.suggest(used, nameIf(!slices.ContainsFunc(used.Runs, other), command))
+		l.Summary.suggest(used, phrase.If(!slices.ContainsFunc(used.Runs, other), command))
 		if l.Unfinished != nil {
 			l.Summary.unfinished = l.Unfinished
 			l.Summary.Command = l.Unfinished.Command

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file puts lost leases and stale reads into summaries. Both can be rare, so sentences use
@@ -101,7 +102,7 @@ func (s *Summary) anomaly(l *Workload, m metric.Metric) finding.Anomaly {
 	}
 	for _, of := range s.anomalyCases(l) {
 		c := anomalyValues(m, of.rows)
-		c.Name, c.Phase = of.name, nameIf(len(l.Phases) > 1, of.phase)
+		c.Name, c.Phase = of.name, phrase.If(len(l.Phases) > 1, of.phase)
 		c.Incomplete = c.Incomplete && (measured[of.phase] || compared.expectedIn(of.rows))
 		a.Cases = append(a.Cases, c)
 	}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/matrix"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -71,7 +72,7 @@ func (r regression) nameIn(claim finding.Claim) string {
 		return r.result()
 	}
 	named := !r.Table.phase || len(r.Of.Workload.Phases) > 1
-	return r.Table.noun() + nameIf(named, " of "+r.Row.Name) + " " + m.MainSetup().Size.String()
+	return r.Table.noun() + phrase.If(named, " of "+r.Row.Name) + " " + m.MainSetup().Size.String()
 }
 
 // hides reports whether a claim needs to be qualified by a regression. Unless the claim compares

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // ExperimentFinding is the conclusion from the selected runs of one experiment.
@@ -46,7 +47,7 @@ func (s *Summary) OtherFindings() (lines []string) {
 		if e.Verdict != nil {
 			text = e.Verdict.Headline
 		}
-		about := joinNames(calendar.Local(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), nameIf(e.Invalid, "invalid result"))
+		about := joinNames(calendar.Local(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), phrase.If(e.Invalid, "invalid result"))
 		lines = append(lines, fmt.Sprintf("Experiment %d (%s): %s.", e.Experiment, about, strings.TrimSuffix(text, ".")))
 	}
 	return lines

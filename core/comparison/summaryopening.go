@@ -28,7 +28,7 @@ func (s *Summary) opening(l *Workload) (quotes []finding.Quote, impact *finding.
 	switch {
 	case len(quotes) > 0:
 	case len(outages.Results) > 0 && !l.AboutAnomalies():
-		fault := nameIf(!slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
+		fault := phrase.If(!slices.ContainsFunc(l.Faults, func(p Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
 		impact = &finding.Outage{Outages: outages.After(fault)}
 		for _, period := range s.leadingPeriods(l) {
 			impact.Periods = append(impact.Periods, period.After(fault))
@@ -79,7 +79,7 @@ func (s *Summary) results(l *Workload, f workload.Figure) []finding.Result {
 		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
-				all = append(all, finding.Result{Name: joinNames(name, nameIf(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), Estimate: e})
+				all = append(all, finding.Result{Name: joinNames(name, phrase.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), Estimate: e})
 			}
 		}
 	}
@@ -97,7 +97,7 @@ func (l *Workload) shortNames() func(*Series) string {
 	return func(s *Series) string {
 		values := make([]string, len(l.Keys))
 		for i, value := range s.Values {
-			values[i] = nameIf(varies[i], value)
+			values[i] = phrase.If(varies[i], value)
 		}
 		return selection.Name(l.Keys, values)
 	}
@@ -130,14 +130,10 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
 		for side, cell := range row.Cells {
 			if cell.ran {
-				name := joinNames(names.Series(s.Differences.Label(side)), settings, nameIf(several, row.Name))
+				name := joinNames(names.Series(s.Differences.Label(side)), settings, phrase.If(several, row.Name))
 				all = append(all, finding.Result{Name: name, Estimate: cell.Estimate})
 			}
 		}
 	}
 	return all
-}
-
-func nameIf(needed bool, name string) string {
-	return phrase.If(needed, name)
 }

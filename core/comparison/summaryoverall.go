@@ -1,6 +1,10 @@
 package comparison
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
 
 // Overall returns the headline of each workload.
 //
@@ -9,7 +13,7 @@ func (c *Comparison) Overall() string {
 	var sentences []string
 	for _, l := range c.Workloads {
 		s := l.Conclusion()
-		sentences = append(sentences, l.Ref()+nameIf(len(s.Invalid) > 0, " (invalid result)")+nameIf(s.unlike, " (not like for like)")+": "+s.Brief)
+		sentences = append(sentences, l.Ref()+phrase.If(len(s.Invalid) > 0, " (invalid result)")+phrase.If(s.unlike, " (not like for like)")+": "+s.Brief)
 	}
 	return strings.Join(sentences, " ")
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Status is the outcome of judging runs by thresholds and targets.
@@ -356,7 +357,7 @@ func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (claus
 		for _, f := range l.failures(d) {
 			all = append(all, f)
 			v.Failures = append(v.Failures, fmt.Sprintf("%s: %s of %s %s operations failed (%s) on %s",
-				l.Name, format.Integer(f.failed), format.Integer(f.total), f.op, f.failureCount, f.series.Name+nameIf(f.shared, ", "+f.side)))
+				l.Name, format.Integer(f.failed), format.Integer(f.total), f.op, f.failureCount, f.series.Name+phrase.If(f.shared, ", "+f.side)))
 		}
 	}
 	worst, found := worstFailures(all)
@@ -364,7 +365,7 @@ func (v *FinalVerdict) noteFailures(c *Comparison, judged []*Differences) (claus
 		return ""
 	}
 	_, elsewhere := worstFailures(slices.DeleteFunc(all, func(f operationFailures) bool { return f.side == worst.side }))
-	return worst.clause() + nameIf(worst.side != "" && !elsewhere, " on "+worst.side)
+	return worst.clause() + phrase.If(worst.side != "" && !elsewhere, " on "+worst.side)
 }
 
 // judgedSide returns a side of the first judged workload, without the builds that were not judged.

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -44,7 +45,7 @@ func laterRise(runs []*Run) string {
 			n++
 		}
 	}
-	return nameIf(n > 0, ": throughput rose after the warm-up in "+format.Integer(n))
+	return phrase.If(n > 0, ": throughput rose after the warm-up in "+format.Integer(n))
 }
 
 // unsettled warns of each series in which some runs had not reached steady state.

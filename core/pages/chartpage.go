@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // overTimeKind is the history chart on the page Charts. The path of the kind "history" has the list of changes.
@@ -166,7 +166,7 @@ func tabLabel(kind string) string {
 	case "cdf":
 		return "CDF"
 	}
-	return finding.Capitalize(strings.ReplaceAll(kind, "-", " "))
+	return phrase.Capitalize(strings.ReplaceAll(kind, "-", " "))
 }
 
 func takesMetric(kind, metric string) bool {
@@ -211,7 +211,7 @@ func dropDown(name, usual, chosen string, values []string) filter {
 	if chosen != "" && !slices.Contains(values, chosen) {
 		values = append(values, chosen)
 	}
-	list := filter{Key: name, Label: finding.Capitalize(name), Boxes: []option{{Label: usual}}}
+	list := filter{Key: name, Label: phrase.Capitalize(name), Boxes: []option{{Label: usual}}}
 	for _, value := range values {
 		list.Boxes = append(list.Boxes, option{value, value, value == chosen})
 	}

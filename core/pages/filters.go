@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -198,7 +198,7 @@ func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]f
 		if !narrowed && (len(seen[i]) < 2 || len(seen[i]) > mostBoxes) {
 			continue
 		}
-		group := filter{Key: key, Label: finding.Capitalize(selection.Short(key))}
+		group := filter{Key: key, Label: phrase.Capitalize(selection.Short(key))}
 		order := func(a, b string) int { return selection.Order([]string{key}, []string{a}, []string{b}) }
 		for _, value := range slices.SortedFunc(maps.Keys(seen[i]), order) {
 			ticked := !narrowed || slices.Contains(r.Form[key], value)

@@ -213,7 +213,7 @@ func (t changeTable) describeRows(rows []metricRow, found *finding.Summary) docu
 	}
 	text := "One run" + condition.RunLength(t.Workload) + " each"
 	if slices.Max(runs) > 1 {
-		text = finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + condition.RunLength(t.Workload)
+		text = phrase.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + condition.RunLength(t.Workload)
 	}
 	limits := found.Limits
 	if cores := found.SharedCores; cores > 0 {

@@ -261,7 +261,7 @@ func (m measurements) countRuns() string {
 	if slices.Max(runs) == 1 {
 		return "One run" + each
 	}
-	text := finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + each
+	text := phrase.Capitalize(kinds.Plural()) + " of " + finding.CountRange(runs) + " runs" + each
 	return text + phrase.If(intervals, " with the "+m.Interval)
 }
 
@@ -279,7 +279,7 @@ func (p plainScreen) closing() document.Block {
 	case complete:
 		checks = "no measured request failed; " + checks
 	}
-	checks = finding.Capitalize(checks) + "."
+	checks = phrase.Capitalize(checks) + "."
 	if p.isSeparate() {
 		checks = phrase.If(len(p.sides) > 0, "Too few runs for a verdict. ") + checks
 	} else {

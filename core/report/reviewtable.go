@@ -94,7 +94,7 @@ func (s Scorecard) reviewNotes() (conditions, sentences []string) {
 	conditions, others := reviewfacts.Notes(s.review)
 	sentences = s.marks().legend()
 	for _, note := range others {
-		sentences = append(sentences, finding.Capitalize(note)+".")
+		sentences = append(sentences, phrase.Capitalize(note)+".")
 	}
 	return conditions, sentences
 }

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -32,7 +32,7 @@ func (s Scorecard) lead() string {
 	for _, c := range s.cells() {
 		averages.Add(c.Estimate)
 	}
-	lead := finding.Capitalize(averages.Plural()) + " of the runs"
+	lead := phrase.Capitalize(averages.Plural()) + " of the runs"
 	if s.singleRuns() {
 		lead = "One run each"
 	}

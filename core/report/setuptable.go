@@ -258,7 +258,7 @@ func (y setupLayout) caption() string {
 	for _, e := range y.measured(y.lines, y.shownFigures()...) {
 		kinds.Add(e)
 	}
-	text := finding.Capitalize(kinds.Plural()) + " of " + finding.CountRange(y.runs) + " runs"
+	text := phrase.Capitalize(kinds.Plural()) + " of " + finding.CountRange(y.runs) + " runs"
 	if slices.Max(y.runs) == 1 {
 		text = "Results of one run"
 	}

@@ -82,12 +82,12 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 		return nil
 	}
 	last := &tables[len(tables)-1]
-	sentences := []string{last.Name, finding.Capitalize(shown.Repeats()) + "."}
+	sentences := []string{last.Name, phrase.Capitalize(shown.Repeats()) + "."}
 	if full || examples.SessionsDiffer() {
 		sentences = append(sentences, examples.Sessions())
 	}
 	for _, caveat := range shown.Caveats() {
-		sentences = append(sentences, finding.Capitalize(caveat)+".")
+		sentences = append(sentences, phrase.Capitalize(caveat)+".")
 	}
 	if full {
 		sentences = append(sentences, s.FailoverAdvice()...)

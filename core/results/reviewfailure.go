@@ -60,7 +60,7 @@ func describeFailureLoad(s *comparison.Sizing, f finding.LeaderFailures) string 
 
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.
 func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked bool, columns map[string]int) {
-	b.group = finding.Capitalize(f.StateFailure(silence))
+	b.group = phrase.Capitalize(f.StateFailure(silence))
 	b.topic = topicCrash
 	if silence {
 		b.topic = cmp.Or(phrase.If(f.StateFailure(true) == finding.StateFailure(true), topicSilence), topicFreeze)

@@ -206,7 +206,7 @@ func countAdapters(sources []*comparison.ReviewSource) (count int) {
 func describeRepeats(source *comparison.ReviewSource) string {
 	failures := failuresOf(source)
 	repeats := failures.Repeats()
-	return phrase.If(repeats != "", finding.Capitalize(repeats)+failures.LibraryRate()+".")
+	return phrase.If(repeats != "", phrase.Capitalize(repeats)+failures.LibraryRate()+".")
 }
 
 // footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.

@@ -54,7 +54,7 @@ func answers(b *briefing, f *chart.Figure) error {
 		rows = rows.startingWith(b.slide.Series)
 	}
 	if b.o.Brief && b.Sharing != nil && len(rows.names) == 2 {
-		rows.names[0] = cmp.Or(phrase.If(b.Sharing.OnePerThread, "A connection for each thread"), capital(rows.names[0]))
+		rows.names[0] = cmp.Or(phrase.If(b.Sharing.OnePerThread, "A connection for each thread"), phrase.Capitalize(rows.names[0]))
 	}
 	for _, of := range figures {
 		b.addBars(f, rows, of)

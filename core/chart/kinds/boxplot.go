@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // boxplot shows the spread of each series' repeats in the workload's primary metrics. If
@@ -54,7 +55,7 @@ func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 	}
 	if spread >= leastSpread && !math.IsInf(spread, 0) && mayStateValues(l) {
-		f.Title = capital(finding.StateSpread(quantityOf(l, figures[0]), spread))
+		f.Title = phrase.Capitalize(finding.StateSpread(quantityOf(l, figures[0]), spread))
 	}
 	f.Missing = without.lines()
 	return f, nil

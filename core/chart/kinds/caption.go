@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -28,8 +27,6 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 		Caption:  slices.Concat([]string{data}, sources(l), document.Map(l.Guarantees, storename.Of(l.Runs).Series), l.Verified),
 	}
 }
-
-func capital(text string) string { return finding.Capitalize(text) }
 
 // sources lists the sources of imported results.
 func sources(l *comparison.Workload) []string {

@@ -53,7 +53,7 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 			f.Missing = append(f.Missing, of.Label+": unknown in all runs")
 			continue
 		}
-		panel := rows.panel(capital(phrase.If(of.Peak, "peak ")+of.Label), scaleOf(of.Unit).Unit)
+		panel := rows.panel(phrase.Capitalize(phrase.If(of.Peak, "peak ")+of.Label), scaleOf(of.Unit).Unit)
 		if of.Peak && panel.Y.Unit == chart.Bytes {
 			panel.Y.RangeUnit = 1 << 20
 		}

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 func hasOutages(c *comparison.Candidate) bool { return len(c.Outages) > 0 }
@@ -41,7 +42,7 @@ func failover(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f := sizingSlide(l, "How long do writes stop when the leader fails?", "Time without an acknowledged write, at "+finding.StateLoad(s.Writes, s.Reads))
 	method := []string{"Each bar is the longest of " + countRange(counts, "failover") + ", which are too few to rank the stores."}
 	for _, note := range l.FailureDetection() {
-		method = append(method, capital(note)+". A hung leader may take that long to replace.")
+		method = append(method, phrase.Capitalize(note)+". A hung leader may take that long to replace.")
 	}
 	f.Warnings = slices.Concat(s.OutageDoubts(), f.Warnings)
 	if len(omitted) > 0 {

@@ -142,7 +142,7 @@ func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*c
 	for _, silence := range []bool{false, true} {
 		failure := found.StateFailure(silence)
 		powerLoss := silence && failure == finding.StateFailure(true)
-		panel.Groups = append(panel.Groups, capital(failure)+phrase.If(powerLoss, ", as in a power loss"))
+		panel.Groups = append(panel.Groups, phrase.Capitalize(failure)+phrase.If(powerLoss, ", as in a power loss"))
 		for i, line := range found.Lines(silence) {
 			var back stats.Estimate
 			label := phrase.If(!line.Remedied || line.Attempted, line.StateUnmeasured())

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -107,7 +108,7 @@ func (p *servedPanel) add(series int, name string, line finding.FailoverLine, fa
 		p.Findings = appendOnce(p.Findings, "For "+finding.OwnClients)
 	}
 	if line.LostSome() {
-		p.Findings = append(p.Findings, capital(name)+": "+line.Lost()+" sessions lost")
+		p.Findings = append(p.Findings, phrase.Capitalize(name)+": "+line.Lost()+" sessions lost")
 	}
 	wait := line.Back()
 	points := servedPoints(served)

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // fairness shows two things for each operation: each thread's successful operations
@@ -77,7 +78,7 @@ func stateShares(panels []chart.Panel) string {
 	if all == nil {
 		return ""
 	}
-	return capital(finding.StateShares(slices.Min(all), slices.Max(all)))
+	return phrase.Capitalize(finding.StateShares(slices.Min(all), slices.Max(all)))
 }
 
 // severalThreads rejects a workload whose runs all have one thread.

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // hardwareOf returns a workload's finding about the hardware, or nil.
@@ -43,7 +44,7 @@ func overHardware(b *briefing, f *chart.Figure) error {
 	var rows setupRows
 	for _, c := range h.Conditions {
 		setups = append(setups, c.Setup)
-		rows.names = append(rows.names, capital(h.Name(c.Latencies)))
+		rows.names = append(rows.names, phrase.Capitalize(h.Name(c.Latencies)))
 		b.claimed = append(b.claimed, c.Setup.Cases()...)
 	}
 	main := b.withSetups(setups...)

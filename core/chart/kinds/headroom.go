@@ -49,7 +49,7 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 	noteUnsteady(&f, s, drawn)
 	useSizingFooter(&f, l,
 		phrase.If(slices.ContainsFunc(steps, isMissed) || slices.ContainsFunc(steps, isUnjudged), "A hollow point missed the target or is undecided."),
-		phrase.If(saturated, capital(finding.NameTestbed(s.Remote()))+" was saturated at some steps, so a store may carry more."),
+		phrase.If(saturated, phrase.Capitalize(finding.NameTestbed(s.Remote()))+" was saturated at some steps, so a store may carry more."),
 		"Each point is "+describeSizingValue(s, measures, steps)+".", describeObserved(steps, "point"))
 	return f, nil
 }

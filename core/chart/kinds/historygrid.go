@@ -139,7 +139,7 @@ func (v *gridView) addPart(part trend.Group) {
 		t.Columns = append(t.Columns, nameCount(threads, "thread"))
 	}
 	titles, remark := v.trends.Describe(part, len(v.Trellises) == 0)
-	t.Title = slideTitle(v.load, append(titles, phrase.If(len(v.Trellises) > 0, capital(first.Subject())+" over time"), historyQuestion)...)
+	t.Title = slideTitle(v.load, append(titles, phrase.If(len(v.Trellises) > 0, phrase.Capitalize(first.Subject())+" over time"), historyQuestion)...)
 	t.Subtitle = joinSentences(shows, phrase.If(len(t.Columns) > 1, "each column has its own scale"), remark)
 	v.Trellises = append(v.Trellises, t)
 }

@@ -81,7 +81,7 @@ func (v *tableView) lead(s chart.Series, setup overtime.Setup, op overtime.Opera
 // valuePanel draws some tracks. A row without a value leaves a gap, and only the first row of panels names the events.
 func (v *tableView) valuePanel(op overtime.Operation, tracks []*timeseries.Track, first bool) chart.Panel {
 	p, lines, _ := v.panel(tracks, v.axis.All(), v.table.Metric.Unit)
-	p.Title = capital(overtime.ValueHeading(v.table.Metric, op))
+	p.Title = phrase.Capitalize(overtime.ValueHeading(v.table.Metric, op))
 	rules, notches := v.labelledRules(append(timeseries.EventsOfTable(&v.table), v.eventsOf(tracks)...))
 	p.Marks = []chart.Mark{lines, rules, notches}
 	if !first {

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -102,7 +103,7 @@ func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
 			_, remark := cost.bar(s.Fault(part))
 			return remark
 		})
-		panel := rows.panel(capital(cost.name), chart.Time)
+		panel := rows.panel(phrase.Capitalize(cost.name), chart.Time)
 		panel.Marks = []chart.Mark{bars}
 		rows.addTargets(&panel, l, cost.figure)
 		f.Panels = append(f.Panels, panel)

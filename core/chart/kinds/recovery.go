@@ -52,7 +52,7 @@ func drawEachFault(f *chart.Figure, l *comparison.Workload, o Options) {
 		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
 	})
 	for _, span := range spans {
-		panel := rows.panel(capital(span.name), chart.Time)
+		panel := rows.panel(phrase.Capitalize(span.name), chart.Time)
 		names := panel.Groups
 		panel.Groups = nil
 		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults))}
@@ -126,7 +126,7 @@ func drawDistributions(f *chart.Figure, l *comparison.Workload, o Options) {
 				continue
 			}
 			panel := chart.Panel{
-				YLabel: capital(span.name) + " after " + cmp.Or(part.Name, "the fault"),
+				YLabel: phrase.Capitalize(span.name) + " after " + cmp.Or(part.Name, "the fault"),
 				Set:    part.Name,
 				X:      axis,
 				Y:      chart.Scale{Unit: chart.Time},

@@ -253,14 +253,14 @@ func (b *briefing) known(of workload.Figure, all []panelValues) (panels []panelV
 // panel returns a panel with one mark, and with the targets on its metric.
 func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark) chart.Panel {
 	title, plural := b.nameOperations(of, values.parts)
-	p := chart.Panel{Title: capital(title), Set: string(of), Marks: []chart.Mark{mark}}
+	p := chart.Panel{Title: phrase.Capitalize(title), Set: string(of), Marks: []chart.Mark{mark}}
 	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
 	switch {
 	case isThroughput(of):
 		unit := phrase.If(values.parts[0].Group != "", ":") + " requests" // a client group's name may be a plural
 		p.Title += phrase.If(!plural, unit) + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
 	case of.OfFaults():
-		p.Title = capital(values.parts[0].Name)
+		p.Title = phrase.Capitalize(values.parts[0].Name)
 		p.YLabel = label(b.l, of)
 	default:
 		p.YLabel = label(b.l, of)

@@ -263,7 +263,7 @@ func isOpen(result comparison.StepResult) bool {
 }
 
 func nameMeasure(m comparison.CapacityMeasure) string {
-	return capital(m.Name) + phrase.If(metric.Of(m.Metric).Percent > 0, " latency")
+	return phrase.Capitalize(m.Name) + phrase.If(metric.Of(m.Metric).Percent > 0, " latency")
 }
 
 const allTargets = "the target"

@@ -123,5 +123,5 @@ func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []c
 }
 
 func asSentence(text string) string {
-	return phrase.If(text != "", capital(strings.Trim(text, ",. "))+".")
+	return phrase.If(text != "", phrase.Capitalize(strings.Trim(text, ",. "))+".")
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // ServerMetricsReader gives access to the archive's server metrics.
@@ -107,7 +108,7 @@ func (s *servers) panel(m measured.ServerMetric, end float64) (_ chart.Panel, li
 	case "bytes":
 		p.YLabel, scale = p.YLabel+", MiB", 1.0/mebi
 	}
-	p.YLabel = capital(p.YLabel)
+	p.YLabel = phrase.Capitalize(p.YLabel)
 	for _, node := range s.nodes() {
 		lines = append(lines, s.line(node, m, scale, end))
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -156,7 +157,7 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	}
 	equivalent := func(c comparison.Compared) bool { return c.Outcome == comparison.Equivalent && c.Incomparable() == "" }
 	if len(d.Sides) == 2 && len(slices.DeleteFunc(slices.Clone(cells), equivalent)) == 0 {
-		return []string{capital(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
+		return []string{phrase.Capitalize(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
 	}
 	leader, _ := aheadIn(cells[0])
 	var leads []comparison.Ratio
@@ -172,7 +173,7 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	factors := slices.Compact([]string{leads[0].Factor(), leads[len(leads)-1].Factor()})
 	title := name + " leads in " + nounOf(table.Name)
 	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
-		return []string{capital(nounOf(table.Name)) + " is better with " + name}
+		return []string{phrase.Capitalize(nounOf(table.Name)) + " is better with " + name}
 	}
 	if cells[0].Absolute != nil { // the test is in percentage points, so it supports no factor
 		return []string{title}

@@ -10,6 +10,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -143,7 +144,7 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	case kind == warning.OperationsFailed && affected == nil:
 		return "A few requests failed."
 	case kind == warning.OperationsFailed:
-		return capital(describeFailures(who, affected))
+		return phrase.Capitalize(describeFailures(who, affected))
 	case t.concern == ofOverload:
 		return who + " " + warning.DidNotKeepUp + " with the rate."
 	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):

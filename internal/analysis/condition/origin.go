@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -63,7 +64,7 @@ func StateOrigin(runs []*comparison.Run) string {
 		}
 	}
 	if measured == nil {
-		return finding.Capitalize(origin) + " figures, which benchctl did not measure."
+		return phrase.Capitalize(origin) + " figures, which benchctl did not measure."
 	}
 	for i, store := range foreign {
 		if slices.Contains(measured, store) {

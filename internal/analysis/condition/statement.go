@@ -174,19 +174,19 @@ func (s Statement) LoadBeyond(stated ...Kind) []string {
 // Footer returns the sentences that a slide never omits. Its subtitle states some kinds of facts about the load.
 func (s Statement) Footer(stated ...Kind) (sentences []string) {
 	for _, text := range s.Texts(Origin) {
-		sentences = append(sentences, finding.Capitalize(text)+".")
+		sentences = append(sentences, phrase.Capitalize(text)+".")
 	}
 	load := s.LoadBeyond(stated...)
 	reads := strings.Join(s.Only(Reads).merged().Texts(Reads), "; ")
 	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
-		reads = finding.Capitalize(reads)
+		reads = phrase.Capitalize(reads)
 	}
 	stores := strings.Join(s.Texts(Version, Settings, Members, Clients), "; ")
 	if s.Only(Settings, Members) == nil && s.Only(Version) != nil && s.Only(Clients) != nil {
 		stores = finding.List(s.Texts(Version)) + " ran with " + s.Phrase(Clients)
 	}
 	for _, text := range []string{
-		finding.Capitalize(s.Phrase(Placement, Memory)),
+		phrase.Capitalize(s.Phrase(Placement, Memory)),
 		reads,
 		stores,
 		phrase.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -38,7 +39,7 @@ func (a Anomaly) Occurred() bool { return len(a.Cases) > 0 && a.Cases[0].Worst()
 
 // formatWorst formats the worst value of a case that has values.
 func (c AnomalyCase) formatWorst(m metric.Metric) string {
-	return textIf(slices.Min(c.Values) < c.Worst(), "up to ") + m.Unit.Format(c.Worst())
+	return phrase.If(slices.Min(c.Values) < c.Worst(), "up to ") + m.Unit.Format(c.Worst())
 }
 
 func (c AnomalyCase) formatExtent(m metric.Metric) string {
@@ -66,11 +67,11 @@ func (a Anomaly) clause(short bool) string {
 	case a.Occurred():
 		others := len(slices.DeleteFunc(slices.Clone(a.Cases[1:]), func(c AnomalyCase) bool { return c.Worst() == 0 }))
 		text = fmt.Sprintf(words.Occurred, worst.formatWorst(a.Metric)) + worst.location() + worst.formatExtent(a.Metric)
-		text += textIf(others > 0, " (and some in "+format.Count(others, "other case")+")")
+		text += phrase.If(others > 0, " (and some in "+format.Count(others, "other case")+")")
 	}
 	unknown := slices.DeleteFunc(slices.Clone(a.Cases), func(c AnomalyCase) bool { return !c.Incomplete })
 	if len(unknown) == 0 {
 		return text
 	}
-	return text + "; the result is unknown in some runs" + textIf(len(unknown) == 1 && !short, unknown[0].location())
+	return text + "; the result is unknown in some runs" + phrase.If(len(unknown) == 1 && !short, unknown[0].location())
 }

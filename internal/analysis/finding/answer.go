@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file has the few patterns in which every ranking is stated. They only repeat cells of its table.
@@ -42,7 +43,7 @@ func isShort(text string) bool {
 func (w writer) answer(s scoped, instead string) []string {
 	clause, rest := w.state(s)
 	short := w.sentence(join(", ", s.essential, clause))
-	unlike := textIf(w.Incomparable, notLikeForLike)
+	unlike := phrase.If(w.Incomparable, notLikeForLike)
 	if instead == "" && isShort(short) {
 		return slices.Concat([]string{short + unlike, prefix("Measured ", s.where)}, w.stateRest(s, rest))
 	}
@@ -106,11 +107,11 @@ func (w writer) statePlainly(s scoped) string {
 	case len(findings) > 1 && first.Outcome != Differs:
 		return "there is no clear lead"
 	}
-	return w.forCases(first.Cases).stateFinding(first) + textIf(len(first.Cases) < len(s.all), " in some cases")
+	return w.forCases(first.Cases).stateFinding(first) + phrase.If(len(first.Cases) < len(s.all), " in some cases")
 }
 
 func (w writer) stateScoped(f Finding, all []Case) string {
-	return join(", ", textIf(len(f.Cases) < len(all), w.scope(f.Cases, all)), w.forCases(f.Cases).stateFinding(f))
+	return join(", ", phrase.If(len(f.Cases) < len(all), w.scope(f.Cases, all)), w.forCases(f.Cases).stateFinding(f))
 }
 
 // stateFinding states a finding about the leading sides only.
@@ -121,7 +122,7 @@ func (w writer) stateFinding(f Finding) string {
 	case f.Outcome == Differs:
 		return w.stateLead(f)
 	case f.Outcome == Inconclusive:
-		return w.obstacle(f) + textIf(!w.plain, " between "+names)
+		return w.obstacle(f) + phrase.If(!w.plain, " between "+names)
 	case f.Outcome == NotTested && w.plain:
 		return "the request rate is fixed"
 	case f.Outcome == NotTested:
@@ -150,7 +151,7 @@ func (w writer) nameRival(f Finding) string {
 	closest := f.Cases[0].Rivals[0].Side
 	switch {
 	case !every(f.Cases, func(c Case) bool { return c.Rivals[0].Side == closest }):
-		return "the " + textIf(f.setsApart(), "comparable ") + "runner-up"
+		return "the " + phrase.If(f.setsApart(), "comparable ") + "runner-up"
 	case f.setsApart(), len(f.Cases[0].Rivals) == 1:
 		return w.Sides[closest]
 	}
@@ -169,7 +170,7 @@ func (w writer) stateWritesAndReads(f Finding) string {
 	}
 	writes := f.leads()[0].Factor()
 	reads := f.leads()[1].Factor()
-	return join(" ", w.Sides[f.Cases[0].Leader], Writes, textIf(writes != reads, writes), "and", Reads, reads, "as fast as", w.nameRival(f))
+	return join(" ", w.Sides[f.Cases[0].Leader], Writes, phrase.If(writes != reads, writes), "and", Reads, reads, "as fast as", w.nameRival(f))
 }
 
 // stateVersions says how the throughput of the newer of two versions differs. It returns "" for other cases, and
@@ -187,7 +188,7 @@ func (w writer) stateVersions(cases []Case) string {
 		newer = 1
 	}
 	change := func(c Case) string {
-		verb := cmp.Or(textIf(single, "is"), c.Name)
+		verb := cmp.Or(phrase.If(single, "is"), c.Name)
 		switch lead := c.Rivals[0].Ratio.Value; {
 		case c.Outcome() == Equivalent:
 			return verb + " as fast"
@@ -204,7 +205,7 @@ func (w writer) stateVersions(cases []Case) string {
 	if !differs(first) || differs(last) && last.Rivals[0].Ratio.Value > first.Rivals[0].Ratio.Value {
 		first, last = last, first
 	}
-	return fmt.Sprintf("%s %s than %s%s", w.Sides[newer], change(first), w.Versions[1-newer], textIf(!single, ", and "+change(last)))
+	return fmt.Sprintf("%s %s than %s%s", w.Sides[newer], change(first), w.Versions[1-newer], phrase.If(!single, ", and "+change(last)))
 }
 
 // obstacle says that a finding is inconclusive, and why.

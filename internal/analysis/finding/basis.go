@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -56,7 +57,7 @@ func NameExperiments(experiments []int64) string {
 	for i, id := range experiments {
 		ids[i] = strconv.FormatInt(id, 10)
 	}
-	return "experiment" + textIf(len(ids) > 1, "s") + " " + List(ids)
+	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + List(ids)
 }
 
 // Contradiction is a result that differs between two experiments with the same setup.
@@ -74,7 +75,7 @@ func (b Basis) describeChanges() string {
 		return ""
 	}
 	c := b.Changes[0]
-	more := textIf(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
+	more := phrase.If(len(b.Changes) > 1, ", after "+format.Count(len(b.Changes)-1, "earlier change"))
 	return fmt.Sprintf("The results changed between experiments %d and %d (%s: %s %s)%s, so these are not pooled.",
 		c.Before, c.After, storename.Label(c.Series), c.Result, format.Change(c.Ratio-1), more)
 }
@@ -86,7 +87,7 @@ func (b Basis) describeRuns() string {
 	if b.Omitted.Runs == 0 {
 		return b.DescribeUsed()
 	}
-	stores := textIf(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
+	stores := phrase.If(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
 	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.besides(b.Used.Experiments), stores, nextcommand.Look(b.Omitted.Experiments))
 }
 
@@ -96,7 +97,7 @@ func (b Basis) DescribeUsed() string {
 	if until := calendar.Local(b.Until).Format(time.DateOnly); until != when {
 		when += " to " + until
 	}
-	rebuilt := textIf(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(labels(b.Rebuilt)))
+	rebuilt := phrase.If(len(b.Rebuilt) > 0, ", with several plugin builds for "+List(labels(b.Rebuilt)))
 	return fmt.Sprintf("Based on %s (%s)%s.", b.Used, when, rebuilt)
 }
 
@@ -123,9 +124,9 @@ func (o Omitted) Sentence(flag string) string {
 	if len(o.Workloads) > mostNamed {
 		workloads = format.Count(len(o.Workloads), "other workload")
 	}
-	text := join(", and ", textIf(o.Runs.Runs > 0, o.Runs.besides(o.Used)), workloads)
-	text = join("; ", text, textIf(o.Changes, "changes over time"))
-	return textIf(text != "", "Not shown: "+text+" ("+flag+").")
+	text := join(", and ", phrase.If(o.Runs.Runs > 0, o.Runs.besides(o.Used)), workloads)
+	text = join("; ", text, phrase.If(o.Changes, "changes over time"))
+	return phrase.If(text != "", "Not shown: "+text+" ("+flag+").")
 }
 
 // Reverses reports whether a summary puts another store ahead of one that leads in a second summary.

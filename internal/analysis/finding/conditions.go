@@ -5,6 +5,8 @@ import (
 	"maps"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Conditions says whether ranked sides are like for like.
@@ -44,7 +46,7 @@ func (s *Summary) Obstacle(c Conditions) string {
 	case c.Transports && !c.AnyInProcess:
 		return "only some connections use TLS"
 	case c.Transports:
-		return "a store that is called in-process saves a network round trip" + textIf(len(c.InProcess) > 0, " ("+w.nameSides(c.InProcess)+")")
+		return "a store that is called in-process saves a network round trip" + phrase.If(len(c.InProcess) > 0, " ("+w.nameSides(c.InProcess)+")")
 	}
 	return ""
 }

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file states the ratios that a slide shows as the evidence for its title.
@@ -45,7 +46,7 @@ func (r Ratio) HasInterval() bool { return r.Known() && r.Bounded() && !r.TooWid
 
 // ShortInterval formats the confidence interval as in " (1.9–2.3)", or returns "" if there is none to show.
 func (r Ratio) ShortInterval() string {
-	return textIf(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
+	return phrase.If(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
 }
 
 // FormatLead names the leader with its lead over the runner-up, or else the contenders. Tables and slides
@@ -66,7 +67,7 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 	next := c.Rivals[0].Ratio
 	switch open := len(contenders) > len(c.Rivals); {
 	case c.Outcome() == Differs && next.Known():
-		return contenders[0] + " " + next.Factor() + textIf(!narrow, next.ShortInterval())
+		return contenders[0] + " " + next.Factor() + phrase.If(!narrow, next.ShortInterval())
 	case !open && (!narrow || len(contenders) == 1 || len(names) <= narrowWidth):
 		return names
 	case open && c.Outcome() == Equivalent:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file names the libraries that adapters supplied.
@@ -38,7 +39,7 @@ func (s FailingStore) labelAdapter(index int) string {
 	own := s.adapters()[index]
 	nameOf := func(l *Library) string {
 		file := path.Base(l.Adapter)
-		return strings.TrimSuffix(file, textIf(len(file) > longest, path.Ext(file)))
+		return strings.TrimSuffix(file, phrase.If(len(file) > longest, path.Ext(file)))
 	}
 	name := nameOf(own)
 	namesake := func(other *Library) bool { return other != own && nameOf(other) == name }
@@ -86,13 +87,13 @@ func (f LeaderFailures) describeAdapters() (each []string) {
 // Adapters returns a sentence that names the adapters' measured libraries, or "".
 func (f LeaderFailures) Adapters() string {
 	each := f.describeAdapters()
-	return textIf(each != nil, "Other libraries: "+List(each)+".")
+	return phrase.If(each != nil, "Other libraries: "+List(each)+".")
 }
 
 // StateUnmeasured says that a line has no figures. If they were attempted, it adds the first clause of the cause.
 func (l FailoverLine) StateUnmeasured() string {
 	cause, _, _ := strings.Cut(l.Unmeasured, "; ")
-	return NotMeasured + textIf(l.Attempted, ": "+shortLine(cause, 100))
+	return NotMeasured + phrase.If(l.Attempted, ": "+shortLine(cause, 100))
 }
 
 // Unmeasured returns a sentence with the cause for each group of clients that lacks the figures of a failover.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file states the conditions under which the leader's failures were measured.
@@ -11,7 +12,7 @@ import (
 // StateTimeout returns the failure-detection timeout as in " (10 s timeout)". It returns "" if that is not
 // declared, and for a crash, which some stores notice without it.
 func (s FailingStore) StateTimeout(silence bool) string {
-	return textIf(silence && s.Detection > 0, " ("+format.ExactDuration(s.Detection)+" timeout)")
+	return phrase.If(silence && s.Detection > 0, " ("+format.ExactDuration(s.Detection)+" timeout)")
 }
 
 // OtherTimeouts returns a sentence with the recorded settings of the stores for which
@@ -34,7 +35,7 @@ func stateSettings(stores []FailingStore) string {
 			settings = append(settings, s.label()+"'s "+s.Setting+prefix(" with the option ", s.Option))
 		}
 	}
-	return textIf(settings != nil, "The wait for a silent leader is set by "+List(settings)+".")
+	return phrase.If(settings != nil, "The wait for a silent leader is set by "+List(settings)+".")
 }
 
 // Repeats returns a clause on how often each failure was measured, or "" if none was.
@@ -56,7 +57,7 @@ func (f LeaderFailures) Repeats() string {
 	if most == 1 {
 		return "each failure was measured once"
 	}
-	return "each failure is the worst of " + textIf(fewest < most, format.Integer(fewest)+" to ") + format.Integer(most) + " measurements"
+	return "each failure is the worst of " + phrase.If(fewest < most, format.Integer(fewest)+" to ") + format.Integer(most) + " measurements"
 }
 
 // LibraryRate returns the recorded rate of the libraries' clients as in " at 200 requests/s", or "".
@@ -68,7 +69,7 @@ func (f LeaderFailures) LibraryRate() string {
 			rates = append(rates, format.Number(l.Rate))
 		}
 	}
-	return textIf(rates != nil, " at "+List(rates)+" requests/s")
+	return phrase.If(rates != nil, " at "+List(rates)+" requests/s")
 }
 
 // Comparable reports whether the stores went through the same failure, undisturbed.

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file has the sentences on the clients of the stores' own libraries.
@@ -144,7 +146,7 @@ func (f LeaderFailures) Libraries() string {
 	if f.HasAdapters() {
 		name = driverLanguage + " clients"
 	}
-	own := textIf(each != nil, name+" ("+joinFewClauses(each)+")")
+	own := phrase.If(each != nil, name+" ("+joinFewClauses(each)+")")
 	return List(nonEmpty(append([]string{own}, f.describeAdapters()...)...))
 }
 
@@ -232,10 +234,10 @@ func (f LeaderFailures) Remedies() string {
 		switch {
 		case l == nil || l.Remedy == "":
 		case remedied != nil:
-			condition := cmp.Or(textIf(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
+			condition := cmp.Or(phrase.If(remedied.Caveat != l.Caveat, remedied.Caveat), "clients that only watch may wait longer")
 			sentences = append(sentences, "For "+s.label()+", "+l.RemedyName+" means "+l.Remedy+"; "+condition+".")
 		case slices.ContainsFunc(s.recoveries(), (*Recovery).harmedOwnLibrary):
-			clients := Capitalize(textIf(f.HasAdapters(), driverLanguage+" ") + "clients of ")
+			clients := phrase.Capitalize(phrase.If(f.HasAdapters(), driverLanguage+" ") + "clients of ")
 			sentences = append(sentences, clients+s.label()+" may recover sooner with "+l.Remedy+" (not measured).")
 		}
 	}
@@ -261,10 +263,10 @@ func (f LeaderFailures) Caveats() []string {
 			caveats = append(caveats, l.Caveat)
 		}
 	}
-	ofStores := textIf(len(frozen) < len(f.Stores), " of "+joinFewNames(frozen))
+	ofStores := phrase.If(len(frozen) < len(f.Stores), " of "+joinFewNames(frozen))
 	return nonEmpty(slices.Concat([]string{
-		textIf(frozen != nil, "without CAP_NET_ADMIN or the permission to trace it, a leader only freezes"),
-		textIf(frozen != nil, "unlike a machine without power, the frozen leader"+ofStores+" still acknowledged packets"),
-		textIf(accepting != nil, "the frozen leader of "+joinFewNames(accepting)+" still accepted connections"),
+		phrase.If(frozen != nil, "without CAP_NET_ADMIN or the permission to trace it, a leader only freezes"),
+		phrase.If(frozen != nil, "unlike a machine without power, the frozen leader"+ofStores+" still acknowledged packets"),
+		phrase.If(accepting != nil, "the frozen leader of "+joinFewNames(accepting)+" still accepted connections"),
 	}, caveats)...)
 }

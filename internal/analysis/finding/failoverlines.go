@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // FailoverLine is one group of a store's clients in one failure. Tables have a row for it, and charts a line.
@@ -34,7 +35,7 @@ func (f LeaderFailures) Lines(silence bool) (lines []FailoverLine) {
 	for i, s := range f.Stores {
 		r := s.After(silence)
 		groups := cmp.Or(r, &Recovery{})
-		label := textIf(f.HasAdapters() && s.HasLibrary(), driverLanguage)
+		label := phrase.If(f.HasAdapters() && s.HasLibrary(), driverLanguage)
 		first := FailoverLine{Store: i, Label: label, silence: silence}.with(r, groups.Library).because(groups.LibraryError)
 		if r != nil && !r.hasLibrary() {
 			first = FailoverLine{Store: i, Recovery: r, silence: silence}
@@ -154,7 +155,7 @@ func (l FailoverLine) Failed() string {
 	if l.Library == nil {
 		return ""
 	}
-	return textIf(l.Library.Back.AtLeast, "> ") + format.Integer(l.Library.Failed)
+	return phrase.If(l.Library.Back.AtLeast, "> ") + format.Integer(l.Library.Failed)
 }
 
 // Lost returns words such as "22 of 50", or "" if the lost members are unknown.

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -60,8 +61,8 @@ func (f LeaderFailures) titlesOfStuck(after string, stuck FailoverLine) []string
 	remedied := stuck.Recovery.Remedied
 	helps := stuck.First() && remedied != nil && remedied.Back.ClearlyBefore(stuck.Back())
 	return []string{
-		textIf(helps, clients+"need "+stuck.Library.RemedyName+" to recover quickly"),
-		textIf(standsOut, clients+stuck.Back().stateNoRecovery()),
+		phrase.If(helps, clients+"need "+stuck.Library.RemedyName+" to recover quickly"),
+		phrase.If(standsOut, clients+stuck.Back().stateNoRecovery()),
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Hardware says whether the best store of the main setup depends on the emulated latencies.
@@ -139,8 +140,8 @@ func (a Axes) Label(l hardware.Latencies) string {
 	case !a.Disk:
 		return format.ExactDuration(l.Distance)
 	}
-	storage := textIf(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l))
-	distance := textIf(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips")
+	storage := phrase.If(l.Storage() > 0, format.ExactDuration(l.Storage())+storageNoun(l))
+	distance := phrase.If(l.Distance > 0, format.ExactDuration(l.Distance)+" round trips")
 	return join(" + ", storage, distance)
 }
 
@@ -185,7 +186,7 @@ func (h *Hardware) state(w writer) string {
 		operations := prefix(" ", s.operations)
 		// A store that was set apart from the ranking may be better than the leader.
 		apart := slices.ContainsFunc(s.cases, func(c Case) bool { return len(c.Outsiders) > 0 })
-		leads := "leads" + textIf(apart, " the comparable stores")
+		leads := "leads" + phrase.If(apart, " the comparable stores")
 		switch {
 		case s.outcome != Differs:
 			clauses = append(clauses, where+", "+s.stateOpen(w))

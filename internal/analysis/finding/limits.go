@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // nameLimit names a known limit within a sentence. `shared` says that all processes shared the cores.
@@ -25,7 +26,7 @@ func StateLimits(all []hardware.Limit, shared bool, where string) string {
 		return ""
 	}
 	alike := every(all, func(l hardware.Limit) bool { return l == all[0] })
-	return Capitalize(join(", ", where, textIf(!alike, "some of ")+"the results were limited by "+List(names)+"."))
+	return phrase.Capitalize(join(", ", where, phrase.If(!alike, "some of ")+"the results were limited by "+List(names)+"."))
 }
 
 // LimitedBy is the short form of [StateLimits], such as "limited by 2 shared cores".
@@ -36,7 +37,7 @@ func LimitedBy(all []hardware.Limit, sharedCores int) string {
 		names[i] = format.Count(sharedCores, "shared core")
 	}
 	alike := every(all, func(l hardware.Limit) bool { return l == all[0] })
-	return prefix(textIf(!alike, "some ")+"limited by ", List(names))
+	return prefix(phrase.If(!alike, "some ")+"limited by ", List(names))
 }
 
 func nameLimits(all []hardware.Limit, shared bool) (names []string) {

@@ -1,6 +1,10 @@
 package finding
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
 
 const inMemory = "in memory"
 
@@ -9,7 +13,7 @@ func (s *Summary) noteMemory(text string) string {
 	if s.RunsInMemory == 0 || text == "" || strings.Contains(text, inMemory) {
 		return text
 	}
-	return text + " (data " + inMemory + textIf(s.RunsInMemory < s.Runs, " in some runs") + ")"
+	return text + " (data " + inMemory + phrase.If(s.RunsInMemory < s.Runs, " in some runs") + ")"
 }
 
 // StateReservedMemory returns a clause on the options that reserve the servers' memory.

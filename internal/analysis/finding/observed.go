@@ -2,6 +2,7 @@ package finding
 
 import (
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // The findings in this file are titles of charts that have no statistical comparison to state. They
@@ -15,5 +16,5 @@ func StateSpread(quantity string, most float64) string {
 // StateShares states the range of the threads' operation counts, relative to an even split.
 func StateShares(least, most float64) string {
 	low, high := format.Share(least), format.Share(most)
-	return "threads get " + textIf(low != high, low+" to ") + high + " of an even share of the operations"
+	return "threads get " + phrase.If(low != high, low+" to ") + high + " of an even share of the operations"
 }

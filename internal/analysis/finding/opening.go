@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Quote states results without ranking them: [Medians] or an [Anomaly].
@@ -69,7 +70,7 @@ func (m Medians) After(fault string) Medians {
 	if m.Metric.Name == metric.Stall {
 		relation = " caused by "
 	}
-	m.Quantity = m.Metric.Label + textIf(fault != "", relation+DescribeFault(fault))
+	m.Quantity = m.Metric.Label + phrase.If(fault != "", relation+DescribeFault(fault))
 	return m
 }
 
@@ -126,7 +127,7 @@ func (m Medians) format(r Result) string {
 	case zero != "" && r.Value == 0:
 		return zero
 	case unit == metric.PerSecond:
-		return textIf(r.AtLeast, "at least ") + unit.Format(r.Value) + "/s"
+		return phrase.If(r.AtLeast, "at least ") + unit.Format(r.Value) + "/s"
 	default:
 		return unit.Format(r.Value)
 	}
@@ -148,7 +149,7 @@ func (m Medians) clause(short bool) string {
 		if short { // the quantity may name a target
 			subject = "the " + words.Quantity + " is "
 		}
-		return subject + textIf(low != high, "between "+low+" and ") + high + textIf(len(without) > 0, ", but "+words.Missing+" in some cases")
+		return subject + phrase.If(low != high, "between "+low+" and ") + high + phrase.If(len(without) > 0, ", but "+words.Missing+" in some cases")
 	}
 	var texts []string
 	for _, r := range measured {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file says where the order of the stores differs from that of the main setup.
@@ -57,7 +58,7 @@ func (m Setups) changesOfOrder() (all []orderChange) {
 		if slices.ContainsFunc(m.MainSetup().Results, func(r SetupResult) bool { return r.ledBy(beaten) }) {
 			all = append(all, orderChange{text, true})
 		} else {
-			minor = append(minor, orderChange{textIf(len(minor) == 0, "further down, ") + text, false})
+			minor = append(minor, orderChange{phrase.If(len(minor) == 0, "further down, ") + text, false})
 		}
 	}
 	return append(all, minor...)
@@ -164,7 +165,7 @@ func (p pattern) generalizations() (all []pattern) {
 			}
 			var wider pattern
 			for i, words := range p {
-				wider[i] = textIf(kept>>i&1 == 1, words)
+				wider[i] = phrase.If(kept>>i&1 == 1, words)
 			}
 			all = append(all, wider)
 		}

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // MatrixKeys are the keys of the dimensions of a matrix.
@@ -67,7 +68,7 @@ func NameVoters(text string, voters bool) string {
 func (p Position) String() (text string) {
 	for i, value := range p {
 		if value != "" {
-			text += textIf(text != "", " ") + Dimension(i).Place(value)
+			text += phrase.If(text != "", " ") + Dimension(i).Place(value)
 		}
 	}
 	return text

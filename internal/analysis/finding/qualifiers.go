@@ -3,6 +3,8 @@ package finding
 import (
 	"fmt"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file states the findings that change the meaning of the headline about a main setup.
@@ -77,7 +79,7 @@ func nameWithOperations(pairs []Pair, nameOf func(Pair) string) (names []string,
 		return names, prefix("for ", List(first))
 	}
 	for i, name := range names {
-		names[i] += textIf(len(operations[name]) > 0, " (for "+List(operations[name])+")")
+		names[i] += phrase.If(len(operations[name]) > 0, " (for "+List(operations[name])+")")
 	}
 	return names, ""
 }

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -85,17 +86,17 @@ func (w writer) factors(ratios ...Ratio) string {
 
 // atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
 func atLeast(ratios ...Ratio) string {
-	return textIf(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
+	return phrase.If(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
 }
 
 // compareWith formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
 func (w writer) compareWith(other string, ratios ...Ratio) string {
-	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, textIf(len(ratios) == 1, w.formatInterval(ratios[0])))
+	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, phrase.If(len(ratios) == 1, w.formatInterval(ratios[0])))
 }
 
 // formatInterval formats a ratio's confidence interval in parentheses, or returns "".
 func (w writer) formatInterval(r Ratio) string {
-	return textIf(!w.bare && !r.AtCeiling && r.HasInterval(), fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval()))
+	return phrase.If(!w.bare && !r.AtCeiling && r.HasInterval(), fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval()))
 }
 
 // StateRatio states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as

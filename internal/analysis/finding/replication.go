@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Replication has each store's results on every cluster size, with the main setup's threads and settings.
@@ -119,5 +120,5 @@ func (r *Replication) Explanation() string {
 
 // StateRounds says that some rounds were omitted, or returns "". It has no full stop.
 func (r *Replication) StateRounds() string {
-	return textIf(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
+	return phrase.If(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Results is the claim about any workload whose stores are not compared by setup. It quotes some results,
@@ -50,7 +51,7 @@ func (r Results) headline(w writer) string {
 	if len(r.Cases) == 0 {
 		text := joinQuotes(r.Opening)
 		if w.Series == "" {
-			return w.qualifyHeadline(Capitalize(text))
+			return w.qualifyHeadline(phrase.Capitalize(text))
 		}
 		return w.qualifyHeadline(w.Series + ": " + text)
 	}
@@ -59,18 +60,18 @@ func (r Results) headline(w writer) string {
 
 func (r Results) stateUnrecovered() string {
 	names := listOrCount(r.Unrecovered, "setup")
-	return textIf(len(r.Unrecovered) > 0, names+" did not recover within the run")
+	return phrase.If(len(r.Unrecovered) > 0, names+" did not recover within the run")
 }
 
 func (r Results) statements(w writer) []Statement {
 	var texts []string
 	for i, q := range r.Opening {
-		texts = append(texts, Capitalize(q.clause(i == 0 && !isShort(q.clause(false)))))
+		texts = append(texts, phrase.Capitalize(q.clause(i == 0 && !isShort(q.clause(false)))))
 	}
 	switch {
 	case len(r.Cases) == 0:
 		series := prefix("for ", NameVoters(w.Series, w.Voters))
-		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, textIf(series == "", w.Size.describe(w.Voters))))
+		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, phrase.If(series == "", w.Size.describe(w.Voters))))
 	case len(r.Opening) == 0:
 		texts = w.answer(r.scoped(w, w.Size.describe(w.Voters)), "")
 	default:
@@ -78,7 +79,7 @@ func (r Results) statements(w writer) []Statement {
 	}
 	texts = append(texts, r.stateUnrecovered(), w.stateUncovered(), prefix("Nothing is ranked, because ", r.Unranked))
 	if len(r.Omitted) > 0 {
-		more := textIf(len(r.Omitted) > 1, " and "+format.Count(len(r.Omitted)-1, "more result"))
+		more := phrase.If(len(r.Omitted) > 1, " and "+format.Count(len(r.Omitted)-1, "more result"))
 		texts = append(texts, fmt.Sprintf("The comparison omits %s%s: %s", r.Omitted[0].Name, more, r.Omitted[0].Reason))
 	}
 	return withTopic("", texts...)

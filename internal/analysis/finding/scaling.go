@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -31,7 +32,7 @@ type Scaling struct {
 
 // Title states the finding without confidence intervals or a full stop.
 func (s Scaling) Title(of *Summary) string {
-	return Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks(of.StoreNames))
+	return phrase.Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks(of.StoreNames))
 }
 
 // stateOrder says for the only store which of the two counts does better. The next sentence has the ratios.
@@ -41,14 +42,14 @@ func (s Scaling) stateOrder(w writer, store string) string {
 	if len(decided) == 0 || !every(decided, decided[0].Matches) || !every(decided, func(p Pair) bool { return p.Incomparable == "" }) {
 		return "the table compares " + store + " with " + counts
 	}
-	verb := cmp.Or(textIf(w.Metric.Additive, "is faster"), "has better "+w.words.Noun)
+	verb := cmp.Or(phrase.If(w.Metric.Additive, "is faster"), "has better "+w.words.Noun)
 	var operations []string
 	for _, p := range decided {
 		operations = append(operations, p.Operation)
 	}
 	text := join(" ", store, verb, s.Dimension.Place(decided[0].Ahead), "than", s.Dimension.Place(decided[0].Behind))
-	text += textIf(len(decided) < len(s.Pairs), " for "+List(operations))
-	return join(", ", textIf(s.SharedCores > 0, "on shared cores"), text)
+	text += phrase.If(len(decided) < len(s.Pairs), " for "+List(operations))
+	return join(", ", phrase.If(s.SharedCores > 0, "on shared cores"), text)
 }
 
 // gain returns a pair's metric at the higher count relative to the lower.
@@ -105,10 +106,10 @@ func (s Scaling) stateWritesAndReads(w writer, writes, reads []Pair) string {
 	undecided := s.noteUndecided(w, writes) != "" && s.noteUndecided(w, reads) != ""
 	scope := func(pairs []Pair) string {
 		partial := len(pairs) < len(storesOf(s.Pairs))
-		return " for " + pairs[0].Operation + textIf(partial, " on "+List(w.StoreNames.Each(storesOf(pairs)))) + textIf(!undecided, s.noteUndecided(w, pairs))
+		return " for " + pairs[0].Operation + phrase.If(partial, " on "+List(w.StoreNames.Each(storesOf(pairs)))) + phrase.If(!undecided, s.noteUndecided(w, pairs))
 	}
 	first := s.stateAmount(w, s.formatShortRange(w, writes)) + scope(writes)
-	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + textIf(undecided, " (both inconclusive)")
+	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + phrase.If(undecided, " (both inconclusive)")
 }
 
 func (s Scaling) pairsOf(operation string) []Pair {
@@ -145,28 +146,28 @@ func (s Scaling) formatRange(w writer) string {
 func (s Scaling) formatShortRange(w writer, pairs []Pair) string {
 	least, most := s.extremes(w.Summary, pairs)
 	low, high := s.FormatGain(w.Summary, least), s.FormatGain(w.Summary, most)
-	return textIf(low != high, strings.TrimRight(low, " %×")+"–") + high
+	return phrase.If(low != high, strings.TrimRight(low, " %×")+"–") + high
 }
 
 func (s Scaling) noteUndecided(w writer, pairs []Pair) string {
 	least, most := s.extremes(w.Summary, pairs)
-	return textIf(least.Ratio.Undecided() && most.Ratio.Undecided(), " (inconclusive)")
+	return phrase.If(least.Ratio.Undecided() && most.Ratio.Undecided(), " (inconclusive)")
 }
 
 // nameOperations names the operation of all pairs, or else the subject of the setups.
 func (s Scaling) nameOperations() string {
 	first := s.Pairs[0].Operation
-	return cmp.Or(textIf(len(s.pairsOf(first)) == len(s.Pairs), first), s.Setups[0].Subject)
+	return cmp.Or(phrase.If(len(s.pairsOf(first)) == len(s.Pairs), first), s.Setups[0].Subject)
 }
 
 // distinguish names a pair by its store, unless the other pair has the same, and by its operation.
 func (w writer) distinguish(p, other Pair) string {
-	return join(" ", textIf(p.At != other.At, w.StoreNames.Name(p.At[Stores])), p.Operation)
+	return join(" ", phrase.If(p.At != other.At, w.StoreNames.Name(p.At[Stores])), p.Operation)
 }
 
 // nameStores names the stores that the finding covers, unless it covers all.
 func (s Scaling) nameStores(w writer) string {
-	return textIf(s.Partial, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
+	return phrase.If(s.Partial, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
 }
 
 func storesOf(pairs []Pair) (stores []string) {
@@ -193,7 +194,7 @@ func (s Scaling) statePeaks(names storename.Names) string {
 			operation = "for some operations"
 		}
 	}
-	return "; " + join(" ", listOrCount(stores, "store"), "peak"+textIf(len(stores) == 1, "s"), count, operation)
+	return "; " + join(" ", listOrCount(stores, "store"), "peak"+phrase.If(len(stores) == 1, "s"), count, operation)
 }
 
 // formatFraction formats a ratio in percent, without rounding a small loss to 100 % or a small

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // The topics of the statements about setups, in addition to those of the dimensions.
@@ -105,7 +107,7 @@ func (m Setups) scopedMain() scoped {
 	own := main.scoped()
 	size := join(" and ", main.Size.describe(main.Voters), m.Sharing.NameOwnConnections())
 	own.where = join(", ", size, main.Settings, main.Shared, prefix("for ", main.Subject))
-	own.essential = textIf(m.Sharing.shrinks(main), "with separate connections")
+	own.essential = phrase.If(m.Sharing.shrinks(main), "with separate connections")
 	return own
 }
 
@@ -162,7 +164,7 @@ func (m Setups) statements(w writer) []Statement {
 // Omissions returns a sentence on the results that are missing, or "".
 func (m Setups) Omissions() string {
 	text := m.stateOmissions()
-	return textIf(text != "", text+".")
+	return phrase.If(text != "", text+".")
 }
 
 func (m Setups) stateOmissions() string {
@@ -176,7 +178,7 @@ func (m Setups) stateOmissions() string {
 			clauses = append(clauses, join(" ", "there is no result for "+m.StoreNames.Name(name), m.describe(lacks, lacks)))
 		}
 	}
-	return Capitalize(joinClauses(clauses))
+	return phrase.Capitalize(joinClauses(clauses))
 }
 
 // joinClauses joins as many clauses as make a readable sentence, and refers to the table for the rest.

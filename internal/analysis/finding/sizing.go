@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Sizing is the finding of a sizing experiment, apart from who meets the targets: see [Targets].
@@ -75,7 +76,7 @@ func StateMultiple(multiple float64) string {
 
 // StateLoad returns a load in words, such as "100 writes and 1,000 reads per second".
 func StateLoad(writes, reads float64) string {
-	return join(" and ", textIf(writes > 0, stateRate(writes, "write")), textIf(reads > 0, stateRate(reads, "read"))) + " per second"
+	return join(" and ", phrase.If(writes > 0, stateRate(writes, "write")), phrase.If(reads > 0, stateRate(reads, "read"))) + " per second"
 }
 
 func stateRate(rate float64, noun string) string {
@@ -83,14 +84,14 @@ func stateRate(rate float64, noun string) string {
 	if rate >= 10 {
 		number = format.Integer(int64(rate + 0.5))
 	}
-	return number + " " + noun + textIf(number != "1", "s")
+	return number + " " + noun + phrase.If(number != "1", "s")
 }
 
 // Headline names the candidates that meet the targets.
 func (s Sizing) Headline() string {
 	who, met := s.name(SizedCandidate.passed)
 	others, open := s.name(SizedCandidate.open)
-	meets := " meet" + textIf(met == 1, "s") + " "
+	meets := " meet" + phrase.If(met == 1, "s") + " "
 	all := len(s.Candidates)
 	targets := s.nameTargets()
 	at := " at " + StateLoad(s.Writes, s.Reads)
@@ -131,7 +132,7 @@ func (s Sizing) nameTargets() string {
 // Limited returns a sentence on the candidates for which the test bed cannot carry the stated load, if there are any.
 func (s Sizing) Limited() []string {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
-	return nonEmpty(textIf(n > 0, Capitalize(NameTestbed(s.Remote))+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
+	return nonEmpty(phrase.If(n > 0, phrase.Capitalize(NameTestbed(s.Remote))+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
 }
 
 // passesAboveHeadroom returns a sentence on the passes that do not count as headroom.

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file has the recommendation of a sizing experiment, and the sentences on its evidence.
@@ -22,7 +23,7 @@ func (s Sizing) Recommendation() string {
 		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
 		if best >= 0 {
 			smaller := slices.ContainsFunc(sizes[:best], func(c SizedCandidate) bool { return c.open() && c.Survives })
-			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+textIf(smaller, " (a smaller cluster is undecided)"))
+			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+phrase.If(smaller, " (a smaller cluster is undecided)"))
 		}
 	}
 	switch len(chosen) {
@@ -99,7 +100,7 @@ func StateObserved(shortest, longest time.Duration) string {
 // StateLengths returns a range of measured times, such as "60 s to 90 s".
 func StateLengths(shortest, longest time.Duration) string {
 	length := roughDuration(longest)
-	return textIf(roughDuration(shortest) != length, roughDuration(shortest)+" to ") + length
+	return phrase.If(roughDuration(shortest) != length, roughDuration(shortest)+" to ") + length
 }
 
 func roughDuration(d time.Duration) string {

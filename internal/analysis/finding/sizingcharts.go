@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Headrooms says up to which load the candidates passed, starting with the largest.
@@ -26,7 +27,7 @@ func (s Sizing) Headrooms() (sentences []string) {
 		case n == 0:
 		case multiple > 0:
 			candidates := strings.Replace(who, allCandidates, "all candidates", 1)
-			clauses = append(clauses, format.Exact(multiple)+"×"+textIf(i == 0, " the required one")+" for "+candidates)
+			clauses = append(clauses, format.Exact(multiple)+"×"+phrase.If(i == 0, " the required one")+" for "+candidates)
 		case n == len(s.Candidates):
 			without = append(without, "No candidate is known to pass at any load.")
 		default:

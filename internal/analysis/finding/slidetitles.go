@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -82,7 +83,7 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 	if kept == 0 {
 		return ", but has no clear lead on shared connections"
 	}
-	return textIf(lost == 0, ", but by much less on shared connections")
+	return phrase.If(lost == 0, ", but by much less on shared connections")
 }
 
 // withoutSoleLeader names the stores that lead in one or two operations of all setups, or says that none leads.
@@ -110,7 +111,7 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 	case open:
 		return t.withOwnConnections("no store has a clear lead")
 	case len(leaders) == 1:
-		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + textIf(haveEqualScope(all), ", by "+formatFactors(leads...)))
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + phrase.If(haveEqualScope(all), ", by "+formatFactors(leads...)))
 	case len(leaders) == 2 && leaders[0] == leaders[1]:
 		return t.withOwnConnections(leaders[0] + " leads in " + List(operations))
 	case len(leaders) == 2:
@@ -125,7 +126,7 @@ func (t Titles) OfLatency() []string {
 		return nil
 	}
 	results := t.Latency.Setup.Results
-	has := " has the " + cmp.Or(textIf(len(t.Stores) == 2, "lower "), "lowest ") + t.Latency.Metric.Name
+	has := " has the " + cmp.Or(phrase.If(len(t.Stores) == 2, "lower "), "lowest ") + t.Latency.Metric.Name
 	leader, leads := t.soleLeader(results...)
 	if leader != "" {
 		by := ", by " + formatFactors(leads...)
@@ -163,16 +164,16 @@ func (t Titles) OfHardware(setups []Setup) string {
 	if changes {
 		return "The hardware decides which store leads"
 	}
-	return textIf(leader != "", leader+" leads on all hardware that was tried")
+	return phrase.If(leader != "", leader+" leads on all hardware that was tried")
 }
 
 // LeaderOverThreads names the store that leads in all of some setups, which cover the thread counts of a scaling.
 func (t Titles) LeaderOverThreads(s Scaling, ranked []Setup) string {
 	ranked = t.onOwnConnections(ranked)
 	leader, _ := t.soleLeader(resultsOf(ranked)...)
-	clause := cmp.Or(textIf(leader != "", leader+" leads"), t.leaderInOneOperation(ranked))
+	clause := cmp.Or(phrase.If(leader != "", leader+" leads"), t.leaderInOneOperation(ranked))
 	span := " from " + s.Setups[0].Size[Threads] + " to " + Threads.Name(s.Setups[len(s.Setups)-1].Size[Threads])
-	return t.withOwnConnections(textIf(clause != "", clause+span))
+	return t.withOwnConnections(phrase.If(clause != "", clause+span))
 }
 
 // OfThreads returns the title for a scaling in which no store is known to lead throughout. `ranked` has its setups with their cases.
@@ -182,7 +183,7 @@ func (t Titles) OfThreads(s Scaling, ranked []Setup) string {
 	case changes:
 		return "The number of threads decides which store leads"
 	case len(s.Peaks) == 0 && t.Metric.Group == metric.Throughput && s.allAhead(s.More, s.Pairs):
-		return StateGrowth(s.Fewer, s.More) + textIf(len(t.Stores) > 1, ", for every store")
+		return StateGrowth(s.Fewer, s.More) + phrase.If(len(t.Stores) > 1, ", for every store")
 	}
 	return ""
 }
@@ -210,10 +211,10 @@ func (t Titles) leaderInOneOperation(setups []Setup) (clause string) {
 			own = append(own, s.Results[i])
 		}
 		leader, _ := t.soleLeader(own...)
-		clause = cmp.Or(clause, textIf(leader != "" && r.Name != "", leader+" leads in "+r.Name))
+		clause = cmp.Or(clause, phrase.If(leader != "" && r.Name != "", leader+" leads in "+r.Name))
 	}
 	delete(leaders, "")
-	return textIf(len(leaders) == 1, clause)
+	return phrase.If(len(leaders) == 1, clause)
 }
 
 // OfNodes returns the title for the primary metric on each cluster size.
@@ -273,7 +274,7 @@ func AskOfOneStore(store string) []string {
 
 // WhoMeets says which of some stores or clusters meet their target. `open` counts those that were not judged.
 func WhoMeets(noun string, met []string, missed, open int) string {
-	meet := " meet" + textIf(len(met) == 1, "s") + " the target"
+	meet := " meet" + phrase.If(len(met) == 1, "s") + " the target"
 	switch all := len(met) + missed + open; {
 	case len(met) == 0 && open == 0:
 		return "No " + noun + " meets the target"
@@ -286,5 +287,5 @@ func WhoMeets(noun string, met []string, missed, open int) string {
 	case len(met) > 2:
 		return format.Integer(len(met)) + " of " + format.Count(all, noun) + meet
 	}
-	return textIf(missed > 0 && open == 0, "Only ") + List(met) + meet
+	return phrase.If(missed > 0 && open == 0, "Only ") + List(met) + meet
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // This file has the titles that hold for several setups.
@@ -13,7 +14,7 @@ func (t Titles) Limit(conditions, title string) string {
 	if conditions == "" || title == "" {
 		return title
 	}
-	return Capitalize(conditions) + ", " + lowerUnlessNamed(title, t.Names)
+	return phrase.Capitalize(conditions) + ", " + lowerUnlessNamed(title, t.Names)
 }
 
 // FitsSlide reports whether a title has few enough numbers to be read at a glance.
@@ -26,14 +27,14 @@ func (t Titles) OfAll(setups []Setup) []string {
 	if leader == "" {
 		return []string{t.withoutSoleLeader(separate)}
 	}
-	by := textIf(haveEqualScope(resultsOf(setups)), " by "+formatFactors(leads...))
+	by := phrase.If(haveEqualScope(resultsOf(setups)), " by "+formatFactors(leads...))
 	mainLeader, mainLeads := t.soleLeader(t.MainSetup().Results...)
 	if mainLeader == leader && len(setups) == len(separate)+1 {
 		contrast := t.contrastSharing(leader, mainLeads)
 		if contrast != "" {
 			smallest := slices.MinFunc(leads, byValue)
 			within := func(c Case) bool { return c.Outcome() == Differs && c.Rivals[0].Ratio.Value >= smallest.Value }
-			by = textIf(!slices.ContainsFunc(t.Sharing.Cases(), within), by)
+			by = phrase.If(!slices.ContainsFunc(t.Sharing.Cases(), within), by)
 			return []string{leader + " leads" + by + contrast, leader + " leads" + contrast}
 		}
 	}
@@ -42,7 +43,7 @@ func (t Titles) OfAll(setups []Setup) []string {
 		return []string{t.withOwnConnections(leader + " leads" + by), t.withOwnConnections(leader + " leads")}
 	}
 	claim := leader + " leads in every setup"
-	return []string{claim + textIf(by != "", ", by "+formatFactors(all...)), claim}
+	return []string{claim + phrase.If(by != "", ", by "+formatFactors(all...)), claim}
 }
 
 // onOwnConnections omits the setups that [Titles.withOwnConnections] excludes from a claim.

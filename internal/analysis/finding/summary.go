@@ -10,6 +10,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -118,7 +119,7 @@ func (s *Summary) Statements() []Statement {
 		all[0].Text = s.noteMemory(all[0].Text)
 	}
 	for _, a := range s.Absent {
-		all = append(all, Statement{Text: Capitalize(a.clause(false))})
+		all = append(all, Statement{Text: phrase.Capitalize(a.clause(false))})
 	}
 	if s.Stopping != nil {
 		all = append(all, Statement{Text: s.Stopping.Sentence()})
@@ -163,7 +164,7 @@ func (s *Summary) Title(headline string) string {
 	namesLeader := slices.ContainsFunc(s.cases(), func(c Case) bool { return c.Outcome() == Differs })
 	switch {
 	case s.Undecided() && !namesLeader: // such a headline does not name the metric
-		return Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
+		return phrase.Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
 	case s.Incomparable:
 		return headline + notLikeForLike
 	}
@@ -197,5 +198,5 @@ func (w writer) sentence(clause string) string {
 	if beginsWithName(clause, w.names()) {
 		return clause
 	}
-	return Capitalize(clause)
+	return phrase.Capitalize(clause)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Targets is the finding about who meets the required targets. It only groups the statuses that the
@@ -110,7 +111,7 @@ func (t Targets) groups(status gate.Status) (groups []targetGroup) {
 // sharedSize returns the node and thread counts that all candidates have.
 func sharedSize(all []Candidate) (size Position) {
 	for dim, value := range all[0].Size {
-		size[dim] = textIf(every(all, func(c Candidate) bool { return c.Size[dim] == value }), value)
+		size[dim] = phrase.If(every(all, func(c Candidate) bool { return c.Size[dim] == value }), value)
 	}
 	return size
 }
@@ -132,7 +133,7 @@ func describeSetups(some, all []Candidate) string {
 	var names []string
 	for _, c := range some {
 		for dim, value := range sharedSize(all) {
-			c.Size[dim] = textIf(value == "", c.Size[dim])
+			c.Size[dim] = phrase.If(value == "", c.Size[dim])
 		}
 		names = append(names, join(" ", c.Size.describe(c.Voters), prefix("with ", c.Settings)))
 	}
@@ -159,7 +160,7 @@ func (t Targets) Sentences() (sentences []string) {
 		for _, g := range groups[:min(len(groups), mostClauses)] {
 			targets := v.before + t.name(g.targets)
 			if slices.Equal(g.targets, last) {
-				targets = textIf(v.before == "", cmp.Or(textIf(len(last) == 1, "it"), "them"))
+				targets = phrase.If(v.before == "", cmp.Or(phrase.If(len(last) == 1, "it"), "them"))
 			}
 			last = g.targets
 			sentences = append(sentences, join(" ", joinFewNames(labels(g.stores)), v.verbs[min(len(g.stores)-1, 1)], targets, g.where)+".")
@@ -175,8 +176,8 @@ func (t Targets) Sentences() (sentences []string) {
 		sentences = slices.Insert(sentences, 0, t.statePlainly())
 	}
 	voters := slices.ContainsFunc(t.Candidates, func(c Candidate) bool { return c.Voters })
-	conditions := join(", ", sharedSize(t.Candidates).describe(voters), t.Shared, textIf(t.InMemory, "with data in memory"))
-	return nonEmpty(append(sentences, textIf(conditions != "", "Measured "+conditions+"."))...)
+	conditions := join(", ", sharedSize(t.Candidates).describe(voters), t.Shared, phrase.If(t.InMemory, "with data in memory"))
+	return nonEmpty(append(sentences, phrase.If(conditions != "", "Measured "+conditions+"."))...)
 }
 
 func (t Targets) count(status gate.Status) (n int) {
@@ -190,12 +191,12 @@ func (t Targets) count(status gate.Status) (n int) {
 }
 
 func (t Targets) statePlainly() string {
-	targets := " the target" + textIf(len(t.Names) > 1, "s") + "."
+	targets := " the target" + phrase.If(len(t.Names) > 1, "s") + "."
 	switch passed := t.count(gate.Passed); {
 	case passed == len(t.Candidates):
 		return "Every setup meets" + targets
 	case passed > 0:
-		return fmt.Sprintf("%d of %d setups meet%s", passed, len(t.Candidates), textIf(passed == 1, "s")+targets)
+		return fmt.Sprintf("%d of %d setups meet%s", passed, len(t.Candidates), phrase.If(passed == 1, "s")+targets)
 	case t.count(gate.TargetMissed) == len(t.Candidates):
 		return "No setup meets" + targets
 	}

@@ -26,16 +26,7 @@ func List(words []string) string {
 // CountRange formats the range of some counts, as in "6" or "4 to 6".
 func CountRange(counts []int) string {
 	least, most := slices.Min(counts), slices.Max(counts)
-	return textIf(least < most, format.Integer(least)+" to ") + format.Integer(most)
-}
-
-// Capitalize capitalizes a text, unless it starts with a percentile such as p99. It must not start
-// with the name of a store or setup, which keeps its case.
-func Capitalize(text string) string {
-	if text == "" || text[0] < 'a' || text[0] > 'z' || len(text) > 1 && text[1] >= '0' && text[1] <= '9' {
-		return text
-	}
-	return strings.ToUpper(text[:1]) + text[1:]
+	return phrase.If(least < most, format.Integer(least)+" to ") + format.Integer(most)
 }
 
 func beginsWithName(text string, names []string) bool {
@@ -65,12 +56,8 @@ func every[T any](all []T, holds func(T) bool) bool {
 	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
 }
 
-func textIf(needed bool, text string) string {
-	return phrase.If(needed, text)
-}
-
 // prefix puts words before a text, unless the text is empty.
-func prefix(words, text string) string { return textIf(text != "", words+text) }
+func prefix(words, text string) string { return phrase.If(text != "", words+text) }
 
 // join joins the texts that are not empty.
 func join(separator string, texts ...string) string {

@@ -17,7 +17,7 @@ import (
 
 // describe writes the sentences and the notes.
 func (t *Table) describe() {
-	untested := finding.Capitalize(tooFew)
+	untested := phrase.Capitalize(tooFew)
 	var headlines []string
 	for _, o := range t.Comparisons {
 		headline := t.stateUntested(o)
@@ -27,8 +27,8 @@ func (t *Table) describe() {
 		o.Sentence = headline + "."
 		if o.Marked() {
 			change, when, where := t.stateMain(o)
-			headline = finding.Capitalize(when) + ", " + change + where
-			o.Sentence = finding.Capitalize(change) + ". That was " + when + phrase.If(strings.HasPrefix(where, " "), ",") + where + "."
+			headline = phrase.Capitalize(when) + ", " + change + where
+			o.Sentence = phrase.Capitalize(change) + ". That was " + when + phrase.If(strings.HasPrefix(where, " "), ",") + where + "."
 		}
 		headlines = append(headlines, headline)
 		t.Sentences = append(t.Sentences, o.Sentence)
@@ -78,9 +78,9 @@ const tooFew = "too few of the experiments have a valid result with enough runs 
 // stateUntested begins with what was changed, because the table shows the difference even without a test.
 func (t *Table) stateUntested(o *OldAndNew) string {
 	if len(o.Changed) == 0 {
-		return finding.Capitalize(tooFew)
+		return phrase.Capitalize(tooFew)
 	}
-	return finding.Capitalize(t.stateDate(o)) + ", " + listChanges(o.Changed) + ", but " + tooFew
+	return phrase.Capitalize(t.stateDate(o)) + ", " + listChanges(o.Changed) + ", but " + tooFew
 }
 
 // StateNoControl says what the lack of a control means for the cells, or returns "" if there is one.
@@ -157,5 +157,5 @@ func (t *Table) SlideTexts() (claim, conditions string) {
 		return claim, strings.Replace(t.Headline, noChange, "That holds", 1) + "."
 	}
 	change, _, _ := t.stateMain(t.Comparisons[0])
-	return finding.Capitalize(change), strings.TrimPrefix(t.Sentences[0], finding.Capitalize(change)+". ")
+	return phrase.Capitalize(change), strings.TrimPrefix(t.Sentences[0], phrase.Capitalize(change)+". ")
 }

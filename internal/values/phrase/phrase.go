@@ -18,6 +18,15 @@ func If(needed bool, text string) string {
 	return text
 }
 
+// Capitalize capitalizes a text, unless it starts with a percentile such as p99. It must not start
+// with the name of a store or setup, which keeps its case.
+func Capitalize(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' || len(text) > 1 && text[1] >= '0' && text[1] <= '9' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
 // Only describes a load that consists of one operation, as in "only writes (set)".
 func Only(operation string) string {
 	op, err := sample.ParseOp(operation)
