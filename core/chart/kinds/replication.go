@@ -135,7 +135,8 @@ func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 			bars.Estimates = append(bars.Estimates, result.Values[slices.Index(b.Stores, line.Rows[0].Store)])
 		}
 		sizes := document.Map(b.Replication.Nodes, finding.Nodes.Name)
-		f.Panels = append(f.Panels, chart.Panel{Title: phrase.Capitalize(result.Name()), Groups: sizes, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{bars}})
+		panel := chart.Panel{Title: phrase.Capitalize(result.Name()), Groups: sizes, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{bars}}
+		f.Panels = append(f.Panels, panel)
 	}
 }
 

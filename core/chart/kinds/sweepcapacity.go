@@ -156,7 +156,8 @@ func capacityPanel(searches []*comparison.Capacity, m comparison.CapacityMeasure
 		}
 		lines.Estimates, lines.Flags = append(lines.Estimates, estimates), append(lines.Flags, flags)
 	}
-	panel := chart.Panel{Title: phrase.Capitalize(m.Name), Groups: values, X: axis, Y: scaleFor(metric.Unit(m.Unit), lines.Estimates), Marks: []chart.Mark{lines}}
+	scale := scaleFor(metric.Unit(m.Unit), lines.Estimates)
+	panel := chart.Panel{Title: phrase.Capitalize(m.Name), Groups: values, X: axis, Y: scale, Marks: []chart.Mark{lines}}
 	if m.Limit != nil {
 		panel.Marks = append(panel.Marks, chart.Target{At: *m.Limit, Label: targetLabel + m.FormatLimit(), Short: "target"})
 	}

@@ -106,7 +106,8 @@ func (s Scaling) stateWritesAndReads(w writer, writes, reads []Pair) string {
 	undecided := s.noteUndecided(w, writes) != "" && s.noteUndecided(w, reads) != ""
 	scope := func(pairs []Pair) string {
 		partial := len(pairs) < len(storesOf(s.Pairs))
-		return " for " + pairs[0].Operation + phrase.If(partial, " on "+List(w.StoreNames.Each(storesOf(pairs)))) + phrase.If(!undecided, s.noteUndecided(w, pairs))
+		stores := phrase.If(partial, " on "+List(w.StoreNames.Each(storesOf(pairs))))
+		return " for " + pairs[0].Operation + stores + phrase.If(!undecided, s.noteUndecided(w, pairs))
 	}
 	first := s.stateAmount(w, s.formatShortRange(w, writes)) + scope(writes)
 	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + phrase.If(undecided, " (both inconclusive)")

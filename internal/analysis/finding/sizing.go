@@ -132,7 +132,8 @@ func (s Sizing) nameTargets() string {
 // Limited returns a sentence on the candidates for which the test bed cannot carry the stated load, if there are any.
 func (s Sizing) Limited() []string {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
-	return nonEmpty(phrase.If(n > 0, phrase.Capitalize(NameTestbed(s.Remote))+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
+	testbed := phrase.Capitalize(NameTestbed(s.Remote))
+	return nonEmpty(phrase.If(n > 0, testbed+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
 }
 
 // passesAboveHeadroom returns a sentence on the passes that do not count as headroom.

@@ -199,8 +199,8 @@ func list(names []string) string {
 // hasCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
 func (q *Question) hasCommonSetup(l *comparison.Workload) bool {
 	settings := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
-		return runchoice.Follows(key, "store") || runchoice.IsCondition(key) ||
-			strings.HasPrefix(key, selection.LabelPrefix) || slices.Contains(q.request.Named, key)
+		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
+		return runchoice.Follows(key, "store") || runchoice.IsCondition(key) || isLabel || slices.Contains(q.request.Named, key)
 	})
 	setups := selection.GroupBy(l.Runs, settings...)
 	for _, n := range q.named {
