@@ -82,6 +82,8 @@ func (a *app) flagCompletions() map[string]completion {
 
 // ownCompletions holds the completions of flags whose meaning depends on the command.
 var ownCompletions = map[string]completion{
+	"benchctl import --column":        nothing,
+	"benchctl import --set":           nothing,
 	"benchctl plot --output":          files("svg", "png", "pdf"),
 	"benchctl plot --format":          words("svg", "png", "pdf"),
 	"benchctl plot --server-metric":   nothing,
