@@ -42,7 +42,8 @@ func (v *setupValues) stacks() bool {
 func (v *setupValues) named() Named {
 	y := setupLayout{setupValues: v, stacked: v.stacks()}
 	name := y.caption()
-	if strings.Contains(name, inParentheses) && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
+	leads := y.leadsShown()
+	if leads.intervals && !leads.overRunnerUp && slices.ContainsFunc(v.lines, setupLine.hasStricterLevel) {
 		name += ". Confidence levels above 95 % allow for multiple tests"
 	}
 	return Named{Name: name, Table: y.table().flat(), Folds: true}
@@ -278,30 +279,46 @@ func (y setupLayout) caption() string {
 	return text + y.explainLeads() + phrase.If(libraries != "", ". "+libraries) + phrase.If(y.showsWatches(), ". "+sentence(watchDelay))
 }
 
-func (y setupLayout) explainLeads() (text string) {
-	var leads, intervals, unlike bool
-	var apart []string
+// shownLeads describes the leads of a table, for its caption.
+type shownLeads struct {
+	intervals    bool
+	overRunnerUp bool
+	unlike       bool
+	unranked     []string // the names of the stores that a ranking omits
+}
+
+func (y setupLayout) leadsShown() (shown shownLeads) {
+	differs := false
 	for _, row := range y.rows() {
 		c := row.ranking()
 		if c == nil {
 			continue
 		}
-		unlike = unlike || c.Incomparable
-		leads = leads || c.Outcome() == finding.Differs
-		intervals = intervals || strings.HasSuffix(y.lead(row), ")")
+		differs = differs || c.Outcome() == finding.Differs
+		shown.unlike = shown.unlike || c.Incomparable
+		shown.intervals = shown.intervals || strings.HasSuffix(y.lead(row), ")")
 		for _, r := range c.Outsiders {
-			apart = append(apart, y.StoreNames.Name(y.Stores[r.Side]))
+			shown.unranked = append(shown.unranked, y.StoreNames.Name(y.Stores[r.Side]))
 		}
 	}
-	switch runnerUp := leads && !y.stacked && len(y.stores) > 2; {
-	case runnerUp:
-		text = ". Leads are over the runner-up" + phrase.If(intervals, ", with confidence intervals")
-	case intervals:
+	shown.overRunnerUp = differs && !y.stacked && len(y.stores) > 2
+	slices.Sort(shown.unranked)
+	shown.unranked = slices.Compact(shown.unranked)
+	return shown
+}
+
+func (y setupLayout) explainLeads() (text string) {
+	leads := y.leadsShown()
+	switch {
+	case leads.overRunnerUp:
+		text = ". Leads are over the runner-up" + phrase.If(leads.intervals, ", with confidence intervals")
+	case leads.intervals:
 		text = inParentheses
 	}
-	slices.Sort(apart)
-	text += phrase.If(len(apart) > 0 && !y.stacked, ". The ranking omits "+finding.List(slices.Compact(apart))+" where it is not like for like")
-	return text + phrase.If(unlike, ". The stores are not like for like")
+	if len(leads.unranked) > 0 && !y.stacked {
+		text += ". The ranking omits " + finding.List(leads.unranked) + " where it is not like for like"
+	}
+	return text + phrase.If(leads.unlike, ". The stores are not like for like")
 }
 
 func (v *setupValues) showsWatches() bool {
