@@ -3,7 +3,6 @@ package finding
 import (
 	"slices"
 	"strconv"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -16,10 +15,12 @@ const OwnClients = ownClients
 // InWords returns a text such as "1.2 s" or "not within 22 s". It rounds such a bound down.
 func (w Wait) InWords() string {
 	if w.AtLeast && !w.NoFailover {
-		return "not within " + strconv.Itoa(int(w.Time.Seconds())) + " s"
+		return "not " + w.within()
 	}
 	return w.String()
 }
+
+func (w Wait) within() string { return "within " + strconv.Itoa(int(w.Time.Seconds())) + " s" }
 
 // SlideTitles name the clients that stand out after a silent leader, if any do. The best comes first.
 func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
@@ -49,9 +50,8 @@ func (f LeaderFailures) SlideTitles(likeForLike bool) []string {
 	return nil
 }
 
-func (w Wait) stateNoRecovery() string {
-	return "do " + strings.Replace(w.InWords(), "not", "not recover", 1)
-}
+// stateNoRecovery returns the predicate of clients that were still stuck after this wait.
+func (w Wait) stateNoRecovery() string { return "do not recover " + w.within() }
 
 // titlesOfStuck names the only clients that did not recover. A remedy belongs to the driver's own library.
 func (f LeaderFailures) titlesOfStuck(after string, stuck FailoverLine) []string {
