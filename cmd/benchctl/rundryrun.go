@@ -108,8 +108,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		fmt.Fprintf(a.stdout, "the estimate uses the durations of similar runs in %s\n", a.archivePath)
 	}
 	if paired := slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return !plan.IsPaired(r) }); len(paired) > 0 {
-		fmt.Fprintf(a.stdout, "paired: %s%s; the runs of a round are deployed together and measured in alternating slices\n",
-			atMost(plan), format.Count(len(plan.Rounds(paired)), "round"))
+		fmt.Fprintf(a.stdout, "paired: %s; the runs of a round are deployed together and measured in alternating slices\n", describeRounds(plan, paired))
 		if guests := len(slices.DeleteFunc(paired, func(r experiment.Run) bool { return !r.Guest })); guests > 0 {
 			fmt.Fprintf(a.stdout, "shared clusters: %s will use the cluster that a run with more threads has warmed up\n", format.Count(guests, "run"))
 		}
@@ -128,6 +127,16 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	}
 	printSafetyReviews(a.stdout, reviews)
 	return nil
+}
+
+// describeRounds counts the rounds of the listed paired runs. A plan that grows lists only the expected ones.
+func describeRounds(plan *experiment.Plan, listed []experiment.Run) string {
+	rounds := len(plan.Rounds(listed))
+	if !plan.Kind().Grows {
+		return atMost(plan) + format.Count(rounds, "round")
+	}
+	all := slices.DeleteFunc(slices.Clone(plan.Runs), func(r experiment.Run) bool { return !plan.IsPaired(r) })
+	return fmt.Sprintf("probably %d of at most %s", rounds, format.Count(len(plan.Rounds(all)), "round"))
 }
 
 // decisionsSoFar returns the state of a job's sequential tests, or nil if it has none.
