@@ -81,7 +81,8 @@ func (f *runFlags) register(cmd *cobra.Command) {
 		"inject a fault in each measured phase, as `ACTION:TARGET@TIME`, "+
 			"such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; "+
 			"kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
-	flags.IntVar(&f.repeat, "repeat", defaults.Repeat, "run each combination `N` times; a verdict needs at least 4")
+	flags.IntVar(&f.repeat, "repeat", defaults.Repeat,
+		"run each combination `N` times; most verdicts need at least 4, and those between separate commands often 5 or more")
 	flags.StringVar(&f.untilDecided, "until-decided", "",
 		"repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.StringSliceVar(&f.profile, "profile", nil,
