@@ -8,7 +8,7 @@ import (
 	"unicode"
 
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
@@ -148,7 +148,7 @@ func (t *csvTable) columnFor(title string) csvColumn {
 		if c.source == vaguely || slices.ContainsFunc(t.header.cells, func(other string) bool { return isExact(other) && columnOf(other).sameAs(c) }) {
 			return csvColumn{title: title}
 		}
-		c.skip("the exact headings are enough for an import; to read it too, add --column " + escape.Shell(title+"="+c.meaning()))
+		c.skip("the exact headings are enough for an import; to read it too, add " + nextcommand.ColumnFlag(title, c.meaning()))
 	}
 	return c
 }
@@ -322,10 +322,11 @@ func (t *csvTable) report() {
 		if len(unknown) > 1 {
 			noun = "columns"
 		}
-		t.warn("ignored columns", "%s: ignored the unknown %s %s; to keep one, add --column HEADING=param.NAME", t.file, noun, quoteAll(unknown))
+		flag := nextcommand.ColumnFlag("HEADING", "param.NAME")
+		t.warn("ignored columns", "%s: ignored the unknown %s %s; to keep one, add %s", t.file, noun, quoteAll(unknown), flag)
 	}
 	if !t.has("threads") && !t.header.isSufficient() {
-		t.warn("assumed threads", "%s has no thread count, so 1 is assumed; to give it, add --set threads=N", t.file)
+		t.warn("assumed threads", "%s has no thread count, so 1 is assumed; to give it, add %s", t.file, nextcommand.SetFlag("threads", "N"))
 	}
 	if t.options.settings[latencyUnit] != "" && len(t.assumedUnit) == 0 {
 		t.warn("unused units", "%s: %s was not used, because no latency lacks a unit", t.file, latencyUnit)

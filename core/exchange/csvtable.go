@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -291,11 +292,11 @@ func (t *csvTable) reportSpellings() {
 			changes = append(changes, cell+" as "+c.spellings[cell])
 		}
 		if len(changes) > 0 {
-			flag := escape.Shell(c.title + "=" + c.meaning() + ":text")
+			flag := nextcommand.ColumnFlag(c.title, c.meaning()+":text")
 			if c.source == exactly {
-				flag = escape.Shell(c.title + "=text")
+				flag = nextcommand.ColumnFlag(c.title, "text")
 			}
-			t.readings = append(t.readings, fmt.Sprintf("%s: in %s, read %s; to keep the spelling, add `--column %s`",
+			t.readings = append(t.readings, fmt.Sprintf("%s: in %s, read %s; to keep the spelling, add `%s`",
 				t.file, c.meaning(), strings.Join(changes, ", "), flag))
 		}
 	}

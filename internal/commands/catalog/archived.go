@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/workloaddiff"
 )
@@ -63,9 +64,10 @@ func (a *Archived) find(ref string, notShipped error) (*workload.Definition, err
 	case len(matches) == 1:
 		return a.parse(matches[0])
 	case len(matches) > 1:
-		return nil, errkind.Usagef(
-			"a merge left %d different workloads named %s in archive %s: name a file, or pass the archive that has only one of them to --archive",
+		err := errkind.Usagef(
+			"a merge left %d different workloads named %s in archive %s: name a file, or use an archive that has only one of them",
 			len(matches), ref, a.path)
+		return nil, hint.With(hint.OtherArchive, err)
 	case len(versions) > 0:
 		return nil, errkind.Usagef(
 			"no workload %q is shipped: name a file, or a version that archive %s has: %s",
