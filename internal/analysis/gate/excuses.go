@@ -23,7 +23,7 @@ const (
 	measureBaseline = "measure both sides under the same conditions, or " + narrowSelection
 )
 
-// excuses is the ordered table of cases in docs/guides/regressions.md. The first that applies decides, and a
+// excuses is the ordered table of cases in docs/reference/selections.md. The first that applies decides, and a
 // result to which none applies fails the gate.
 var excuses = []struct {
 	applies func(Uncompared) bool

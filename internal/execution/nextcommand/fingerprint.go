@@ -29,7 +29,7 @@ var (
 )
 
 // Fingerprint identifies the job of a command line of `run` or `suite run`: it omits the parts that may
-// change from night to night. It returns "" for any other command. docs/guides/history.md has the rule.
+// change from night to night. It returns "" for any other command. docs/reference/behaviour.md has the rule.
 func Fingerprint(command string) string {
 	return fingerprint(splitCommand(command))
 }
