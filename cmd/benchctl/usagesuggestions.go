@@ -158,7 +158,7 @@ func (a *app) storeMeant(cmd *cobra.Command, args []string) string {
 	switch {
 	case store != "":
 		return "; to measure " + store + ", name all stores in --store"
-	case storeList.MatchString(args[0]) && !resemblesWorkload(args[0]):
+	case storeList.MatchString(args[0]) && !resemblesWorkload(args[0]) && !cmd.Flags().Changed("store"):
 		return "; if it is a store, its plugin was not found: see `benchctl plugin list`"
 	}
 	return ""
