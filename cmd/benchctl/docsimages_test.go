@@ -36,7 +36,7 @@ var manualImages = []manualImage{
 	{"etcd-zookeeper-threads.svg", manualArchive, "threads experiment:1 --brief --preset slide"},
 	{"hardware.svg", "archives/fsync-matrix.db.gz", "hardware"},
 	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
-	{"setups-over-time.svg", "archives/invented-weeks.db.gz", "history --preset slide"},
+	{"setups-over-time.svg", "archives/invented-weeks.db.gz", "history nodes:3 --preset slide"},
 	{"matrix.svg", manualArchive, "threads"},
 	{"over-time.svg", "archives/invented-nights.db.gz", "history --metric p99"},
 	{"charts/boxplot.svg", "archives/fsync-matrix.db.gz", "boxplot " + mainOfTwoStores + ""},
