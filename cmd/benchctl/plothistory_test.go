@@ -43,7 +43,7 @@ func TestHistoryChartHasTheMarksOfTheTables(t *testing.T) {
 			}
 		} `json:"over_time"`
 	}
-	orFatal(t, json.Unmarshal([]byte(archiveOutput(t, archive, "history", "--json")), &answer))
+	orFatal(t, json.Unmarshal(archiveOutput(t, archive, "history", "--json"), &answer))
 	lines := strings.Split(html.UnescapeString(string(svg)), "\n")
 	marks := 0
 	for _, o := range answer.Tables[0].Comparisons {

@@ -363,7 +363,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if c.ReservedBy != "" {
 		e.Confounder = gate.ReservedMemory(c.ReservedBy)
 	}
-	e.Uncounted = c.Table.Metric.isUncounted(c.rowsOf(0)) || c.Table.Metric.isUncounted(c.rowsOf(c.Side))
+	e.Uncounted = c.Table.isUncounted(c.rowsOf(0)) || c.Table.isUncounted(c.rowsOf(c.Side))
 	if e.Position == gate.Across {
 		e.Unsettled = t.earlierRegression(c, t.levelOf(c, level))
 	}

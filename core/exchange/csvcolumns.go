@@ -177,7 +177,7 @@ func (t *csvTable) settleRivals(i int) error {
 	case c.source == byUser:
 		return fmt.Errorf("columns %s and %s cannot both be %s", input.Quote(earlier.title), input.Quote(c.title), c.meaning())
 	case c.unit != earlier.unit || !t.haveSameCells(i, j):
-		winner, loser = c, earlier
+		loser = earlier
 		answer := heading.Answer{Heading: loser.title, Text: "ignore"}
 		if !loser.isResult() && loser.name != "started_at" {
 			answer.Text = "param." + paramName(loser.title)

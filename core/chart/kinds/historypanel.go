@@ -198,12 +198,12 @@ func (b *historyChart) labelledRules(events []timeseries.Event) (rules chart.Rul
 // explainMarks adds the workload's caveats, and notes on the marks that were drawn.
 func (b *historyChart) explainMarks(first ...string) {
 	Kind{}.footerOf(&b.Figure, b.load, describesValues)
-	b.Notes = append(first,
+	b.Notes = slices.Concat(first, []string{
 		phrase.If(b.hollow, "A hollow point is invalid or incomplete."),
 		phrase.If(b.Intervals(), "Whiskers or bands are confidence intervals."),
 		phrase.If(b.levels, "Dotted lines are levels"+phrase.If(b.rings, ", and a ring marks a regression")+"."),
 		phrase.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
-	)
+	})
 }
 
 // statePoints says what a point of the chart is.

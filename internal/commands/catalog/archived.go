@@ -43,7 +43,7 @@ func isStub(w record.Workload) bool { return w.Version == 0 }
 func (a *Archived) find(ref string, notShipped error) (*workload.Definition, error) {
 	all, err := a.read()
 	if err != nil {
-		return nil, fmt.Errorf("%w; the archive may have it, but: %v", notShipped, err)
+		return nil, fmt.Errorf("%w; the archive may have it, but: %s", notShipped, err.Error())
 	}
 	name, _, _ := strings.Cut(ref, "@")
 	var matches []record.Workload

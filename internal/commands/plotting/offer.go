@@ -111,7 +111,7 @@ func withFewRepeats(l *comparison.Workload) (ids []int64) {
 			of := result{row.Experiment, row.Phase, row.Op, row.Ops > 0, row.P50NS > 0 && row.P99NS > 0}
 			repeats[of]++
 			if repeats[of] <= probeRepeats {
-				ids = append(ids, row.Run.ID)
+				ids = append(ids, row.ID)
 			}
 		}
 	}

@@ -13,7 +13,7 @@ func TestAnUnreadableEntryIsNotFound(t *testing.T) {
 	}
 	for name, broken := range map[string]string{
 		"empty":      "",
-		"truncated":  stat[:strings.Index(stat, "333")],
+		"truncated":  strings.TrimSuffix(stat, "333 0 0"),
 		"parent":     strings.Replace(stat, "11", "x", 1),
 		"group":      strings.Replace(stat, "22", "2.2", 1),
 		"start time": strings.Replace(stat, "333", "-333", 1),

@@ -101,7 +101,9 @@ func (a *Axis) NameShortly() {
 		a.Places[i].Name = name
 	}
 	a.named = len(a.Places) <= mostNamed
-	a.Calendar = a.Calendar && !(a.named && a.hidesPoints())
+	if a.Calendar && a.named && a.hidesPoints() {
+		a.Calendar = false
+	}
 }
 
 // OmitSharedDay names several places by their time of day if all are on one day. It returns that day, or "".
