@@ -32,7 +32,7 @@ var (
 	advisingClause = regexp.MustCompile(`\b(?:write|add|adding|select|as in|such as|did you mean) [^;\n]*`)
 	advisedTerm    = regexp.MustCompile("(?:^|[ `'])((?:NOT )?[a-z][\\w.-]*:(?:\"[^\"]*\"|[^\\s`'\"?)])+)")
 	// otherNotation matches what only resembles a term: a pattern, a target, a fault, a URL, an address, a host or an image.
-	otherNotation = regexp.MustCompile(`key:value|host:port|user:password|[<>]|:\w+@\d+m?s|://|^(localhost|ssh|kube|auto|debian):`)
+	otherNotation = regexp.MustCompile(`key:value|user:password|[<>]|:\w+@\d+m?s|://|^(localhost|ssh|kube|auto|debian):`)
 	meantWords    = regexp.MustCompile("did you mean ([^`\n]+?)\\?")
 	placeholder   = regexp.MustCompile(`\b(N|[A-Z][A-Z_]{2,}\d*)\b|…|\{`)
 	operator      = regexp.MustCompile(`\b(NOT|AND)\b`)
@@ -59,6 +59,9 @@ func adviceIn(text string) (all []advice) {
 	}
 	text = lineCommand.ReplaceAllString(quotedCommand.ReplaceAllString(text, ""), "")
 	for _, clause := range advisingClause.FindAllString(text, -1) {
+		if strings.Contains(clause, "host:port") { // its example is an address
+			continue
+		}
 		for _, match := range advisedTerm.FindAllStringSubmatch(clause, -1) {
 			if !otherNotation.MatchString(match[1]) {
 				all = append(all, advice{selectionAdvice, withoutPunctuation(match[1])})

@@ -161,7 +161,9 @@ func (a *app) onePagerOf(r *results.Result) report.OnePager {
 	if gate := r.Plan.Gate; gate != nil {
 		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.archiveFlag())
 	} else if r.Selected > 0 {
-		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
+		if len(r.Workloads) > 0 { // a report needs a complete run
+			page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.archiveFlag())
+		}
 		if !r.Plan.Kind().Search {
 			page.Scorecard = r.Scorecard()
 		}
