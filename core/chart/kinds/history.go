@@ -59,7 +59,7 @@ func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.
 	}
 	l := joinVersions(versions)
 	draw := drawSeries
-	if grid && trend.HasSeveralSetups(h, l.Name) {
+	if grid && trend.HasSeveralSetups(h, l.Name) && !hasAcceptances(h) {
 		draw = drawGrid
 		o.By = bySetup // so that the chart is redrawn in this form
 	}

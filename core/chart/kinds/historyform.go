@@ -38,12 +38,16 @@ func namesStores(text string) bool {
 	return err == nil && slices.Contains(e.Keys(), "store")
 }
 
+// hasAcceptances reports whether a user has accepted a change. Only the chart of the series marks that.
+func hasAcceptances(h *comparison.History) bool {
+	return slices.ContainsFunc(h.Series, func(s *comparison.HistorySeries) bool { return len(s.Acceptances) > 0 })
+}
+
 // tableToDraw returns the newest table that suits the options, or nil if they need the series instead.
 // A table chooses its metric itself, and is in time order.
 func tableToDraw(c *comparison.Comparison, h *comparison.History, o Options) *overtime.Table {
 	hasTargets := func(l *comparison.Workload) bool { return l.GivenTargets() != nil }
-	hasAcceptances := func(s *comparison.HistorySeries) bool { return len(s.Acceptances) > 0 }
-	judged := slices.ContainsFunc(c.Workloads, hasTargets) || slices.ContainsFunc(h.Series, hasAcceptances)
+	judged := slices.ContainsFunc(c.Workloads, hasTargets) || hasAcceptances(h)
 	if o.By == bySeries || o.Metric+o.Over+o.Margin != "" || o.Change != 0 || o.By == "" && judged {
 		return nil
 	}
