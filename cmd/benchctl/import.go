@@ -133,7 +133,8 @@ func (i imported) String() string {
 
 // readImport reads the runs of files, or of a bundled set of published results.
 func (a *app) readImport(ctx context.Context, files []string, f importFlags) ([]archive.External, error) {
-	as, source := exchange.Format(f.format), f.source
+	as := exchange.Format(f.format)
+	source := f.source
 	set, known := published.Find(source)
 	switch names := published.Names(); {
 	case len(files) == 0 && source == "":
@@ -210,7 +211,8 @@ func (f importFlags) applyTo(importer *exchange.Importer) error {
 
 // completeImport lists a table's headings, and repeats the command with the flags that it still needs.
 func (a *app) completeImport(missing *heading.IncompleteError) string {
-	command, advice := a.command(), "check the added flags, and run:"
+	command := a.command()
+	advice := "check the added flags, and run:"
 	for _, answer := range missing.Answers {
 		if answer.Heading == "" {
 			command += " --set " + escape.Shell(answer.Text)
