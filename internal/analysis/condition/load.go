@@ -2,18 +2,15 @@ package condition
 
 import (
 	"maps"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -147,17 +144,6 @@ func countOf(runs []*comparison.Run, key string) string {
 	return strings.Join(values, " or ") + " " + key
 }
 
-// describeEmulation returns the emulated hardware that all runs share.
-func describeEmulation(l *comparison.Workload) string {
-	var texts []string
-	for _, d := range dimension.All {
-		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
-			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
-		}
-	}
-	return phrase.JoinNames(texts...)
-}
-
 // WithUnit adds the unit to a parameter's value, if that is a bare number.
 func WithUnit(value string, unit workload.Unit) string {
 	number, err := strconv.ParseFloat(value, 64)
@@ -172,47 +158,4 @@ func WithUnit(value string, unit workload.Unit) string {
 		return value + "/s"
 	}
 	return value
-}
-
-// describeTime says how long each measured phase of a run lasted.
-func describeTime(l *comparison.Workload) string {
-	length := phaseLength(l)
-	if length == "" {
-		return "measured for an unknown time"
-	}
-	return "measured " + length + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
-}
-
-// RunLength returns the words that follow a number of runs, such as " of 2 s per phase", or "" if their length is unknown.
-func RunLength(l *comparison.Workload) string {
-	length := phaseLength(l)
-	return phrase.If(length != "", " of "+length+phrase.If(len(l.Phases) > 1, " per phase"))
-}
-
-// phaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
-func phaseLength(l *comparison.Workload) string {
-	var seconds []float64
-	for _, s := range l.Series {
-		for _, row := range s.Rows {
-			if l.Answers.Of(row.Phase, row.Op) {
-				seconds = append(seconds, row.Seconds)
-			}
-		}
-	}
-	if len(seconds) == 0 || slices.Min(seconds) <= 0 {
-		return ""
-	}
-	const sameLength = 1.1 // phases of a fixed duration end a little late
-	text := formatRoughly(slices.Min(seconds))
-	if slices.Max(seconds) > sameLength*slices.Min(seconds) {
-		text += " to " + formatRoughly(slices.Max(seconds))
-	}
-	return text
-}
-
-// formatRoughly formats a positive number of seconds with two significant digits.
-func formatRoughly(seconds float64) string {
-	nanoseconds := seconds * float64(time.Second)
-	step := math.Pow(10, math.Floor(math.Log10(nanoseconds))-1)
-	return format.ExactDuration(time.Duration(nanoseconds).Round(time.Duration(step)))
 }

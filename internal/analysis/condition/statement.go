@@ -4,10 +4,12 @@ package condition
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -238,4 +240,25 @@ func OfSource(r *comparison.Review, source *comparison.ReviewSource) Statement {
 		}
 	}
 	return Of(source.Shown, others...)
+}
+
+// Distinct returns the sorted values of some runs, except "".
+func Distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string {
+	values := map[string]bool{}
+	for _, r := range runs {
+		values[of(r)] = true
+	}
+	delete(values, "")
+	return slices.Sorted(maps.Keys(values))
+}
+
+// mostListed is the number of values above which they are only counted.
+const mostListed = 3
+
+// alternatives lists a few values, or counts many.
+func alternatives(values []string, plural string) string {
+	if len(values) > mostListed {
+		return format.Integer(len(values)) + " " + plural
+	}
+	return strings.Join(values, " or ")
 }

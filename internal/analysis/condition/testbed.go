@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -181,27 +182,6 @@ func emulatesDisksInMemory(l *comparison.Workload) bool {
 	})
 }
 
-// Distinct returns the sorted values of some runs, except "".
-func Distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string {
-	values := map[string]bool{}
-	for _, r := range runs {
-		values[of(r)] = true
-	}
-	delete(values, "")
-	return slices.Sorted(maps.Keys(values))
-}
-
-// mostListed is the number of values above which they are only counted.
-const mostListed = 3
-
-// alternatives lists a few values, or counts many.
-func alternatives(values []string, plural string) string {
-	if len(values) > mostListed {
-		return format.Integer(len(values)) + " " + plural
-	}
-	return strings.Join(values, " or ")
-}
-
 // readNotes returns the notes of all experiments, if the source has any.
 func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string, error) {
 	source, ok := from.(interface {
@@ -211,4 +191,15 @@ func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string,
 		return nil, nil
 	}
 	return source.Notes(ctx)
+}
+
+// describeEmulation returns the emulated hardware that all runs share.
+func describeEmulation(l *comparison.Workload) string {
+	var texts []string
+	for _, d := range dimension.All {
+		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
+			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
+		}
+	}
+	return phrase.JoinNames(texts...)
 }

@@ -2,6 +2,7 @@ package finding
 
 import (
 	"fmt"
+	"slices"
 	"sort"
 )
 
@@ -30,4 +31,16 @@ func (s *Summary) StateMissedGoal() string {
 		return reached
 	}
 	return reached + "; to sharpen them, run `" + s.Goal.Command + "`"
+}
+
+// Precise reports whether the confidence intervals of the headline's ratios are within a fraction of
+// them. It is true if that fraction is 0, or if the claim has no main setup.
+func (s *Summary) Precise(fraction float64) bool {
+	claim, bySetup := s.Claim.(Setups)
+	if !bySetup || fraction == 0 {
+		return true
+	}
+	return !slices.ContainsFunc(claim.MainPairs(), func(p Pair) bool {
+		return p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
+	})
 }

@@ -3,6 +3,18 @@
 // A [Summary] makes one [Claim] about a workload, and lists the concerns that the claim would hide.
 // Code that needs to know what was found inspects these values, never the text. The words for a
 // metric come from the registry: see [metric.Phrases].
+//
+// # Map of the files
+//
+//   - summary.go, finding.go, ratio*, matrixposition.go, carrier.go, passages.go: the types of findings
+//   - firstsentence.go, rankedcases.go, leadtext.go, unrankedtext.go: stating a ranking, or results without one
+//   - setups*, sharedconnections.go, scaling.go, replication.go, hardwaretext.go: stores compared setup by setup
+//   - concerns.go, anomalytext.go, likeforliketext.go, bottlenecktext.go, memorytext.go, precision.go: what qualifies a claim
+//   - usedrunstext.go, leftouttext.go: the runs that a conclusion uses and omits
+//   - verdictheadline.go, targetstext.go: the sentences on gates and targets
+//   - sizing*, failover*: the answer of a sizing, and its failures of the leader
+//   - slidetitles*: the titles of slides
+//   - signedchange.go, wordlists.go, writesorreads.go: small parts of sentences
 package finding
 
 import (

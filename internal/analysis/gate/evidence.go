@@ -61,10 +61,3 @@ func (p Pooled) Excessive() bool {
 	}
 	return p.Candidate > allowed+noise
 }
-
-// Failures is the error rate of an operation for which neither a baseline nor a target says what
-// to expect.
-type Failures struct {
-	Operation string
-	Rate      float64
-}

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -174,20 +173,6 @@ func remedyOf(w record.Warning) string {
 		return "remove the cause, and repeat the run"
 	}
 	return strings.ToLower(kind.Remedy[:1]) + strings.TrimSuffix(kind.Remedy[1:], ".")
-}
-
-// toleratedFailures is the highest error rate at which a target passes, unless another target
-// limits the error rate. Most metrics cover only successful operations.
-const toleratedFailures = 0.01
-
-func checkFailures(e Evidence) (Obstacle, bool) {
-	for _, f := range e.Failures {
-		if f.Rate > toleratedFailures {
-			reason := fmt.Sprintf("%s of the operations of %s failed", metric.Fraction.Format(f.Rate), f.Operation)
-			return Obstacle{reason, "find the cause of the failures, or add a target on the error rate"}, true
-		}
-	}
-	return Obstacle{}, false
 }
 
 func checkSettled(e Evidence) (Obstacle, bool) {

@@ -210,13 +210,6 @@ func laneName(setups []*Setup, key string) string {
 	return selection.Short(key) + " " + first
 }
 
-// sessionGap is the pause after which imported runs belong to another session. Most tools give
-// each repeat its own timestamp.
-const sessionGap = time.Hour
-
-// StartsSession reports whether an imported run belongs to another session than the run before it.
-func StartsSession(previous, started time.Time) bool { return started.Sub(previous) >= sessionGap }
-
 // addPoints sets the points and events of a series. `keys` are the keys that vary among the setups.
 func (s *Series) addPoints(setups []*Setup, keys []string) {
 	// If all runs were imported from one session, each timestamp is a point.

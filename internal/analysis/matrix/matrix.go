@@ -1,6 +1,6 @@
 // Package matrix has the statistics of experiments that vary the store, the nodes and the threads.
 //
-// Findings compare the stores in each setup separately, by the rules in setups.go. [Analyze]
+// Findings compare the stores in each setup separately, by the rules in setupleads.go. [Analyze]
 // averages over the setups instead, which only the JSON member `matrix` still shows.
 package matrix
 

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strconv"
+	"time"
 
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
@@ -52,4 +53,35 @@ func (s Setups) mainOf(choice Choice) int {
 		return experimentplan.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")}
 	}
 	return slices.MinFunc(choice, func(a, b member) int { return experimentplan.MainFirst(size(a), size(b)) }).setup()
+}
+
+// Weight describes the evidence of a comparison.
+type Weight struct {
+	valid      bool
+	repeated   bool // often enough for a significance test
+	measured   bool // not imported
+	setups     int
+	newest     time.Time
+	experiment int64
+}
+
+// Compare returns a positive number if w is the better or larger comparison, and a negative one if the other is.
+func (w Weight) Compare(other Weight) int {
+	return cmp.Or(cmp.Compare(w.grade(), other.grade()), cmp.Compare(w.setups, other.setups), other.order(w))
+}
+
+// order sorts by precedence: the best evidence first, and then the newest.
+func (w Weight) order(other Weight) int {
+	return cmp.Or(cmp.Compare(other.grade(), w.grade()), other.newest.Compare(w.newest), cmp.Compare(other.experiment, w.experiment))
+}
+
+// grade ranks the quality of the evidence, whatever its size.
+func (w Weight) grade() (grade int) {
+	for _, has := range []bool{w.valid, w.measured, w.repeated} {
+		grade *= 2
+		if has {
+			grade++
+		}
+	}
+	return grade
 }

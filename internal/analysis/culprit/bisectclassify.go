@@ -9,16 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
 
-// Margin is the fraction within which the ends count as equal.
-const Margin = stats.DefaultMargin
-
-// The comparisons of two revisions are group sequential tests. Their levels times their numbers
-// of looks are at most 5% (Bonferroni).
-var (
-	endsLooks    = looks{at: []int{4, 7, 10, 14, 20, 28, 40}, level: 0.005}
-	confirmLooks = looks{at: []int{6, 9, 13, 20, 32}, level: 0.01}
-)
-
 const (
 	probeRounds     = 2 // the smallest step
 	revertRounds    = 6 // to believe that a change was undone, which is rarer than noise
@@ -30,11 +20,6 @@ const (
 	// is known to be spread, the smaller share applies, so that the range holds most of it.
 	likeShare, likeShareIfSpread = 0.25, 0.1
 )
-
-type looks struct {
-	at    []int // total numbers of rounds
-	level float64
-}
 
 // analysis holds the estimates that all decisions about a search share.
 type analysis struct {

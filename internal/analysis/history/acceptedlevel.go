@@ -45,3 +45,6 @@ func (l *Line) acceptedLevel(last, results int) []int {
 
 // AcceptedPart identifies the part of a line in an acceptance.
 func AcceptedPart(phase, group, op string) string { return phase + "/" + group + "/" + op }
+
+// Acceptance drops the points before the last accepted level, and counts those of that level.
+type Acceptance func(points []int) (_ []int, accepted int)

@@ -66,3 +66,18 @@ func (a *analysis) confirmation(p pair) comparison {
 		return c.confirmed || tooSmall(confirmLooks.level) || !returned && tooSmall(0.05)
 	})
 }
+
+// Margin is the fraction within which the ends count as equal.
+const Margin = stats.DefaultMargin
+
+// The comparisons of two revisions are group sequential tests. Their levels times their numbers
+// of looks are at most 5% (Bonferroni).
+var (
+	endsLooks    = looks{at: []int{4, 7, 10, 14, 20, 28, 40}, level: 0.005}
+	confirmLooks = looks{at: []int{6, 9, 13, 20, 32}, level: 0.01}
+)
+
+type looks struct {
+	at    []int // total numbers of rounds
+	level float64
+}

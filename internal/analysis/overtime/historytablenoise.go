@@ -7,6 +7,7 @@ import (
 	"gonum.org/v1/gonum/stat"
 	"gonum.org/v1/gonum/stat/distuv"
 
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -19,6 +20,9 @@ const (
 	machineVariation  = 0.13  // in place of sharedVariation, between two machines
 	fewestToLearnFrom = 4     // earlier results
 )
+
+// fewestForScatter is the number of results from which their scatter is used.
+const fewestForScatter = 6
 
 // testRate is the false positive rate of one test. A history has many, and their sum stays below 5 %.
 const testRate = 0.001
@@ -256,3 +260,20 @@ func (t *Table) mark(shifts []shift, shared, margin float64) []bool {
 	}
 	return marks
 }
+
+// varianceOf estimates the variance of a result from some differences. It ignores those that stand out from
+// their median, which are steps.
+func varianceOf(differences []float64) float64 {
+	const farthest = 5 // medians, which is over three standard deviations
+	limit := farthest * stats.Summarize(differences).Value
+	var sum, count float64
+	for _, d := range differences {
+		if d <= limit {
+			sum += d * d / 2
+			count++
+		}
+	}
+	return sum / count
+}
+
+func square(x float64) float64 { return x * x }

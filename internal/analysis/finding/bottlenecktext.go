@@ -4,27 +4,50 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// This file states the findings that change the meaning of the headline about a main setup.
-
-const topicLimit = "Limit"
-
-// Qualifiers returns the sentences that every view of the headline must show, however little room it has.
-func (s *Summary) Qualifiers() (sentences []string) {
-	m, _ := s.Claim.(Setups)
-	for _, st := range m.qualifiers() {
-		sentences = append(sentences, st.Text+".")
+// nameLimit names a known limit within a sentence. `shared` says that all processes shared the cores.
+func nameLimit(l hardware.Limit, shared bool) string {
+	switch {
+	case l == hardware.CPU && shared:
+		return "the shared cores"
+	case l == hardware.CPU:
+		return "the nodes' cores"
 	}
-	return sentences
+	return "the " + string(l)
 }
 
-func (m Setups) qualifiers() (all []Statement) {
-	for _, text := range nonEmpty(append([]string{m.StateRising()}, m.stateGeneratorLeads()...)...) {
-		all = append(all, Statement{topicLimit, text})
+// StateLimits returns a sentence on the known limits of some series, or "" if there is none. `where` may be empty.
+func StateLimits(all []hardware.Limit, shared bool, where string) string {
+	names := nameLimits(all, shared)
+	if len(names) == 0 {
+		return ""
 	}
-	return all
+	alike := every(all, func(l hardware.Limit) bool { return l == all[0] })
+	return phrase.Capitalize(join(", ", where, phrase.If(!alike, "some of ")+"the results were limited by "+List(names)+"."))
+}
+
+// LimitedBy is the short form of [StateLimits], such as "limited by 2 shared cores".
+func LimitedBy(all []hardware.Limit, sharedCores int) string {
+	names := nameLimits(all, sharedCores > 0)
+	i := slices.Index(names, nameLimit(hardware.CPU, true))
+	if i >= 0 {
+		names[i] = format.Count(sharedCores, "shared core")
+	}
+	alike := every(all, func(l hardware.Limit) bool { return l == all[0] })
+	return prefix(phrase.If(!alike, "some ")+"limited by ", List(names))
+}
+
+func nameLimits(all []hardware.Limit, shared bool) (names []string) {
+	for _, limit := range hardware.Limits {
+		if limit != hardware.Unknown && slices.Contains(all, limit) {
+			names = append(names, nameLimit(limit, shared))
+		}
+	}
+	return names
 }
 
 // RisingStores returns the stores of [Setups.Rising].
@@ -82,11 +105,4 @@ func nameWithOperations(pairs []Pair, nameOf func(Pair) string) (names []string,
 		names[i] += phrase.If(len(operations[name]) > 0, " (for "+List(operations[name])+")")
 	}
 	return names, ""
-}
-
-func ratiosOfPairs(pairs []Pair) (ratios []Ratio) {
-	for _, p := range pairs {
-		ratios = append(ratios, p.Ratio)
-	}
-	return ratios
 }

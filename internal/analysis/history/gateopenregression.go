@@ -17,9 +17,6 @@ type Carried struct {
 	Unchanged bool
 }
 
-// Acceptance drops the points before the last accepted level, and counts those of that level.
-type Acceptance func(points []int) (_ []int, accepted int)
-
 // Known returns the points with a value that are comparable with the point `last`, up to that point.
 func (l *Line) Known(last int) []int {
 	return slices.DeleteFunc(l.Series.comparablePoints(last), func(at int) bool { return math.IsNaN(l.Values[at]) })

@@ -109,26 +109,6 @@ func listOrCount(names []string, noun string) string {
 	return List(labels(names))
 }
 
-// Omitted lists the selected results that a short answer does not show.
-type Omitted struct {
-	Runs      ExperimentRuns // of the shown workload
-	Used      []int64        // the experiments that are shown
-	Workloads []string
-	Changes   bool // the results changed over time
-}
-
-// Sentence returns one line that ends with the flag that shows everything, or "" if nothing is omitted.
-func (o Omitted) Sentence(flag string) string {
-	const mostNamed = 4
-	workloads := List(o.Workloads)
-	if len(o.Workloads) > mostNamed {
-		workloads = format.Count(len(o.Workloads), "other workload")
-	}
-	text := join(", and ", phrase.If(o.Runs.Runs > 0, o.Runs.besides(o.Used)), workloads)
-	text = join("; ", text, phrase.If(o.Changes, "changes over time"))
-	return phrase.If(text != "", "Not shown: "+text+" ("+flag+").")
-}
-
 // Reverses reports whether a summary puts another store ahead of one that leads in a second summary.
 func (s *Summary) Reverses(other *Summary) bool {
 	own, isOfStores := s.Claim.(Setups)

@@ -18,8 +18,6 @@ const (
 	assumedVariation = 0.05
 	// assumedResults is the number of results that the assumption is worth.
 	assumedResults = 4
-	// fewestForScatter is the number of results from which their scatter is used.
-	fewestForScatter = 6
 )
 
 // point is the logarithm of one result, with its variance within the experiment.
@@ -91,21 +89,6 @@ func oftenRepeated(points []point) bool {
 		distinct[p.conditions] = true
 	}
 	return 3*(len(points)-len(distinct)) >= len(points)
-}
-
-// varianceOf estimates the variance of a result from some differences. It ignores those that stand out from
-// their median, which are steps.
-func varianceOf(differences []float64) float64 {
-	const farthest = 5 // medians, which is over three standard deviations
-	limit := farthest * stats.Summarize(differences).Value
-	var sum, count float64
-	for _, d := range differences {
-		if d <= limit {
-			sum += d * d / 2
-			count++
-		}
-	}
-	return sum / count
 }
 
 // weigh estimates the variation between executions, and sets the weights.
@@ -266,5 +249,3 @@ func (l *levels) fitsTrend() bool {
 	moreParameters := float64(2*len(l.steps) - 1)
 	return ofTrend < ofSteps*math.Exp(2*moreParameters/float64(len(l.points)))
 }
-
-func square(x float64) float64 { return x * x }

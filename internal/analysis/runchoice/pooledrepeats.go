@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 	"strconv"
-	"time"
 )
 
 // pool is a set of experiments whose runs count as repeats of each other.
@@ -17,37 +16,6 @@ type pool struct {
 	line        string // its settings other than the nodes and threads
 	sizes       int    // the nodes and threads that its sweep or loop has measured
 	inherits    bool   // the same command had enough repeats before something changed, so the pool ranks as repeated
-}
-
-// Weight describes the evidence of a comparison.
-type Weight struct {
-	valid      bool
-	repeated   bool // often enough for a significance test
-	measured   bool // not imported
-	setups     int
-	newest     time.Time
-	experiment int64
-}
-
-// Compare returns a positive number if w is the better or larger comparison, and a negative one if the other is.
-func (w Weight) Compare(other Weight) int {
-	return cmp.Or(cmp.Compare(w.grade(), other.grade()), cmp.Compare(w.setups, other.setups), other.order(w))
-}
-
-// order sorts by precedence: the best evidence first, and then the newest.
-func (w Weight) order(other Weight) int {
-	return cmp.Or(cmp.Compare(other.grade(), w.grade()), other.newest.Compare(w.newest), cmp.Compare(other.experiment, w.experiment))
-}
-
-// grade ranks the quality of the evidence, whatever its size.
-func (w Weight) grade() (grade int) {
-	for _, has := range []bool{w.valid, w.measured, w.repeated} {
-		grade *= 2
-		if has {
-			grade++
-		}
-	}
-	return grade
 }
 
 func newerFirst(a, b *Experiment) int {

@@ -1,9 +1,5 @@
 package finding
 
-import (
-	"slices"
-)
-
 // Provisional returns the ratio behind the headline as measured so far, whether or not it is decided.
 // Among several stores, it compares the first with the second.
 func (s *Summary) Provisional() string {
@@ -31,16 +27,4 @@ func (w writer) stateProvisional(setup Setup) (text string) {
 		text = join("; ", text, w.stateLead(Finding{Cases: []Case{*r.Case}})+prefix(" for ", r.Name))
 	}
 	return text
-}
-
-// Precise reports whether the confidence intervals of the headline's ratios are within a fraction of
-// them. It is true if that fraction is 0, or if the claim has no main setup.
-func (s *Summary) Precise(fraction float64) bool {
-	claim, bySetup := s.Claim.(Setups)
-	if !bySetup || fraction == 0 {
-		return true
-	}
-	return !slices.ContainsFunc(claim.MainPairs(), func(p Pair) bool {
-		return p.Ratio.Known() && p.Ratio.High > (1+fraction)*p.Ratio.Value
-	})
 }

@@ -12,10 +12,6 @@ type Limit struct {
 	Points bool    // Change is an absolute difference of fractions, not a fraction of the baseline
 }
 
-// DefaultErrorIncrease is the increase of an error rate that a gate allows unless it has its own
-// threshold on that rate.
-const DefaultErrorIncrease = 0.001
-
 // Position says where a result lies relative to its limit.
 type Position int
 
