@@ -26,25 +26,6 @@ func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*comp
 	return comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
 }
 
-// capacityRuns returns the pending runs that the searches need if all further steps pass.
-func (s *Scheduler) capacityRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
-	searches, err := Capacities(ctx, s.from, id, s.plan)
-	if err != nil {
-		return nil, err
-	}
-	if _, err := dropUnjudged(ctx, s.from, id, searches, pending); err != nil {
-		return nil, err
-	}
-	for _, search := range searches {
-		for _, position := range search.Needed() {
-			if i := slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position }); i >= 0 {
-				needed = append(needed, pending[i])
-			}
-		}
-	}
-	return needed, nil
-}
-
 func capacitiesOf(
 	ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan, again *rejudging,
 ) (all []*comparison.Capacity, err error) {

@@ -1,6 +1,20 @@
 // Package results computes everything that can be said about archived runs: their summaries,
 // differences, scorecard, sequential decisions, targets and verdict. Commands, documents and
 // pages only display a [Result], so they cannot disagree.
+//
+// # Map of the files
+//
+//   - results.go, requiretargets.go, workloadverdicts.go: the [Result] of a [Query], and its verdicts
+//   - experiment.go, kinds.go, gate.go, capacity.go, sizing.go: judging one experiment by its plan
+//   - archivedplan.go, resultreader.go, shorthandsource.go: reading from the archive
+//   - schedule*: the runs that an experiment still needs, and when it stops
+//   - search*: leaving searches out of comparisons, and judging them by other targets
+//   - review*, chartchoice.go: the experiments and rows with which a report begins, and those of a chart
+//   - history*: the results of `history`, and the experiments in its tables
+//   - experimentlist*: the list of experiments
+//   - bisectadvice.go, repeatadvice.go, precisiongoal.go, unfinished.go: what to run next
+//   - sqlleadsandsizings.go: the rows of the SQL tables leads and sizings
+//   - verdicterrors.go: the error for each verdict, from which the exit code follows
 package results
 
 import (

@@ -7,10 +7,12 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
-// A run of a capacity search that could not be judged says nothing about its step, so each resume
-// may measure it once more.
+// This file chooses the runs that a capacity search still needs. A run that could not be judged says nothing
+// about its step, so each resume may measure it once more.
 
 // UsableRuns returns the runs of an experiment that a resume does not repeat.
 func UsableRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]experiment.Completed, error) {
@@ -54,4 +56,39 @@ func dropUnjudged(ctx context.Context, from *archive.Archive, id int64, searches
 		}
 	}
 	return dropped, nil
+}
+
+// stepAttempts is an archive in which a failed attempt replaces a complete one too. A capacity
+// search repeats a complete run only if it was not judged, and a failure is then the step's result.
+type stepAttempts struct{ *archive.Archive }
+
+// RunsOf omits the runs that precede the last result at their position.
+func (a stepAttempts) RunsOf(ctx context.Context, experiment int64) ([]record.Run, error) {
+	runs, err := a.Archive.RunsOf(ctx, experiment)
+	last := map[int]int64{}
+	for _, r := range runs {
+		if experimentplan.HasResult(r.State) {
+			last[r.Position] = r.ID
+		}
+	}
+	return slices.DeleteFunc(runs, func(r record.Run) bool { return r.ID < last[r.Position] }), err
+}
+
+// capacityRuns returns the pending runs that the searches need if all further steps pass.
+func (s *Scheduler) capacityRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
+	searches, err := Capacities(ctx, s.from, id, s.plan)
+	if err != nil {
+		return nil, err
+	}
+	if _, err := dropUnjudged(ctx, s.from, id, searches, pending); err != nil {
+		return nil, err
+	}
+	for _, search := range searches {
+		for _, position := range search.Needed() {
+			if i := slices.IndexFunc(pending, func(run experiment.Run) bool { return run.Position == position }); i >= 0 {
+				needed = append(needed, pending[i])
+			}
+		}
+	}
+	return needed, nil
 }
