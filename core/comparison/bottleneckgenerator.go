@@ -1,16 +1,19 @@
 package comparison
 
 import (
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// This file finds the bad results that the load generator explains.
+// This file finds the bad results and the leads that the load generator explains.
 
 // generatorLimitOf returns an obstacle if the load generator voids a result in most of some runs.
 // A minority of such runs cannot move the median.
@@ -50,4 +53,64 @@ func (r *targetRun) generatorLimit(t target.Target, v targetValue) gate.Obstacle
 		}
 	}
 	return gate.Obstacle{}
+}
+
+// generatorLeads returns the results for [finding.Setups.GeneratorLeads].
+func (g *setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
+	for _, r := range main.Results {
+		for _, p := range r.Pairs {
+			if p.Ahead != g.stores[r.Case.Leader] || !p.Ratio.Behind() {
+				continue
+			}
+			factor, explains := g.generatorExplains(p, r.Operations)
+			if explains {
+				all = append(all, finding.Pair{Ahead: p.Ahead, Behind: p.Behind, Ratio: finding.Ratio{Value: factor}, Operation: r.Name})
+			}
+		}
+	}
+	return all
+}
+
+// generatorExplains applies [hardware.GeneratorExplains] to each operation of a lead, and returns the lowest factor.
+func (g *setupGrid) generatorExplains(lead finding.Pair, operations []finding.Operation) (lowest float64, explains bool) {
+	usage := func(store, phase string) hardware.Usage {
+		return cpuUsageOf(Totals(g.main.series[slices.Index(g.stores, store)].inPhase(phase)))
+	}
+	lowest = math.Inf(1)
+	for _, op := range operations {
+		factor, explains := hardware.GeneratorExplains(usage(lead.Ahead, op.Phase), usage(lead.Behind, op.Phase))
+		if !explains {
+			return 0, false
+		}
+		lowest = min(lowest, factor)
+	}
+	return lowest, true
+}
+
+// cpuUsageOf returns the CPU usage in one phase of a series, from one row for each run.
+func cpuUsageOf(rows []*Row) hardware.Usage {
+	evidence := func(name string) float64 {
+		return meanOf(rows, func(r *Row) float64 { return r.evidenceOf(r.Phase, name) })
+	}
+	u := hardware.Usage{
+		Throughput: meanOf(rows, func(r *Row) float64 { return r.Throughput }),
+		Generator:  evidence(metric.GeneratorBusy),
+		Limiting:   math.NaN(),
+	}
+	limits, measured := limitsOf(rows)
+	if !measured {
+		return u
+	}
+	run := rows[0].Run
+	cores := sharedCores([]*Run{run})
+	busy := evidence(metric.CPUBusy)
+	neverWaits := busy*float64(cores) >= float64(run.Threads) // a few threads cannot saturate the cores
+	switch limit := hardware.Prevailing(limits); {
+	case limit == hardware.Generator:
+		u.Limiting = u.Generator
+	case cores == 0, run.Setup.Env["GOMAXPROCS"] != "": // the two fractions are of different cores
+	case limit == hardware.CPU, limit == hardware.Unknown && neverWaits:
+		u.Limiting = busy
+	}
+	return u
 }

@@ -177,9 +177,6 @@ const (
 	TooFew    Verdict = "too few repeats"
 )
 
-// Significance is the significance level: the accepted false positive rate.
-const Significance = 1 - stats.Confidence
-
 // compareSides compares the sides of a workload. `asked` lists the keys that are meant to differ
 // between the sides.
 func compareSides(l *Workload, sides []*Side, asked []string) *Differences {

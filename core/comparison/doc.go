@@ -13,7 +13,7 @@
 // A file's name begins with its topic:
 //
 //   - read*: finding the selected runs, and reading them into a [Measured]
-//   - aggregate*: grouping runs into the types of comparison.go, workload*, series.go and row*
+//   - aggregate*: grouping runs into the types of comparison.go, workload*, series* and row*
 //   - runchoice*: which runs a conclusion uses if there are several experiments
 //   - metric*: the metrics by which sides are compared
 //   - fault*: the impact of faults, such as outages
@@ -24,10 +24,10 @@
 //   - comparability*, guarantees*: whether results are like for like
 //   - conditions*: the machines and setups behind a result
 //   - warning*: the type [Caveat], and the caveats that are computed from results
-//   - bottleneck*, explain.go: what limited a result, and the evidence for a difference
+//   - bottleneck*, explaincases.go: what limited a result, and the evidence for a difference
 //   - ranking*, matrix*: ordering the stores within and across setups
 //   - summary*: the conclusion about one workload, a [Summary]
-//   - scorecard*, review.go: ranking stores across workloads
+//   - scorecard*, reviewtypes.go: ranking stores across workloads
 //   - gate*, bisectable.go: thresholds on differences, and the regressions that can be bisected
 //   - target*: absolute targets
 //   - history*: changes over time

@@ -276,3 +276,6 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 	}
 	c.respectCeilings()
 }
+
+// Significance is the significance level: the accepted false positive rate.
+const Significance = 1 - stats.Confidence

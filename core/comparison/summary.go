@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -90,46 +89,6 @@ func (s *Summary) Text() string {
 // LikeForLike reports whether the sides of every case have the same guarantees and transport.
 func (s *Summary) LikeForLike() bool {
 	return !s.unlike
-}
-
-// practicalRepeats is the largest number of repeats that is advised. Beyond it, reducing the
-// noise is quicker.
-const practicalRepeats = 100
-
-// Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
-// Command, the sentence ends with a colon and the caller shows the command after it.
-func (s *Summary) Advice() string {
-	switch {
-	case s.unfinished != nil:
-		return s.unfinished.Advice()
-	case s.makesFair:
-		return "To compare like for like:"
-	case s.usesSuite:
-		return "This suite repeats a comparison of writes until it is decided:"
-	case s.RepeatsNeeded == 0 && s.lacksClusters():
-		return "To settle it, run the experiment without reusing clusters."
-	case !s.needsAdvice():
-		return ""
-	case s.RepeatsNeeded > practicalRepeats:
-		return "More repeats are unlikely to settle it: use " + phrase.If(!s.paired, "paired runs, ") + "a quieter machine or a wider margin."
-	}
-	if s.Command == "" {
-		return "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it, if it includes all setups."
-	}
-	return s.adviceToRepeat()
-}
-
-// needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
-// decided, that holds only if few repeats would settle another case of two sides.
-func (s *Summary) needsAdvice() bool {
-	if s.makesFair || s.ranksNoStores() {
-		return false
-	}
-	found := finding.Of(s)
-	if s.RepeatsNeeded == 0 || !found.Decided() {
-		return s.RepeatsNeeded > 0
-	}
-	return s.RepeatsNeeded <= practicalRepeats && len(found.Sides) == 2
 }
 
 // Summarize sets the Summary of every workload. If `judged` has the workload's

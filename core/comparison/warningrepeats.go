@@ -3,7 +3,6 @@ package comparison
 import (
 	"fmt"
 	"math"
-	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
@@ -121,64 +120,4 @@ func (r repeats) affected() []Affected {
 		return []Affected{everything}
 	}
 	return r.affects
-}
-
-// warnShortPhases warns of measured phases that, in most runs, were too short to check for warm-up or
-// background load.
-func (m Measured) warnShortPhases(l *Workload) []Caveat {
-	planned := m.plannedDurations()
-	var affects []Affected
-	var phases []string
-	type count struct{ short, all int }
-	counts := map[string]*count{}
-	for _, phase := range l.Phases {
-		counts[phase] = &count{}
-	}
-	for _, r := range l.Rows {
-		c := counts[r.Phase]
-		if c.all++; r.Seconds < 1 && r.Origin == nil && planned(r) < time.Second {
-			c.short++
-		}
-	}
-	for _, phase := range l.Phases {
-		if c := counts[phase]; 2*c.short > c.all {
-			phases, affects = append(phases, `"`+phase+`"`), append(affects, Affected{Phase: phase})
-		}
-	}
-	if len(phases) == 0 {
-		return nil
-	}
-	noun := "phase "
-	if len(phases) > 1 {
-		noun = "phases "
-	}
-	return caveat(warning.ShortPhase.New(warning.String("phases", noun+joinFew(phases, ", "))), affects...)
-}
-
-// plannedDurations returns a function that gives the configured duration (`for`) of a
-// row's phase in a complete run, or 0. A row's own duration ends with the last operation,
-// which in an open loop can be well before the end of the phase.
-func (m Measured) plannedDurations() func(*Row) time.Duration {
-	byParams := map[string]map[string]time.Duration{} // many runs share the same parameters
-	byConfiguration := map[*Run]map[string]time.Duration{}
-	return func(r *Row) time.Duration {
-		if r.State != record.Complete {
-			return 0
-		}
-		durations, known := byConfiguration[r.configured()]
-		if !known {
-			id := fmt.Sprint(r.WorkloadSHA256, r.Params)
-			if d := m.Definitions[r.WorkloadSHA256]; d != nil && byParams[id] == nil {
-				byParams[id] = map[string]time.Duration{}
-				if bound, _, err := d.Bind(r.Params); err == nil { // binding fails if the definition is for another version of the workload language
-					for _, p := range bound.Phases {
-						byParams[id][p.Name] = p.For
-					}
-				}
-			}
-			durations = byParams[id]
-			byConfiguration[r.configured()] = durations
-		}
-		return durations[r.Phase]
-	}
 }

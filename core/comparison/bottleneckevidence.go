@@ -1,0 +1,163 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// This file supplies the evidence from which package hardware names limits.
+
+// mostWithEvidence is the number of runs whose evidence is read. Older runs have unknown limits.
+const mostWithEvidence = 2000
+
+// readEvidence reads the per-phase values of the newest runs, unless those of all have been read.
+func (m *Measured) readEvidence(ctx context.Context, from Source) error {
+	if m.Values != nil || m.unaggregated {
+		return nil
+	}
+	var ids []int64
+	for _, r := range m.Runs {
+		if r.Origin == nil {
+			ids = append(ids, r.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	slices.Sort(ids)
+	var newest Measured
+	err := newest.readPhaseValues(ctx, from, ids[max(0, len(ids)-mostWithEvidence):])
+	m.evidence = newest.Values
+	return err
+}
+
+// evidenceOf returns a value of a phase, or NaN.
+func (r *Run) evidenceOf(phase, name string) float64 {
+	if i := slices.IndexFunc(r.evidence, func(v record.PhaseValue) bool { return v.Phase == phase && v.Name == name }); i >= 0 {
+		return r.evidence[i].Value
+	}
+	return math.NaN()
+}
+
+// meanEvidence returns the mean of a value over the phases that have it, or NaN.
+func (r *Run) meanEvidence(name string) float64 {
+	var sum, n float64
+	for _, v := range r.evidence {
+		if v.Name == name {
+			sum, n = sum+v.Value, n+1
+		}
+	}
+	return sum / n
+}
+
+// Limit names the resource that limited most phases of the series: "cores", "disk", "network",
+// "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
+// if the series kept up with a fixed rate on cores that had time to spare.
+func (s *Series) Limit() string {
+	limits, measured := limitsOf(s.Rows)
+	return phrase.If(measured, string(hardware.Prevailing(limits)))
+}
+
+// limitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.
+func limitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
+	type phase struct {
+		run  *Run
+		name string
+	}
+	throughput := map[phase]float64{}
+	for _, r := range rows {
+		if !watched(r.Op) && (r.fixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase)) && !r.hasFaultsIn(r.Phase) {
+			throughput[phase{r.Run, r.Phase}] += r.Throughput
+		}
+	}
+	for p, ops := range throughput {
+		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
+		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
+			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
+			Cores: p.run.nodesCores()}
+		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
+		// Earlier releases have only the warning.
+		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) {
+			e.Generator = 1
+		}
+		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0
+		limit := e.Limit()
+		if limit == hardware.Network && p.run.Setup.External { // its round trip is only an upper bound
+			limit = hardware.Unknown
+		}
+		limits = append(limits, limit)
+	}
+	return limits, measured
+}
+
+// nodesCores returns the number of cores that the nodes could use together, or NaN.
+func (r *Run) nodesCores() float64 {
+	return cmp.Or(float64(r.Setup.NodeCores*r.Nodes), float64(r.cores), math.NaN())
+}
+
+// overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.
+func (r *Run) overloadedIn(phase string) bool {
+	fellBehind := func(w record.Warning) bool { return warning.FellBehind(w, phase) }
+	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
+}
+
+// dataInMemory reports whether some node kept its data on a filesystem in memory.
+func (r *Run) dataInMemory() bool { return r.warned(warning.DataInMemory.Code).Code != "" }
+
+// hasEvidence reports whether some run has per-phase values, which large archives mostly lack.
+func (l *Workload) hasEvidence() bool {
+	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.evidence != nil })
+}
+
+// saturatesCores reports whether the cores limited at least half of the series with the most nodes.
+func (l *Workload) saturatesCores() bool {
+	if !l.hasEvidence() {
+		return false
+	}
+	most, all, limited := l.mostNodes(), 0, 0
+	for _, s := range l.Series {
+		if s.Rows[0].Nodes != most {
+			continue
+		}
+		if all++; s.Limit() == string(hardware.CPU) {
+			limited++
+		}
+	}
+	return 2*limited >= all
+}
+
+func (l *Workload) mostNodes() int {
+	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
+}
+
+// addLimits names what limited each series.
+func (s *Summary) addLimits(l *Workload) {
+	if !l.hasEvidence() {
+		return
+	}
+	var all []hardware.Limit
+	known := map[string]string{}
+	for _, series := range l.Series {
+		limit := series.Limit()
+		if limit != "" {
+			known[series.Name] = limit
+		}
+		all = append(all, hardware.Limit(limit))
+	}
+	if len(known) == 0 {
+		return
+	}
+	s.Limits = known
+	finding.Of(s).Limits = finding.StateLimits(all, sharedCores(l.Runs) > 0, "")
+	s.Notes = append(s.Notes, cmp.Or(finding.Of(s).Limits, "No resource is known to have limited the results."))
+}

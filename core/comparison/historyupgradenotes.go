@@ -1,0 +1,84 @@
+package comparison
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+// This file tells a nightly job that an upgrade of benchctl changed what its command measures.
+
+// invocationSource is a Source that knows the commands of its experiments.
+type invocationSource interface {
+	Invocations(ctx context.Context) ([]record.Invocation, error)
+}
+
+func (m *Measured) readInvocations(ctx context.Context, from Source) (err error) {
+	if source, ok := from.(invocationSource); ok {
+		m.Invocations, err = source.Invocations(ctx)
+	}
+	return err
+}
+
+func (m *Measured) assignInvocations(runs []*Run) {
+	byExperiment := make(map[int64]*record.Invocation, len(m.Invocations))
+	for i, v := range m.Invocations {
+		byExperiment[v.Experiment] = &m.Invocations[i]
+	}
+	for _, r := range runs {
+		r.invocation = byExperiment[r.Experiment]
+	}
+}
+
+func (r *Run) inHistory() history.Run {
+	return history.Run{Row: r, Run: r.Run, Invocation: r.invocation}
+}
+
+// upgradeNotes describes the recent upgrades of some series, and how to undo their effect.
+func (h *History) upgradeNotes(series []*HistorySeries) (notes []string) {
+	for _, s := range series {
+		events := s.analysis.RecentBreaks()
+		newSuite := slices.ContainsFunc(events, func(e history.Event) bool { return e.Key == history.SuiteKey })
+		for _, e := range events {
+			if newSuite && e.Key == history.WorkloadKey { // the suite chose the version
+				continue
+			}
+			advice := toContinue(e, s.Points[e.At-1].setup, s.Points[e.At].setup)
+			note := fmt.Sprintf("the conditions changed on %s: %s. To continue the earlier series, %s", h.Date(s.Points[e.At].Time), e.Text, advice)
+			if advice != "" && !slices.Contains(notes, note) {
+				notes = append(notes, note)
+			}
+		}
+	}
+	return notes
+}
+
+// toContinue says how to measure what a command measured before an event. It returns "" unless
+// benchctl defines the thing that changed.
+func toContinue(e history.Event, before, after *Run) string {
+	switch {
+	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
+		return nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+	case e.Key == history.SuiteKey && e.From != "":
+		return nextcommand.PinSuite(e.From)
+	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
+		return nextcommand.PinWorkload(e.From)
+	}
+	return ""
+}
+
+func isBuiltIn(r *Run) bool {
+	d, err := workloads.Find(fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion))
+	return err == nil && r.Origin == nil && d.SHA256() == r.WorkloadSHA256
+}
+
+// isSuperseded reports whether a run's workload is built in, and has a newer version.
+func isSuperseded(r *Run) bool {
+	newest, err := workloads.Find(r.Workload)
+	return err == nil && newest.Version > r.WorkloadVersion && isBuiltIn(r)
+}

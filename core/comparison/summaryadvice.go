@@ -1,0 +1,47 @@
+package comparison
+
+import (
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// practicalRepeats is the largest number of repeats that is advised. Beyond it, reducing the
+// noise is quicker.
+const practicalRepeats = 100
+
+// Advice returns a sentence on how to settle an inconclusive result, or "". If there is a
+// Command, the sentence ends with a colon and the caller shows the command after it.
+func (s *Summary) Advice() string {
+	switch {
+	case s.unfinished != nil:
+		return s.unfinished.Advice()
+	case s.makesFair:
+		return "To compare like for like:"
+	case s.usesSuite:
+		return "This suite repeats a comparison of writes until it is decided:"
+	case s.RepeatsNeeded == 0 && s.lacksClusters():
+		return "To settle it, run the experiment without reusing clusters."
+	case !s.needsAdvice():
+		return ""
+	case s.RepeatsNeeded > practicalRepeats:
+		return "More repeats are unlikely to settle it: use " + phrase.If(!s.paired, "paired runs, ") + "a quieter machine or a wider margin."
+	}
+	if s.Command == "" {
+		return "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it, if it includes all setups."
+	}
+	return s.adviceToRepeat()
+}
+
+// needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
+// decided, that holds only if few repeats would settle another case of two sides.
+func (s *Summary) needsAdvice() bool {
+	if s.makesFair || s.ranksNoStores() {
+		return false
+	}
+	found := finding.Of(s)
+	if s.RepeatsNeeded == 0 || !found.Decided() {
+		return s.RepeatsNeeded > 0
+	}
+	return s.RepeatsNeeded <= practicalRepeats && len(found.Sides) == 2
+}
