@@ -59,7 +59,8 @@ func (s *Summary) suggest(l *Workload, command string) {
 		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)),
 			nextcommand.OnSlowerDisks(command))
 	}
-	cores, nodes := sharedCores(l.Runs), l.mostNodes()
+	cores := sharedCores(l.Runs)
+	nodes := l.mostNodes()
 	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && l.byCondition()[0].saturatesCores() {
 		add("To give each node equally many cores at every cluster size:", nextcommand.WithNodeCores(command, each))
 	}

@@ -21,13 +21,15 @@ func (m Measured) warnShortPhases(l *Workload) []Caveat {
 	}
 	for _, r := range l.Rows {
 		c := counts[r.Phase]
-		if c.all++; r.Seconds < 1 && r.Origin == nil && planned(r) < time.Second {
+		c.all++
+		if r.Seconds < 1 && r.Origin == nil && planned(r) < time.Second {
 			c.short++
 		}
 	}
 	for _, phase := range l.Phases {
 		if c := counts[phase]; 2*c.short > c.all {
-			phases, affects = append(phases, `"`+phase+`"`), append(affects, Affected{Phase: phase})
+			phases = append(phases, `"`+phase+`"`)
+			affects = append(affects, Affected{Phase: phase})
 		}
 	}
 	if len(phases) == 0 {

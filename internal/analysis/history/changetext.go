@@ -328,7 +328,11 @@ func (h *History) noteConditions() {
 // describeRecurring describes the bad results among the newest of a line, if they keep coming back.
 // The search for levels disregards them as outliers.
 func (h *History) describeRecurring(l *Line) string {
-	const fewestEpisodes, leastExcess, deviations = 3, 0.2, 8
+	const (
+		fewestEpisodes = 3
+		leastExcess    = 0.2
+		deviations     = 8
+	)
 	if l.Metric.Better == "" || l.Fixed {
 		return ""
 	}
@@ -341,7 +345,8 @@ func (h *History) describeRecurring(l *Line) string {
 			score = -score
 		}
 		if !math.IsNaN(score) && !l.driftsAt(at) {
-			points, scores = append(points, at), append(scores, score)
+			points = append(points, at)
+			scores = append(scores, score)
 		}
 	}
 	n := len(scores)
@@ -353,7 +358,8 @@ func (h *History) describeRecurring(l *Line) string {
 	usual := sorted[n*2/5]
 	limit := usual + max(leastExcess, deviations*(usual-sorted[n/10]))
 	var good, bad []float64
-	episodes, last := 0, -2
+	episodes := 0
+	last := -2
 	for i, score := range scores {
 		if score <= limit {
 			good = append(good, l.Values[points[i]])
@@ -362,7 +368,8 @@ func (h *History) describeRecurring(l *Line) string {
 		if last < i-1 {
 			episodes++
 		}
-		bad, last = append(bad, l.Values[points[i]]), i
+		bad = append(bad, l.Values[points[i]])
+		last = i
 	}
 	if episodes < fewestEpisodes || n-last > lasting || l.Metric.Unit == metric.Fraction && math.Abs(median(bad)-median(good)) < l.Metric.AbsoluteMargin {
 		return ""

@@ -302,7 +302,10 @@ func (t *Table) AllRows() []int {
 // NotableRows returns all rows of a short table. Of a long one, it returns the first, the newest, and
 // those of the newest comparisons.
 func (t *Table) NotableRows() []int {
-	const most, newest = 12, 4
+	const (
+		most   = 12
+		newest = 4
+	)
 	all := t.AllRows()
 	if len(all) <= most {
 		return all
