@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -14,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/wallclock"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -293,110 +291,14 @@ func verdicts(r record.Account) Table {
 	return t
 }
 
-// interferenceTable returns the table of host interference by phase. It is empty if none was
-// recorded.
-func interferenceTable(r record.Account) Table {
-	others := slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return len(p.Hosts) > 0 })
-	if !others && !slices.ContainsFunc(r.Phases, func(p record.Phase) bool { return p.Surroundings != nil }) {
-		return Table{}
+// phaseValues returns the table of the values that were measured once per phase, in the order of the phases.
+func phaseValues(r record.Account) Table {
+	t := Table{Columns: []Column{{"phase", false}, {"metric", false}, {"value", true}}}
+	position := func(v record.PhaseValue) int {
+		return slices.IndexFunc(r.Phases, func(p record.Phase) bool { return p.Name == v.Phase })
 	}
-	t := Table{Columns: []Column{
-		{"phase", false}, {"took", true}, {"longest idle", true},
-		{"background CPU", true}, {"CPU steal", true}, {"CPU throttled", true}, {"waited for CPU", true},
-	}}
-	if others {
-		t.Columns = slices.Insert(t.Columns, 1, Column{"on", false})
-	}
-	seconds := func(s float64) string { return format.Duration(time.Duration(s * float64(time.Second))) }
-	for _, p := range r.Phases {
-		name := p.Name
-		if p.Warmup {
-			name += " (warm-up)"
-		}
-		add := func(on string, s *record.Surroundings) {
-			row := []string{name, format.Duration(max(p.Ended-p.Started, 0)), format.Duration(p.Idle)}
-			if others {
-				row = slices.Insert(row, 1, on)
-			}
-			if s != nil {
-				row = append(row, seconds(s.ForeignCPUSeconds), seconds(s.StolenCPUSeconds), format.Duration(s.Throttled), format.Duration(s.Pressure))
-			} else {
-				row = append(row, "–", "–", "–", "–")
-			}
-			t.Rows = append(t.Rows, row)
-		}
-		if p.Surroundings != nil || len(p.Hosts) == 0 {
-			add("local", p.Surroundings)
-		}
-		for _, host := range slices.Sorted(maps.Keys(p.Hosts)) {
-			add(host, new(p.Hosts[host]))
-		}
-	}
-	return t
-}
-
-func processes(r record.Account) Table {
-	t := Table{Columns: []Column{
-		{"process", false},
-		{"CPU", true},
-		{"cores used", true},
-		{"peak memory", true},
-		{"read", true},
-		{"written", true},
-		{"passed to write()", true},
-	}}
-	for _, p := range r.Processes {
-		t.Rows = append(t.Rows, []string{
-			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), cores(p),
-			format.Size(p.MaxRSSBytes), format.Size(p.ReadBytes), size(p.WrittenBytes), size(p.HandedBytes),
-		})
-	}
-	if slices.ContainsFunc(r.Processes, func(p record.Process) bool { return p.SentBytes != nil }) {
-		t.Columns = append(t.Columns, Column{"sent", true}, Column{"received", true})
-		for i, p := range r.Processes {
-			t.Rows[i] = append(t.Rows[i], size(p.SentBytes), size(p.ReceivedBytes))
-		}
-	}
-	return t
-}
-
-// size formats a number of bytes. Nil means that the size is unknown.
-func size(bytes *int64) string {
-	if bytes == nil {
-		return "–"
-	}
-	return format.Size(*bytes)
-}
-
-// cores formats the average number of CPU cores that a process used.
-func cores(p record.Process) string {
-	if p.Seconds == 0 {
-		return "–"
-	}
-	return format.Number(p.CPUSeconds / p.Seconds)
-}
-
-// eventsAndFaults returns a run's events and faults in chronological order.
-func eventsAndFaults(r record.Account) []record.Event {
-	all := slices.Clone(r.Events)
-	for _, f := range r.Faults {
-		for _, e := range []record.Event{{At: f.Injected, Kind: "fault"}, {At: f.Lifted, Kind: "fault-undone"}, {At: f.Undone, Kind: "fault-over"}} {
-			if e.Node, e.Detail = strings.Join(f.Nodes, ", "), comparison.FaultName(f); e.At > 0 {
-				all = append(all, e)
-			}
-		}
-	}
-	slices.SortStableFunc(all, func(a, b record.Event) int { return cmp.Compare(a.At, b.At) })
-	return all
-}
-
-func events(r record.Account) Table {
-	t := Table{Columns: []Column{{"at", true}, {"event", false}, {"node", false}, {"detail", false}}}
-	for _, e := range eventsAndFaults(r) {
-		if e.Kind == logKept || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event {
-			continue // logs are shown last, and the others hold JSON for sizings and exports
-		}
-		t.Rows = append(t.Rows, []string{format.Moment(e.At), e.Kind, e.Node, e.Detail})
+	for _, v := range slices.SortedStableFunc(slices.Values(r.PhaseValues), func(a, b record.PhaseValue) int { return position(a) - position(b) }) {
+		t.Rows = append(t.Rows, []string{v.Phase, v.Name, metric.UnitOfValue(v.Name).Format(v.Value)})
 	}
 	return t
 }

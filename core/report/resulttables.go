@@ -1,10 +1,7 @@
-// Package report formats results as tables, JSON documents and HTML or Markdown pages. Selection
-// and statistics belong to core/comparison.
 package report
 
 import (
 	"cmp"
-	"fmt"
 	"math"
 	"slices"
 	"strconv"
@@ -14,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -125,21 +121,6 @@ func usageTable(l *comparison.Workload) Table {
 	return t.Table
 }
 
-// joined combines a value and its interval into one cell.
-func joined(cells []string) string { return strings.TrimRight(strings.Join(cells, " "), " ") }
-
-// metricCells formats a value and, if it is measured rather than configured, its interval.
-func metricCells(f workload.Figure, e stats.Estimate) (value, interval string) {
-	switch {
-	case e.N > 0 && f == workload.FigureOffered:
-		return format.Number(e.Value), ""
-	case e.N > 0 && f == workload.FigureRate && e.Value == 0:
-		return "none", ""
-	}
-	cells := estimateCells(comparison.Unit(metric.Of(f).Unit), e)
-	return cells[0], cells[1]
-}
-
 func nanoseconds(ns float64) string { return format.Duration(time.Duration(math.Round(ns))) }
 
 // lead describes a workload's primary metrics.
@@ -183,18 +164,6 @@ func legends(l *comparison.Workload) (of []string) {
 		}
 	}
 	return of
-}
-
-// spread formats an estimate's interval as ± a percentage of its value, or as bounds if that
-// would exceed 50 %. It returns "" if there is no interval.
-func spread(e stats.Estimate, write func(float64) string) string {
-	if !e.Known() || e.Value == 0 && e.High == 0 {
-		return ""
-	}
-	if e.Wide() {
-		return fmt.Sprintf("[%s, %s]", write(e.Low), write(e.High))
-	}
-	return "± " + format.Share(e.Spread())
 }
 
 // numeric reports whether all of the series' values for a key are numbers or durations.

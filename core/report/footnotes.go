@@ -341,3 +341,31 @@ func shortened(text string) string {
 	}
 	return text
 }
+
+// fitNotes returns as many of the notes as let a result fit on one screen. If the table is too
+// long for that anyway, it returns all of them. The operations behind a mean do not count.
+func fitNotes(notes *footnotes, result func(*footnotes) document.Block) (_ *footnotes, fits bool) {
+	fewer := *notes
+	fewer.onlyMeans = true
+	for document.Lines(result(&fewer), screenColumns) > screenLines {
+		if !fewer.shorten() {
+			return notes, false
+		}
+	}
+	fewer.onlyMeans = false
+	return &fewer, true
+}
+
+// footnotes chooses the notes that fit in the given number of lines. It returns nil if all
+// notes are to be printed. `details` is the number of the caller's own notes that appear
+// only in the full output.
+func (t Terminal) footnotes(c *comparison.Comparison, caveats []comparison.Caveat, details, lines int) *footnotes {
+	if t.More == "" {
+		return nil
+	}
+	concluded := !slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return l.Summary == nil || len(l.Summary.Ranking) == 0 })
+	shown := slices.DeleteFunc(slices.Clone(caveats), func(caveat comparison.Caveat) bool {
+		return concluded && caveat.Code == warning.UnequalGuarantees.Code || caveat.Code == warning.FewRepeats.Code && hasIntervals(c, caveat.Workload)
+	})
+	return newFootnotes(c, shown, slices.Concat(c.Verified, c.Machines), details+len(c.Guarantees)+min(1, len(caveats)-len(shown)), lines-1)
+}

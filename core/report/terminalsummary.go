@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -16,22 +15,6 @@ import (
 )
 
 // This file chooses what a terminal shows of a summary. Without footnotes, it shows everything.
-
-// The size of the screen that the result of one workload should fit.
-const (
-	screenColumns = 80
-	screenLines   = 30
-)
-
-// brevity says how much of a result is left to the full output. Each value includes those before it. What
-// qualifies the headline is never left out: the other setups, the guarantees and the limits.
-type brevity int
-
-const (
-	withoutSuggestions brevity = iota + 1 // the further experiments
-	withoutThreads                        // the finding about threads
-	withoutReplication                    // the finding about nodes
-)
 
 // compactConclusion returns a summary's findings around their table. It omits the targets, the
 // background and the basis if they are in `said`.
@@ -81,22 +64,6 @@ func stateFailover(s *comparison.Summary) string {
 // withFailover adds [stateFailover] to a finding.
 func withFailover(text string, s *comparison.Summary) string {
 	return strings.TrimSpace(text + " " + stateFailover(s))
-}
-
-func isReplicationACost(s *comparison.Summary) bool {
-	r := setupsOf(s).Replication
-	return r != nil && r.ByCost
-}
-
-// briefReplication returns the table of cluster sizes if it has the costs and there is room. With more than two
-// sizes, it is what the user has asked for.
-func briefReplication(s *comparison.Summary, level brevity) document.Block {
-	r := setupsOf(s).Replication
-	if r == nil || len(r.Nodes) <= 2 && (!r.ByCost || level >= withoutReplication) {
-		return nil
-	}
-	t := replicationTable(s)[0]
-	return optionalTable(rankTable, document.Compact{t.block(), document.Paragraph(t.Name + ".")})
 }
 
 // stateLatencyOfVersions ranks the latency of stores that have the same driver. Between versions, it often changes most.
@@ -205,39 +172,4 @@ func withoutContest(s *comparison.Summary) *comparison.Summary {
 		stated.Command = ""
 	}
 	return &stated
-}
-
-// nextSteps returns the advice that ends the output. With footnotes, that is at most one command:
-// more repeats if they would decide a headline, or else the first further experiment. Only the command
-// for more threads may follow it.
-func nextSteps(summaries []*comparison.Summary, notes *footnotes) document.Block {
-	var advice, suggestions []comparison.Suggestion
-	// The advice with the most repeats also settles the other workloads of its experiment.
-	for _, s := range slices.SortedStableFunc(slices.Values(summaries), func(a, b *comparison.Summary) int {
-		return cmp.Or(min(len(b.Command), 1)-min(len(a.Command), 1), b.RepeatsNeeded-a.RepeatsNeeded)
-	}) {
-		if s.Advice() != "" {
-			advice = append(advice, comparison.Suggestion{Text: phrase.If(len(summaries) > 1, s.Workload+": ") + s.Advice(), Command: s.Command})
-		}
-		if notes.brevityOrNone() < withoutSuggestions {
-			suggestions = append(suggestions, s.Suggestions...)
-		}
-	}
-	all := slices.Compact(append(advice, suggestions...))
-	if notes != nil {
-		all = slices.Compact(append(all[:min(len(all), 1)], moreThreads(summaries)...))
-	}
-	return suggestionsDocument(all)
-}
-
-// moreThreads returns the first suggestion that goes on with more threads, if there is one.
-func moreThreads(summaries []*comparison.Summary) []comparison.Suggestion {
-	for _, s := range summaries {
-		for _, suggestion := range s.Suggestions {
-			if suggestion.Command == finding.Of(s).MoreThreads {
-				return []comparison.Suggestion{suggestion}
-			}
-		}
-	}
-	return nil
 }

@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"io"
 	"math"
 	"slices"
 	"strings"
@@ -11,10 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // Difference returns the table of one metric, with each side's result and its difference
@@ -33,21 +30,6 @@ func rowHeading(t comparison.Table) string {
 		return "phase"
 	}
 	return "op"
-}
-
-// atLeast precedes a value that is only a lower bound.
-const atLeast = "at least "
-
-// estimateCells formats an estimate and its interval.
-func estimateCells(u comparison.Unit, e stats.Estimate) []string {
-	if e.N == 0 {
-		return []string{"–", ""}
-	}
-	write := metric.Unit(u).Format
-	if e.AtLeast {
-		return []string{atLeast + write(e.Value), ""}
-	}
-	return []string{write(e.Value), spread(e, write)}
 }
 
 // differenceCells formats a side's difference from the baseline: effect, interval, confidence level,
@@ -117,59 +99,6 @@ func cellVerdict(c comparison.Cell, margin float64) string {
 		return c.Incomparable()
 	}
 	return string(c.Verdict)
-}
-
-// MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
-func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
-	return document.Document{thresholdsTable(checked), document.Margin{}}.Write(w, document.Markdown)
-}
-
-// thresholdsTable returns a row for each threshold, or nil if there is none.
-func thresholdsTable(checked []comparison.Checked) document.Block {
-	if len(checked) == 0 {
-		return nil
-	}
-	t := Table{Columns: []Column{{"threshold", false}, {"result", false}, {"", false}}}
-	for _, c := range checked {
-		result, why := "not exceeded", strings.Join(c.Exceeded, "; ")
-		switch {
-		case len(c.Exceeded) > 0:
-			result = "exceeded"
-			if c.Unjudged != "" {
-				why += "; cannot be judged: " + c.Unjudged
-			}
-		case c.Unjudged != "":
-			result, why = "cannot be judged", c.Unjudged
-		case len(c.Unsure) > 0:
-			result, why = "not significantly exceeded", strings.Join(c.Unsure, "; ")
-		case c.Blind():
-			why = "low statistical power: " + c.Hidden()
-		}
-		t.Rows = append(t.Rows, []string{c.Threshold.String(), result, why})
-	}
-	return t.block()
-}
-
-// MarkdownDifferences is like PrintDifferences but prints Markdown, for example for a pull
-// request.
-func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return Terminal{}.MarkdownDifferences(w, all, c)
-}
-
-// MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown. A comparison of stores has all its notes.
-func (t Terminal) MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	if !isChange(all, c) {
-		t.More = ""
-	}
-	return t.differencesOverTime(all, c).Write(w, document.Markdown)
-}
-
-// markdownThresholds returns the table of the thresholds that the user has asked for. The verdict may be nil.
-func markdownThresholds(v *comparison.FinalVerdict) document.Block {
-	if v == nil || v.Gate == nil || v.Experiment != 0 {
-		return nil
-	}
-	return document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)}
 }
 
 // heading names a workload and its sides.
@@ -266,41 +195,4 @@ func allNotes(all []*comparison.Differences, c *comparison.Comparison) (facts, w
 		}
 	}
 	return slices.Concat(methodNotes(all), guaranteesOf(c), c.Verified, c.Machines), append(warnings, c.RunWarnings...)
-}
-
-// SelfTable returns the table of false positive rates from A/A tests.
-func SelfTable(all []comparison.Alarms) Table {
-	t := Table{Columns: []Column{
-		{"series", false},
-		{"op", false},
-		{"metric", false},
-		{"runs", true},
-		{"in blocks", true},
-		intervalColumn,
-		{"apart in time", true},
-		intervalColumn,
-	}}
-	for _, a := range all {
-		row := []string{a.Series, a.Name, a.Metric, format.Integer(a.Runs)}
-		t.Rows = append(t.Rows, slices.Concat(row, rate(a.Interleaved), rate(a.Apart)))
-	}
-	return t
-}
-
-func rate(r stats.Rate) []string {
-	if r.Of == 0 {
-		return []string{"–", ""}
-	}
-	return []string{format.Share(r.Share), fmt.Sprintf("[%s, %s]", format.Share(r.Low), format.Share(r.High))}
-}
-
-// PrintSelf prints the false positive rates from A/A tests.
-func PrintSelf(w io.Writer, all []comparison.Alarms, c *comparison.Comparison) error {
-	title := fmt.Sprintf("false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval",
-		format.Exact(comparison.Significance))
-	facts := slices.Concat([]string{
-		`"in blocks" imitates a single experiment: consecutive runs are randomly assigned to the two groups`,
-		`"apart in time" imitates two separate experiments: six runs are compared with the next six`,
-	}, c.Machines)
-	return writeText(w, document.Paragraph(title), SelfTable(all).block(), document.Notes(facts, slices.Concat(c.Absent, c.RunWarnings)))
 }

@@ -68,20 +68,6 @@ func searchSection(c *comparison.Comparison, title string, v *comparison.FinalVe
 	return document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, headline)}
 }
 
-// nextStep returns the advice that ends a short result. The advice to finish an experiment is never
-// omitted, because its findings are provisional. Nor is the advice to go on with more threads.
-func nextStep(c *comparison.Comparison, summaries []*comparison.Summary, notes *footnotes) document.Block {
-	for _, l := range c.Workloads {
-		if l.Unfinished != nil {
-			return suggestionsDocument([]comparison.Suggestion{{Text: l.Unfinished.Advice(), Command: l.Unfinished.Command}})
-		}
-	}
-	if len(summaries) == 1 && moreThreads(summaries) != nil {
-		return nextSteps(summaries, notes)
-	}
-	return optional(rankNextStep, nextSteps(summaries, notes))
-}
-
 // qualifiedHeadline returns the main finding with everything that limits its validity.
 func qualifiedHeadline(s *comparison.Summary) string {
 	parts := []string{s.Targets}
@@ -92,3 +78,19 @@ func qualifiedHeadline(s *comparison.Summary) string {
 	parts = append(parts, finding.Of(s).Qualifiers()...)
 	return strings.Join(slices.DeleteFunc(parts, func(text string) bool { return text == "" }), " ")
 }
+
+// The size of the screen that the result of one workload should fit.
+const (
+	screenColumns = 80
+	screenLines   = 30
+)
+
+// brevity says how much of a result is left to the full output. Each value includes those before it. What
+// qualifies the headline is never left out: the other setups, the guarantees and the limits.
+type brevity int
+
+const (
+	withoutSuggestions brevity = iota + 1 // the further experiments
+	withoutThreads                        // the finding about threads
+	withoutReplication                    // the finding about nodes
+)

@@ -1,0 +1,48 @@
+package report
+
+import (
+	"io"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
+func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
+	return document.Document{thresholdsTable(checked), document.Margin{}}.Write(w, document.Markdown)
+}
+
+// thresholdsTable returns a row for each threshold, or nil if there is none.
+func thresholdsTable(checked []comparison.Checked) document.Block {
+	if len(checked) == 0 {
+		return nil
+	}
+	t := Table{Columns: []Column{{"threshold", false}, {"result", false}, {"", false}}}
+	for _, c := range checked {
+		result, why := "not exceeded", strings.Join(c.Exceeded, "; ")
+		switch {
+		case len(c.Exceeded) > 0:
+			result = "exceeded"
+			if c.Unjudged != "" {
+				why += "; cannot be judged: " + c.Unjudged
+			}
+		case c.Unjudged != "":
+			result, why = "cannot be judged", c.Unjudged
+		case len(c.Unsure) > 0:
+			result, why = "not significantly exceeded", strings.Join(c.Unsure, "; ")
+		case c.Blind():
+			why = "low statistical power: " + c.Hidden()
+		}
+		t.Rows = append(t.Rows, []string{c.Threshold.String(), result, why})
+	}
+	return t.block()
+}
+
+// markdownThresholds returns the table of the thresholds that the user has asked for. The verdict may be nil.
+func markdownThresholds(v *comparison.FinalVerdict) document.Block {
+	if v == nil || v.Gate == nil || v.Experiment != 0 {
+		return nil
+	}
+	return document.Alternative{Markdown: thresholdsTable(v.Gate.Checked)}
+}
