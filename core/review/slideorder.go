@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
@@ -43,65 +42,6 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 	features, err := d.drawTable(ctx, r, "features", "features")
 	o.slides = slices.Concat(results, o.slides, features)
 	return o, err
-}
-
-// cautions holds, by experiment, the warnings and caveats that are drawn on the slides of the table's speeds.
-type cautions map[int64][]caution
-
-type caution struct {
-	text, sentence string // in full, and as it is drawn
-	red            bool
-}
-
-// under limits a caution to one group of the table's rows.
-func (c caution) under(topic string) caution {
-	c.text = "under " + topic + ", " + c.text
-	if c.sentence != "" {
-		c.sentence = topic + ": " + c.sentence
-	}
-	return c
-}
-
-func (c caution) addTo(f *chart.Figure) {
-	if c.red {
-		f.Warnings = append(f.Warnings, c.text)
-	} else {
-		f.Caveats = append(f.Caveats, c.text)
-	}
-	if c.sentence != "" {
-		f.Wordings[c.text] = c.sentence
-	}
-}
-
-// cautionsOf skips the sources whose warnings are among the review's doubts.
-func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Review) (cautions, error) {
-	found := cautions{}
-	for _, source := range r.Sources {
-		if source.Sizing || len(source.Distrust) > 0 || source.Workload == nil {
-			continue
-		}
-		first := true
-		for _, slide := range kinds.SlidesOf(source.Workload) {
-			if !first && slide.Topic != "settings" {
-				continue
-			}
-			figure, err := makeSlide(ctx, from, source.Workload, slide)
-			if isOmitted(err) {
-				continue
-			}
-			if err != nil {
-				return nil, err
-			}
-			first = false
-			for i, text := range slices.Concat(figure.Warnings, figure.Caveats) {
-				c := caution{text: text, sentence: figure.Wordings[text], red: i < len(figure.Warnings)}
-				if (c.red || c.sentence != "") && !slices.Contains(found[source.Experiment], c) {
-					found[source.Experiment] = append(found[source.Experiment], c)
-				}
-			}
-		}
-	}
-	return found, nil
 }
 
 // drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it

@@ -1,0 +1,106 @@
+package review
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// describeLoad returns the size of the load behind a source's rows.
+func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string {
+	if source.Sizing {
+		s := source.Workload.NewestSizing().Verdict.Sizing
+		return phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
+	}
+	main := *source.Shown
+	main.Runs = nil
+	for _, s := range main.Series {
+		main.Runs = append(main.Runs, s.Rows[0].Run)
+	}
+	stated := condition.OfSource(r, source)
+	size := cmp.Or(condition.Of(&main).Phrase(condition.Nodes, condition.Threads), stated.Phrase(condition.Nodes, condition.Threads))
+	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
+}
+
+// kindsOfLoad returns the conditions that describeLoad states.
+func kindsOfLoad(source *comparison.ReviewSource) []condition.Kind {
+	if source.Sizing {
+		return []condition.Kind{condition.Emulated}
+	}
+	return []condition.Kind{condition.Mix, condition.Values, condition.Emulated}
+}
+
+func failuresOf(source *comparison.ReviewSource) finding.LeaderFailures {
+	if !source.Sizing || source.Workload == nil || source.Shown == nil {
+		return finding.LeaderFailures{}
+	}
+	return finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples())
+}
+
+func countAdapters(sources []*comparison.ReviewSource) (count int) {
+	for _, source := range sources {
+		for _, line := range failuresOf(source).Lines(true) {
+			if line.Adapter != "" {
+				count++
+			}
+		}
+	}
+	return count
+}
+
+// describeRepeats says how often a sizing's failures were measured, or returns "".
+func describeRepeats(source *comparison.ReviewSource) string {
+	failures := failuresOf(source)
+	repeats := failures.Repeats()
+	return phrase.If(repeats != "", phrase.Capitalize(repeats)+failures.LibraryRate()+".")
+}
+
+// footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.
+// The subtitle has the load of one source.
+func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtitle *comparison.ReviewSource) (sentences []string) {
+	if len(sources) == 0 {
+		return nil
+	}
+	conditionsOf := func(source *comparison.ReviewSource) condition.Statement {
+		if countAdapters(sources) > 0 {
+			return condition.OfSource(r, source).WithAdapters()
+		}
+		return condition.OfSource(r, source)
+	}
+	common := conditionsOf(sources[0])
+	if len(sources) == 1 && sources[0] == inSubtitle {
+		return common.Footer(kindsOfLoad(inSubtitle)...)
+	}
+	emulated := false
+	for _, source := range sources {
+		own := conditionsOf(source)
+		common = common.Without(common.Without(own))
+		emulated = emulated || own.Only(condition.Emulated) != nil
+	}
+	for _, source := range sources {
+		own := conditionsOf(source).Without(common)
+		load := describeLoad(r, source)
+		native := !slices.ContainsFunc(source.Shown.Runs, func(r *comparison.Run) bool { return r.Setup.Disk+r.Setup.Fsync+r.Setup.Distance != "" })
+		texts := []string{phrase.If(source != inSubtitle, load), phrase.If(native && emulated, "no emulation")}
+		texts = []string{phrase.JoinNames(append(texts, own.LoadBeyond(kindsOfLoad(source)...)...)...)}
+		texts = append(texts, own.Texts(condition.Origin)...)
+		texts = append(texts, own.Texts(condition.Version, condition.Settings, condition.Members, condition.Reads,
+			condition.Placement, condition.Memory, condition.Clients)...)
+		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
+		subject := reviewfacts.Subject(source)
+		if slices.ContainsFunc(r.Sources, func(other *comparison.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {
+			subject = fmt.Sprintf("Experiment %d", source.Experiment)
+		}
+		if text != "" {
+			sentences = append(sentences, subject+": "+text+".")
+		}
+	}
+	return append(common.Footer(), sentences...)
+}
