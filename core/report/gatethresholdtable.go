@@ -20,7 +20,8 @@ func thresholdsTable(checked []comparison.Checked) document.Block {
 	}
 	t := Table{Columns: []Column{{"threshold", false}, {"result", false}, {"", false}}}
 	for _, c := range checked {
-		result, why := "not exceeded", strings.Join(c.Exceeded, "; ")
+		result := "not exceeded"
+		why := strings.Join(c.Exceeded, "; ")
 		switch {
 		case len(c.Exceeded) > 0:
 			result = "exceeded"
@@ -28,9 +29,11 @@ func thresholdsTable(checked []comparison.Checked) document.Block {
 				why += "; cannot be judged: " + c.Unjudged
 			}
 		case c.Unjudged != "":
-			result, why = "cannot be judged", c.Unjudged
+			result = "cannot be judged"
+			why = c.Unjudged
 		case len(c.Unsure) > 0:
-			result, why = "not significantly exceeded", strings.Join(c.Unsure, "; ")
+			result = "not significantly exceeded"
+			why = strings.Join(c.Unsure, "; ")
 		case c.Blind():
 			why = "low statistical power: " + c.Hidden()
 		}

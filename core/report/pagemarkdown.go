@@ -53,7 +53,8 @@ func (s Section) document() (doc document.Document) {
 	background := ""
 	if s.Conclusion != nil {
 		findings := *s.Conclusion
-		background, findings.Notes = findings.Notes, "" // the background follows the chart and the table
+		background = findings.Notes // the background follows the chart and the table
+		findings.Notes = ""
 		doc.Add(findings.document())
 		doc.Add(slidesDocument(s.Conclusion.Slides))
 		if t := s.Conclusion.Ranking; len(t.Rows) > 0 {

@@ -37,7 +37,8 @@ func supportingTable(s *comparison.Summary) Named {
 
 // casesShown returns the number of cases whose rankings are shown with the conclusion.
 func casesShown(s *comparison.Summary) int {
-	rows, most := 0, mostRanked
+	rows := 0
+	most := mostRanked
 	if len(s.Ranking) > 0 && s.Ranking[0].Group != "" {
 		most *= 2 // a client group must not be left out for being listed last
 	}
@@ -85,7 +86,8 @@ func rankingTable(s *comparison.Summary, rankings []comparison.Ranking) Named {
 			t.Rows = append(t.Rows, []string{name, rankOf(r, e), e.Side, estimateCells(s.MetricOf(r).Unit, value)[0], gap, interval})
 			name = "" // do not repeat the case
 			for _, other := range others {
-				e.Ratio, e.Versus = &other.Ratio, nameSide(other.Versus)
+				e.Ratio = &other.Ratio
+				e.Versus = nameSide(other.Versus)
 				gap, interval = gapOf(s, s.MetricOf(r), e, true)
 				t.Rows = append(t.Rows, []string{"", "", "", "", gap, interval})
 			}
@@ -146,10 +148,12 @@ func rankOf(r comparison.Ranking, e comparison.Entry) string {
 	if e.Rank == 0 {
 		return "–"
 	}
-	sharing, undecided := 0, false
+	sharing := 0
+	undecided := false
 	for _, other := range r.Entries {
 		if other.Group == e.Group && other.Rank == e.Rank {
-			sharing, undecided = sharing+1, undecided || other.Undecided
+			sharing++
+			undecided = undecided || other.Undecided
 		}
 	}
 	rank := strconv.Itoa(e.Rank)

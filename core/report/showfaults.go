@@ -124,7 +124,9 @@ func eventsAndFaults(r record.Account) []record.Event {
 	all := slices.Clone(r.Events)
 	for _, f := range r.Faults {
 		for _, e := range []record.Event{{At: f.Injected, Kind: "fault"}, {At: f.Lifted, Kind: "fault-undone"}, {At: f.Undone, Kind: "fault-over"}} {
-			if e.Node, e.Detail = strings.Join(f.Nodes, ", "), comparison.FaultName(f); e.At > 0 {
+			e.Node = strings.Join(f.Nodes, ", ")
+			e.Detail = comparison.FaultName(f)
+			if e.At > 0 {
 				all = append(all, e)
 			}
 		}
