@@ -1,10 +1,3 @@
-// Package engine executes a run inside a plugin's process. It opens the store and the
-// sessions, runs the threads phase by phase, encodes their samples, and verifies
-// afterwards that the store holds the writes that it acknowledged.
-//
-// Between two operations a thread allocates nothing, takes no lock, makes no system call
-// and sends on no channel. No sample is ever dropped: a thread whose buffer is full waits,
-// and the run reports for how long.
 package engine
 
 import (
@@ -20,11 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
-
-// StopGrace is how long in-flight operations may take to return after a run is stopped.
-const StopGrace = time.Second
-
-const worthStallWarn = 0.001
 
 // Plan is all that the engine needs to execute one run.
 type Plan struct {

@@ -2,14 +2,10 @@ package engine
 
 import (
 	"context"
-	"fmt"
-	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // stages executes all phases, including the trial stages of rate searches, and returns the
@@ -141,44 +137,4 @@ func (e *engine) offered(phase load.Phase, stage load.Stage, s *search) record.O
 		o.Bound = record.BoundBroken
 	}
 	return o
-}
-
-// searched returns the phase, set to the next rate that its search will try. For a trial
-// that is skipped, it returns a phase without a name.
-func (e *engine) searched(s *search, index int, stage load.Stage) (load.Phase, error) {
-	now := time.Since(e.zero)
-	if stage.Try > 0 {
-		rate, worth := s.next()
-		if !worth {
-			return load.Phase{}, e.outbox.Put(protocol.PhaseEnded(index, now, 0, 0))
-		}
-		s.begin()
-		return stage.At(rate), nil
-	}
-	rate, text := s.result()
-	if s.kept == 0 {
-		e.warn(warning.TargetNeverMet.New(warning.Phase(stage.Name), warning.String("target", stage.Until.String()), warning.Float("rate", rate)))
-	}
-	s.begin()
-	return stage.At(rate), e.outbox.Put(protocol.Incident(now, driver.Incident{Kind: SearchEnded, Detail: text}))
-}
-
-// judge reports the result of a trial rate. For the measured phase that follows the
-// search, it warns if the chosen rate now misses the latency target.
-func (e *engine) judge(s *search, stage load.Stage, phase load.Phase, ended ending) error {
-	found := s.kept > 0
-	kept, text := s.end(phase.Rate, ended.unstarted)
-	if stage.Try > 0 {
-		if f := ended.failed.first(); f != nil && !kept {
-			text += fmt.Sprintf("; first error: %s", f)
-		}
-		return e.outbox.Put(protocol.Incident(ended.at, driver.Incident{Kind: SearchTried, Detail: text}))
-	}
-	if s.few {
-		e.warn(warning.SearchFewSamples.New(warning.Phase(stage.Name), warning.String("statistic", string(stage.Until.Of))))
-	}
-	if found && !kept {
-		e.warn(warning.TargetMissedAgain.New(warning.Phase(stage.Name), warning.String("target", stage.Until.String()), warning.Detail(text)))
-	}
-	return nil
 }

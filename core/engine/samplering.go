@@ -115,3 +115,5 @@ func (r *ring) take(out []sample.Sample) int {
 
 // waiting returns how many samples have not been taken.
 func (r *ring) waiting() int { return int(r.head.Load() - r.tail.Load()) }
+
+const worthStallWarn = 0.001

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -92,4 +93,12 @@ func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
 	}
 	return v
+}
+
+// verifyExclusion sends the mutual exclusion verdict for the phase that has just ended.
+func (e *engine) verifyExclusion(index int) error {
+	if len(e.workers) == 0 || e.workers[0].meeting.exclusion == nil {
+		return nil
+	}
+	return e.outbox.Put(protocol.Verdict(index, e.workers[0].meeting.exclusion.verdict(e.incidents.expired(), len(e.workers) == e.Threads)))
 }

@@ -1,0 +1,36 @@
+package engine
+
+import (
+	"context"
+	"sync/atomic"
+	"time"
+)
+
+// StopGrace is how long in-flight operations may take to return after a run is stopped.
+const StopGrace = time.Second
+
+// await waits until every thread has returned from the phase. After ctx ends it waits at
+// most StopGrace, and returns the threads that still hang.
+func await(ctx context.Context, threads int, returned <-chan int, stop *atomic.Bool) (hung []int) {
+	back := make([]bool, threads)
+	stopped := ctx.Done()
+	var grace <-chan time.Time
+	for left := threads; left > 0; {
+		select {
+		case thread := <-returned:
+			back[thread] = true
+			left--
+		case <-stopped:
+			stop.Store(true)
+			stopped, grace = nil, time.After(StopGrace)
+		case <-grace:
+			for thread, came := range back {
+				if !came {
+					hung = append(hung, thread)
+				}
+			}
+			return hung
+		}
+	}
+	return nil
+}

@@ -1,0 +1,46 @@
+package engine
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/engine/internal/journal"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// sequence checks for duplicate or out-of-order sequence numbers.
+func (v *verifier) sequence() record.Verdict {
+	verdict := record.Verdict{Property: propertySequence, Result: record.Held}
+	journals := v.journals()
+	var created int64
+	for thread, j := range journals {
+		created += j.Sequence.Created
+		switch {
+		case j.Sequence.Twice != "":
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequential key %s was assigned to thread %d twice", j.Sequence.Twice, thread)
+		case j.Sequence.Backwards != "" && verdict.Result == record.Held:
+			verdict.Result = record.Violated
+			verdict.Detail = fmt.Sprintf("thread %d was assigned %s after a key with a higher sequence number", thread, j.Sequence.Backwards)
+		}
+	}
+	verdict.Checked = created
+	if verdict.Result == record.Violated {
+		return verdict
+	}
+	for _, sharing := range v.journaled().Sharing(journals) { // any other thread has its own sequence
+		number, compared := journal.Duplicate(sharing)
+		for _, j := range sharing {
+			verdict.Checked -= j.Sequence.Created
+		}
+		if verdict.Checked += compared; number >= 0 {
+			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequence number %d was assigned to two threads", number)
+			return verdict
+		}
+	}
+	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no sequence number was assigned twice, and each session's numbers increase"
+	if verdict.Checked < created || slices.ContainsFunc(journals, func(j *journal.Journal) bool { return j.Full }) {
+		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+v.whyIncomplete()
+	}
+	return verdict
+}
