@@ -3,7 +3,6 @@ package load
 import (
 	"cmp"
 	"slices"
-	"strconv"
 	"time"
 )
 
@@ -130,48 +129,6 @@ func ActionNames() Words[Action] {
 		names = append(names, n.Action)
 	}
 	return names
-}
-
-// Target selects the nodes of a fault: by a role that is looked up at injection time, by a
-// rule such as "majority", or by node number.
-type Target string
-
-// The named targets. Random choices depend only on the run's seed.
-const (
-	ToLeader   Target = "leader"
-	ToFollower Target = "follower" // any node but the leader
-	ToAny      Target = "any"
-	ToAll      Target = "all"
-	ToMajority Target = "majority" // the smallest majority
-	ToMinority Target = "minority" // the largest minority
-	ToEach     Target = "each"     // the next node in order at each injection
-)
-
-// Targets lists the named targets.
-var Targets = Words[Target]{ToLeader, ToFollower, ToAny, ToAll, ToMajority, ToMinority, ToEach}
-
-// Number returns the node number in the target, starting at 1, or 0 if it is not a number.
-func (t Target) Number() int {
-	n, err := strconv.Atoi(string(t))
-	if err != nil || n < 1 || strconv.Itoa(n) != string(t) {
-		return 0
-	}
-	return n
-}
-
-// Count returns how many nodes one injection affects in a cluster of the given size.
-func (t Target) Count(nodes int) int {
-	switch {
-	case t == ToAll:
-		return nodes
-	case t == ToMajority:
-		return nodes/2 + 1
-	case t == ToMinority:
-		return (nodes - 1) / 2
-	case t == ToFollower && nodes == 1, t.Number() > nodes:
-		return 0
-	}
-	return 1
 }
 
 // Peers selects the other end of the links that a network fault affects.

@@ -9,11 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-const (
-	maxGroups    = 32
-	maxGroupName = 20 // bytes; the name is part of the group's keys
-)
-
 var groupName = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
 // Breach validates the group's name, threads, target and connection, and returns the first error, or nil.

@@ -31,9 +31,6 @@ var (
 	Choices = Words[Choice]{ChooseSequential, ChooseUniform, ChooseZipfian, ChooseLatest, ChooseHotspot, ChooseScrambledZipfian}
 )
 
-// MaxKeyLength is the longest key, in bytes, that every driver accepts.
-const MaxKeyLength = 250
-
 // Keys describes the keys of a load. Binding a definition fills in the defaults for the
 // distribution and the key tree.
 type Keys struct {

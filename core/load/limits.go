@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"strconv"
-	"strings"
 )
 
 // Limits holds the allowed range of each numeric field of a load.
@@ -48,18 +47,6 @@ const (
 	MaxFaults = 100 // per phase
 )
 
-// Words lists the allowed values of an enumerated field.
-type Words[T ~string] []T
-
-// String returns the values separated by commas.
-func (w Words[T]) String() string {
-	texts := make([]string, len(w))
-	for i, word := range w {
-		texts[i] = string(word)
-	}
-	return strings.Join(texts, ", ")
-}
-
 // Span is an inclusive range of numbers.
 type Span[T int64 | float64] struct{ Least, Most T }
 
@@ -78,3 +65,14 @@ func plain[T int64 | float64](value T) string {
 	}
 	return fmt.Sprint(value)
 }
+
+// MaxKeyLength is the longest key, in bytes, that every driver accepts.
+const MaxKeyLength = 250
+
+const (
+	maxGroups    = 32
+	maxGroupName = 20 // bytes; the name is part of the group's keys
+)
+
+// LiveClientsLimit bounds the live clients of a phase.
+var LiveClientsLimit = Span[int64]{0, 1_000_000}

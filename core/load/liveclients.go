@@ -7,9 +7,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// LiveClientsLimit bounds the live clients of a phase.
-var LiveClientsLimit = Span[int64]{0, 1_000_000}
-
 // LiveClients returns the most live clients that any phase has.
 func (l *Load) LiveClients() (most int) {
 	for _, p := range l.Phases {

@@ -56,3 +56,12 @@ func (p Phase) validateOps(space Space) *Breach {
 func (p Phase) Transacts() bool {
 	return slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Several() })
 }
+
+// Has reports whether the phase's mix has any of the operations.
+func (p Phase) Has(ops ...sample.Op) bool {
+	return slices.ContainsFunc(p.Mix, func(s Share) bool { return slices.Contains(ops, s.Op) })
+}
+
+func (l *Load) has(ops ...sample.Op) bool {
+	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Has(ops...) })
+}

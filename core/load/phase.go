@@ -135,3 +135,10 @@ func (p Phase) Breach(l *Load) *Breach {
 			p.KeysPerTransaction, p.KeysPerTransaction*l.Values.Largest(), Limits.Size.Most),
 	)
 }
+
+// ClimbLimit is a limit on the latency of some operations: see [Phase.Climbs].
+type ClimbLimit struct {
+	Ops     []sample.Op   `json:"ops"`
+	Latency time.Duration `json:"latency_ns"`
+	Allowed float64       `json:"allowed"` // the fraction of the operations that may take longer
+}

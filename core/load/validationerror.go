@@ -3,6 +3,7 @@ package load
 import (
 	"fmt"
 	"slices"
+	"strings"
 )
 
 // Breach is a validation error in a load. The same rules apply to loads bound from a
@@ -35,4 +36,16 @@ func within[N int | int64 | float64, T int64 | float64](field string, value N, s
 	}
 	problem := s.Refuse(T(value))
 	return rule(problem == "", field, "%s: %s", field, problem)
+}
+
+// Words lists the allowed values of an enumerated field.
+type Words[T ~string] []T
+
+// String returns the values separated by commas.
+func (w Words[T]) String() string {
+	texts := make([]string, len(w))
+	for i, word := range w {
+		texts[i] = string(word)
+	}
+	return strings.Join(texts, ", ")
 }

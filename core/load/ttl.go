@@ -1,0 +1,30 @@
+package load
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// DefaultTTL is the default lifetime of leased keys. Kubernetes uses the same lifetime for
+// its events.
+const DefaultTTL = time.Hour
+
+// ShortestTTL returns the shortest lifetime of the load's leased keys, or 0 if it has none.
+func (l *Load) ShortestTTL() (shortest time.Duration) {
+	for _, phase := range l.Phases {
+		for _, own := range phase.Each() {
+			if ttl := cmp.Or(own.TTL, DefaultTTL); own.Has(sample.OpCreateLeased) && (shortest == 0 || ttl < shortest) {
+				shortest = ttl
+			}
+		}
+	}
+	return shortest
+}
+
+// LeasesAmong reports whether any thread creates leased keys among a group's shared keys.
+func (l *Load) LeasesAmong(g Group) bool {
+	return slices.ContainsFunc(l.Members(1), func(m Members) bool { return m.Shares(g) && l.Of(m.Group).has(sample.OpCreateLeased) })
+}
