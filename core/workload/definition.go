@@ -4,19 +4,11 @@
 package workload
 
 import (
-	"errors"
 	"fmt"
-	"math"
-	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/values/input"
-	"github.com/benchctl/benchctl/internal/values/sizing"
-	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
@@ -46,39 +38,6 @@ type Definition struct {
 	answers Answers // as declared; Figures is empty if there is no declaration
 	require []field
 }
-
-// Param is a parameter of a definition.
-type Param struct {
-	Name    string
-	Type    ParamType
-	Default string // in canonical form
-	Help    string
-	Unit    Unit // taken from the fields that use the parameter
-}
-
-// ParamType is the type of a parameter, inferred from its default.
-type ParamType string
-
-// The types of parameters.
-const (
-	ParamInt      ParamType = "int"
-	ParamFloat    ParamType = "float"
-	ParamDuration ParamType = "duration"
-	ParamString   ParamType = "string"
-)
-
-// Unit is the unit of a field's value.
-type Unit string
-
-// The units.
-const (
-	UnitNone     Unit = "" // counts, strings, and parameters used with conflicting units
-	UnitBytes    Unit = "bytes"
-	UnitDuration Unit = "duration" // in Go syntax, such as 1.5s
-	UnitRate     Unit = "1/s"
-	UnitPercent  Unit = "percent"
-	UnitWeight   Unit = "weight" // relative to the other weights
-)
 
 // place is a 1-based position in a file.
 type place = yamlfile.Place
@@ -158,124 +117,6 @@ func (d *Definition) binder(params map[string]string) (*binder, error) {
 		b.values[name] = canonical
 	}
 	return b, nil
-}
-
-// Takes reports whether the definition has the named parameter. One without a warm-up takes "warmup",
-// which adds warm-up phases.
-func (d *Definition) Takes(name string) bool {
-	return name == ParamFaults || name == paramWarmUp && d.lacksWarmUp() || slices.Contains(d.params(), name)
-}
-
-// ParamValue validates a parameter's value and returns it in canonical form.
-func (d *Definition) ParamValue(name, value string) (string, error) {
-	if sizing.IsParam(name) { // only a plan sets it, and Bind validates it
-		return value, nil
-	}
-	if name == target.NoOutageParam && value == "true" {
-		return value, nil
-	}
-	if name == target.LimitParam {
-		limit, err := input.Duration(value)
-		if err != nil || limit <= 0 {
-			return "", d.invalidValue(name, value, errors.New("want a duration above 0"))
-		}
-		return limit.String(), nil
-	}
-	if name == ParamFaults {
-		faults, err := parseFaults(value)
-		if err != nil {
-			return "", d.invalidValue(name, value, err)
-		}
-		return spell(faults), nil
-	}
-	if name == paramWarmUp && d.lacksWarmUp() {
-		return d.addedWarmUpValue(value)
-	}
-	i := slices.IndexFunc(d.Params, func(p Param) bool { return p.Name == name })
-	if len(d.Params) == 0 {
-		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q; it has none: declare it under \"params\", and use it as $%[2]s",
-			d.Ref(), name)
-	}
-	if i < 0 {
-		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s",
-			d.Ref(), name, spelling.MeantSetting(name, d.params()), d.paramNames())
-	}
-	canonical, err := d.Params[i].Unit.canonical(d.Params[i].Type, value)
-	if err == nil {
-		canonical, err = d.choice(name, canonical)
-	}
-	if err != nil {
-		return "", d.invalidValue(name, value, err)
-	}
-	return canonical, nil
-}
-
-func (d *Definition) invalidValue(name, value string, cause error) error {
-	mistake := yamlfile.Errorf(d.file, place{Line: 1, Column: 1}, "parameter %s=%s: %v", name, value, cause)
-	mistake.Cause = cause.Error()
-	return mistake
-}
-
-func (d *Definition) paramNames() string {
-	if len(d.Params) == 0 {
-		return "none"
-	}
-	return strings.Join(d.params(), ", ")
-}
-
-func (d *Definition) params() []string {
-	names := make([]string, len(d.Params))
-	for i, p := range d.Params {
-		names[i] = p.Name
-	}
-	return names
-}
-
-// canonical validates a value of the type and returns it in canonical form.
-func (t ParamType) canonical(text string) (string, error) {
-	switch t {
-	case ParamInt:
-		n, ok := input.Int64(text)
-		if !ok {
-			return "", fmt.Errorf("%q is not an integer", text)
-		}
-		return strconv.FormatInt(n, 10), nil
-	case ParamFloat:
-		x, err := strconv.ParseFloat(text, 64)
-		if err != nil || math.IsNaN(x) || math.IsInf(x, 0) {
-			return "", fmt.Errorf("%q is not a number", text)
-		}
-		return strconv.FormatFloat(x, 'g', -1, 64), nil
-	case ParamDuration:
-		if isAuto(text) { // binding accepts "auto" only in the "for" field of a warm-up
-			bounds, err := parseAuto(text)
-			return bounds.String(), err
-		}
-		d, err := input.Duration(text)
-		if err != nil {
-			return "", fmt.Errorf("%q is not a duration such as 500ms, 10s or 2m", text)
-		}
-		return d.String(), nil
-	}
-	return text, nil
-}
-
-// typeOf infers the type of a parameter from its default. The type is part of the hash, so
-// the notations that give each type must not change: 1.0 and 1e3 declare a float.
-func typeOf(text string) ParamType {
-	if _, err := strconv.ParseInt(text, 10, 64); err == nil {
-		return ParamInt
-	}
-	if _, err := ParamFloat.canonical(text); err == nil {
-		return ParamFloat
-	}
-	if _, err := time.ParseDuration(text); err == nil {
-		return ParamDuration
-	}
-	if _, err := parseAuto(text); isAuto(text) && err == nil {
-		return ParamDuration
-	}
-	return ParamString
 }
 
 // Error is an error in a definition or in its parameter values.

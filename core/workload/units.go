@@ -84,3 +84,16 @@ func CanonicalValues(name, text string) (values []string) {
 	}
 	return slices.Compact(values)
 }
+
+// Unit is the unit of a field's value.
+type Unit string
+
+// The units.
+const (
+	UnitNone     Unit = "" // counts, strings, and parameters used with conflicting units
+	UnitBytes    Unit = "bytes"
+	UnitDuration Unit = "duration" // in Go syntax, such as 1.5s
+	UnitRate     Unit = "1/s"
+	UnitPercent  Unit = "percent"
+	UnitWeight   Unit = "weight" // relative to the other weights
+)

@@ -71,65 +71,6 @@ func (p *reading) readTimeout(e yamlfile.Entry) {
 	p.Timeout = timeout
 }
 
-func (p *reading) params(params yamlfile.Entry) {
-	for _, e := range p.Entries(params.Value, "params") {
-		if !namePattern.MatchString(e.Name) {
-			p.Report(e.At, "parameter %q should be lower-case letters, digits and hyphens, starting with a letter", e.Name)
-		}
-		if e.Name == ParamFaults {
-			p.Report(e.At, "parameter %s: this name is reserved; choose another", e.Name)
-			p.unreadParams[e.Name] = true
-			continue
-		}
-		p.unreadParams[e.Name] = !p.Try(func() { p.param(e) })
-	}
-}
-
-func (p *reading) param(e yamlfile.Entry) {
-	fields := p.Fields(e.Value, "parameter "+e.Name, "default", "help", "presets", "scale", "max", "fractional")
-	param := Param{Name: e.Name}
-	if _, ok := fields["help"]; !ok {
-		p.Report(e.At, "parameter %s is missing the field %q", e.Name, "help")
-	}
-	p.Field(fields, "help", func(help yamlfile.Entry) { param.Help = p.TextOf(help) })
-	if _, ok := fields["default"]; !ok {
-		p.Fail(e.At, "parameter %s is missing the field %q", e.Name, "default")
-	}
-	f := p.scalar(fields["default"])
-	param.Type = typeOf(f.text)
-	param.Default, _ = param.Type.canonical(f.text) // typeOf has chosen a type that accepts it
-	if table, ok := fields["presets"]; ok {
-		p.presets[e.Name] = p.readPresets(table)
-	}
-	if s := p.readScale(fields, p.presets[e.Name]); s != nil {
-		p.scales[e.Name], param.Type = s, ParamString
-	}
-	var err error
-	if param.Default, err = p.choice(e.Name, param.Default); err != nil {
-		p.Fail(f.place, "parameter %s: %v", e.Name, err)
-	}
-	p.Params = append(p.Params, param)
-}
-
-// settleParams completes the parameters from the fields that use them.
-func (p *reading) settleParams(at place) {
-	incomplete := p.Errors() > 0
-	for i := range p.Params {
-		param := &p.Params[i]
-		unit, used := p.units[param.Name]
-		if !used && (!incomplete || !strings.Contains(p.File.Text, "$"+param.Name)) {
-			p.Report(at, "parameter %s is not used: refer to it as $%s, or remove it", param.Name, param.Name)
-		}
-		param.Unit = unit
-		// A default such as "12 s" or "4 KiB" is text, unless a numeric field uses it.
-		if kind, numeric := p.kinds[param.Name]; numeric && param.Type == ParamString && p.presets[param.Name] == nil {
-			if canonical, err := unit.canonical(kind, param.Default); err == nil {
-				param.Type, param.Default = kind, canonical
-			}
-		}
-	}
-}
-
 // checkValues binds the defaults, which finds the values that are out of range or contradict
 // each other.
 func (p *reading) checkValues() {
