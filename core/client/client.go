@@ -189,12 +189,6 @@ func (c *Client) Operate(ctx context.Context, setup driver.Setup, what driver.Ca
 	return err
 }
 
-const (
-	mostName     = 100     // longest node name, in bytes
-	mostDocument = 4 << 20 // largest JSON document, in bytes
-	mostSaid     = 4 << 10 // longest error message, in bytes
-)
-
 // read decodes a JSON document from the plugin.
 func (c *Client) read(name string, document []byte, into any) error {
 	if len(document) > mostDocument {
