@@ -283,29 +283,3 @@ type Cleaner interface {
 	// more than a minute, it must call [ReportProgress] after each batch.
 	Clean(ctx context.Context, prefix []byte) error
 }
-
-// A Notifier is a store that reports session incidents, such as lost connections.
-type Notifier interface {
-	// Notify is called once, before any session is opened. Until the store is closed, the
-	// store reports each incident by calling `tell`, from any goroutine.
-	Notify(tell func(Incident))
-}
-
-// Incident is a change in a session's state, such as a lost connection. It is archived as
-// an event.
-type Incident struct {
-	Kind   IncidentKind
-	Node   string // the endpoint that the session was connected to, if known
-	Detail string
-}
-
-// IncidentKind is the kind of an incident.
-type IncidentKind string
-
-// The kinds of incidents.
-const (
-	SessionLost    IncidentKind = "session-lost"    // the connection broke; the session may still be alive
-	SessionResumed IncidentKind = "session-resumed" // the session has reconnected
-	SessionExpired IncidentKind = "session-expired" // the store expired the session; a new session replaces it
-	SessionAdded   IncidentKind = "session-added"   // the session reached a limit of the store, so the driver opened an extra session
-)

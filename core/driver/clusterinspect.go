@@ -1,10 +1,6 @@
 package driver
 
-import (
-	"context"
-	"regexp"
-	"strings"
-)
+import "context"
 
 // This file defines optional store interfaces with which benchctl examines an existing
 // cluster before it writes to it. None of their methods may change the cluster. If a store
@@ -75,18 +71,4 @@ type ConnectionLimit struct {
 	// it watches or waits.
 	PerLease int `json:"per_lease,omitempty"`
 	PerWatch int `json:"per_watch,omitempty"`
-}
-
-// runDirectory matches the name of the directory of a run or of a conformance case.
-var runDirectory = regexp.MustCompile(`^([0-9]+-[0-9a-f]{8,}|check-[0-9a-z]{12,}-[^/]+)(/|$)`)
-
-// RunPrefix returns the directory, without a trailing slash, of the run on an existing
-// cluster that wrote a key. It returns false for any other key, even one below [Setup.Root].
-func (s Setup) RunPrefix(key string) (prefix string, ok bool) {
-	rest, below := strings.CutPrefix(key, s.Root()+"/")
-	name := runDirectory.FindStringSubmatch(rest)
-	if !below || name == nil {
-		return "", false
-	}
-	return s.Root() + "/" + name[1], true
 }

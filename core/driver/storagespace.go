@@ -1,18 +1,9 @@
 package driver
 
 import (
-	"cmp"
 	"context"
 	"errors"
 )
-
-// DefaultKeyPrefix is the directory of all keys unless the user chooses another.
-const DefaultKeyPrefix = "/benchctl"
-
-// Root returns the prefix of the keys of all runs, without a trailing slash. On an
-// external cluster a driver must read and write only below this prefix, even for probes
-// and its own bookkeeping. It must not need any permission outside the prefix.
-func (s Setup) Root() string { return cmp.Or(s.KeyPrefix, DefaultKeyPrefix) }
 
 // A SpaceReporter is a store that can report its storage usage and its limit, such as a quota
 // at which it rejects writes or evicts data. On an external cluster benchctl polls it during a
