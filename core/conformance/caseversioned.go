@@ -1,0 +1,140 @@
+package conformance
+
+import (
+	"fmt"
+	"strconv"
+	"sync/atomic"
+
+	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+const provenVersioned = "a conflict returns the current version"
+
+func versionedWrite(t *trial) (string, string) {
+	s, other, key := t.session(), t.session(), t.key("a")
+	first, err := s.CreateVersioned(t.ctx, key, []byte("1"))
+	t.must("versioned create", err)
+	_, err = other.CreateVersioned(t.ctx, key, nil)
+	t.want("versioned create of a present key", err, driver.ErrExists)
+	second, err := other.Update(t.ctx, key, []byte("2"), first)
+	t.must("update with the version from the create", err)
+	if first <= 0 || second <= 0 || first == second {
+		t.failf("a create and an update returned the versions %d and %d, which must be positive and differ", first, second)
+	}
+	writes := []struct {
+		name string
+		do   func(version int64) (int64, error)
+	}{
+		{"update", func(version int64) (int64, error) { return s.Update(t.ctx, key, []byte("stale"), version) }},
+		{"conditional delete", func(version int64) (int64, error) { return s.DeleteVersion(t.ctx, key, version) }},
+	}
+	t.current(s)
+	for _, write := range writes {
+		for _, version := range []int64{first, 0} {
+			what := fmt.Sprintf("%s with version %d of a key with version %d", write.name, version, second)
+			current, err := write.do(version)
+			if t.want(what, err, driver.ErrConflict); current != second {
+				t.failf("%s returned %d as the current version", what, current)
+			}
+		}
+	}
+	t.current(other)
+	t.reads(other, key, "2", "versioned writes that failed")
+	t.must("set", other.Set(t.ctx, key, []byte("3")))
+	third, err := s.DeleteVersion(t.ctx, key, second)
+	t.want("conditional delete after a set", err, driver.ErrConflict)
+	_, err = s.DeleteVersion(t.ctx, key, third)
+	t.must("conditional delete with the version from the conflict", err)
+	for _, write := range writes {
+		for _, version := range []int64{third, 0} {
+			_, err := write.do(version)
+			t.want(fmt.Sprintf("%s of an absent key with version %d", write.name, version), err, driver.ErrNotFound)
+		}
+	}
+	t.wantAbsent(other, key, "a conditional delete")
+	return provenVersioned, ""
+}
+
+func versionedWriteContended(t *trial) (string, string) {
+	const writers, rounds = 4, 5
+	all, key := t.sessions(writers), t.key("a")
+	version, err := all[0].CreateVersioned(t.ctx, key, nil)
+	t.must("versioned create", err)
+	for range rounds {
+		var winners, next atomic.Int64
+		t.together(all, func(_ int, s *client.Session) {
+			current, err := s.Update(t.ctx, key, nil, version)
+			if err != nil {
+				t.want("one of several concurrent updates", err, driver.ErrConflict)
+				return
+			}
+			winners.Add(1)
+			next.Store(current)
+		})
+		if winners.Load() != 1 {
+			t.failf("%d of %d concurrent updates with the same version succeeded, want 1", winners.Load(), writers)
+		}
+		version = next.Load()
+	}
+	return provenVersioned, fmt.Sprintf("%d rounds of %d concurrent updates had one winner each", rounds, writers)
+}
+
+func compareAndSet(t *trial) (string, string) {
+	s, other, key := t.session(), t.session(), t.key("a")
+	_, err := s.CompareAndSet(t.ctx, key, []byte("0"), 1)
+	t.want("compare-and-set of an absent key", err, driver.ErrNotFound)
+	_, _, err = s.GetVersion(t.ctx, key)
+	t.want("get-version of an absent key", err, driver.ErrNotFound)
+	t.must("create", s.Create(t.ctx, key, []byte("1")))
+	var first int64
+	t.look(s, func() (string, string) {
+		value, version, err := s.GetVersion(t.ctx, key)
+		if err != nil || string(value) != "1" {
+			return string(key), fmt.Sprintf("get-version of %s returned the value %s instead of 1 (%v)", key, shown(value), err)
+		}
+		first = version
+		return "", ""
+	})
+	second, err := s.CompareAndSet(t.ctx, key, []byte("2"), first)
+	t.must("compare-and-set with the version from get-version", err)
+	_, err = other.CompareAndSet(t.ctx, key, []byte("3"), first)
+	t.want("compare-and-set with a stale version", err, driver.ErrConflict)
+	_, err = other.CompareAndSet(t.ctx, key, []byte("4"), second)
+	t.must("compare-and-set with the version from the previous compare-and-set", err)
+	t.reads(s, key, "4", "compare-and-set")
+	return "fails if the key has changed", ""
+}
+
+// compareAndSetContended increments a counter from several sessions and checks that no
+// increment is lost.
+func compareAndSetContended(t *trial) (string, string) {
+	const sessions, counts = 4, 5
+	key := t.key("counter")
+	all := t.sessions(sessions)
+	t.must("create", all[0].Create(t.ctx, key, []byte("0")))
+	for _, s := range all {
+		t.reads(s, key, "0", "its creation")
+	}
+	t.together(all, func(_ int, s *client.Session) {
+		for n := 0; n < counts; {
+			text, version, err := s.GetVersion(t.ctx, key)
+			if t.claims.back() && driver.Classify(err) == sample.NotFound {
+				continue // a stale read from before the key was created
+			}
+			t.must("get-version", err)
+			count, err := strconv.Atoi(string(text))
+			t.must("parsing the counter's value", err)
+			switch _, err = s.CompareAndSet(t.ctx, key, []byte(strconv.Itoa(count+1)), version); driver.Classify(err) {
+			case sample.OK:
+				n++
+			case sample.Conflict: // another session won, or the read was stale
+			default:
+				t.must("compare-and-set", err)
+			}
+		}
+	})
+	t.reads(all[0], key, strconv.Itoa(sessions*counts), fmt.Sprintf("%d sessions made %d increments each", sessions, counts))
+	return "fails if the key has changed", fmt.Sprintf("%d increments by %d sessions, none lost", sessions*counts, sessions)
+}
