@@ -2,6 +2,8 @@ package plugin
 
 import (
 	"context"
+	"encoding/json"
+	"errors"
 
 	"google.golang.org/grpc/codes"
 	"google.golang.org/grpc/status"
@@ -69,4 +71,23 @@ func (s *server) listenForRecovery(phases int) <-chan int {
 	defer s.mu.Unlock()
 	s.recovered = make(chan int, phases)
 	return s.recovered
+}
+
+// answerQuestion serves a call of Operate whose result describes a running cluster.
+func answerQuestion[Result any](
+	ctx context.Context, s *server, request *driverpb.OperateRequest, ask func(context.Context, driver.Setup) (Result, error),
+) (*driverpb.OperateReply, error) {
+	setup, err := s.setup(request.SetupJson)
+	if err != nil {
+		return nil, err
+	}
+	result, err := ask(ctx, setup)
+	if errors.Is(err, errors.ErrUnsupported) {
+		return nil, failure(codes.Unimplemented, err)
+	}
+	if err != nil {
+		return nil, failure(codes.FailedPrecondition, err)
+	}
+	document, err := json.Marshal(result)
+	return &driverpb.OperateReply{ResultJson: document}, err
 }
