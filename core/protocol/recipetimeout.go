@@ -1,0 +1,5 @@
+package protocol
+
+// RecipeTimeouts is the time limit of a multi-request operation, as a multiple of the
+// operation timeout. Such operations wait for other sessions.
+const RecipeTimeouts = 12
