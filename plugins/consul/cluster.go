@@ -12,37 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// Space reports that Consul has no storage limit of its own.
-func (*store) Space(context.Context) (driver.Space, error) {
-	return driver.Space{Unlimited: true, Recover: "free disk space on the servers"}, nil
-}
-
-// WriteCost returns the space that a write takes. A server holds the value in memory and in its
-// Raft log, which keeps overwritten values until it is truncated after a snapshot. A deleted key
-// leaves a tombstone for 15 minutes.
-func (*store) WriteCost() driver.WriteCost {
-	return driver.WriteCost{Copies: 3, Overhead: 2048, History: true}
-}
-
-const defaultMaxConnsPerClient = 200
-
-// ConnectionLimit returns the lowest http_max_conns_per_client of the agents. It assumes the
-// default for an agent that does not show its configuration to the token.
-func (s *store) ConnectionLimit(ctx context.Context) (driver.ConnectionLimit, error) {
-	limit := driver.ConnectionLimit{Setting: "http_max_conns_per_client", PerAddress: true, PerLease: 1, PerWatch: 1}
-	for i := range s.setup.Endpoints {
-		var found agent
-		most, assumed := defaultMaxConnsPerClient, true
-		if err := s.only(i).get(ctx, agentPath, &found); err == nil && found.DebugConfig.HTTPMaxConnsPerClient != nil {
-			most, assumed = *found.DebugConfig.HTTPMaxConnsPerClient, false
-		}
-		if most > 0 && (limit.Max == 0 || most < limit.Max) {
-			limit.Max, limit.Assumed = most, assumed
-		}
-	}
-	return limit, nil
-}
-
 // raftPeer is a server in the Raft configuration.
 type raftPeer struct {
 	ID      string // empty if the token may not see it

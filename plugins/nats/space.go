@@ -21,11 +21,6 @@ func (s *store) WriteCost() driver.WriteCost {
 	return driver.WriteCost{Copies: 1, Overhead: messageOverhead, History: s.layout.bucket.MaxMsgsPerSubject != 1, Tombstones: true}
 }
 
-// ConnectionLimit returns the default of max_connections, which only the system account can see.
-func (*store) ConnectionLimit(context.Context) (driver.ConnectionLimit, error) {
-	return driver.ConnectionLimit{Max: 1 << 16, Setting: "max_connections", Assumed: true}, nil
-}
-
 // Space returns the usage per replica of the bucket or of the account, whichever is closer to
 // its limit. If neither has a limit, the server's applies. That limit is unknown, because only
 // the system account can see it.
