@@ -121,7 +121,8 @@ func (s *Session) AwaitAbsent(ctx context.Context, key []byte) error {
 // Watch starts a watch. When ctx ends, the watch is cancelled in the plugin and the
 // channel is closed.
 func (s *Session) Watch(ctx context.Context, prefix []byte) (<-chan driver.WatchEvent, error) {
-	i, from := &driverpb.Instruction{Verb: driverpb.Instruction_VERB_WATCH, Session: s.number, Key: prefix}, time.Now()
+	i := &driverpb.Instruction{Verb: driverpb.Instruction_VERB_WATCH, Session: s.number, Key: prefix}
+	from := time.Now()
 	outcomes, err := s.store.send(i)
 	if err != nil {
 		return nil, err

@@ -9,7 +9,9 @@ import (
 )
 
 func create(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	t.must("create", s.Create(t.ctx, key, []byte("1")))
 	t.want("create of a present key", s.Create(t.ctx, key, []byte("2")), driver.ErrExists)
 	t.want("create of a present key by another session", other.Create(t.ctx, key, []byte("3")), driver.ErrExists)
@@ -19,7 +21,8 @@ func create(t *trial) (string, string) {
 }
 
 func set(t *trial) (string, string) {
-	s, key := t.session(), t.key("a")
+	s := t.session()
+	key := t.key("a")
 	t.want("set of an absent key", s.Set(t.ctx, key, []byte("1")), driver.ErrNotFound)
 	t.current(s)
 	t.wantAbsent(s, key, "a set that failed")
@@ -32,7 +35,8 @@ func set(t *trial) (string, string) {
 }
 
 func remove(t *trial) (string, string) {
-	s, key := t.session(), t.key("a")
+	s := t.session()
+	key := t.key("a")
 	t.want("delete of an absent key", s.Delete(t.ctx, key), driver.ErrNotFound)
 	t.must("create", s.Create(t.ctx, key, []byte("1")))
 	t.must("create", s.Create(t.ctx, t.key("ab"), []byte("2")))
@@ -95,7 +99,8 @@ func list(t *trial) (string, string) {
 }
 
 func put(t *trial) (string, string) {
-	s, key := t.session(), t.key("a")
+	s := t.session()
+	key := t.key("a")
 	for _, v := range []string{"1", "2"} {
 		t.must("put", s.Put(t.ctx, key, []byte(v)))
 		t.reads(s, key, v, "a put")

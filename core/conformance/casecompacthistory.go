@@ -6,7 +6,8 @@ import "strconv"
 const retainedRevisions = 1000
 
 func compactHistory(t *trial) (string, string) {
-	s, key := t.session(), t.key("a")
+	s := t.session()
+	key := t.key("a")
 	t.must("create", s.Create(t.ctx, key, nil))
 	for tick := range 3 {
 		value := strconv.Itoa(tick)

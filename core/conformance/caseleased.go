@@ -10,7 +10,10 @@ import (
 
 func createLeased(t *trial) (string, string) {
 	const ttl = 2 * time.Second
-	s, observer, brief, lasting := t.session(), t.session(), t.key("brief"), t.key("lasting")
+	s := t.session()
+	observer := t.session()
+	brief := t.key("brief")
+	lasting := t.key("lasting")
 	began := time.Now()
 	_, err := s.CreateLeased(t.ctx, brief, nil, ttl)
 	t.must("leased create", err)
@@ -33,7 +36,8 @@ func createLeased(t *trial) (string, string) {
 func updateLeased(t *trial) (string, string) {
 	// The first lifetime must outlast the update, even on a busy machine.
 	const first, renewed = 5 * time.Second, 8 * time.Second
-	s, key := t.session(), t.key("renewed")
+	s := t.session()
+	key := t.key("renewed")
 	old, err := s.CreateLeased(t.ctx, key, []byte("1"), first)
 	t.must("leased create", err)
 	began := time.Now()

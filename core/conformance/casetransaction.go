@@ -122,7 +122,9 @@ func (t *trial) alike(s *client.Session, keys [][]byte, begins string) {
 
 func multi(t *trial) (string, string) {
 	s, other := t.session(), t.session()
-	keys, created, absent := t.numbered(s, 4, "0"), t.key("new/a"), t.key("absent")
+	keys := t.numbered(s, 4, "0")
+	created := t.key("new/a")
+	absent := t.key("absent")
 	steps := []driver.Step{
 		{Kind: driver.StepSet, Key: keys[0], Value: []byte("set")},
 		{Kind: driver.StepCreate, Key: created, Value: []byte("created")},

@@ -13,7 +13,9 @@ import (
 const provenVersioned = "a conflict returns the current version"
 
 func versionedWrite(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	first, err := s.CreateVersioned(t.ctx, key, []byte("1"))
 	t.must("versioned create", err)
 	_, err = other.CreateVersioned(t.ctx, key, nil)
@@ -59,7 +61,8 @@ func versionedWrite(t *trial) (string, string) {
 
 func versionedWriteContended(t *trial) (string, string) {
 	const writers, rounds = 4, 5
-	all, key := t.sessions(writers), t.key("a")
+	all := t.sessions(writers)
+	key := t.key("a")
 	version, err := all[0].CreateVersioned(t.ctx, key, nil)
 	t.must("versioned create", err)
 	for range rounds {
@@ -82,7 +85,9 @@ func versionedWriteContended(t *trial) (string, string) {
 }
 
 func compareAndSet(t *trial) (string, string) {
-	s, other, key := t.session(), t.session(), t.key("a")
+	s := t.session()
+	other := t.session()
+	key := t.key("a")
 	_, err := s.CompareAndSet(t.ctx, key, []byte("0"), 1)
 	t.want("compare-and-set of an absent key", err, driver.ErrNotFound)
 	_, _, err = s.GetVersion(t.ctx, key)
@@ -126,7 +131,8 @@ func compareAndSetContended(t *trial) (string, string) {
 			t.must("get-version", err)
 			count, err := strconv.Atoi(string(text))
 			t.must("parsing the counter's value", err)
-			switch _, err = s.CompareAndSet(t.ctx, key, []byte(strconv.Itoa(count+1)), version); driver.Classify(err) {
+			_, err = s.CompareAndSet(t.ctx, key, []byte(strconv.Itoa(count+1)), version)
+			switch driver.Classify(err) {
 			case sample.OK:
 				n++
 			case sample.Conflict: // another session won, or the read was stale

@@ -22,7 +22,8 @@ func await(ctx context.Context, threads int, returned <-chan int, stop *atomic.B
 			left--
 		case <-stopped:
 			stop.Store(true)
-			stopped, grace = nil, time.After(StopGrace)
+			stopped = nil
+			grace = time.After(StopGrace)
 		case <-grace:
 			for thread, came := range back {
 				if !came {

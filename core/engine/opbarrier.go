@@ -54,7 +54,8 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	if !r.part(sample.OpBarrierEnter, err) {
 		return
 	}
-	if err = step("delete the participant's key", r.session.Delete(ctx, own)); err == nil {
+	err = step("delete the participant's key", r.session.Delete(ctx, own))
+	if err == nil {
 		err = r.awaitNone(ctx, keyPrefix)
 	}
 	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {

@@ -18,7 +18,8 @@ func (v *verifier) sequence() record.Verdict {
 		created += j.Sequence.Created
 		switch {
 		case j.Sequence.Twice != "":
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequential key %s was assigned to thread %d twice", j.Sequence.Twice, thread)
+			verdict.Result = record.Violated
+			verdict.Detail = fmt.Sprintf("sequential key %s was assigned to thread %d twice", j.Sequence.Twice, thread)
 		case j.Sequence.Backwards != "" && verdict.Result == record.Held:
 			verdict.Result = record.Violated
 			verdict.Detail = fmt.Sprintf("thread %d was assigned %s after a key with a higher sequence number", thread, j.Sequence.Backwards)
@@ -33,14 +34,17 @@ func (v *verifier) sequence() record.Verdict {
 		for _, j := range sharing {
 			verdict.Checked -= j.Sequence.Created
 		}
-		if verdict.Checked += compared; number >= 0 {
-			verdict.Result, verdict.Detail = record.Violated, fmt.Sprintf("sequence number %d was assigned to two threads", number)
+		verdict.Checked += compared
+		if number >= 0 {
+			verdict.Result = record.Violated
+			verdict.Detail = fmt.Sprintf("sequence number %d was assigned to two threads", number)
 			return verdict
 		}
 	}
 	verdict.Detail = "checked " + format.Coverage(verdict.Checked, created) + ": no sequence number was assigned twice, and each session's numbers increase"
 	if verdict.Checked < created || slices.ContainsFunc(journals, func(j *journal.Journal) bool { return j.Full }) {
-		verdict.Result, verdict.Detail = record.Undecided, verdict.Detail+"; "+v.whyIncomplete()
+		verdict.Result = record.Undecided
+		verdict.Detail = verdict.Detail + "; " + v.whyIncomplete()
 	}
 	return verdict
 }

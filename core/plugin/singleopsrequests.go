@@ -116,7 +116,8 @@ func doProduction(ctx context.Context, s driver.Session, i *driverpb.Instruction
 	case driverpb.Instruction_VERB_RANGE:
 		return with(s, func(s driver.RangeReader) error {
 			count, err := s.Range(ctx, i.Key, int(i.Limit), int(i.PageSize), func(key, value []byte) {
-				outcome.Keys, outcome.Values = append(outcome.Keys, string(key)), append(outcome.Values, bytes.Clone(value))
+				outcome.Keys = append(outcome.Keys, string(key))
+				outcome.Values = append(outcome.Values, bytes.Clone(value))
 			})
 			if err == nil && count != len(outcome.Keys) {
 				return fmt.Errorf("the range visited %d keys, but returned the count %d", len(outcome.Keys), count)

@@ -59,7 +59,8 @@ func parseFault(word string) (faultDefinition, error) {
 		case known.From == "" && known.Way == "" && slices.Contains(load.AllPeers, load.Peers(of)):
 			known.From = load.Peers(of)
 		case known.Way == "" && slices.Contains(load.Ways, load.Way(of)):
-			name, known.Way = "way", load.Way(of)
+			name = "way"
+			known.Way = load.Way(of)
 		default:
 			return fault, fmt.Errorf("invalid link selector %q: want the other end of the links (%s), then a direction (%s)", of, load.AllPeers, load.Ways)
 		}
@@ -68,17 +69,20 @@ func parseFault(word string) (faultDefinition, error) {
 	how, moment, lasts := parts[5], parts[6], parts[7]
 	if by := parts[2]; by != "" {
 		var err error
-		if known.By, err = load.ParseAmount(by); err != nil {
+		known.By, err = load.ParseAmount(by)
+		if err != nil {
 			return fault, err
 		}
 		fault.fields["by"] = field{text: known.By.String(), given: true}
 	}
 	times := map[string]string{"at": moment}
 	if how == "/" {
-		times, known.Every = map[string]string{"every": moment}, 2
+		times = map[string]string{"every": moment}
+		known.Every = 2
 	}
 	if lasts != "" {
-		times["for"], known.For = lasts, 1
+		times["for"] = lasts
+		known.For = 1
 	}
 	for name, text := range times {
 		spelled, err := spelledTime(text)

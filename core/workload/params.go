@@ -185,10 +185,12 @@ func (p *reading) param(e yamlfile.Entry) {
 		p.presets[e.Name] = p.readPresets(table)
 	}
 	if s := p.readScale(fields, p.presets[e.Name]); s != nil {
-		p.scales[e.Name], param.Type = s, ParamString
+		p.scales[e.Name] = s
+		param.Type = ParamString
 	}
 	var err error
-	if param.Default, err = p.choice(e.Name, param.Default); err != nil {
+	param.Default, err = p.choice(e.Name, param.Default)
+	if err != nil {
 		p.Fail(f.place, "parameter %s: %v", e.Name, err)
 	}
 	p.Params = append(p.Params, param)
@@ -207,7 +209,8 @@ func (p *reading) settleParams(at place) {
 		// A default such as "12 s" or "4 KiB" is text, unless a numeric field uses it.
 		if kind, numeric := p.kinds[param.Name]; numeric && param.Type == ParamString && p.presets[param.Name] == nil {
 			if canonical, err := unit.canonical(kind, param.Default); err == nil {
-				param.Type, param.Default = kind, canonical
+				param.Type = kind
+				param.Default = canonical
 			}
 		}
 	}
