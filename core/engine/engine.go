@@ -4,8 +4,6 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"fmt"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -166,23 +164,10 @@ func (e *engine) finished(ctx context.Context, busy time.Duration) protocol.Fini
 	if e.missed > 0 {
 		e.warn(warning.WatchEventsMissed.New(warning.Count("missed", e.missed, "change")))
 	}
-	stalled := f.Client.Stalled
-	if total := time.Since(e.zero) * time.Duration(len(e.workers)); float64(stalled) > worthStallWarn*float64(total) {
-		e.warn(warning.EncoderBacklog.New(warning.Duration("waited_ns", stalled), warning.Fraction(float64(stalled)/float64(total))))
-	}
+	e.warnOfEncoderBacklog(f.Client.Stalled)
 	e.warn(e.hops.warnings()...)
 	e.warn(e.incidents.warnings()...)
-	if len(e.hung) > 0 {
-		var threads []string
-		for _, i := range e.hung[:min(len(e.hung), 10)] {
-			threads = append(threads, fmt.Sprint("#", e.workers[i].thread))
-		}
-		some := strings.Join(threads, ", ")
-		if more := len(e.hung) - 10; more > 0 {
-			some += fmt.Sprintf(" and %d more", more)
-		}
-		e.warn(warning.ThreadsHung.New(warning.Count("threads", len(e.hung), "thread"), warning.Detail(some), warning.Duration("grace_ns", StopGrace)))
-	}
+	e.warnOfHungThreads()
 	f.Warnings, f.WarningDetails = warning.Texts(e.warnings), e.warnings
 	return f
 }

@@ -2,8 +2,12 @@ package engine
 
 import (
 	"context"
+	"fmt"
+	"strings"
 	"sync/atomic"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // StopGrace is how long in-flight operations may take to return after a run is stopped.
@@ -34,4 +38,19 @@ func await(ctx context.Context, threads int, returned <-chan int, stop *atomic.B
 		}
 	}
 	return nil
+}
+
+func (e *engine) warnOfHungThreads() {
+	if len(e.hung) == 0 {
+		return
+	}
+	var threads []string
+	for _, i := range e.hung[:min(len(e.hung), 10)] {
+		threads = append(threads, fmt.Sprint("#", e.workers[i].thread))
+	}
+	some := strings.Join(threads, ", ")
+	if more := len(e.hung) - 10; more > 0 {
+		some += fmt.Sprintf(" and %d more", more)
+	}
+	e.warn(warning.ThreadsHung.New(warning.Count("threads", len(e.hung), "thread"), warning.Detail(some), warning.Duration("grace_ns", StopGrace)))
 }

@@ -20,8 +20,7 @@ func (p Phase) validateRequests() *Breach {
 		within("in-flight", p.InFlight, InFlightLimit),
 		rule(ranges || p.Limit == 0, "limit", "`limit` needs range in the mix: add the operation, or remove the field"),
 		rule(ranges || p.PageSize == 0, "page-size", "`page-size` needs range in the mix: add the operation, or remove the field"),
-		rule(p.TTL == 0 || p.Has(sample.OpCreateLeased), "ttl", "`ttl` needs create-leased in the mix: add the operation, or remove the field"),
-		rule(p.TTL == 0 || p.TTL >= time.Second, "ttl", "ttl: %v is below the minimum of 1s", p.TTL),
+		p.validateTTL(),
 		rule(p.CompactEvery == 0 || p.CompactEvery >= minCompactEvery, "compact-every",
 			"compact-every: %v is below the minimum of %v", p.CompactEvery, minCompactEvery),
 	)

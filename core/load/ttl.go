@@ -12,6 +12,13 @@ import (
 // its events.
 const DefaultTTL = time.Hour
 
+func (p Phase) validateTTL() *Breach {
+	return cmp.Or(
+		rule(p.TTL == 0 || p.Has(sample.OpCreateLeased), "ttl", "`ttl` needs create-leased in the mix: add the operation, or remove the field"),
+		rule(p.TTL == 0 || p.TTL >= time.Second, "ttl", "ttl: %v is below the minimum of 1s", p.TTL),
+	)
+}
+
 // ShortestTTL returns the shortest lifetime of the load's leased keys, or 0 if it has none.
 func (l *Load) ShortestTTL() (shortest time.Duration) {
 	for _, phase := range l.Phases {
