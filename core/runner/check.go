@@ -1,28 +1,17 @@
 package runner
 
 import (
-	"cmp"
 	"context"
-	"fmt"
 	"maps"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
-	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
-	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
-
-// declaration is a plugin's answer for one setup.
-type declaration struct {
-	plugin     protocol.Description
-	setup      driver.Setup
-	guarantees driver.Guarantees
-	ports      int
-}
 
 // checkRuns checks, before any run starts, that the plugins support the runs and that the
 // hosts are ready.
@@ -55,137 +44,54 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	return j.checkHosts(ctx, j.Runs)
 }
 
-// byPluginProcess groups runs so that one plugin process can serve each group.
-func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
-	groups := map[string][]experiment.Run{}
-	for _, run := range runs {
-		process := pluginProcess(run)
-		groups[process] = append(groups[process], run)
+// Check finds further problems that would make a run fail at its start: an unwritable
+// archive, an unusable data directory or an unreachable external cluster. It returns a
+// review of each external cluster.
+func (j *Job) Check(ctx context.Context) (reviews []experiment.SafetyReview, err error) {
+	if err := archive.CheckWritable(ctx, j.runner.archivePath()); err != nil {
+		return nil, err
 	}
-	return groups
-}
-
-func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
-
-func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
-	plugin, err := j.launch(ctx, run)
-	if err != nil {
-		return protocol.Description{}, err
+	if err := j.checkDataDir(ctx); err != nil {
+		return nil, err
 	}
-	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	return plugin.Setups.Describe(ctx)
-}
-
-func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
-	store := runs[0].Store
-	plugin, err := j.launch(ctx, runs[0])
-	if err != nil {
-		return err
-	}
-	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
-	warning, err := j.checkResumedPlugin(ctx, store, plugin.Identity)
-	if err != nil {
-		return err
-	}
-	if warning != "" {
-		j.runner.warn(warning)
-	}
-	description, err := plugin.Setups.Describe(ctx)
-	if err != nil {
-		return err
-	}
-	if err := j.Plan.ResolveOptions(description); err != nil {
-		return err
-	}
-	j.Plan.NotePlugin(description)
-	j.minWarmUps = withEntry(j.minWarmUps, store, description.MinWarmUp)
-	admitted, sides := map[int]experiment.Admission{}, j.Plan.Sides()
-	here, warned := readCapacity(j.Plan.DataHere()), false
-	for _, run := range runs {
+	j.noteArchived(ctx)
+	var clusters []string
+	var admitted []experiment.Admission
+	known := map[int]experiment.Admission{}
+	sides := j.Plan.Sides()
+	for _, run := range j.Runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
-		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
-		setup, err := j.Plan.DriverSetup(description, run)
-		if err != nil {
-			return err
+		if len(run.Endpoints) == 0 {
+			continue
 		}
-		of, asked := j.declared[run.Deployment()]
-		if !asked {
-			of.plugin = description
-			of.setup = setup
-			if of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup); err != nil {
-				return err
+		cluster := clusterName(run)
+		if !slices.Contains(clusters, cluster) {
+			clusters = append(clusters, cluster)
+			if j.declared[run.Deployment()].setup.Bool(driver.OptionSkipVerify) {
+				j.runner.warn(warning.Line(warning.TLSUnverified.New()))
 			}
-			j.declared[run.Deployment()] = of
-		}
-		run, err = j.omitPhases(ctx, run, description, plugin.Nodes, setup, of.ports)
-		if err != nil {
-			return err
-		}
-		j.Plan.Runs[run.Position], j.declared[run.Deployment()] = run, of
-		if j.Plan.NeedsConsent(run) {
-			side := sides[run.Position]
-			if _, asked := admitted[side]; !asked {
-				if admitted[side], err = j.Plan.Admit(ctx, run, description, plugin, setup); err != nil {
-					return err
-				}
+			if err := j.checkEndpoints(ctx, run.Store, run.Endpoints); err != nil {
+				return nil, err
 			}
-			run = admitted[side].Run
 		}
-		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
-			return err
+		a, ok := known[sides[run.Position]]
+		if !ok {
+			if a, err = j.admit(ctx, run); err != nil {
+				return nil, launcher.AsUsage(err)
+			}
+			known[sides[run.Position]] = a
 		}
-		if err := j.Plan.CheckFeatures(ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
-			return err
-		}
-		if err := run.CheckFaults(ctx, description, plugin.Nodes, setup, of.ports); err != nil {
-			return err
-		}
-		if err := j.Plan.CheckReach(run, of.guarantees); err != nil {
-			return err
-		}
-		if j.Plan.Capacity != nil {
-			continue // this machine's limits are checked before each step
-		}
-		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
-			return err
-		}
-		withSessions := run.WithSessionsOf(description.Of(of.guarantees))
-		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
-			return err
-		}
-		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
-		if err != nil {
-			return err
-		}
-		smallHeap, err := checkHeap(run, of.guarantees.Heap)
-		if err != nil {
-			return err
-		}
-		tight = cmp.Or(tight, smallHeap)
-		if tight != "" && !warned {
-			warned = true
-			j.runner.warn(tight)
-		}
+		admitted = append(admitted, a)
 	}
-	return nil
-}
-
-// checkHosts checks the hosts of the runs' load generators and nodes.
-func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
-	generators := 0
-	for _, name := range j.Plan.Hosts {
-		h, _ := hosts.Parse(name) // invalid names are rejected below
-		generators += max(h.Pods, 1)
-	}
-	for _, run := range runs {
-		if err := run.CheckGenerators(generators); err != nil {
-			return errkind.MarkUsage(err)
+	j.noteLeftovers(ctx)
+	for len(admitted) > 0 {
+		cluster := experiment.ReviewSafety(admitted[:1])
+		own := slices.DeleteFunc(slices.Clone(admitted), func(a experiment.Admission) bool { return !cluster.Covers(a.Run) })
+		admitted = slices.DeleteFunc(admitted, func(a experiment.Admission) bool { return cluster.Covers(a.Run) })
+		if err := j.Plan.CheckResources(own); err != nil {
+			return nil, launcher.AsUsage(err)
 		}
+		reviews = append(reviews, experiment.ReviewSafety(own))
 	}
-	if slices.ContainsFunc(runs, experiment.Run.Networked) {
-		if err := j.reacher.CheckNetwork(ctx); err != nil {
-			return err
-		}
-	}
-	return j.checkAllHosts(ctx, j.hostNeeds(ctx), nil)
+	return reviews, nil
 }

@@ -10,6 +10,7 @@ import (
 	"context"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/hashicorp/go-hclog"
 
@@ -218,4 +219,11 @@ func (r Runner) warn(text string) {
 func (r Runner) quiet() Runner {
 	r.Warn = nil
 	return r
+}
+
+// noteAdaptations says in one line how a suite has changed its defaults.
+func (r Runner) noteAdaptations(suite *experiment.Suite) {
+	if r.Note != nil && suite != nil && len(suite.Adapted) > 0 {
+		r.Note("adapted: " + strings.Join(suite.Adapted, "; "))
+	}
 }

@@ -2,17 +2,14 @@ package runner
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"slices"
 	"sync"
-	"syscall"
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
-	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -158,31 +155,6 @@ func (c *hostCheck) chooseAddresses(ctx context.Context, members []*hostcheck.Me
 	return warnings
 }
 
-func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Member) {
-	for _, m := range members {
-		if m.Node {
-			c.tasks.Go(func() {
-				c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, checkRemoteDataDir(ctx, m.Host, c.Plan.DataDir))
-			})
-		}
-	}
-}
-
-// checkRemoteDataDir writes and syncs a file in a host's data directory.
-func checkRemoteDataDir(ctx context.Context, on host.Host, dir string) error {
-	_, err := on.Machine(ctx, dir)
-	if err == nil || errors.Is(err, host.ErrLost) {
-		return err
-	}
-	if errno, ok := errors.AsType[syscall.Errno](err); ok && dir != "" {
-		err = fmt.Errorf("data directory %s: %w", dir, errno) // without the name of a temporary file, equal causes share a line
-	}
-	if errors.Is(err, syscall.ENOSPC) {
-		return hint.With(hint.FreeDataDir, err)
-	}
-	return hint.With(hint.OtherDataDir, fmt.Errorf("%w: create it there, and let the user write to it", err))
-}
-
 // warnOfMixedVersions warns before the first run if the hosts of a cluster have different versions.
 func (j *Job) warnOfMixedVersions() {
 	var lines []string
@@ -194,4 +166,24 @@ func (j *Job) warnOfMixedVersions() {
 	for _, line := range slices.Compact(lines) {
 		j.runner.warn(line)
 	}
+}
+
+// checkHosts checks the hosts of the runs' load generators and nodes.
+func (j *Job) checkHosts(ctx context.Context, runs []experiment.Run) error {
+	generators := 0
+	for _, name := range j.Plan.Hosts {
+		h, _ := hosts.Parse(name) // invalid names are rejected below
+		generators += max(h.Pods, 1)
+	}
+	for _, run := range runs {
+		if err := run.CheckGenerators(generators); err != nil {
+			return errkind.MarkUsage(err)
+		}
+	}
+	if slices.ContainsFunc(runs, experiment.Run.Networked) {
+		if err := j.reacher.CheckNetwork(ctx); err != nil {
+			return err
+		}
+	}
+	return j.checkAllHosts(ctx, j.hostNeeds(ctx), nil)
 }

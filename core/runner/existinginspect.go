@@ -52,9 +52,42 @@ func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a expe
 	return a, err
 }
 
-// noteAdaptations says in one line how a suite has changed its defaults.
-func (r Runner) noteAdaptations(suite *experiment.Suite) {
-	if r.Note != nil && suite != nil && len(suite.Adapted) > 0 {
-		r.Note("adapted: " + strings.Join(suite.Adapted, "; "))
+func clusterName(run experiment.Run) string {
+	return run.Store + " " + strings.Join(run.Endpoints, " ")
+}
+
+// identifyClusters lets the plan find out which of its existing clusters are the same, before any of
+// them gets a budget.
+func (j *Job) identifyClusters(ctx context.Context) {
+	named := map[string]experiment.Run{}
+	for _, run := range j.Runs {
+		if usesExistingCluster(run) {
+			named[clusterName(run)] = j.Plan.Runs[run.Position] // with its options resolved
+		}
 	}
+	if len(named) < 2 {
+		return
+	}
+	for _, run := range named {
+		_, _ = j.admit(ctx, run) // each run is admitted again before it writes, and reports a failure then
+	}
+}
+
+// admit inspects a run's external cluster. Only the driver can check the protocol, the TLS
+// settings and the credentials.
+func (j *Job) admit(ctx context.Context, run experiment.Run) (a experiment.Admission, err error) {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return a, err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		return a, err
+	}
+	setup, err := j.Plan.DriverSetup(description, run)
+	if err != nil {
+		return a, err
+	}
+	return j.Plan.Admit(ctx, run, description, plugin, setup)
 }

@@ -1,0 +1,66 @@
+package runner
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"syscall"
+
+	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
+	"github.com/benchctl/benchctl/internal/values/hint"
+)
+
+// checkDataDir fails if nodes cannot keep their data in the plan's directory.
+func (j *Job) checkDataDir(ctx context.Context) error {
+	directory := j.Plan.DataHere()
+	if _, err := machine.Read(ctx, directory); err != nil || !j.deploys {
+		return err
+	}
+	_, err := host.Fsync(directory)
+	return err
+}
+
+// warnOfDataInMemory warns before the first run if local nodes will keep their data in memory,
+// or on a disk although it is meant to be in memory.
+func (j *Job) warnOfDataInMemory(ctx context.Context) {
+	if !j.deploys {
+		return
+	}
+	directory := j.Plan.DataHere()
+	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
+	switch inMemory := machine.KeptInMemory(e.Filesystem); {
+	case err != nil || inMemory == j.Plan.EmulatesDisksInMemory():
+	case !inMemory:
+		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, "+
+			"where a stall of the real disk can cause a miss", directory))
+	default:
+		j.runner.warn(fmt.Sprintf("the nodes will keep their data in memory (%s at %s), so the results will not describe a real disk", e.Filesystem, directory))
+	}
+}
+
+func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Member) {
+	for _, m := range members {
+		if m.Node {
+			c.tasks.Go(func() {
+				c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, checkRemoteDataDir(ctx, m.Host, c.Plan.DataDir))
+			})
+		}
+	}
+}
+
+// checkRemoteDataDir writes and syncs a file in a host's data directory.
+func checkRemoteDataDir(ctx context.Context, on host.Host, dir string) error {
+	_, err := on.Machine(ctx, dir)
+	if err == nil || errors.Is(err, host.ErrLost) {
+		return err
+	}
+	if errno, ok := errors.AsType[syscall.Errno](err); ok && dir != "" {
+		err = fmt.Errorf("data directory %s: %w", dir, errno) // without the name of a temporary file, equal causes share a line
+	}
+	if errors.Is(err, syscall.ENOSPC) {
+		return hint.With(hint.FreeDataDir, err)
+	}
+	return hint.With(hint.OtherDataDir, fmt.Errorf("%w: create it there, and let the user write to it", err))
+}

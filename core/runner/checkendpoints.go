@@ -1,0 +1,71 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"net"
+	"net/url"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/host"
+)
+
+// answerWithin is the timeout for connecting to an endpoint.
+const answerWithin = 2 * time.Second
+
+// checkEndpoints connects to each endpoint of a store. It warns if some are unreachable,
+// and fails if all are.
+func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []string) error {
+	from, err := j.loadHost(ctx)
+	if err != nil {
+		return err
+	}
+	where := ""
+	if from != nil {
+		where = " from " + j.loadHostName()
+	}
+	failures := make([]error, len(endpoints))
+	done := make(chan int)
+	for i, endpoint := range endpoints {
+		go func() {
+			failures[i] = dialEndpoint(ctx, cmp.Or(from, host.This), endpoint)
+			done <- i
+		}()
+	}
+	for range endpoints {
+		<-done
+	}
+	if !slices.Contains(failures, nil) {
+		return fmt.Errorf("%s does not answer at %s%s: %w", store, strings.Join(endpoints, ", "), where, failures[0])
+	}
+	for i, err := range failures {
+		if err != nil {
+			j.runner.warn(fmt.Sprintf("%s does not answer at %s%s: %v", store, endpoints[i], where, err))
+		}
+	}
+	return nil
+}
+
+// dialEndpoint returns an error if an endpoint does not accept a TCP connection.
+func dialEndpoint(ctx context.Context, from host.Host, endpoint string) error {
+	if strings.HasPrefix(endpoint, "unix:") || strings.HasPrefix(endpoint, "unixs:") {
+		return nil // the driver checks the socket
+	}
+	address := endpoint
+	if u, err := url.Parse(endpoint); err == nil && u.Host != "" {
+		address = u.Host
+	}
+	if _, _, err := net.SplitHostPort(address); err != nil {
+		return nil // only the driver knows the default port
+	}
+	ctx, cancel := context.WithTimeout(ctx, answerWithin)
+	defer cancel()
+	connection, err := from.Dial(ctx, "tcp", address)
+	if err != nil {
+		return err
+	}
+	return connection.Close()
+}

@@ -1,0 +1,134 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/protocol"
+)
+
+// declaration is a plugin's answer for one setup.
+type declaration struct {
+	plugin     protocol.Description
+	setup      driver.Setup
+	guarantees driver.Guarantees
+	ports      int
+}
+
+// byPluginProcess groups runs so that one plugin process can serve each group.
+func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
+	groups := map[string][]experiment.Run{}
+	for _, run := range runs {
+		process := pluginProcess(run)
+		groups[process] = append(groups[process], run)
+	}
+	return groups
+}
+
+func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
+
+func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return protocol.Description{}, err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	return plugin.Setups.Describe(ctx)
+}
+
+func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
+	store := runs[0].Store
+	plugin, err := j.launch(ctx, runs[0])
+	if err != nil {
+		return err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	warning, err := j.checkResumedPlugin(ctx, store, plugin.Identity)
+	if err != nil {
+		return err
+	}
+	if warning != "" {
+		j.runner.warn(warning)
+	}
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		return err
+	}
+	if err := j.Plan.ResolveOptions(description); err != nil {
+		return err
+	}
+	j.Plan.NotePlugin(description)
+	j.minWarmUps = withEntry(j.minWarmUps, store, description.MinWarmUp)
+	admitted, sides := map[int]experiment.Admission{}, j.Plan.Sides()
+	here, warned := readCapacity(j.Plan.DataHere()), false
+	for _, run := range runs {
+		run = j.Plan.Runs[run.Position] // with its options resolved
+		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
+		setup, err := j.Plan.DriverSetup(description, run)
+		if err != nil {
+			return err
+		}
+		of, asked := j.declared[run.Deployment()]
+		if !asked {
+			of.plugin = description
+			of.setup = setup
+			if of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup); err != nil {
+				return err
+			}
+			j.declared[run.Deployment()] = of
+		}
+		run, err = j.omitPhases(ctx, run, description, plugin.Nodes, setup, of.ports)
+		if err != nil {
+			return err
+		}
+		j.Plan.Runs[run.Position], j.declared[run.Deployment()] = run, of
+		if j.Plan.NeedsConsent(run) {
+			side := sides[run.Position]
+			if _, asked := admitted[side]; !asked {
+				if admitted[side], err = j.Plan.Admit(ctx, run, description, plugin, setup); err != nil {
+					return err
+				}
+			}
+			run = admitted[side].Run
+		}
+		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
+			return err
+		}
+		if err := j.Plan.CheckFeatures(ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
+		if err := run.CheckFaults(ctx, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
+		if err := j.Plan.CheckReach(run, of.guarantees); err != nil {
+			return err
+		}
+		if j.Plan.Capacity != nil {
+			continue // this machine's limits are checked before each step
+		}
+		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
+			return err
+		}
+		withSessions := run.WithSessionsOf(description.Of(of.guarantees))
+		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
+			return err
+		}
+		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
+		if err != nil {
+			return err
+		}
+		smallHeap, err := checkHeap(run, of.guarantees.Heap)
+		if err != nil {
+			return err
+		}
+		tight = cmp.Or(tight, smallHeap)
+		if tight != "" && !warned {
+			warned = true
+			j.runner.warn(tight)
+		}
+	}
+	return nil
+}
