@@ -11,7 +11,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	"golang.org/x/sync/errgroup"
@@ -20,9 +19,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 )
-
-// stopGrace is the time between SIGTERM and SIGKILL.
-const stopGrace = 5 * time.Second
 
 // Event is an event in a node's lifecycle.
 type Event struct {
@@ -216,123 +212,6 @@ func (c *Cluster) start(ctx context.Context, m *member) error {
 	return nil
 }
 
-// StopNode shuts a node down gracefully, and kills it if it does not exit in time.
-func (c *Cluster) StopNode(ctx context.Context, name string) error {
-	return c.end(ctx, name, Stopped)
-}
-
-// KillNode kills a node as with SIGKILL.
-func (c *Cluster) KillNode(ctx context.Context, name string) error {
-	return c.end(ctx, name, Killed)
-}
-
-func (c *Cluster) end(ctx context.Context, name string, kind EventKind) error {
-	m, err := c.member(name)
-	if err != nil {
-		return err
-	}
-	m.control.Lock()
-	defer m.control.Unlock()
-	processes, running := m.state()
-	if !running {
-		return fmt.Errorf("node %s is not running", name)
-	}
-	switch {
-	case len(m.Command) == 0 && kind == Killed:
-		err = c.inside.KillNode(ctx, name)
-	case len(m.Command) == 0:
-		err = c.inside.StopNode(ctx, name)
-	case kind == Killed:
-		err = kill(processes)
-	default:
-		m.pause(false)
-		for _, p := range slices.Backward(processes) {
-			err = errors.Join(err, p.stop())
-		}
-	}
-	if err != nil {
-		if len(m.Command) > 0 {
-			m.rest() // its other processes have ended
-		}
-		return fmt.Errorf("stop node %s: %w", name, err)
-	}
-	m.rest()
-	c.event(kind, name, "")
-	return nil
-}
-
-// LoseNode kills a node and removes its data. When restarted, it joins as a new node.
-func (c *Cluster) LoseNode(ctx context.Context, name string) error {
-	m, err := c.member(name)
-	if err != nil {
-		return err
-	}
-	if !filepath.IsLocal(m.Data) {
-		return fmt.Errorf("node %s does not declare its data directory", name)
-	}
-	if err := c.KillNode(ctx, name); err != nil {
-		return err
-	}
-	if err := m.loseData(ctx); err != nil {
-		return fmt.Errorf("remove the data of node %s: %w", name, err)
-	}
-	c.event(DataLost, name, "")
-	return nil
-}
-
-// PauseNode suspends a node with SIGSTOP, so its connections stay open but get no
-// response. It returns once the node has stopped. The node must have its own processes.
-// If one of them cannot be stopped, PauseNode resumes the others and fails.
-func (c *Cluster) PauseNode(name string) error {
-	m, err := c.member(name)
-	if err != nil {
-		return err
-	}
-	m.control.Lock()
-	defer m.control.Unlock()
-	processes, running := m.state()
-	if !running || len(processes) == 0 {
-		return fmt.Errorf("pause node %s: it has no running process", name)
-	}
-	m.pause(true)
-	err = concurrently(processes, func(p *process) error { return p.deliver(syscall.SIGSTOP) })
-	if err != nil {
-		m.resume(processes)
-		return fmt.Errorf("pause node %s: %w", name, err)
-	}
-	c.event(Paused, name, "")
-	return nil
-}
-
-// FindProcesses searches for a node's processes, so that the signals of a fault that follows need not wait for that.
-func (c *Cluster) FindProcesses(name string) error {
-	m, err := c.member(name)
-	if err != nil {
-		return err
-	}
-	processes, _ := m.state()
-	return concurrently(processes, func(p *process) error { return p.deliver(0) })
-}
-
-// ResumeNode resumes a paused node and waits until it is ready.
-func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
-	m, err := c.member(name)
-	if err != nil {
-		return err
-	}
-	m.control.Lock()
-	processes, running := m.state()
-	if running && len(processes) > 0 {
-		m.resume(processes)
-		c.event(Resumed, name, "")
-	}
-	m.control.Unlock()
-	if !running || len(processes) == 0 {
-		return fmt.Errorf("resume node %s: it has no running process", name)
-	}
-	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
-}
-
 // AwaitNode waits until a node is ready. The node must have its own process.
 func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
 	m, err := c.member(name)
@@ -385,20 +264,6 @@ func (c *Cluster) Close(keep bool) error {
 		err = errors.Join(survivors, err, c.allocation.leave(keep))
 	})
 	return err
-}
-
-// Logs returns the tail of each node's log, by node name. It is valid after Close. A node
-// that printed nothing has an empty entry.
-func (c *Cluster) Logs() map[string]string { return c.logs }
-
-func (c *Cluster) readLogs() map[string]string {
-	logs := map[string]string{}
-	for _, m := range c.nodes {
-		if log, started := m.readLog(); started {
-			logs[m.Name] = c.hide(log)
-		}
-	}
-	return logs
 }
 
 // hide redacts the secret from node output, because the output is archived.

@@ -20,9 +20,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
-// ReadyWithin is the default timeout for nodes to become ready.
-const ReadyWithin = 60 * time.Second
-
 // Deployment describes a cluster to deploy.
 type Deployment struct {
 	Hosts []host.Host // assigned to nodes round-robin; empty means the local machine

@@ -3,11 +3,6 @@ package node
 import (
 	"context"
 	"errors"
-	"fmt"
-	"io/fs"
-	"path/filepath"
-	"slices"
-	"strings"
 	"sync"
 	"sync/atomic"
 	"syscall"
@@ -15,11 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
-)
-
-const (
-	logEnding = ".log"   // suffix of a process's log file in the node's directory
-	logMost   = 32 << 10 // maximum bytes of a log to read
 )
 
 // process is a process of a node.
@@ -40,10 +30,6 @@ func (m *member) start(ctx context.Context, what driver.Process, finally []strin
 		return nil, err
 	}
 	return &process{Process: started, name: what.Name, at: time.Now()}, nil
-}
-
-func (m *member) logOf(process string) string {
-	return filepath.Join(m.place.Dir, process+logEnding)
 }
 
 // deliver sends a signal. It fails if SIGSTOP or SIGKILL left a process running, provided that
@@ -71,60 +57,4 @@ func concurrently(processes []*process, do func(*process) error) error {
 	}
 	doing.Wait()
 	return errors.Join(errs...)
-}
-
-// kill kills processes and their descendants, and waits until they are gone. It fails if one
-// survives, also if that was known before.
-func kill(processes []*process) error {
-	for _, p := range processes {
-		p.told.Store(true)
-	}
-	return concurrently(processes, func(p *process) error {
-		err := p.deliver(syscall.SIGKILL)
-		if err == nil {
-			<-p.Ended()
-		}
-		return err
-	})
-}
-
-// stop shuts the process down gracefully, and kills it if it does not exit in time.
-func (p *process) stop() error {
-	p.told.Store(true)
-	p.Signal(syscall.SIGTERM)
-	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
-	select {
-	case <-p.Ended():
-	case <-time.After(stopGrace):
-	}
-	return kill([]*process{p})
-}
-
-// readEnd returns the tail of a process's log after an offset.
-func (m *member) readEnd(process string, from int64) (string, error) {
-	ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
-	defer cancel()
-	content, err := m.host.ReadFile(ctx, m.logOf(process), from, logMost)
-	return strings.ToValidUTF8(strings.TrimSpace(string(content)), "?"), err
-}
-
-// readLog returns the tails of the logs of a node's processes, labelled by process name if
-// there are several. The result `started` is false if no process was ever started.
-func (m *member) readLog() (text string, started bool) {
-	var parts []string
-	for _, p := range append(slices.Clone(m.Helpers), driver.Process{Name: mainProcess}) {
-		text, err := m.readEnd(p.Name, 0)
-		if errors.Is(err, fs.ErrNotExist) {
-			continue // the process was never started
-		}
-		if err != nil {
-			text = fmt.Sprintf("(its log cannot be read: %v)", err)
-		}
-		started = true
-		if len(m.Helpers) > 0 {
-			text = p.Name + ":\n" + text
-		}
-		parts = append(parts, text)
-	}
-	return strings.Join(parts, "\n\n"), started
 }

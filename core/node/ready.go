@@ -106,3 +106,6 @@ func (c *Cluster) awaitAnswer(ctx context.Context, m *member) error {
 		}
 	}
 }
+
+// ReadyWithin is the default timeout for nodes to become ready.
+const ReadyWithin = 60 * time.Second
