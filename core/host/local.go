@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
+	"io"
 	"net"
 	"os"
 	"path/filepath"
@@ -198,4 +200,21 @@ func (l *local) WriteFile(_ context.Context, path string, content []byte) error 
 		return err
 	}
 	return os.WriteFile(path, content, 0o600)
+}
+
+func (l *local) ReadFile(_ context.Context, path string, from int64, most int) ([]byte, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	defer file.Close()
+	size, err := file.Seek(0, io.SeekEnd)
+	if err != nil {
+		return nil, fmt.Errorf("read %s: %w", path, err)
+	}
+	content := make([]byte, max(0, min(size-from, int64(most))))
+	if _, err := file.ReadAt(content, size-int64(len(content))); err != nil {
+		return nil, fmt.Errorf("read %s: %w", path, err)
+	}
+	return content, nil
 }

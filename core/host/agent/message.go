@@ -211,13 +211,6 @@ func awaitReply(r io.Reader, value any) error {
 	return json.Unmarshal(a.Value, value)
 }
 
-// Silence is how long either side waits without traffic before it considers the peer dead.
-const Silence = 20 * time.Second
-
-var silence = Silence // tests shorten it
-
-const window = 4 << 20 // maximum bytes in flight per stream
-
 // connection is a stream that tunnels a socket.
 type connection struct {
 	*yamux.Stream

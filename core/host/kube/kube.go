@@ -43,10 +43,6 @@ type Options struct {
 	Patience time.Duration
 }
 
-// Patience is the default timeout for scheduling the pods and pulling their image. It
-// allows a cluster autoscaler a few minutes to add nodes.
-const Patience = 5 * time.Minute
-
 // job is a set of pods created together.
 type job struct {
 	*kubectl
@@ -156,3 +152,6 @@ func (m *member) Close() error {
 	})
 	return m.err
 }
+
+// Unwrap returns the pod's agent, for host.AsSurveyor.
+func (m *member) Unwrap() host.Host { return m.Host }

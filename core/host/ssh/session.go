@@ -41,10 +41,6 @@ var overrides = []string{
 	"RemoteCommand=none", "SessionType=default", "StdinNull=no", "ForkAfterAuthentication=no",
 }
 
-// silenceTimeout is how long a host may make no progress. The time at an ssh prompt
-// does not count. Tests shorten it.
-var silenceTimeout = 2 * time.Minute
-
 // session is a script that ssh runs on a host.
 type session struct {
 	*agent.Command

@@ -74,3 +74,10 @@ func (l *link) reason() string {
 	}
 	return reason
 }
+
+// Silence is how long either side waits without traffic before it considers the peer dead.
+const Silence = 20 * time.Second
+
+var silence = Silence // tests shorten it
+
+const window = 4 << 20 // maximum bytes in flight per stream

@@ -67,3 +67,7 @@ func (c configuration) timedOutSince(since time.Time) bool {
 	at, found := silentProxies.Load(c.proxy())
 	return found && at.(time.Time).After(since)
 }
+
+// silenceTimeout is how long a host may make no progress. The time at an ssh prompt
+// does not count. Tests shorten it.
+var silenceTimeout = 2 * time.Minute

@@ -184,3 +184,7 @@ func (j *job) complaint(ctx context.Context) string {
 	}
 	return cmp.Or(lastLine(string(said)), "Kubernetes reported no reason")
 }
+
+// Patience is the default timeout for scheduling the pods and pulling their image. It
+// allows a cluster autoscaler a few minutes to add nodes.
+const Patience = 5 * time.Minute

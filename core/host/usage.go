@@ -2,30 +2,10 @@ package host
 
 import (
 	"context"
-	"fmt"
-	"io"
-	"os"
 	"time"
 
 	"github.com/benchctl/benchctl/core/machine"
 )
-
-func (l *local) ReadFile(_ context.Context, path string, from int64, most int) ([]byte, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return nil, err
-	}
-	defer file.Close()
-	size, err := file.Seek(0, io.SeekEnd)
-	if err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
-	content := make([]byte, max(0, min(size-from, int64(most))))
-	if _, err := file.ReadAt(content, size-int64(len(content))); err != nil {
-		return nil, fmt.Errorf("read %s: %w", path, err)
-	}
-	return content, nil
-}
 
 // forgotten is how long cached process information stays valid. The cache must expire
 // because process IDs are reused.
