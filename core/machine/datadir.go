@@ -1,9 +1,19 @@
 package machine
 
 import (
+	"errors"
+	"fmt"
 	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // DefaultDataDir returns the directory for the nodes' data if the user names none. That is the
@@ -41,4 +51,40 @@ func MemoryDataDir(need float64) string {
 		return ""
 	}
 	return dir
+}
+
+// ErrDataFolder matches errors about an unusable data directory.
+var ErrDataFolder = errors.New("data directory")
+
+// CheckName rejects a directory name that cannot be written to a document or a server's
+// command line.
+func CheckName(dir string) error {
+	switch {
+	case !utf8.ValidString(dir):
+		return fmt.Errorf("directory name %q is not UTF-8", dir)
+	case strings.ContainsFunc(dir, unicode.IsControl):
+		return fmt.Errorf("directory name %q contains a line break or another control character", dir)
+	}
+	return nil
+}
+
+func checkDir(dir string) error {
+	info, err := os.Stat(dir)
+	if err == nil && !info.IsDir() {
+		return errors.New("not a directory")
+	}
+	return err
+}
+
+// KeptInMemory reports whether a filesystem keeps files in memory, where fsync
+// costs nothing.
+func KeptInMemory(filesystem string) bool {
+	return slices.Contains(inMemory, strings.TrimPrefix(filesystem, "overlay on "))
+}
+
+var inMemory = []string{"tmpfs", "ramfs", "devtmpfs", "rootfs", "hugetlbfs"}
+
+// Unwritable returns the error for a data directory that is not writable.
+func Unwritable(dir string, err error) error {
+	return hint.With(hint.OtherDataDir, errkind.Errorf(ErrDataFolder, "write to data directory %s: %w", filepath.Clean(dir), err))
 }
