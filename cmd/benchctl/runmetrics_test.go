@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
 
-// internal/values/metric/curated.go must list exactly the curated metrics of the bundled drivers.
+// internal/values/metric/servercurated.go must list exactly the curated metrics of the bundled drivers.
 func TestBundledServerMetricsAreKnown(t *testing.T) {
 	units := map[string]comparison.Unit{"": comparison.Count, "seconds": comparison.Nanoseconds, "bytes": comparison.Bytes}
 	variants := map[string]string{"counter": ".raw", "gauge": ".peak", "histogram": ".p99"}

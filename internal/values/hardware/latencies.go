@@ -4,11 +4,7 @@ package hardware
 
 import (
 	"cmp"
-	"fmt"
-	"strings"
 	"time"
-
-	"github.com/benchctl/benchctl/core/spelling"
 )
 
 // Latencies are the emulated latencies of a run. 0 means that nothing is added.
@@ -35,32 +31,4 @@ func Parse(disk, fsync, distance string) Latencies {
 // Compare orders latencies, the lowest first.
 func Compare(a, b Latencies) int {
 	return cmp.Or(cmp.Compare(a.Storage()+a.Distance, b.Storage()+b.Distance), cmp.Compare(a.Storage(), b.Storage()))
-}
-
-// The published results of etcd's fio test on cloud disks. docs/guides/hardware.md has the sources.
-const (
-	FastestCloudDisk = 700 * time.Microsecond
-	cloudDisk        = 1400 * time.Microsecond
-	SlowCloudDisk    = 3 * time.Millisecond
-)
-
-var named = []struct {
-	name string
-	Latencies
-}{
-	{"local", Latencies{}},
-	{"cloud", Latencies{Disk: cloudDisk}},
-	{"slow-cloud", Latencies{Disk: SlowCloudDisk}},
-	{"three-zones", Latencies{Disk: cloudDisk, Distance: time.Millisecond}},
-}
-
-// Find returns the latencies of a named condition.
-func Find(name string) (Latencies, error) {
-	var names []string
-	for _, n := range named {
-		if names = append(names, n.name); n.name == name {
-			return n.Latencies, nil
-		}
-	}
-	return Latencies{}, fmt.Errorf("unknown hardware %.40q%s; the names are %s", name, spelling.Meant(name, names), strings.Join(names, ", "))
 }

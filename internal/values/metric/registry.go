@@ -204,30 +204,6 @@ func writtenBytes(c record.Cost) (float64, bool) {
 	return float64(*c.WrittenBytes), true
 }
 
-// Outage returns how long no write was acknowledged after a fault, and whether the outage ended.
-func Outage(f record.Fault) (ns float64, over bool) {
-	return float64(f.Recovery.Outage), f.Recovery.FirstAck != nil
-}
-
-// Recovery returns how long writes and throughput took to recover after a fault, and whether they did. The
-// stored time counts all operations, so local reads alone can restore it while no write succeeds.
-func Recovery(f record.Fault) (ns float64, over bool) {
-	r := f.Recovery
-	if r.Recovered == nil || r.FirstAck == nil {
-		return 0, false
-	}
-	back := max(*r.Recovered, r.Outage)
-	if StoppedWrites(f) { // otherwise the first acknowledgement only tells when the next write was due
-		back = max(back, *r.FirstAck)
-	}
-	return float64(back), true
-}
-
-// StoppedWrites reports whether a fault's outage stands out from the usual pauses between writes.
-func StoppedWrites(f record.Fault) bool {
-	return f.Recovery != nil && f.Recovery.Outage > max(2*f.Recovery.OutageBefore, 50*time.Millisecond)
-}
-
 // Memory is the name of the metric for the servers' peak memory.
 const Memory = "memory"
 

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// This file has the failovers of a sizing run with a [Method].
+// This file has the failovers of a sizing run.
 
 const silenceSuffix = "silence"
 
@@ -89,4 +89,25 @@ func (f *Failures) Take(anotherFollows bool) (crash, silence bool) {
 		f.Silences--
 	}
 	return crash, silence
+}
+
+// The failover phase lasts as long as the phase that it repeats, within these limits.
+const (
+	shortestFailover = 6 * time.Second
+	longestFailover  = 20 * time.Second
+)
+
+const failoverSuffix = "failover"
+
+// withLeaderKill returns a phase in which the leader is down for the middle half.
+func withLeaderKill(phase load.Phase) load.Phase {
+	phase.Name += "_" + failoverSuffix
+	phase.For = min(max(phase.For, shortestFailover), longestFailover)
+	phase.Ops = 0
+	phase.TotalOps = 0
+	phase.TimeLimit = 0
+	phase.Faults = []load.Fault{{Do: load.Kill, To: load.ToLeader, At: phase.For / 4, For: phase.For / 2}}
+	phase.Faulty = true
+	phase.Optional = true
+	return phase
 }
