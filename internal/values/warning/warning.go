@@ -2,8 +2,8 @@
 // warnings, decides their severity, and defines how they are grouped and ranked. No code
 // depends on the wording of a warning.
 //
-// To add a warning, define a Kind, call its New method, and regenerate docs/warnings.md
-// with `UPDATE=1 go test -run TestWarningsPage ./docs`.
+// To add a warning, define a Kind in the file codes*.go of its topic, call its New method, and
+// regenerate docs/warnings.md with `UPDATE=1 go test -run TestWarningsPage ./docs`.
 package warning
 
 import (

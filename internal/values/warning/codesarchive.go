@@ -1,36 +1,7 @@
 package warning
 
-// Warnings about how a run was executed, imported or archived.
+// Warnings about imported and corrupt runs.
 var (
-	PluginChanged = define(Kind{
-		Code: "plugin-changed", Scope: run, Severity: caution,
-		Template: "the experiment was resumed with another binary of plugin {plugin} (sha256 {sha256}; earlier runs used {earlier})",
-		Meaning:  "The plugin was rebuilt or replaced between runs of one experiment.",
-		Effect:   "Differences between repeats may come from the plugin.",
-		Remedy:   "Restore the earlier binary, or start a new experiment.",
-	})
-	MachineChanged = define(Kind{
-		Code: "machine-changed", Scope: run, Severity: caution,
-		Template: "the experiment was resumed on another machine ({machine}; earlier runs used {earlier})",
-		Meaning:  "The CPU model, cores, memory or limits changed between runs of one experiment.",
-		Effect:   "Results from the two machines are not comparable, and are shown as separate series.",
-		Remedy:   "Start a new experiment.",
-	})
-	RoundAbandoned = define(Kind{
-		Code: "round-abandoned", Scope: run, Severity: invalid,
-		Template: "the round was abandoned because run {run} ({detail}) failed",
-		Meaning: "Another run of a paired round failed. " +
-			"This run was interrupted because it used the same cluster as the failed run, or because no other side was left to compare it with.",
-		Effect: "The run is incomplete and is not compared.",
-		Remedy: "Fix the failure of the other run, then resume the experiment.",
-	})
-	HostLost = define(Kind{
-		Code: "host-lost", Scope: run, Severity: invalid,
-		Template: "the run is void: {detail}",
-		Meaning:  "benchctl lost its connection to a host of the run, or the connection stalled for long enough to change a result.",
-		Effect:   "The run is archived as interrupted, and says nothing about the store. benchctl reconnects and repeats it up to three times.",
-		Remedy:   "If the experiment stopped, resume it when the hosts are reachable. On an unreliable connection, run benchctl on a machine near the hosts.",
-	})
 	Imported = define(Kind{
 		Code: "imported", Scope: run, Severity: note,
 		Template: "not measured by benchctl; imported from {source}",

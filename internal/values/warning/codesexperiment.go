@@ -1,0 +1,43 @@
+package warning
+
+// Warnings about paired and resumed experiments.
+var (
+	PairingDeferredWork = define(Kind{
+		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
+		Template: "used {used} of {cores} during the other sides' slices, which may distort the ratio",
+		Meaning: "In a paired run, the store used over 5 % of the cores during the other sides' slices, which together lasted at least 1 s. " +
+			"Typical causes are garbage collection, compaction and JIT compilation.",
+		Effect: "The ratio can be off in either direction: " +
+			"the work slows the other sides down, but a store that is still busy with it is often slow in its own slices too.",
+		Remedy: "Warm up for longer, or confirm the difference between the sides with unpaired runs.",
+	})
+	PairingShortSlices = define(Kind{
+		Code: "short-slices", Scope: phase, Severity: caution, Rank: "latency_ns",
+		Template: "a mean latency of {latency_ns} is too long for time slices of {slice_ns}, so throughput is understated",
+		Meaning:  "In a paired run, a slice lasted less than 10 times the mean latency.",
+		Effect:   "Threads are idle at the end of each slice, so throughput is too low.",
+		Remedy:   "Use fewer threads, or run unpaired.",
+	})
+	RoundAbandoned = define(Kind{
+		Code: "round-abandoned", Scope: run, Severity: invalid,
+		Template: "the round was abandoned because run {run} ({detail}) failed",
+		Meaning: "Another run of a paired round failed. " +
+			"This run was interrupted because it used the same cluster as the failed run, or because no other side was left to compare it with.",
+		Effect: "The run is incomplete and is not compared.",
+		Remedy: "Fix the failure of the other run, then resume the experiment.",
+	})
+	PluginChanged = define(Kind{
+		Code: "plugin-changed", Scope: run, Severity: caution,
+		Template: "the experiment was resumed with another binary of plugin {plugin} (sha256 {sha256}; earlier runs used {earlier})",
+		Meaning:  "The plugin was rebuilt or replaced between runs of one experiment.",
+		Effect:   "Differences between repeats may come from the plugin.",
+		Remedy:   "Restore the earlier binary, or start a new experiment.",
+	})
+	MachineChanged = define(Kind{
+		Code: "machine-changed", Scope: run, Severity: caution,
+		Template: "the experiment was resumed on another machine ({machine}; earlier runs used {earlier})",
+		Meaning:  "The CPU model, cores, memory or limits changed between runs of one experiment.",
+		Effect:   "Results from the two machines are not comparable, and are shown as separate series.",
+		Remedy:   "Start a new experiment.",
+	})
+)

@@ -1,0 +1,43 @@
+package warning
+
+// Warnings about guarantees and their verification.
+var (
+	DurabilityContradicted = define(Kind{
+		Code: "durability-contradicted", Scope: run, Severity: caution,
+		Template: "the setup declares fsync, but the servers report {fsyncs} for at least {writes} in a row, so its durability is not known",
+		Meaning: "The servers' metrics show too few fsyncs for the writes that one thread made. " +
+			"The thread waited for each acknowledgement before its next write, so these writes could not share an fsync. " +
+			"A setting that the driver cannot see may have turned fsync off.",
+		Effect: "Writes may be faster than durable ones. Comparisons treat the run's durability as unknown, so they call neither side better.",
+		Remedy: "Check the server's binary, flags and configuration. To measure without fsync, use the driver's option for that.",
+	})
+	ReplicationContradicted = define(Kind{
+		Code: "replication-contradicted", Scope: run, Severity: caution,
+		Template: "the setup declares that {required} hold each write, but {detail} received none of at least {writes}, so its replication is not known",
+		Meaning:  "The servers' metrics show that too few nodes logged or applied the acknowledged writes. The nodes may not form one cluster.",
+		Effect:   "Writes may be faster than replicated ones. Comparisons treat the run's replication guarantee as unknown, so they call neither side better.",
+		Remedy:   "Check the servers' binary, flags and cluster membership.",
+	})
+	ActionContradicted = define(Kind{
+		Code: "action-contradicted", Scope: phase, Severity: invalid,
+		Template: "{action} was acknowledged, but the server metric {metric} shows none[ on {detail}]",
+		Meaning: "benchctl requested a compaction, defragmentation, snapshot or leader transfer. " +
+			"The store reported success, but the servers' own metrics did not count the action.",
+		Effect: "The action did not happen, so the phase does not show its impact.",
+		Remedy: "Check that the endpoints are the servers themselves, and that they support the action.",
+	})
+	Unverified = define(Kind{
+		Code: "unverified", Scope: phase, Severity: invalid,
+		Template: "the check of {property} could not be made: {detail}",
+		Meaning:  "A verification checked nothing although there was something to check, or the store did not return the values that it was asked for.",
+		Effect:   "The run fails, because the store may have lost acknowledged writes.",
+		Remedy:   "Remove the cause that the message names, and repeat the run.",
+	})
+	VerificationUndecided = define(Kind{
+		Code: "verification-undecided", Scope: phase, Severity: caution,
+		Template: "the check of {property} was inconclusive: {detail}",
+		Meaning:  "A verification checked only a part of the run, for example because it reached a limit of time or memory.",
+		Effect:   "Performance results are still valid, but a violation may have gone unnoticed.",
+		Remedy:   "Remove the cause that the message names, and repeat the run.",
+	})
+)

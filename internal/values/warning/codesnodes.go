@@ -1,0 +1,63 @@
+package warning
+
+// Warnings about nodes and their data directories.
+var (
+	NodeExited = define(Kind{
+		Code: "node-exited", Scope: node, Severity: invalid,
+		Template: "{node} exited unexpectedly[ ({detail})][ {at_ns} into the phase]; later results are from the remaining nodes",
+		Meaning:  "A server process ended during the run, and no injected fault explains it. If no phase is named, it ended before the load began.",
+		Effect: "The results describe a smaller cluster than planned. " +
+			"Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
+		Remedy: "Read the node's log in `benchctl show RUN`.",
+	})
+	DataDirFull = define(Kind{
+		Code: "data-dir-full", Scope: run, Severity: invalid,
+		Template: "the data directory filled up: {detail}",
+		Meaning:  "The file system of the nodes' data had no space or inodes left, or had few left in a run in which a node or a request failed.",
+		Effect:   "The run fails, and counts neither for nor against the store. A resumed experiment repeats it.",
+		Remedy:   "Free some space or choose another data directory, and resume the experiment.",
+	})
+	DataDirUnknown = define(Kind{
+		Code: "data-dir-unknown", Scope: run, Severity: caution,
+		Template: "a full data directory cannot be ruled out as the cause of the failures: {detail}",
+		Meaning:  "A node or a request failed, and the free space of the nodes' file system could not be read.",
+		Effect:   "The failures count against the store, although their cause may be the host.",
+		Remedy:   "Check the free space on the host, and use an agent of this release.",
+	})
+	DataInMemory = define(Kind{
+		Code: "data-in-memory", Scope: run, Severity: caution,
+		Template: "the nodes' data is on a {filesystem} ({directory}[ on {host}]), where fsync costs nothing",
+		Meaning:  "The data directory is on an in-memory filesystem.",
+		Effect:   "Durable writes are faster than on any disk, which favours stores that fsync often.",
+		Remedy:   "Put the data directory on the kind of disk that production uses.",
+	})
+	NodeUnresponsive = define(Kind{
+		Code: "node-unresponsive", Scope: node, Severity: invalid,
+		Template: "{node} did not respond after the load; results may be from the remaining nodes only",
+		Meaning:  "A node failed its health check after the load. The time of its failure is unknown.",
+		Effect: "The results may describe a smaller cluster than planned. " +
+			"Comparisons omit the run unless the selection has the term `lost:1..` (one or more lost nodes).",
+		Remedy: "Read the node's log in `benchctl show RUN`.",
+	})
+	NodeRestarted = define(Kind{
+		Code: "node-restarted", Scope: node, Severity: caution,
+		Template: "{node} had to be restarted: {detail}",
+		Meaning:  "A node did not become ready on its own after a disk fault was undone, so benchctl restarted it.",
+		Effect:   "Recovery times include the wait and the restart.",
+		Remedy:   "Read the node's log and the events in `benchctl show RUN`.",
+	})
+	ClusterReplaced = define(Kind{
+		Code: "cluster-replaced", Scope: run, Severity: note,
+		Template: "the reused cluster had lost {detail}, so a new one was deployed",
+		Meaning:  "benchctl had kept a cluster from an earlier run, but some of its nodes had failed before this run began.",
+		Effect:   "This run started on a fresh cluster, unlike the other repeats.",
+		Remedy:   "Read the lost node's log in `benchctl show RUN`.",
+	})
+	ProfileIncomplete = define(Kind{
+		Code: "profile-incomplete", Scope: node, Severity: note,
+		Template: "the {kind} profile of {node} is incomplete or missing: {detail}",
+		Meaning:  "A node did not deliver a profile of the whole phase, for example because it was killed.",
+		Effect:   "The profiles of the phase omit some of that node's work. Other results are not affected.",
+		Remedy:   "Profile a phase that has no faults and lasts several seconds.",
+	})
+)
