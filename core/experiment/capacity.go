@@ -40,9 +40,6 @@ type Axis struct {
 // fewestDecidingRuns is how often a deciding step runs, unless the spec has more repeats.
 const fewestDecidingRuns = 2
 
-// effectOverload is the effect of every capacity search on an existing cluster.
-const effectOverload load.Effect = "overload"
-
 // Search is the steps of one axis for one store and setup.
 type Search struct {
 	Axis

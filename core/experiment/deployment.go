@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
@@ -226,10 +225,3 @@ func (k *deployments) keepFor(runs []Run) error {
 
 // close closes all kept deployments.
 func (k *deployments) close() error { return k.keepFor(nil) }
-
-// LogKept is the kind of event whose detail is the tail of a node's log.
-const LogKept node.EventKind = "node-log"
-
-func logKept(name, log string) node.Event {
-	return node.Event{At: time.Now(), Kind: LogKept, Node: name, Detail: log}
-}

@@ -280,3 +280,6 @@ func (e *execution) advise(caveat error) {
 		observer.Advise(caveat)
 	}
 }
+
+// effectOverload is the effect of every capacity search on an existing cluster.
+const effectOverload load.Effect = "overload"

@@ -53,3 +53,20 @@ func (j *journal) archive(e node.Event) {
 	// Finish reports any error: see RunWriter.
 	_ = j.into.Event(record.Event{At: e.At.Sub(j.zero), Kind: string(e.Kind), Node: e.Node, Detail: e.Detail})
 }
+
+// LogKept is the kind of event whose detail is the tail of a node's log.
+const LogKept node.EventKind = "node-log"
+
+func logKept(name, log string) node.Event {
+	return node.Event{At: time.Now(), Kind: LogKept, Node: name, Detail: log}
+}
+
+// keepLogs archives the tail of each node's log for a failed run.
+func (r *running) keepLogs() {
+	if r.deployment.cluster == nil {
+		return
+	}
+	for name, log := range r.deployment.cluster.Logs() {
+		r.journal.add(r.side.onClock(logKept(name, log)))
+	}
+}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
@@ -206,16 +205,6 @@ type Workload struct {
 	Reads   []driver.Consistency
 	Repeat  int
 	Paired  *bool
-}
-
-// Defaults returns a Spec with the default settings and no stores or workloads.
-func Defaults() Spec {
-	return Spec{
-		Terms:   Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
-		Setups:  []Setup{{Nodes: []int{1, 3}, Reads: []driver.Consistency{driver.Linearizable}}},
-		Threads: []int{10},
-		Repeat:  1,
-	}
 }
 
 // Plan is the ordered list of an experiment's runs.

@@ -363,16 +363,6 @@ func withGracePeriod(ctx context.Context, while time.Duration) (context.Context,
 	return longer, func() { stop(); cancel() }
 }
 
-// keepLogs archives the tail of each node's log for a failed run.
-func (r *running) keepLogs() {
-	if r.deployment.cluster == nil {
-		return
-	}
-	for name, log := range r.deployment.cluster.Logs() {
-		r.journal.add(r.side.onClock(logKept(name, log)))
-	}
-}
-
 // lastFailures is how long a run continues after its last node exits unexpectedly. That is
 // enough for in-flight operations to fail and be counted.
 const lastFailures = time.Second
