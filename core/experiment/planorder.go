@@ -15,7 +15,8 @@ func (p *Plan) repeated(combinations []Run) (runs []Run) {
 		}
 		order.Shuffle(len(block), func(i, j int) { block[i], block[j] = block[j], block[i] })
 		for _, run := range p.groupPairedSides(block) {
-			run.Repeat, run.Seed = repeat, p.Seed+uint64(repeat)
+			run.Repeat = repeat
+			run.Seed = p.Seed + uint64(repeat)
 			runs = append(runs, run)
 		}
 	}

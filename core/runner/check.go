@@ -76,7 +76,8 @@ func (j *Job) Check(ctx context.Context) (reviews []experiment.SafetyReview, err
 		}
 		a, ok := known[sides[run.Position]]
 		if !ok {
-			if a, err = j.admit(ctx, run); err != nil {
+			a, err = j.admit(ctx, run)
+			if err != nil {
 				return nil, launcher.AsUsage(err)
 			}
 			known[sides[run.Position]] = a

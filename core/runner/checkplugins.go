@@ -62,8 +62,10 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	}
 	j.Plan.NotePlugin(description)
 	j.minWarmUps = withEntry(j.minWarmUps, store, description.MinWarmUp)
-	admitted, sides := map[int]experiment.Admission{}, j.Plan.Sides()
-	here, warned := readCapacity(j.Plan.DataHere()), false
+	admitted := map[int]experiment.Admission{}
+	sides := j.Plan.Sides()
+	here := readCapacity(j.Plan.DataHere())
+	warned := false
 	for _, run := range runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
 		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
@@ -75,7 +77,8 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if !asked {
 			of.plugin = description
 			of.setup = setup
-			if of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup); err != nil {
+			of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup)
+			if err != nil {
 				return err
 			}
 			j.declared[run.Deployment()] = of
@@ -84,11 +87,13 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if err != nil {
 			return err
 		}
-		j.Plan.Runs[run.Position], j.declared[run.Deployment()] = run, of
+		j.Plan.Runs[run.Position] = run
+		j.declared[run.Deployment()] = of
 		if j.Plan.NeedsConsent(run) {
 			side := sides[run.Position]
 			if _, asked := admitted[side]; !asked {
-				if admitted[side], err = j.Plan.Admit(ctx, run, description, plugin, setup); err != nil {
+				admitted[side], err = j.Plan.Admit(ctx, run, description, plugin, setup)
+				if err != nil {
 					return err
 				}
 			}

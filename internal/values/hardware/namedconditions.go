@@ -29,7 +29,8 @@ var named = []struct {
 func Find(name string) (Latencies, error) {
 	var names []string
 	for _, n := range named {
-		if names = append(names, n.name); n.name == name {
+		names = append(names, n.name)
+		if n.name == name {
 			return n.Latencies, nil
 		}
 	}
