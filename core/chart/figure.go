@@ -1,30 +1,12 @@
-// Package chart renders figures as SVG, PNG or PDF. A figure has panels, a panel has axes
-// and marks, and a mark holds estimates. A "place" is a position on the x axis. The
-// package knows nothing of archives, and uses store names only to choose colours. Package
-// chart/kinds builds figures from results. Each file embeds its provenance, which can be
-// read back.
-//
-// gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and
-// error bars are not used, because they have one legend per plot, rotated y labels, ticks
-// at values other than 1, 2 and 5 times a power of ten, and single-colour whiskers that
-// vanish on dark bars. In this package, panels label their series directly, put the y
-// label above the axis, and drop x labels that do not fit.
 package chart
 
 import (
-	"errors"
-	"fmt"
-	"image"
-	"io"
-	"path/filepath"
 	"slices"
 	"strings"
 
 	"gonum.org/v1/plot/vg"
-	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer of two lines. Notes and
@@ -108,67 +90,6 @@ func (s Series) Name() string { return joined(s.Words) }
 func joined(words []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), ", ")
 }
-
-// Format is a file format.
-type Format string
-
-// The formats.
-const (
-	SVG Format = "svg"
-	PNG Format = "png"
-	PDF Format = "pdf"
-)
-
-// ParseFormat returns the format that matches a file name's extension.
-func ParseFormat(file string) (Format, error) {
-	format := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
-	if slices.Contains([]Format{SVG, PNG, PDF}, format) {
-		return format, nil
-	}
-	return "", fmt.Errorf("%s: the chart file name must end in .svg, .png or .pdf", file)
-}
-
-// ErrEmpty is returned for a figure that has no values.
-var ErrEmpty = errors.New("nothing to draw")
-
-// Render draws the figure. The same figure gives the same SVG and PNG, except that text
-// beyond the bundled font depends on the installed fonts. If the theme has no fixed size, a figure
-// that has several [Figure.Pictures] is drawn as a tall stack of them.
-func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
-	if !f.drawable() {
-		return ErrEmpty
-	}
-	if format != SVG {
-		theme = theme.escaping()
-	}
-	page, err := f.stacked(theme)
-	if err != nil {
-		return err
-	}
-	theme.Height = page.height
-	theme.zoom = page.theme.zoom
-	if !theme.sized && format != SVG && theme.Height > tallestStack {
-		return errkind.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(page.sections))
-	}
-	switch format {
-	case SVG:
-		canvas := newSVG(theme)
-		page.paint(canvas)
-		return canvas.write(w, f)
-	case PNG:
-		canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(theme.Width, theme.Height), vgimg.UseDPI(theme.DPI))}
-		page.paint(shapingCanvas{canvas})
-		return writePNG(w, canvas.Image().(*image.RGBA), f)
-	case PDF:
-		canvas := newPDF(theme)
-		page.paint(canvas)
-		return canvas.write(w, f)
-	}
-	return fmt.Errorf("unknown format %q: want svg, png or pdf", format)
-}
-
-// ErrSmall marks errors for a chart size that is too small for the figure.
-var ErrSmall = errors.New("too small")
 
 func (f Figure) drawable() bool {
 	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })

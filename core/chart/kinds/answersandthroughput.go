@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -155,85 +154,6 @@ func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, p
 	}
 }
 
-// legendOf explains the metrics that the usual subtitles do not cover, or returns "".
-func legendOf(figures []workload.Figure) string {
-	var legends []string
-	for _, f := range figures {
-		if legend := metric.Of(f).Legend(); legend != "" {
-			legends = append(legends, legend)
-		}
-	}
-	return strings.Join(legends, "; ")
-}
-
-// definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
-// server metrics.
-func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
-	of := metric.Of(f)
-	if of.Server == nil {
-		return of
-	}
-	for _, m := range l.Metrics() {
-		if m.Name == of.Name {
-			of.Label, of.Help, of.Unit, of.Better = m.Label(), m.Help, metric.Unit(m.Unit), m.Better
-		}
-	}
-	return of
-}
-
-func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
-
-// scaleOf returns the y axis for a unit. Durations get a logarithmic axis.
-func scaleOf(unit metric.Unit) chart.Scale {
-	switch unit {
-	case metric.Nanoseconds:
-		return chart.Scale{Unit: chart.Time, Log: true}
-	case metric.Bytes:
-		return chart.Scale{Unit: chart.Bytes}
-	case metric.Fraction:
-		return chart.Scale{Unit: chart.Share}
-	}
-	return chart.Scale{}
-}
-
-// partsOf lists the phases, operations or faults that a primary metric applies to. Watch
-// deliveries have no per-thread throughput.
-func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
-	parts := l.ResultsOf(of)
-	if groupOf(of) == metric.PerThread {
-		executed := map[comparison.Part]bool{}
-		for _, p := range l.Executed() {
-			executed[p] = true
-		}
-		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })
-	}
-	return parts
-}
-
-// answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
-// such as a percentile with too few samples or a search that found no rate.
-func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
-	e := s.Answer(f, of)
-	if groupOf(f) == metric.Search && e.Value == 0 {
-		return stats.Estimate{}
-	}
-	return e
-}
-
-// label returns a metric's axis label. For a rate search, the label includes the latency
-// target. In an open loop, throughput is labelled "achieved".
-func label(l *comparison.Workload, of workload.Figure) string {
-	switch {
-	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
-		return "ops/s achieved in total"
-	case groupOf(of) == metric.Search && l.Bound != "":
-		return "highest requests/s with " + l.Bound
-	case groupOf(of) == metric.Search:
-		return "highest sustainable requests/s"
-	}
-	return definitionOf(l, of).Label
-}
-
 // defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
 func defaultThroughput(l *comparison.Workload, o Options) workload.Figure {
@@ -243,15 +163,4 @@ func defaultThroughput(l *comparison.Workload, o Options) workload.Figure {
 		return workload.FigurePerThread
 	}
 	return workload.FigureThroughput
-}
-
-// topicOf lists the metrics' groups, as in "throughput and latency".
-func topicOf(figures []workload.Figure) string {
-	var all []string
-	for _, figure := range figures {
-		if groupOf(figure) != metric.Arrivals || len(figures) == 1 {
-			all = appendOnce(all, string(groupOf(figure)))
-		}
-	}
-	return finding.List(all)
 }

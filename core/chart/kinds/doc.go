@@ -15,8 +15,9 @@
 //   - setup*.go: choosing and comparing setups.
 //   - sizing.go: the common parts of the kinds target, headroom and failover.
 //   - values*.go and missingvalues.go: the drawn values, and the notes on absent ones.
-//   - panel*.go: rows of bars, lines, whiskers and targets.
-//   - labels*.go: the names of series, axes, stores and variants.
+//   - panel*.go: rows of bars, lines, whiskers, targets, and the marks for failed requests and overload.
+//   - axisscales.go: choosing linear or logarithmic axes.
+//   - labels*.go: the names of series, metrics, axes, stores and variants.
 //   - title*.go, subtitle.go, footer.go and caption.go: the texts around the panels.
 //   - warnings*.go: choosing, placing and wording the warnings.
 //   - datatables.go: the tables behind a timeline and a heatmap.

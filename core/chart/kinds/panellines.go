@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
@@ -160,26 +159,4 @@ func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, pan
 func (b *briefing) linePanel(of workload.Figure, values panelValues, mark chart.Lines) chart.Panel {
 	mark.Ranges = true
 	return withOwnScale(b.panel(of, values, mark))
-}
-
-// wideRange is the ratio of two values beyond which they need a logarithmic scale.
-const wideRange = 30
-
-// withOwnScale makes a panel's scale logarithmic if its values span a wide range.
-func withOwnScale(p chart.Panel) chart.Panel {
-	alone := []chart.Panel{p}
-	chart.Match(alone)
-	p.Y.Log = alone[0].Y.Log
-	return p
-}
-
-// matchLogScales makes all panels of a set logarithmic if one is, so that their shapes can be compared.
-func matchLogScales(panels []chart.Panel) {
-	for i, p := range panels {
-		isLog := func(other chart.Panel) bool { return other.Set == p.Set && other.Y.Log }
-		isZero := func(e stats.Estimate) bool { return e.N > 0 && e.Value <= 0 }
-		if slices.ContainsFunc(panels, isLog) && !slices.ContainsFunc(slices.Concat(valuesIn(p)...), isZero) {
-			panels[i].Y.Log = true
-		}
-	}
 }

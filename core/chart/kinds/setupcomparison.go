@@ -1,7 +1,6 @@
 package kinds
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -14,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
-	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // briefing builds a chart that compares setups. The full chart only adds other setups to those of the
@@ -98,9 +96,6 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 // comparesSetups is false with faults, with client groups, and for a sweep of one store.
 func (b *briefing) comparesSetups() bool { return len(b.All) > 0 }
 
-// mayClaim reports whether the results allow a claim or a lead.
-func (b *briefing) mayClaim() bool { return len(b.l.Summary.Invalid) == 0 && mayConclude(b.l) }
-
 // choose sets the series of the slide, and those of the full chart.
 func (b *briefing) choose(slide, full *comparison.Workload) {
 	b.slide = slide
@@ -122,36 +117,6 @@ func (b *briefing) metrics(usual ...workload.Figure) []workload.Figure {
 		return b.requested
 	}
 	return usual
-}
-
-// showsClaim reports whether a figure, or a part of it, has the metric that the claims are about.
-func (b *briefing) showsClaim(f chart.Figure) bool {
-	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return p.Set == string(b.about) })
-}
-
-// setTitle takes the first claim that fits, or else the question. So does each part that shows the evidence.
-func (b *briefing) setTitle(f *chart.Figure) {
-	if !b.mayClaim() || !b.showsClaim(*f) {
-		b.claims = nil
-		b.claimsOfAll = nil
-	}
-	f.Title = slideTitle(b.l, append(b.titles(*f), b.question)...)
-	if b.o.Brief {
-		f.Brief = cmp.Or(f.Brief, &chart.Brief{})
-		return
-	}
-	title := f.Title
-	if title != b.question {
-		ofSlide := succeededSeries(b.slide)
-		f.Finding = func(part chart.Figure, _ string) string {
-			if b.showsClaim(part) && slices.ContainsFunc(part.Series, func(s chart.Series) bool { return ofSlide.include(s.Words) }) {
-				return title
-			}
-			return b.question
-		}
-	}
-	stateTargets(f, b.l, true)
-	f.Title = slide.Title(f.Title, b.question)
 }
 
 // warn adds the caveats about the drawn series.

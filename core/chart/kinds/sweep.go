@@ -2,11 +2,8 @@ package kinds
 
 import (
 	"errors"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -72,28 +69,6 @@ func sweep(b *briefing, f *chart.Figure) error {
 	b.explain(f, figures, b.l.Answering())
 	b.noteSharedCores(f)
 	return err
-}
-
-// onScale replaces the names of presets with their numbers, unless two values would coincide.
-func onScale(l *comparison.Workload, key string, values []string) []string {
-	numbers := slices.Clone(values)
-	for i, value := range values {
-		if x, ok := l.OnScale(key, value); ok {
-			numbers[i] = strconv.FormatFloat(x, 'f', -1, 64)
-		}
-		if i > 0 && numbers[i] == numbers[i-1] {
-			return values
-		}
-	}
-	return numbers
-}
-
-// unitOf returns the unit of a key that is a parameter.
-func unitOf(l *comparison.Workload, key string) (unit workload.Unit) {
-	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
-		unit = l.Params[name].Unit
-	}
-	return unit
 }
 
 // sweptMetrics returns the primary metrics, the latencies last. If the only one is throughput per thread, it returns
@@ -237,66 +212,4 @@ func nameAll(keys []string) string {
 		names[i] = nameOf(key)
 	}
 	return strings.Join(names, ", ")
-}
-
-// spansMagnitudes reports whether the medians span more than two orders of magnitude, so that a linear
-// scale would flatten the small ones.
-func spansMagnitudes(estimates chart.Estimates) bool {
-	low, high := math.Inf(1), 0.0
-	for _, e := range slices.Concat(estimates...) {
-		if e.N > 0 && !math.IsInf(e.Value, 1) {
-			low, high = min(low, e.Value), max(high, e.Value)
-		}
-	}
-	return low > 0 && high/low > 100
-}
-
-// axisOf returns a numeric axis for values that are all numbers or all durations, and otherwise
-// nil.
-func axisOf(values []string, unit workload.Unit) *chart.Axis {
-	number := func(text string) (float64, error) { return strconv.ParseFloat(text, 64) }
-	duration := func(text string) (float64, error) { d, err := time.ParseDuration(text); return float64(d), err }
-	axis := chart.Axis{Unit: chart.Count, Places: parsed(values, number)}
-	if unit == workload.UnitBytes {
-		axis.Unit = chart.Bytes
-	}
-	if axis.Places == nil {
-		axis.Unit, axis.Places = chart.Time, parsed(values, duration)
-	}
-	if axis.Places == nil {
-		return nil
-	}
-	axis.Log = prefersLogAxis(axis.Places)
-	return &axis
-}
-
-// prefersLogAxis reports whether ascending positions would be much more crowded on a linear axis
-// than on a logarithmic one. Crowding is measured as the smallest gap relative to the
-// whole range.
-func prefersLogAxis(places []float64) bool {
-	const much = 1.4
-	if len(places) < 2 || places[0] <= 0 {
-		return false
-	}
-	least := func(of func(float64) float64) float64 {
-		whole, distance := of(places[len(places)-1])-of(places[0]), math.Inf(1)
-		for i := range len(places) - 1 {
-			distance = min(distance, of(places[i+1])-of(places[i]))
-		}
-		return distance / whole
-	}
-	return least(math.Log) > much*least(func(x float64) float64 { return x })
-}
-
-// parsed parses all values, or returns nil if any is invalid or not finite.
-func parsed(values []string, parse func(string) (float64, error)) []float64 {
-	places := make([]float64, len(values))
-	for i, value := range values {
-		x, err := parse(value)
-		if err != nil || math.IsInf(x, 0) || math.IsNaN(x) {
-			return nil
-		}
-		places[i] = x
-	}
-	return places
 }

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"math"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
@@ -9,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // valuesIn returns a panel's values by series and x position.
@@ -59,10 +61,43 @@ func (e *extremes) add(value float64) {
 
 func formatNanoseconds(x float64) string { return format.Duration(time.Duration(x)) }
 
-// quantityOf names a metric in a title.
-func quantityOf(l *comparison.Workload, of workload.Figure) string {
-	if of == workload.FigurePerThread {
-		return "throughput per thread"
+// definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
+// server metrics.
+func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
+	of := metric.Of(f)
+	if of.Server == nil {
+		return of
 	}
-	return definitionOf(l, of).Phrasing().ChartNoun
+	for _, m := range l.Metrics() {
+		if m.Name == of.Name {
+			of.Label, of.Help, of.Unit, of.Better = m.Label(), m.Help, metric.Unit(m.Unit), m.Better
+		}
+	}
+	return of
+}
+
+func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
+
+// partsOf lists the phases, operations or faults that a primary metric applies to. Watch
+// deliveries have no per-thread throughput.
+func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
+	parts := l.ResultsOf(of)
+	if groupOf(of) == metric.PerThread {
+		executed := map[comparison.Part]bool{}
+		for _, p := range l.Executed() {
+			executed[p] = true
+		}
+		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })
+	}
+	return parts
+}
+
+// answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
+// such as a percentile with too few samples or a search that found no rate.
+func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
+	e := s.Answer(f, of)
+	if groupOf(f) == metric.Search && e.Value == 0 {
+		return stats.Estimate{}
+	}
+	return e
 }

@@ -1,0 +1,54 @@
+package kinds
+
+import (
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+)
+
+// legendOf explains the metrics that the usual subtitles do not cover, or returns "".
+func legendOf(figures []workload.Figure) string {
+	var legends []string
+	for _, f := range figures {
+		if legend := metric.Of(f).Legend(); legend != "" {
+			legends = append(legends, legend)
+		}
+	}
+	return strings.Join(legends, "; ")
+}
+
+// label returns a metric's axis label. For a rate search, the label includes the latency
+// target. In an open loop, throughput is labelled "achieved".
+func label(l *comparison.Workload, of workload.Figure) string {
+	switch {
+	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
+		return "ops/s achieved in total"
+	case groupOf(of) == metric.Search && l.Bound != "":
+		return "highest requests/s with " + l.Bound
+	case groupOf(of) == metric.Search:
+		return "highest sustainable requests/s"
+	}
+	return definitionOf(l, of).Label
+}
+
+// topicOf lists the metrics' groups, as in "throughput and latency".
+func topicOf(figures []workload.Figure) string {
+	var all []string
+	for _, figure := range figures {
+		if groupOf(figure) != metric.Arrivals || len(figures) == 1 {
+			all = appendOnce(all, string(groupOf(figure)))
+		}
+	}
+	return finding.List(all)
+}
+
+// quantityOf names a metric in a title.
+func quantityOf(l *comparison.Workload, of workload.Figure) string {
+	if of == workload.FigurePerThread {
+		return "throughput per thread"
+	}
+	return definitionOf(l, of).Phrasing().ChartNoun
+}
