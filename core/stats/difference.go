@@ -238,3 +238,14 @@ func (d Difference) detectable(m model) float64 {
 	}
 	return math.Expm1(d.noise * m.shift)
 }
+
+// Test names the statistical test behind the difference.
+func (d Difference) Test() string {
+	switch {
+	case d.student:
+		return "paired t"
+	case d.Paired:
+		return "signed rank"
+	}
+	return "rank sum"
+}

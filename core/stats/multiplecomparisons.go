@@ -53,3 +53,23 @@ func ascending(p []float64) []int {
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(p[a], p[b]) })
 	return order
 }
+
+// FamilyLevel returns the significance level for a family of tests. A test's p-value is at
+// or below this level exactly when [Adjust] finds the test significant. Intervals with a
+// confidence of one minus this level therefore exclude zero for the same tests (Benjamini
+// and Yekutieli 2005). NaN values are ignored.
+func FamilyLevel(p []float64) float64 {
+	tests, significant := 0, 0
+	for _, adjusted := range Adjust(p) {
+		if !math.IsNaN(adjusted) {
+			tests++
+		}
+		if adjusted <= alpha {
+			significant++
+		}
+	}
+	if significant == tests {
+		return alpha
+	}
+	return alpha * float64(max(significant, 1)) / float64(tests)
+}

@@ -36,17 +36,6 @@ func (d Difference) Decide(margin float64) Decision {
 	return Undecided
 }
 
-// Test names the statistical test behind the difference.
-func (d Difference) Test() string {
-	switch {
-	case d.student:
-		return "paired t"
-	case d.Paired:
-		return "signed rank"
-	}
-	return "rank sum"
-}
-
 // MostRepeats limits the estimate of RepeatsToDecide.
 const MostRepeats = 1000
 
@@ -80,24 +69,4 @@ func (d Difference) RepeatsToDecide(margin float64) int {
 		n := have + 1 + more
 		return studentP(room/deviation*math.Sqrt(float64(n)), freedom(n)) <= d.level
 	})
-}
-
-// FamilyLevel returns the significance level for a family of tests. A test's p-value is at
-// or below this level exactly when [Adjust] finds the test significant. Intervals with a
-// confidence of one minus this level therefore exclude zero for the same tests (Benjamini
-// and Yekutieli 2005). NaN values are ignored.
-func FamilyLevel(p []float64) float64 {
-	tests, significant := 0, 0
-	for _, adjusted := range Adjust(p) {
-		if !math.IsNaN(adjusted) {
-			tests++
-		}
-		if adjusted <= alpha {
-			significant++
-		}
-	}
-	if significant == tests {
-		return alpha
-	}
-	return alpha * float64(max(significant, 1)) / float64(tests)
 }
