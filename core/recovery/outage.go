@@ -181,3 +181,15 @@ func (c *timeline) longest(in *window, from int) (longest gap) {
 	}
 	return longest
 }
+
+// silent records that the thread had no acknowledged write until the given time.
+func (t *thread) silent(until int64) { t.outages[t.in] = max(t.outages[t.in], until-t.since) }
+
+// gap is a time without an acknowledged write.
+type gap struct {
+	from, to int64
+	idle     int64 // the part in which no load was sent
+	unended  bool  // the load ended first
+}
+
+func (g gap) length() int64 { return g.to - g.from - g.idle }
