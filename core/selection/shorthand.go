@@ -228,32 +228,7 @@ func (x *expander) note(text string) {
 	}
 }
 
-var (
-	agePattern     = regexp.MustCompile(`^[\d.]+[a-zA-Z]+$`)
-	timePattern    = regexp.MustCompile(`^(today|yesterday|\d{4}-\d\d(-\d\d)?|\d+[hdw])($|\.\.)`)
-	numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
-)
-
-// resolveTime returns the date or timestamp that a relative time stands for. It returns other
-// words unchanged. An age is an instant, so it is valid only as a bound.
-func (x *expander) resolveTime(key, word string, bound bool) (string, error) {
-	switch {
-	case word == "today":
-		return x.Now.Format(time.DateOnly), nil
-	case word == "yesterday":
-		return x.Now.AddDate(0, 0, -1).Format(time.DateOnly), nil
-	case !agePattern.MatchString(word):
-		return word, nil
-	}
-	age, err := ParseAge(word)
-	if err != nil {
-		return "", shorthandErrorf("%s:%s: %v", key, word, err)
-	}
-	if !bound {
-		return "", shorthandErrorf("%s:%s: write since:%[2]s for newer runs, or until:%[2]s for older runs", key, word)
-	}
-	return x.Now.Add(-age).Format(time.RFC3339), nil
-}
+var numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
 
 // expandWords returns the key and the term for values that were written without a key.
 func (x *expander) expandWords(values []value, written string) (key, term string, err error) {

@@ -1,51 +1,14 @@
 package selection
 
 import (
-	"cmp"
 	"fmt"
-	"math"
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/values/calendar"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
-
-// numbers are the keys whose values are whole numbers.
-var numbers = []string{"nodes", "threads", "workload-version", "run", "experiment", "lost"}
-
-// ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys.
-func ValuesOfKey(key string) []string {
-	if d := dimension.Find(key); d != nil {
-		return slices.Clone(d.Choices)
-	}
-	switch key {
-	case "state":
-		return []string{"running", "complete", "failed", "interrupted"}
-	case "durability":
-		return []string{"fsync", "interval", "memory", "not-known"}
-	case "held-by":
-		return []string{"all", "majority", "primary", "one", "not-known"}
-	case "promised":
-		return []string{"linearizable", "sequential", "stale", "not-known"}
-	case Paired, "invalid":
-		return []string{"true", "false"}
-	case Origin:
-		return []string{Measured, "external", "published"}
-	case "op":
-		var names []string
-		for _, op := range sample.Ops() {
-			names = append(names, op.String())
-		}
-		return names
-	}
-	return nil
-}
 
 // value is one value of a term.
 type value struct {
@@ -131,69 +94,4 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		return s, false, nil // a literal that contains "..", such as a path
 	}
 	return s, true, s.ordered(key, v.text)
-}
-
-// span is an inclusive range. One end may be unbounded.
-type span struct{ from, to quantity }
-
-// quantity is a number, duration or timestamp.
-type quantity struct {
-	unit unit
-	size float64
-	// wallClock marks a reading of the local clock, whose size is counted as if that clock showed UTC. It
-	// is no instant, because daylight saving time skips some readings, even midnight, and repeats others.
-	wallClock bool
-}
-
-// sizeLike returns the size of q in a form that can be compared with that of another quantity.
-func (q quantity) sizeLike(other quantity) float64 {
-	if q.wallClock || !other.wallClock {
-		return q.size
-	}
-	at := time.UnixMilli(int64(math.Round(1000 * q.size)))
-	_, offset := calendar.Local(at).Zone()
-	return momentOf(at.Add(time.Duration(offset) * time.Second)).size
-}
-
-type unit int
-
-const (
-	none unit = iota // not a quantity
-	number
-	duration
-	moment // seconds since 1970
-)
-
-func (q quantity) known() bool { return q.unit != none }
-
-// quantityOf parses a number, a duration or an RFC 3339 timestamp.
-func quantityOf(text string) quantity {
-	if n, err := strconv.ParseFloat(text, 64); err == nil {
-		return quantity{unit: number, size: n}
-	}
-	if d, err := time.ParseDuration(text); err == nil {
-		return quantity{unit: duration, size: d.Seconds()}
-	}
-	if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
-		return momentOf(at)
-	}
-	return quantity{}
-}
-
-func momentOf(at time.Time) quantity {
-	return quantity{unit: moment, size: float64(at.UnixMilli()) / 1000}
-}
-
-func (s span) holds(value string) bool { return s.contains(quantityOf(value)) }
-
-func (s span) contains(q quantity) bool {
-	unit := cmp.Or(s.from.unit, s.to.unit)
-	return q.unit == unit && (!s.from.known() || q.sizeLike(s.from) >= s.from.size) && (!s.to.known() || q.sizeLike(s.to) <= s.to.size)
-}
-
-func (s span) ordered(key, text string) error {
-	if s.from.known() && s.to.known() && s.from.sizeLike(s.to) > s.to.sizeLike(s.from) {
-		return fmt.Errorf("range %s:%s ends before it begins: write the lower bound first", key, text)
-	}
-	return nil
 }

@@ -1,5 +1,3 @@
-// Package selection filters, groups and names archived runs, their operations, and planned
-// runs. It is pure and sees each item only as keys and values.
 package selection
 
 import (
@@ -7,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
@@ -213,4 +212,35 @@ func Short(key string) string {
 		return name
 	}
 	return key
+}
+
+// numbers are the keys whose values are whole numbers.
+var numbers = []string{"nodes", "threads", "workload-version", "run", "experiment", "lost"}
+
+// ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys.
+func ValuesOfKey(key string) []string {
+	if d := dimension.Find(key); d != nil {
+		return slices.Clone(d.Choices)
+	}
+	switch key {
+	case "state":
+		return []string{"running", "complete", "failed", "interrupted"}
+	case "durability":
+		return []string{"fsync", "interval", "memory", "not-known"}
+	case "held-by":
+		return []string{"all", "majority", "primary", "one", "not-known"}
+	case "promised":
+		return []string{"linearizable", "sequential", "stale", "not-known"}
+	case Paired, "invalid":
+		return []string{"true", "false"}
+	case Origin:
+		return []string{Measured, "external", "published"}
+	case "op":
+		var names []string
+		for _, op := range sample.Ops() {
+			names = append(names, op.String())
+		}
+		return names
+	}
+	return nil
 }
