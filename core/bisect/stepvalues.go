@@ -11,9 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-// failuresToSkip is the number of failed runs after which a revision without any result is given up.
-const failuresToSkip = 2
-
 // measurement holds the runs of one step.
 type measurement struct {
 	experiment int64

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -235,41 +234,6 @@ func (p pooledSteps) Compared(ctx context.Context, ids ...int64) ([]record.Run, 
 	return runs, err
 }
 
-// failureWatcher stops a step once a revision has only failed, because each further attempt may
-// wait for a timeout.
-type failureWatcher struct {
-	experiment.Observer
-	stop func()
-
-	mu       sync.Mutex
-	failed   map[string]int // by setup
-	complete map[string]bool
-}
-
-func (w *failureWatcher) RoundStarted(runs []experiment.Run) {
-	if o, ok := w.Observer.(experiment.RoundObserver); ok {
-		o.RoundStarted(runs)
-		return
-	}
-	for _, run := range runs {
-		w.RunStarted(run)
-	}
-}
-
-func (w *failureWatcher) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
-	w.Observer.RunEnded(run, id, state, took, failure)
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	switch state {
-	case record.Complete:
-		w.complete[run.Setup] = true
-	case record.Failed:
-		if w.failed[run.Setup]++; w.failed[run.Setup] >= failuresToSkip && !w.complete[run.Setup] {
-			w.stop()
-		}
-	}
-}
-
 // silent is the observer of a runner that has none.
 type silent struct{}
 
@@ -281,3 +245,21 @@ func (silent) Doing(string)                                                     
 func (silent) Left(string)                                                        {}
 func (silent) PhaseStarted(load.Phase)                                            {}
 func (silent) Progress(load.Phase, time.Duration, int64, int64)                   {}
+
+// withSetups returns a spec that has a copy of its only setup for each side.
+func withSetups(spec experiment.Spec, sides []side, rounds int) experiment.Spec {
+	template, store := spec.Setups[0], spec.Stores[0]
+	spec.Setups, spec.Repeat = nil, rounds
+	for _, s := range sides {
+		setup, options := template, map[string][]string{}
+		maps.Copy(options, template.Options[store])
+		if s.binary.Path != "" {
+			options[binaryOption] = []string{s.binary.Path}
+		}
+		setup.Name, setup.Options = s.name, map[string]map[string][]string{}
+		maps.Copy(setup.Options, template.Options)
+		setup.Options[store] = options
+		spec.Setups = append(spec.Setups, setup)
+	}
+	return spec
+}
