@@ -107,7 +107,7 @@ var flagsLeft = []string{
 	// These use other programs' flags.
 	"core/host/kube",
 	"core/disk/server.go",
-	"core/exchange/identify.go",
+	"core/exchange/importwrongfiles.go",
 	"core/network/privileges_linux.go",
 	"internal/commands/revision",
 	"internal/plugin/adapter/shipped.go",

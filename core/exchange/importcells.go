@@ -186,31 +186,3 @@ func (r *cellReader) pairs(column string) map[string]string {
 	}
 	return pairs
 }
-
-const lookAlikes = "look-alike names"
-
-// checkLookAlike warns if a name closely resembles another name in this import or in the
-// archive.
-func (c *collector) checkLookAlike(kind, name string) {
-	other, found := c.namesOf(kind).Add(name)
-	if !found {
-		return
-	}
-	shown, where := input.Quote(other), ""
-	if norm.NFC.String(other) == name {
-		shown += " (with decomposed accents)"
-	}
-	if c.archived[[2]string{kind, other}] {
-		where = " in the archive"
-	}
-	c.warn(lookAlikes, "%s:%d: %s %s looks like %s%s, but the names differ and are treated as separate", c.file, c.line, kind, input.Quote(name), shown, where)
-}
-
-// warnOnce adds a warning about the current line, unless the file already has a warning of
-// that kind.
-func (c *collector) warnOnce(kind, format string, args ...any) {
-	if !c.once[kind] {
-		c.once[kind] = true
-		c.warn(kind, "%s:%d: %s", c.file, c.line, fmt.Sprintf(format, args...))
-	}
-}

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
@@ -52,4 +53,22 @@ func (r *importedRun) markInvalid() {
 func restoreWarning(r *record.Run, w record.Warning) {
 	r.Warnings = slices.DeleteFunc(slices.Clone(r.Warnings), func(text string) bool { return text == w.Text })
 	warning.Add(r, w)
+}
+
+// maxWarnings is how many warnings of one kind an import reports.
+const maxWarnings = 10
+
+func (im *Importer) warn(kind, format string, args ...any) {
+	if im.warned[kind]++; im.warned[kind] <= maxWarnings {
+		im.warnings = append(im.warnings, fmt.Sprintf(format, args...))
+	}
+}
+
+// warnOnce adds a warning about the current line, unless the file already has a warning of
+// that kind.
+func (c *collector) warnOnce(kind, format string, args ...any) {
+	if !c.once[kind] {
+		c.once[kind] = true
+		c.warn(kind, "%s:%d: %s", c.file, c.line, fmt.Sprintf(format, args...))
+	}
 }

@@ -9,7 +9,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -62,42 +61,6 @@ func (t *csvTable) survey() error {
 
 func (t *csvTable) haveSameCells(i, j int) bool {
 	return !slices.ContainsFunc(t.rows, func(row []string) bool { return row[i] != row[j] })
-}
-
-// findDecimalMark decides how to read numbers such as 1.234.
-func (t *csvTable) findDecimalMark() error {
-	for i, c := range t.columns[:t.width] {
-		if !c.isNumeric() {
-			continue
-		}
-		for _, row := range t.rows {
-			number, _ := heading.SplitCell(row[i])
-			t.decimal.Observe(number)
-		}
-	}
-	choice := t.options.settings[decimalMark]
-	if choice == "" {
-		return nil
-	}
-	given := input.Point
-	if choice == "comma" {
-		given = input.Comma
-	}
-	if t.decimal != 0 && t.decimal&given == 0 {
-		return inFile(t.file, fmt.Errorf("its numbers contradict a decimal %s", choice))
-	}
-	t.decimal = given
-	return nil
-}
-
-// askAboutDecimalMark is called for a cell that was not read as a number, which may be for lack of a decimal mark.
-func (t *csvTable) askAboutDecimalMark(column, cell string) {
-	if _, err := input.Point.Number(cell); t != nil && err == nil {
-		problem := fmt.Sprintf("%s %s in line %d is ambiguous: say whether the decimal mark is a point or a comma",
-			t.titleOf(column), input.Quote(cell), t.line)
-		t.missing.Add(problem, heading.Answer{Text: decimalMark + "=MARK"})
-		t.decimal = input.Point // for trying the other rows
-	}
 }
 
 // convert converts a number of the current row to its column's unit.
@@ -231,73 +194,4 @@ func (t *csvTable) orderDate(c *csvColumn, cell string) string {
 		return "" // the row is only tried
 	}
 	return cell
-}
-
-// findNumericParams gives each number one spelling, in the parameters whose cells are all numbers.
-func (t *csvTable) findNumericParams() {
-	for i := range t.width {
-		c := &t.columns[i]
-		if c.name != "params" || c.key == "" || c.keepsText || c.value != "" {
-			continue
-		}
-		cells, keepsMarks := map[string]bool{}, isName(c)
-		for _, row := range t.rows {
-			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) {
-				cells[row[i]] = true
-			}
-		}
-		c.spellings = t.spellNumbers(cells)
-		// A spelling that the archive has must stay, or its history would end.
-		maps.DeleteFunc(c.spellings, func(cell, spelled string) bool {
-			return cell == spelled || t.archived[[2]string{"param." + c.key, cell}]
-		})
-	}
-}
-
-// spellNumbers returns the plain spelling of each cell, or nil unless all are numbers in the file's convention.
-func (t *csvTable) spellNumbers(cells map[string]bool) map[string]string {
-	const exactDigits = 15 // a longer number, such as an identifier, would be rounded
-	decimal := t.decimal
-	for cell := range cells {
-		decimal.Observe(cell)
-	}
-	if decimal == input.Point|input.Comma || decimal == input.Comma && t.decimal == 0 && t.commaSeparated {
-		return nil
-	}
-	spellings := map[string]string{}
-	for cell := range cells {
-		x, err := decimal.Number(cell)
-		spellings[cell] = strconv.FormatFloat(x, 'f', -1, 64)
-		if err != nil || significantDigits(cell) > exactDigits || len(spellings[cell]) > 2*exactDigits || x == 0 && strings.ContainsAny(cell, "123456789") {
-			return nil
-		}
-	}
-	return spellings
-}
-
-func significantDigits(number string) int {
-	digits := strings.Map(func(r rune) rune {
-		if r < '0' || r > '9' {
-			return -1
-		}
-		return r
-	}, number)
-	return len(strings.Trim(digits, "0"))
-}
-
-func (t *csvTable) reportSpellings() {
-	for _, c := range t.columns {
-		var changes []string
-		for _, cell := range slices.Sorted(maps.Keys(c.spellings)) {
-			changes = append(changes, cell+" as "+c.spellings[cell])
-		}
-		if len(changes) > 0 {
-			flag := nextcommand.ColumnFlag(c.title, c.meaning()+":text")
-			if c.source == exactly {
-				flag = nextcommand.ColumnFlag(c.title, "text")
-			}
-			t.readings = append(t.readings, fmt.Sprintf("%s: in %s, read %s; to keep the spelling, add `%s`",
-				t.file, c.meaning(), strings.Join(changes, ", "), flag))
-		}
-	}
 }

@@ -28,9 +28,6 @@ type Loads func(ref string) (record.Workload, bool)
 // convertToCSV is the advice for a file that may be the output of another load tool.
 const convertToCSV = "write the results as CSV, with one result in each row and a header such as store,op,throughput; see docs/format/export.md"
 
-// maxWarnings is how many warnings of one kind an import reports.
-const maxWarnings = 10
-
 // Importer converts the benchfmt and CSV files of one import to runs. The import limits
 // apply to all its files together.
 type Importer struct {
@@ -200,12 +197,6 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 		}
 	}
 	return runs, im.warnings, nil
-}
-
-func (im *Importer) warn(kind, format string, args ...any) {
-	if im.warned[kind]++; im.warned[kind] <= maxWarnings {
-		im.warnings = append(im.warnings, fmt.Sprintf(format, args...))
-	}
 }
 
 func inFile(name string, err error) error {

@@ -1,0 +1,142 @@
+package exchange
+
+import (
+	"context"
+	"io"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/internal/values/errkind"
+)
+
+// Progress receives the number of runs finished, the total number of runs and the number
+// of rows written.
+type Progress func(done, of int, rows int64)
+
+// meter tracks the progress of an export.
+type meter struct {
+	tell   Progress // may be nil
+	done   int
+	of     int // total number of runs
+	passes int // times that each run is read
+	rows   int64
+}
+
+func newMeter(tell Progress, runs, passes int) *meter {
+	return &meter{tell: tell, of: runs, passes: passes}
+}
+
+// run counts a finished run.
+func (m *meter) run() {
+	m.done++
+	m.say()
+}
+
+func (m *meter) row() {
+	if m.rows++; m.rows%(1<<16) == 0 {
+		m.say()
+	}
+}
+
+func (m *meter) say() {
+	if m.tell != nil {
+		m.tell(m.done/m.passes, m.of, m.rows)
+	}
+}
+
+// Write exports the runs with the given ids and returns the number of rows, lines or
+// intervals written. CSV and JSON Lines summaries include warm-up phases only if `warmups`
+// is set, because users tend to average all rows. For benchfmt and perfdash, which need a
+// comparison, use WriteBenchfmt and WritePerfdash.
+func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, warmups bool, to io.Writer, progress Progress) (int64, error) {
+	if err := format.Check(of); err != nil {
+		return 0, err
+	}
+	ids, err := omitReplaced(ctx, from, ids)
+	if err != nil {
+		return 0, err
+	}
+	runs, err := newSource(ctx, from, ids)
+	if err != nil {
+		return 0, err
+	}
+	if format == OpenMetrics {
+		m := newMeter(progress, len(ids), familiesOf(of))
+		err := writeOpenMetrics(ctx, runs, ids, of, to, m)
+		return m.rows, err
+	}
+	m := newMeter(progress, len(ids), 1)
+	if format == HDRLog {
+		err := writeHDRLog(ctx, runs, ids, of, to, m)
+		return m.rows, err
+	}
+	rows, err := newWriter(format, to, columnsOf(of))
+	if err != nil {
+		return 0, err
+	}
+	if err := writeRows(ctx, runs, ids, of, warmups || !format.LeavesWarmups(of), rows, m); err != nil {
+		return m.rows, err
+	}
+	return m.rows, rows.close()
+}
+
+// writer writes rows with a fixed set of columns.
+type writer interface {
+	row(values []value) error // must not retain the slice
+	close() error
+}
+
+func newWriter(format Format, to io.Writer, columns []described) (writer, error) {
+	switch format {
+	case CSV:
+		return newCSVWriter(to, columns)
+	case JSONLines:
+		return newJSONWriter(to, columns), nil
+	case Parquet:
+		return newParquetWriter(to, columns), nil
+	}
+	return nil, errkind.Errorf(ErrFormat, "format %s is not tabular", format)
+}
+
+// writeRows writes the requested rows of each run. It skips warm-up summaries unless
+// warmups is set.
+func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups bool, to writer, m *meter) error {
+	if of.fromServers() {
+		return writeServerRows(ctx, from, ids, of, to, m)
+	}
+	var values []value
+	return eachRun(ctx, from, ids, m, func(r *run) error {
+		beside := r.values(nil, of)
+		put := func(phase, group string, more func([]value) []value, last ...value) error {
+			m.row()
+			values = append(more(append(values[:0], beside...)), groupValue(group))
+			values = append(r.appendVariant(values, phase), last...)
+			return to.row(values)
+		}
+		switch of {
+		case Summaries:
+			for i := range r.summaries {
+				s := summary{&r.summaries[i], r.Origin != nil}
+				if s.Warmup && !warmups {
+					continue
+				}
+				invalid := truth(r.isInvalid(&r.summaries[i]))
+				if err := put(s.Phase, s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }, invalid); err != nil {
+					return err
+				}
+			}
+			return nil
+		case Seconds:
+			seconds, err := from.ThreadSeconds(ctx, r.ID)
+			for i := range seconds {
+				s := &seconds[i]
+				if err := put(s.Phase, r.groupOf(s.Phase, s.Thread), func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
+					return err
+				}
+			}
+			return err
+		}
+		return eachSample(ctx, from, r, func(s *executed) error {
+			return put(s.phase.Name, s.group, func(v []value) []value { return sampleColumns.append(v, s) })
+		})
+	})
+}
