@@ -25,7 +25,8 @@ func (b *Bisection) planRound() (err error) {
 	}
 	spec = withSetups(spec, []side{{name: "good"}, {name: "bad"}}, 1)
 	spec.Paired = spec.Paired || b.request.PairIfPossible
-	if b.round, err = experiment.NewPlan(spec); err != nil && b.request.PairIfPossible {
+	b.round, err = experiment.NewPlan(spec)
+	if err != nil && b.request.PairIfPossible {
 		spec.Paired = false
 		b.round, err = experiment.NewPlan(spec)
 	}
@@ -89,7 +90,8 @@ func checkSpec(spec experiment.Spec) error {
 
 // checkPlugin checks what a plugin can answer without a server binary, and returns the plugin's hash.
 func (b *Bisection) checkPlugin(ctx context.Context) (sum string, err error) {
-	getenv, run := b.runner.Getenv, b.round.Runs[0]
+	getenv := b.runner.Getenv
+	run := b.round.Runs[0]
 	if getenv == nil {
 		getenv = os.Getenv
 	}

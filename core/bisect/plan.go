@@ -47,7 +47,8 @@ func (b *Bisection) Plan() Plan {
 
 // String describes the plan in two lines.
 func (p Plan) String() string {
-	last, design := len(p.Revisions)-1, "interleaved"
+	last := len(p.Revisions) - 1
+	design := "interleaved"
 	if p.Paired {
 		design = "paired"
 	}

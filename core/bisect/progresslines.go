@@ -22,7 +22,8 @@ func (s *search) status(text string) {
 
 // report prints the outcome of a step.
 func (s *search) report(t *track, done culprit.Step, m *measurement) {
-	r, name := t.Result(), s.revisions[done.Revision].Short
+	r := t.Result()
+	name := s.revisions[done.Revision].Short
 	switch done.Kind {
 	case culprit.Ends:
 		state := "not yet known"

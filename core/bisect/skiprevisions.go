@@ -27,7 +27,8 @@ func (s *search) build(ctx context.Context, i int) error {
 	if err != nil {
 		return err
 	}
-	if s.binaries[i] = binary; !binary.Cached {
+	s.binaries[i] = binary
+	if !binary.Cached {
 		s.progress("%s: built in %s", s.revisions[i].Short, format.Duration(binary.Took))
 	}
 	return nil
@@ -115,7 +116,8 @@ func (s *search) perform(ctx context.Context, t *track, next culprit.Step) error
 		s.giveUp(t, v.sides[i].cause)
 		return nil
 	case next.Kind == culprit.Ends, !s.isEnd(sides[i]) && v.sides[i].runs >= failuresToSkip:
-		failing, v.rounds = i, nil
+		failing = i
+		v.rounds = nil
 	}
 	switch {
 	case len(v.rounds) > 0:
@@ -212,7 +214,8 @@ func (w *failureWatcher) RunEnded(run experiment.Run, id int64, state record.Sta
 	case record.Complete:
 		w.complete[run.Setup] = true
 	case record.Failed:
-		if w.failed[run.Setup]++; w.failed[run.Setup] >= failuresToSkip && !w.complete[run.Setup] {
+		w.failed[run.Setup]++
+		if w.failed[run.Setup] >= failuresToSkip && !w.complete[run.Setup] {
 			w.stop()
 		}
 	}

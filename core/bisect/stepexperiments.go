@@ -248,15 +248,19 @@ func (silent) Progress(load.Phase, time.Duration, int64, int64)                 
 
 // withSetups returns a spec that has a copy of its only setup for each side.
 func withSetups(spec experiment.Spec, sides []side, rounds int) experiment.Spec {
-	template, store := spec.Setups[0], spec.Stores[0]
-	spec.Setups, spec.Repeat = nil, rounds
+	template := spec.Setups[0]
+	store := spec.Stores[0]
+	spec.Setups = nil
+	spec.Repeat = rounds
 	for _, s := range sides {
-		setup, options := template, map[string][]string{}
+		setup := template
+		options := map[string][]string{}
 		maps.Copy(options, template.Options[store])
 		if s.binary.Path != "" {
 			options[binaryOption] = []string{s.binary.Path}
 		}
-		setup.Name, setup.Options = s.name, map[string]map[string][]string{}
+		setup.Name = s.name
+		setup.Options = map[string]map[string][]string{}
 		maps.Copy(setup.Options, template.Options)
 		setup.Options[store] = options
 		spec.Setups = append(spec.Setups, setup)

@@ -55,7 +55,8 @@ func (t *csvTable) findNumericParams() {
 		if c.name != "params" || c.key == "" || c.keepsText || c.value != "" {
 			continue
 		}
-		cells, keepsMarks := map[string]bool{}, isName(c)
+		cells := map[string]bool{}
+		keepsMarks := isName(c)
 		for _, row := range t.rows {
 			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) {
 				cells[row[i]] = true

@@ -24,12 +24,15 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 		ref := fmt.Sprintf("%s@%d", r.Workload, version)
 		load, known := c.workloads[ref]
 		if !known {
-			if load, known = c.loads(ref); !known {
+			load, known = c.loads(ref)
+			if !known {
 				continue
 			}
 			c.workloads[ref] = load
 		}
-		r.Load, r.WorkloadVersion, r.WorkloadSHA256 = load, load.Version, load.SHA256
+		r.Load = load
+		r.WorkloadVersion = load.Version
+		r.WorkloadSHA256 = load.SHA256
 		content, err := json.Marshal(&r)
 		if err != nil {
 			return nil, err

@@ -39,7 +39,8 @@ func (c *collector) checkLookAlike(kind, name string) {
 	if !found {
 		return
 	}
-	shown, where := input.Quote(other), ""
+	shown := input.Quote(other)
+	where := ""
 	if norm.NFC.String(other) == name {
 		shown += " (with decomposed accents)"
 	}

@@ -31,11 +31,13 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		digest := sha256.Sum256(content)
 		seen[digest]++
 		if !r.keepsUID {
-			if r.Aliases, err = c.earlierUIDs(*r, seen[digest]); err != nil {
+			r.Aliases, err = c.earlierUIDs(*r, seen[digest])
+			if err != nil {
 				return nil, err
 			}
 			r.Aliases = append(r.Aliases, c.releasedUIDs(r)...)
-			r.Copied, r.UID = r.UID, uidOf(content, seen[digest])
+			r.Copied = r.UID
+			r.UID = uidOf(content, seen[digest])
 		}
 		c.completeParts(r)
 		addImportWarnings(&r.Run, origin, r.threadsUnknown)
@@ -65,7 +67,9 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 // run reads the columns that describe the run.
 func (in *cellReader) run() (*importedRun, error) {
 	r := &importedRun{}
-	r.Store, r.StoreVersion, r.UID = in.name("store"), in.name("store_version"), in.name("uid")
+	r.Store = in.name("store")
+	r.StoreVersion = in.name("store_version")
+	r.UID = in.name("uid")
 	if r.Store == "" && in.err == nil {
 		return nil, errors.New("the store is missing")
 	}
@@ -73,16 +77,21 @@ func (in *cellReader) run() (*importedRun, error) {
 		CPU: in.name("cpu"), Kernel: in.name("kernel"), Filesystem: in.name("filesystem"),
 		Cores: int(in.integer("cores")), MemoryBytes: in.integer("memory_bytes"),
 	}
-	r.Nodes, r.Threads = int(in.limited("nodes", limits.Nodes)), int(in.limited("threads", limits.Threads))
-	r.LostNodes, r.Fsync = int(in.limited("lost_nodes", limits.Nodes)), time.Duration(in.integer("fsync_ns"))
-	r.Params, r.Labels, r.StartedAt = in.pairs("params"), in.pairs("labels"), in.date("started_at")
+	r.Nodes = int(in.limited("nodes", limits.Nodes))
+	r.Threads = int(in.limited("threads", limits.Threads))
+	r.LostNodes = int(in.limited("lost_nodes", limits.Nodes))
+	r.Fsync = time.Duration(in.integer("fsync_ns"))
+	r.Params = in.pairs("params")
+	r.Labels = in.pairs("labels")
+	r.StartedAt = in.date("started_at")
 	in.fail("labels", limits.Labels.Check(int64(len(r.Labels))))
 	for _, notice := range secret.LabelNotices(r.Labels) {
 		in.warnOnce(notice, "%s", notice)
 	}
 	if r.StartedAt.IsZero() {
 		lenient := cellReader{collector: in.collector, row: in.row}
-		if r.date = lenient.date(dateLabel); lenient.err != nil {
+		r.date = lenient.date(dateLabel)
+		if lenient.err != nil {
 			in.warnOnce("unreadable dates", "%v; the run gets the time of the import instead", lenient.err)
 		}
 	}
@@ -152,6 +161,10 @@ func (in *cellReader) workload(r *importedRun) {
 	if load.Version == 0 && version != "0" {
 		r.unknownVersion = version
 	}
-	in.workloads[ref], r.Load, r.unversioned = load, load, ref == name
-	r.Workload, r.WorkloadVersion, r.WorkloadSHA256 = load.Name, load.Version, load.SHA256
+	in.workloads[ref] = load
+	r.Load = load
+	r.unversioned = ref == name
+	r.Workload = load.Name
+	r.WorkloadVersion = load.Version
+	r.WorkloadSHA256 = load.SHA256
 }

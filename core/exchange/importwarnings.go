@@ -59,7 +59,8 @@ func restoreWarning(r *record.Run, w record.Warning) {
 const maxWarnings = 10
 
 func (im *Importer) warn(kind, format string, args ...any) {
-	if im.warned[kind]++; im.warned[kind] <= maxWarnings {
+	im.warned[kind]++
+	if im.warned[kind] <= maxWarnings {
 		im.warnings = append(im.warnings, fmt.Sprintf(format, args...))
 	}
 }

@@ -100,9 +100,11 @@ func (s *window) fail(of sample.Status, write bool) {
 // lost returns the shortfall in successful operations, relative to the baseline rate,
 // until recovery or the end of the load.
 func (s *window) lost(loadEnd int64) float64 {
-	until, lasted := s.back, seconds(s.back)
+	until := s.back
+	lasted := seconds(s.back)
 	if s.back < 0 {
-		until, lasted = len(s.steps), time.Duration(min(s.to, loadEnd)-s.from).Seconds()
+		until = len(s.steps)
+		lasted = time.Duration(min(s.to, loadEnd) - s.from).Seconds()
 	}
 	return max(s.before.rate*lasted-float64(s.succeeded(0, until)), 0)
 }

@@ -80,13 +80,15 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 		if watches[s.Op] {
 			continue
 		}
-		end, write := s.End(), writes[s.Op]
+		end := s.End()
+		write := writes[s.Op]
 		if !c.open && !c.earlier {
 			t.skipPause(s, c.windows[0].from)
 		}
 		t.noteSent(s)
 		t.reach(end, c.windows, c.open)
-		t.last, t.written = end, t.written || write
+		t.last = end
+		t.written = t.written || write
 		in := c.windows[t.in]
 		if end-in.from >= mostSteps*step {
 			c.over = true
@@ -116,7 +118,8 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 			t.since = end
 		}
 	}
-	c.last, c.written = max(c.last, t.last), c.written || t.written
+	c.last = max(c.last, t.last)
+	c.written = c.written || t.written
 }
 
 // reach advances a thread to the window that contains the given time.
@@ -154,7 +157,8 @@ func (c *timeline) end() {
 	for _, s := range c.windows[1:] {
 		s.before = before
 		s.outage = c.longest(s, 0)
-		if s.back = s.whenBack(before.rate); s.back >= 0 {
+		s.back = s.whenBack(before.rate)
+		if s.back >= 0 {
 			s.quiet = c.longest(s, s.back)
 			s.calm(s.back)
 			before = s

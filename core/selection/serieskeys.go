@@ -48,7 +48,8 @@ func Series[R Row](rows []R) []string {
 func Differs[R Row](rows []R, key string) bool {
 	type source struct{ store, origin string }
 	var omitted map[source]bool
-	first, seen := "", false
+	first := ""
+	seen := false
 	for _, row := range rows {
 		value := row.Value(key)
 		if value == "" && isImported(row) {
@@ -61,7 +62,8 @@ func Differs[R Row](rows []R, key string) bool {
 		if seen && value != first {
 			return true
 		}
-		first, seen = value, true
+		first = value
+		seen = true
 	}
 	return omitted != nil && first != "" && slices.ContainsFunc(rows, func(row R) bool {
 		return row.Value(key) != "" && omitted[source{row.Value("store"), row.Value(Origin)}]

@@ -49,7 +49,8 @@ func sizeOf(text string) float64 {
 	}
 	base := 1000.0
 	if prefix, binary := strings.CutSuffix(unit, "i"); binary {
-		unit, base = prefix, 1024
+		unit = prefix
+		base = 1024
 	}
 	power := strings.Index("kmgt", unit)
 	if len(unit) != 1 || power < 0 {

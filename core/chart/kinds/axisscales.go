@@ -72,7 +72,8 @@ func axisOf(values []string, unit workload.Unit) *chart.Axis {
 		axis.Unit = chart.Bytes
 	}
 	if axis.Places == nil {
-		axis.Unit, axis.Places = chart.Time, parsed(values, duration)
+		axis.Unit = chart.Time
+		axis.Places = parsed(values, duration)
 	}
 	if axis.Places == nil {
 		return nil
@@ -90,7 +91,8 @@ func prefersLogAxis(places []float64) bool {
 		return false
 	}
 	least := func(of func(float64) float64) float64 {
-		whole, distance := of(places[len(places)-1])-of(places[0]), math.Inf(1)
+		whole := of(places[len(places)-1]) - of(places[0])
+		distance := math.Inf(1)
 		for i := range len(places) - 1 {
 			distance = min(distance, of(places[i+1])-of(places[i]))
 		}

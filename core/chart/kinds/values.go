@@ -70,7 +70,10 @@ func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
 	}
 	for _, m := range l.Metrics() {
 		if m.Name == of.Name {
-			of.Label, of.Help, of.Unit, of.Better = m.Label(), m.Help, metric.Unit(m.Unit), m.Better
+			of.Label = m.Label()
+			of.Help = m.Help
+			of.Unit = metric.Unit(m.Unit)
+			of.Better = m.Better
 		}
 	}
 	return of
