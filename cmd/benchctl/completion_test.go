@@ -131,6 +131,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 		"report since":                              "since:",
 		"report N":                                  "NOT",
 		"plot throughput op:cr":                     "op:create op:create-ephemeral op:create-sequential",
+		"run --allow snapshot,o":                    "snapshot,overload",
 		"sql --format ":                             "table csv json markdown",
 		"plot throughput --preset ":                 "column slide",
 		"plot throughput --theme ":                  "page slide",

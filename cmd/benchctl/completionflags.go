@@ -67,7 +67,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"storage-limit":    nothing,
 		"free-space":       nothing,
 		"connection-limit": nothing,
-		"allow":            listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot")),
+		"allow":            listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot", "overload")),
 		"axis":             listed("axis", words("clients", "data", "keys", "kubernetes")),
 		"raise":            nothing,
 		workloadFlag:       orFiles(shippedWorkloads, files("yaml", "yml")),
