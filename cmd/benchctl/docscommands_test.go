@@ -122,6 +122,12 @@ func (s shell) must(t *testing.T, line string) string {
 	return stdout
 }
 
+// redisBenchmarkOutput was printed by `redis-benchmark -c 50 -t set,get --csv` of Redis 7.0.15.
+const redisBenchmarkOutput = `"test","rps","avg_latency_ms","min_latency_ms","p50_latency_ms","p95_latency_ms","p99_latency_ms","max_latency_ms"
+"SET","6493.51","3.871","0.304","3.239","13.511","13.831","22.655"
+"GET","8333.33","4.469","0.280","3.079","13.079","13.567","13.727"
+`
+
 // documentedShell returns a shell whose directory has everything that the docs refer to:
 // bin/, the example files, and an archive with runs of each store that the docs select.
 func documentedShell(t *testing.T) shell {
@@ -159,6 +165,8 @@ func documentedShell(t *testing.T) shell {
 		"locks.yaml":      experiment[1],
 		"mine.yaml":       string(mine),
 		"results.csv":     "store,op,throughput\netcd,set,100\n",
+		"tails.csv":       "store,op,throughput,tail\netcd,set,100,2.5\n",
+		"redis.csv":       redisBenchmarkOutput,
 		"experiment.yaml": gates[1][1],
 		"builds.yaml":     builds,
 	} {

@@ -51,7 +51,7 @@ Results that are already in the archive are skipped, and stay in the experiment
 that holds them. The output names that experiment.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import redis.csv --set store=redis --set threads=50
-  benchctl import results.csv --column tail=p99:ms --dry-run
+  benchctl import tails.csv --column tail=p99:ms --dry-run
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
