@@ -12,9 +12,9 @@ import (
 	"sync/atomic"
 	"time"
 
-	"github.com/benchctl/benchctl/core/archive/internal/quantiles"
 	"github.com/benchctl/benchctl/core/archive/internal/rowbatch"
 	"github.com/benchctl/benchctl/core/archive/internal/samplestable"
+	"github.com/benchctl/benchctl/core/archive/internal/sqlaggregates"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -75,7 +75,7 @@ func Open(ctx context.Context, path string) (*Archive, error) {
 
 // registerTables adds the virtual tables and the aggregates in C to every connection opened afterwards.
 func registerTables() error {
-	return errors.Join(samplestable.Register(), rowbatch.Register(), quantiles.Register())
+	return errors.Join(samplestable.Register(), rowbatch.Register(), sqlaggregates.Register())
 }
 
 func openWriter(ctx context.Context, path string) (*Archive, error) {

@@ -1,7 +1,7 @@
-// Package quantiles adds the SQL aggregates median, percentile and stddev to every connection that this process
+// Package sqlaggregates adds the SQL aggregates median, percentile and stddev to every connection that this process
 // opens after calling [Register]. They are written in C, because a call into Go for each row costs over ten times
 // as much as reading a sample. docs/format/archive.md defines them.
-package quantiles
+package sqlaggregates
 
 // #cgo CFLAGS: -std=gnu11 -O2
 // #cgo LDFLAGS: -lm
@@ -13,7 +13,7 @@ import (
 	"fmt"
 	"sync"
 
-	_ "github.com/mattn/go-sqlite3" // links the SQLite library that quantiles.c calls
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that aggregates.c calls
 )
 
 // Register adds the aggregates to every connection opened afterwards. Further calls do nothing.
