@@ -3,6 +3,7 @@ package main
 import (
 	"cmp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -25,7 +26,7 @@ var bisectRunFlags = append(dimension.Keys(),
 var bisectUsage = map[string]string{
 	"store":   "the store's `NAME`; its driver must have an option named binary, which selects the server's executable",
 	"nodes":   "the cluster `SIZE` (default 1)",
-	"threads": "the thread `COUNT` (default 10, or 64 for an open loop)",
+	"threads": "the thread `COUNT` (default 10, or " + strconv.Itoa(openLoopThreads) + " for an open loop)",
 	"param":   "set a workload parameter, as `KEY=VALUE` (repeatable)",
 	"option":  "set a driver option, as `STORE.KEY=VALUE` (repeatable)",
 	"warmup":  "short for --param warmup=`DURATION` (default " + bisectWarmup + " if the workload's warm-up is automatic)",

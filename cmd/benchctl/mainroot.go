@@ -12,9 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
-// defaultArchive is used when neither --archive nor $BENCHCTL_ARCHIVE names one.
-const defaultArchive = "benchctl.db"
-
 // app holds the state that all commands share.
 type app struct {
 	environment
@@ -27,14 +24,6 @@ type app struct {
 	kube           kube.Options // for Kubernetes hosts
 	specSources    map[*cobra.Command]specSource
 	ownFiles       *ownFiles // shared by the copies of the app
-}
-
-// defaultArchivePath returns the archive path that applies without --archive.
-func (a *app) defaultArchivePath() string {
-	if path := a.getenv("BENCHCTL_ARCHIVE"); path != "" {
-		return path
-	}
-	return defaultArchive
 }
 
 // printed returns the first error from writing to standard output.

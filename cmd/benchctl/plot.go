@@ -126,7 +126,7 @@ func (a *app) plot(cmd *cobra.Command, asked chart.Provenance, f *plotFlags) err
 	if err != nil {
 		return err
 	}
-	file := cmp.Or(f.output, asked.Kind+".png")
+	file := cmp.Or(f.output, defaultPlotFile(asked.Kind))
 	err = checkOutput("-o", f.output)
 	if err != nil {
 		return err

@@ -15,6 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
+// defaultPlotFile returns the file that `plot` writes without -o.
+func defaultPlotFile(kind string) string { return kind + ".png" }
+
 // writePictures renders a figure to a file, and returns the file's path. If the figure has several
 // parts, those after the first are also written to files of their own.
 func (a *app) writePictures(

@@ -2,76 +2,51 @@ package main
 
 import (
 	"cmp"
-	"fmt"
-	"io"
 	"os"
-	"path"
 	"path/filepath"
-	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
-	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/format"
 )
 
-// reportDirectory writes the files of a report, and then removes those of the previous one.
-type reportDirectory struct {
-	app      *app
-	dir      string
-	written  []string
-	omitted  []string // the slides that do not apply
-	unlisted error    // why some file could not be listed as a report's
+// checkReport checks that the report can be written, before the runs start.
+func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
+	switch k := terms.Kind(); {
+	case k.Slides && !k.OnePager:
+		return checkReportDirectory(f.report)
+	case !k.OnePager && f.report != "":
+		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
+	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
+		return usagef("--report %s is the archive: name another file", f.report)
+	}
+	return checkWritable("--report", f.report)
 }
 
-// write writes a file, and returns its address relative to the page.
-func (d *reportDirectory) write(name string, content func(io.Writer) error) (string, error) {
-	target := filepath.Join(d.dir, filepath.FromSlash(name))
-	err := os.MkdirAll(filepath.Dir(target), 0o755)
-	if err != nil {
-		return "", fmt.Errorf("create the directory of the slides: %w", err)
+// checkReportDirectory checks that the directory in --report exists, or can be created.
+func checkReportDirectory(dir string) error {
+	if dir == "" {
+		return nil
 	}
-	written, err := d.app.writeOwn(target, content)
-	if err != nil {
-		return "", err
-	}
-	d.written = append(d.written, written)
-	err = outputfile.MarkReport(written)
-	d.unlisted = cmp.Or(d.unlisted, err)
-	return path.Join(path.Dir(name), filepath.Base(written)), nil
-}
-
-// noteFileName points to the file that the user wanted, if the directory is named like one.
-func (d *reportDirectory) noteFileName(byExtension map[string]string) {
-	file, named := byExtension[strings.ToLower(filepath.Ext(d.dir))]
+	info, err := os.Stat(dir)
 	switch {
-	case file != "":
-		report.Notes(d.app.stderr, "·", []string{d.dir + " is a directory: open " + filepath.Join(d.dir, file)})
-	case named:
-		report.Notes(d.app.stderr, "·", []string{d.dir + " is a directory, and these runs have no slide deck"})
+	case err != nil:
+		return checkWritable("--report", strings.TrimRight(dir, "/"))
+	case !info.IsDir():
+		return usagef("--report %s is a file, but the HTML report of this experiment needs a directory", dir)
 	}
+	return checkWritable("--report", dir+"/index.html")
 }
 
-// removeOutdated names the files that it has to keep, so that none passes for a result of this report. It
-// removes nothing if a user's file was in the way, because the command then fails.
-func (d *reportDirectory) removeOutdated() error {
-	if d.app.ownFiles.failure() != nil {
-		return nil
+// reportDirectory returns the directory for an experiment's HTML report and slides.
+func (a *app) reportDirectory(plan *experiment.Plan, f *runFlags) string {
+	if k := plan.Kind(); k.OnePager { // --report names that page
+		return strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath)) + "-" + format.FileName(k.Listed)
 	}
-	if d.unlisted != nil {
-		report.Notes(d.app.stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
-		return nil
-	}
-	kept, err := outputfile.RemoveOutdated(d.dir, d.written)
-	if err != nil {
-		return fmt.Errorf("remove the files of the previous report: %w", err)
-	}
-	for _, file := range d.omitted {
-		if outputfile.Owns(file) && !slices.Contains(d.written, file) && !slices.Contains(kept, file) {
-			kept = append(kept, file)
-		}
-	}
-	if len(kept) > 0 {
-		report.Notes(d.app.stderr, "!", []string{"not part of this report, but kept because they may be your work: " + strings.Join(kept, ", ")})
-	}
-	return nil
+	return cmp.Or(f.report, strings.TrimSuffix(a.reportFile(plan, f), ".md"))
+}
+
+// reportFile returns the file for the report of a gate or scorecard.
+func (a *app) reportFile(plan *experiment.Plan, f *runFlags) string {
+	return cmp.Or(f.report, strings.TrimSuffix(a.archivePath, filepath.Ext(a.archivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/hashicorp/go-hclog"
 
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/runner"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -178,28 +177,6 @@ func (x *execution) writeResults(ctx context.Context, job *runner.Job, result *r
 		err = errors.Join(err, x.plotExperiment(reading, from, outcome.Experiment, f.plot, f.preset))
 	}
 	return errors.Join(err, x.writeHistories(reading, from, outcome.Experiment))
-}
-
-// adviseResume prints the command that resumes an experiment, if runs are missing.
-func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
-	outcome := result.Outcome
-	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
-	if job.Plan.Kind().Search {
-		unfinished = result.Result == nil || result.Attempts.Missing > 0
-	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
-		fmt.Fprintf(x.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
-	}
-	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
-		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > 0
-	}
-	if unfinished {
-		fmt.Fprintf(x.stderr, "to resume: %s%s\n", x.resumeCommand(outcome.Experiment), x.flags.reportFlag())
-	}
-}
-
-// resumeCommand returns the command line that resumes an experiment.
-func (a *app) resumeCommand(id int64) string {
-	return fmt.Sprintf("benchctl run --resume %d%s", id, a.archiveFlag())
 }
 
 // command returns benchctl's command line, quoted for a shell.

@@ -19,9 +19,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
-// CommitInterval is the longest time that a run's data is buffered before it is committed.
-const CommitInterval = 200 * time.Millisecond
-
 // Archive is an open archive. It is safe for concurrent use.
 type Archive struct {
 	path    string
@@ -117,34 +114,6 @@ func openWriter(ctx context.Context, path string) (*Archive, error) {
 	}
 	a.noticeRemoval()
 	return a, nil
-}
-
-// CheckWritable returns an error if runs cannot be written to path. It does not create an
-// archive.
-func CheckWritable(ctx context.Context, path string) error {
-	if err := checkWritable(path); err != nil {
-		return err
-	}
-	if info, err := os.Stat(path); errors.Is(err, os.ErrNotExist) || err == nil && info.Size() == 0 {
-		return nil
-	}
-	a, err := OpenReadOnly(ctx, path)
-	if err != nil {
-		return err
-	}
-	if err := a.Close(); err != nil {
-		return err
-	}
-	writer, err := connect(path, "mode=rw&_txlock=immediate", 1)
-	if err != nil {
-		return explain(path, "open", err)
-	}
-	defer writer.Close()
-	locked, err := writer.BeginTx(ctx, nil)
-	if err == nil {
-		err = locked.Rollback()
-	}
-	return explain(path, "open", err)
 }
 
 // OpenReadOnly opens the archive at path for reading. It never modifies the file, so it
@@ -266,63 +235,4 @@ func (a *Archive) unfinished() []*RunWriter {
 		writers = append(writers, w)
 	}
 	return writers
-}
-
-// commit calls `change` in one transaction. Once committed, the transaction survives a
-// killed process.
-func (a *Archive) commit(ctx context.Context, doing string, change func(*sql.Tx) error) error {
-	return a.commitTelling(ctx, doing, nil, change)
-}
-
-// commitTelling is like commit, but calls the `locked` callback if it has to wait for
-// another process.
-func (a *Archive) commitTelling(ctx context.Context, doing string, locked func(), change func(*sql.Tx) error) (err error) {
-	conn, err := a.writer.Conn(ctx)
-	if err != nil {
-		return explain(a.path, doing, err)
-	}
-	defer func() { err = errors.Join(err, conn.Close()) }()
-	return explain(a.path, doing, a.transact(ctx, conn, locked, change))
-}
-
-// commitDurably is like commit, but the transaction also survives a power failure.
-func (a *Archive) commitDurably(ctx context.Context, doing string, change func(*sql.Tx) error) (err error) {
-	conn, err := a.writer.Conn(ctx)
-	if err != nil {
-		return explain(a.path, doing, err)
-	}
-	defer func() { err = errors.Join(err, conn.Close()) }()
-	if _, err := conn.ExecContext(ctx, "pragma synchronous = full"); err != nil {
-		return explain(a.path, doing, err)
-	}
-	defer func() {
-		_, reset := conn.ExecContext(context.WithoutCancel(ctx), "pragma synchronous = normal")
-		err = errors.Join(err, explain(a.path, doing, reset))
-	}()
-	return explain(a.path, doing, a.transact(ctx, conn, nil, change))
-}
-
-// transact calls `change` in a transaction, which has ended when transact returns.
-func (a *Archive) transact(ctx context.Context, conn *sql.Conn, locked func(), change func(*sql.Tx) error) error {
-	tx, err := a.begin(ctx, conn, locked)
-	if err != nil {
-		return err
-	}
-	if err = change(tx); err == nil {
-		err = ctx.Err()
-	}
-	if err != nil {
-		return errors.Join(err, undo(tx))
-	}
-	return tx.Commit()
-}
-
-// undo rolls back tx, unless SQLite has already rolled it back, as happens when the disk
-// is full.
-func undo(tx *sql.Tx) error {
-	err := tx.Rollback()
-	if errors.Is(err, sql.ErrTxDone) || err != nil && err.Error() == "cannot rollback - no transaction is active" {
-		return nil
-	}
-	return err
 }

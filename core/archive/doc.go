@@ -12,10 +12,11 @@
 // # Map of the files
 //
 // The file and its rows:
-//   - archive.go, open*.go and errors.go: opening the file, transactions, and their errors.
+//   - archive.go, open*.go and errors.go: opening the file, and the errors.
 //   - schema*.go and upgrade*.go: schema versions, reading an older one, and migrating it.
 //   - table*.go: the mapping between columns and the fields of records.
-//   - write*.go: recording, resuming and finishing experiments and runs.
+//   - write*.go: transactions, and recording, resuming and finishing experiments and runs.
+//   - workloadidentity.go: storing workloads, and rejecting a changed one under the same version.
 //   - summarize*.go: computing summaries from samples.
 //   - read*.go: reading runs and results for other packages.
 //   - select*.go: the values that selections match.

@@ -5,15 +5,12 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
 	"regexp"
 	"syscall"
 
-	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/mattn/go-sqlite3"
-	"golang.org/x/sys/unix"
 
+	"github.com/benchctl/benchctl/internal/deployment/prereq"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -160,38 +157,3 @@ func readRow(rows *sql.Rows, fields ...any) error {
 	}
 	return nil
 }
-
-// checkWritable returns an error if the archive at path cannot be written.
-func checkWritable(path string) error {
-	directory := filepath.Dir(path)
-	info, err := os.Stat(directory)
-	switch {
-	case err != nil:
-		return hint.With(hint.CreateArchiveDir, archiveErrorf(ErrMissing, "the archive's directory %s does not exist", directory))
-	case !info.IsDir():
-		return hint.With(hint.OtherArchive, archiveErrorf(ErrMissing, "%s is not a directory, so it cannot contain an archive", directory))
-	case !writable(directory):
-		return hint.With(hint.WritableArchive,
-			archiveErrorf(ErrReadOnly, "directory %s is read-only, but benchctl must create files next to archive %s", directory, filepath.Base(path)))
-	}
-	switch err := checkFile(path); {
-	case errors.Is(err, os.ErrNotExist):
-		return nil
-	case err != nil:
-		return err
-	case !writable(path):
-		return hint.With(hint.WritableArchive, archiveErrorf(ErrReadOnly, "archive %s is read-only", path))
-	}
-	return checkSideFiles(resolveLinks(path))
-}
-
-// checkFile returns an error if path is inaccessible or is a directory.
-func checkFile(path string) error {
-	info, err := os.Stat(path)
-	if err == nil && info.IsDir() {
-		return hint.With(hint.OtherArchive, archiveErrorf(ErrNotArchive, "%s is not a benchctl archive: it is a directory", path))
-	}
-	return err
-}
-
-func writable(path string) bool { return unix.Access(path, unix.W_OK) == nil }

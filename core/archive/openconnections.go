@@ -114,3 +114,10 @@ func tidy(path string) {
 	var n int
 	_ = db.QueryRow("select count(*) from sqlite_schema").Scan(&n) // the last connection to close removes the files
 }
+
+// distrust stops a connection from running unsafe functions in the file's views and
+// triggers, because the file may come from an untrusted source.
+func distrust(c *sqlite3.SQLiteConn) error {
+	_, err := c.Exec("pragma trusted_schema = off", nil)
+	return err
+}

@@ -15,14 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
-// heldBytes is the limit on a run's uncommitted data in memory.
-var heldBytes = 64 << 20 // tests lower it
-
-const (
-	batchBytes = 4 << 20 // approximate size of one transaction
-	entryBytes = 256     // assumed size of an entry, excluding its chunk
-)
-
 // RunWriter writes one run to the archive. It is safe for concurrent use.
 //
 // All methods except Finish enqueue their data and block only while the queue is full. If
@@ -56,17 +48,6 @@ type RunWriter struct {
 	err    error
 	warned record.Run // only the warning fields are set
 }
-
-// entry is a queued write: a chunk, the end of a phase or another change.
-type entry struct {
-	header sample.Header
-	data   []byte
-	bytes  int                                  // approximate size of the data that the change holds
-	ended  bool                                 // marks the end of header.Phase
-	change func(context.Context, *sql.Tx) error // nil for a chunk
-}
-
-func (e entry) size() int { return entryBytes + len(e.data) + e.bytes }
 
 func (a *Archive) newRunWriter(r record.Run, phases []record.Phase) *RunWriter {
 	w := &RunWriter{

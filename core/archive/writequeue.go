@@ -5,7 +5,31 @@ import (
 	"database/sql"
 	"fmt"
 	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
 )
+
+// CommitInterval is the longest time that a run's data is buffered before it is committed.
+const CommitInterval = 200 * time.Millisecond
+
+// heldBytes is the limit on a run's uncommitted data in memory.
+var heldBytes = 64 << 20 // tests lower it
+
+const (
+	batchBytes = 4 << 20 // approximate size of one transaction
+	entryBytes = 256     // assumed size of an entry, excluding its chunk
+)
+
+// entry is a queued write: a chunk, the end of a phase or another change.
+type entry struct {
+	header sample.Header
+	data   []byte
+	bytes  int                                  // approximate size of the data that the change holds
+	ended  bool                                 // marks the end of header.Phase
+	change func(context.Context, *sql.Tx) error // nil for a chunk
+}
+
+func (e entry) size() int { return entryBytes + len(e.data) + e.bytes }
 
 // put queues an entry and waits while the queue is full.
 func (w *RunWriter) put(e entry) error {

@@ -58,9 +58,6 @@ const (
 	runKey        = "run"
 )
 
-// fromNewest maps a relative word to its index in a list that starts with the newest.
-var fromNewest = map[string]int{Last: 0, "latest": 0, "previous": 1}
-
 // namedBy lists the keys whose values may be written alone. A word belongs to the first group
 // that has it, so the workload `lock` hides the operation, and a store hides a setup named after it.
 var namedBy = [][]string{{"store", "workload"}, {LabelPrefix + SetupLabel}, {"state", "op"}}
@@ -195,33 +192,6 @@ func (x *expander) expandValues(key string, values []value, written string) (str
 	return formatTerm(key, values), nil
 }
 
-// resolveNumber returns the number that a relative word stands for. It returns other words unchanged.
-func (x *expander) resolveNumber(key, word string) (string, error) {
-	index, relative := fromNewest[word]
-	if !relative {
-		return word, nil
-	}
-	numbers, err := x.numbers(key)
-	if err != nil {
-		return "", err
-	}
-	if index >= len(numbers) {
-		return "", shorthandErrorf("the archive has no %s %s", word, key)
-	}
-	x.resolved++
-	x.note(fmt.Sprintf("%s is %s %d", word, key, numbers[index]))
-	return strconv.FormatInt(numbers[index], 10), nil
-}
-
-func (x *expander) numbers(key string) ([]int64, error) {
-	if numbers, read := x.newest[key]; read {
-		return numbers, nil
-	}
-	numbers, err := x.Newest(key)
-	x.newest[key] = numbers
-	return numbers, err
-}
-
 func (x *expander) note(text string) {
 	if !slices.Contains(x.Notes, text) {
 		x.Notes = append(x.Notes, text)
@@ -330,18 +300,6 @@ func (x *expander) missingExperiment(n int64) error {
 		return shorthandErrorf("the archive has no experiment %d, and no run of that number", n)
 	}
 	return shorthandErrorf("the archive has no experiment %d: a number alone names an experiment, so write run:%[1]d for a run", n)
-}
-
-// checkNoCount rejects "last 5", which could be a count or two experiments.
-func (x *expander) checkNoCount(word string) error {
-	next := strings.Fields(x.scan.rest)
-	if len(next) == 0 || word == "previous" {
-		return nil
-	}
-	if n, err := strconv.Atoi(next[0]); err == nil && n > 0 {
-		return shorthandErrorf("\"%s %s\" is ambiguous: write last:%[2]s for a count, or experiment:last,%[2]s for two experiments", word, next[0])
-	}
-	return nil
 }
 
 // readNames reads the values that may be written alone, in one pass over the runs.

@@ -3,10 +3,7 @@ package launcher
 import (
 	"cmp"
 	"context"
-	"errors"
 	"fmt"
-	"maps"
-	"os"
 	"sync"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -84,24 +81,6 @@ func (l Plugins) askOn(ctx context.Context, on host.Host, store string, env map[
 		r.plugin = nil
 	}
 	return cmp.Or(on.CheckPorts(ctx), fmt.Errorf("host %s: %w", on.About().Name, err)) // a lost host explains the failure
-}
-
-// startResident starts a plugin with the host's own search paths, followed by this machine's.
-func (l Plugins) startResident(ctx context.Context, on host.Host, store string, env map[string]string) (*launch.Plugin, error) {
-	all := map[string]string{}
-	if surveyor, ok := host.AsSurveyor(on); ok {
-		local := map[string]string{}
-		for _, name := range []string{"PATH", "JAVA_HOME", driver.HomeVariable(store)} {
-			local[name] = os.Getenv(name)
-		}
-		paths, err := surveyor.SearchPaths(ctx, local)
-		if err != nil && !errors.Is(err, errors.ErrUnsupported) {
-			return nil, err
-		}
-		maps.Copy(all, paths)
-	}
-	maps.Copy(all, env)
-	return l.Start(ctx, on, store, all)
 }
 
 // preparation is a plugin's answer to Prepare.

@@ -3,6 +3,7 @@ package input
 import (
 	"fmt"
 	"regexp"
+	"strconv"
 	"strings"
 	"unicode/utf8"
 )
@@ -64,4 +65,19 @@ func elide(text string, most, head, tail int) string {
 		start -= size
 	}
 	return text[:end] + "..." + text[start:]
+}
+
+// maxQuoted is the number of characters that Quote shows.
+const maxQuoted = 60
+
+// Quote quotes s for a message. It escapes invisible characters and invalid
+// bytes, and shows only the beginning of a long text.
+func Quote(s string) string {
+	count := 0
+	for at := range s {
+		if count++; count > maxQuoted {
+			return strconv.Quote(s[:at]) + "..."
+		}
+	}
+	return strconv.Quote(s)
 }

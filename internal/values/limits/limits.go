@@ -1,6 +1,9 @@
 // Package limits defines the limits on the size, count and nesting of user input, and the
 // error for exceeding a limit. docs/reference/limits.md lists all limits, and a test checks that the
 // page matches this package.
+//
+// Each limit is defined in the file of its topic. Its name must work as the subject of the
+// sentence "… exceeds the limit of …".
 package limits
 
 import (
@@ -18,11 +21,6 @@ const (
 	Count Unit = iota
 	Bytes
 	Nanoseconds
-)
-
-const (
-	second = int64(time.Second)
-	day    = int64(24 * time.Hour)
 )
 
 // Limit is the largest accepted value of one quantity.

@@ -42,6 +42,6 @@ func TestDocsListEveryLimit(t *testing.T) {
 		delete(documented, l.Name)
 	}
 	for name := range documented {
-		t.Errorf("docs/reference/limits.md lists %q, which is not in maximums.go", name)
+		t.Errorf("docs/reference/limits.md lists %q, which is not in this package", name)
 	}
 }

@@ -72,33 +72,6 @@ func (n *Names) Add(store, reported string, existing bool) {
 	}
 }
 
-var productAndNumber = regexp.MustCompile(`^([A-Z][\w-]*(?: [A-Za-z][\w-]*)*) (v?\d+\.\d\S*)$`)
-
-// splitVersion returns the product and the release that a reported version stands for. A product whose name
-// includes the driver's as a word goes by that word, so it loses a vendor's name such as "Apache".
-func splitVersion(store, version string) (product, release string) {
-	driver := Driver(store)
-	version, _, _ = strings.Cut(version, " (") // without the libraries that it names
-	parts := productAndNumber.FindStringSubmatch(version)
-	switch {
-	case parts == nil:
-		return Label(driver), version
-	case products[driver] != "" && spells(parts[1], driver):
-		return Label(driver), parts[2]
-	}
-	for word := range strings.FieldsSeq(parts[1]) {
-		if strings.EqualFold(word, driver) {
-			return word, parts[2]
-		}
-	}
-	return parts[1], parts[2]
-}
-
-// spells reports whether a product is the driver's own, as PostgreSQL is that of "postgres".
-func spells(product, driver string) bool {
-	return strings.Contains(strings.ToLower(product), strings.ToLower(driver))
-}
-
 // Versions returns the versions of a store's runs.
 func (n Names) Versions(store string) []string {
 	if n.stores[store] == nil {

@@ -9,6 +9,17 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
+// defaultArchive is used when neither --archive nor $BENCHCTL_ARCHIVE names one.
+const defaultArchive = "benchctl.db"
+
+// defaultArchivePath returns the archive path that applies without --archive.
+func (a *app) defaultArchivePath() string {
+	if path := a.getenv("BENCHCTL_ARCHIVE"); path != "" {
+		return path
+	}
+	return defaultArchive
+}
+
 // readArchive opens the archive read-only. Reads warn about corrupt runs and skip them.
 func (a *app) readArchive(ctx context.Context) (*archive.Archive, error) {
 	return a.openToRead(ctx, a.archivePath)

@@ -10,13 +10,6 @@ import (
 // that benchctl writes is a chunk of about 2 MB.
 var longest = limits.SQLValueSize.Int()
 
-// distrust stops a connection from running unsafe functions in the file's views and
-// triggers, because the file may come from an untrusted source.
-func distrust(c *sqlite3.SQLiteConn) error {
-	_, err := c.Exec("pragma trusted_schema = off", nil)
-	return err
-}
-
 // confine restricts a connection to reading this archive. SQLite rejects any other
 // statement before executing it.
 func confine(c *sqlite3.SQLiteConn) error {

@@ -1,10 +1,7 @@
 // Package calendar words time zones and ages. Dates for people are in local time, because selections are.
 package calendar
 
-import (
-	"fmt"
-	"time"
-)
+import "time"
 
 // DayLayout formats a date in a sentence. Selections accept it.
 const DayLayout = "2 Jan 2006"
@@ -37,14 +34,4 @@ func Zones(from, until time.Time) string {
 		return Zone(from)
 	}
 	return Zone(from) + " to " + Zone(until)
-}
-
-// AgeNote says how old the newest result of a gate is, or returns "" if a nightly job could have
-// measured it last.
-func AgeNote(newest, now time.Time) string {
-	days := now.Sub(newest) / (24 * time.Hour)
-	if newest.IsZero() || days < 2 {
-		return ""
-	}
-	return fmt.Sprintf("the newest selected result is %d days old: it was measured on %s", days, Local(newest).Format(DayLayout))
 }

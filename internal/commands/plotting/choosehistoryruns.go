@@ -1,0 +1,73 @@
+package plotting
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/results"
+)
+
+// history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
+func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
+	if r.File == "" { // a file without a form is redrawn as it was
+		chosen.Options.By = cmp.Or(chosen.Options.By, "setup")
+	}
+	c, err := r.readHistory(ctx, chosen.Options)
+	err = r.accept(c, err)
+	if err != nil {
+		return figure, "", err
+	}
+	figure, reason := historyFigure(ctx, r.From, c, chosen)
+	several := slices.ContainsFunc(r.all.Workloads, func(l *comparison.Workload) bool { return l.Name != r.all.Workloads[0].Name })
+	if !several || r.File != "" {
+		return figure, "", reason
+	}
+	if errors.Is(reason, kinds.ErrHistory) && chosen.Options.Change == 0 {
+		figure, reason = r.historyOfCandidate(ctx, chosen)
+	}
+	return figure, fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", figure.Provenance.Workload), reason
+}
+
+func (r *Runs) readHistory(ctx context.Context, o kinds.Options) (*comparison.Comparison, error) {
+	if r.File != "" && o.By == "" { // a chart of a table of experiments records its form
+		return comparison.Again(ctx, r.From, r.IDs, r.Expression, r.Needs)
+	}
+	return results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
+}
+
+// historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
+func (r *Runs) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (chart.Figure, error) {
+	candidates, err := r.candidatesFor(ctx, chosen.Kind)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	var names []string
+	runs := map[string][]int64{}
+	for _, candidate := range candidates {
+		name := candidate.workload
+		if runs[name] == nil {
+			names = append(names, name)
+		}
+		runs[name] = append(runs[name], candidate.runs...)
+	}
+	var reason error
+	for _, name := range names {
+		slices.Sort(runs[name])
+		c, err := results.ForHistory(ctx, r.From, slices.Compact(runs[name]), r.Expression, r.Needs)
+		if err != nil {
+			return chart.Figure{}, err
+		}
+		figure, err := historyFigure(ctx, r.From, c, chosen)
+		if !IsInapplicable(err) {
+			return figure, err
+		}
+		reason = cmp.Or(reason, err)
+	}
+	return chart.Figure{}, reason
+}

@@ -1,0 +1,10 @@
+package limits
+
+// Limits on imports. The size and line limits apply to all files of one command together,
+// because the files are held in memory and validated before anything is written.
+var (
+	ImportSize       = define("import size", 64<<20, Bytes)
+	ImportLines      = define("number of imported lines", 200_000, Count)
+	ImportLineLength = define("length of an imported line", 60<<10, Bytes) // benchfmt's reader stops at 64 KiB
+	ImportCount      = define("imported operation count", 1_000_000_000_000, Count)
+)
