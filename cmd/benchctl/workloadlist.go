@@ -44,7 +44,8 @@ func (a *app) listWorkloads(ctx context.Context, stores []string, setup *setupFl
 	}
 	documents := []workloadDocument{}
 	for _, d := range definitions {
-		row, document := []string{d.Ref()}, documentOf(d)
+		row := []string{d.Ref()}
+		document := documentOf(d)
 		if len(stores) == 0 {
 			row = append(row, d.Summary)
 		}

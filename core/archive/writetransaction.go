@@ -46,7 +46,8 @@ func (a *Archive) transact(ctx context.Context, conn *sql.Conn, locked func(), c
 	if err != nil {
 		return err
 	}
-	if err = change(tx); err == nil {
+	err = change(tx)
+	if err == nil {
 		err = ctx.Err()
 	}
 	if err != nil {

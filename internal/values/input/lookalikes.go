@@ -43,11 +43,13 @@ func (l *LookAlikes) Add(name string) (earlier string, found bool) {
 		return "", false
 	}
 	if l.seen == nil {
-		l.seen, l.first = map[string]bool{}, map[string]string{}
+		l.seen = map[string]bool{}
+		l.first = map[string]string{}
 	}
 	l.seen[name] = true
 	key := Fold(name)
-	if earlier, found = l.first[key]; !found {
+	earlier, found = l.first[key]
+	if !found {
 		l.first[key] = name
 	}
 	return earlier, found

@@ -23,7 +23,8 @@ func (s Suite) SetBinaries(spec *experiment.Spec, binaries []string) error {
 		return errors.New("the path of a server binary is empty")
 	}
 	for i, binary := range binaries {
-		setup, store := &spec.Setups[i], spec.Stores[0]
+		setup := &spec.Setups[i]
+		store := spec.Stores[0]
 		if setup.Options == nil {
 			setup.Options = map[string]map[string][]string{}
 		}
