@@ -11,7 +11,6 @@ import (
 
 const (
 	probeRounds     = 2 // the smallest step
-	revertRounds    = 6 // to believe that a change was undone, which is rarer than noise
 	mostProbeRounds = 32
 	probeOdds       = 100  // the likelihood ratio that decides between the ends
 	probeLevel      = 0.01 // the significance level for a difference from both ends

@@ -14,6 +14,8 @@ const (
 	shortHistory = 12
 	// In a longer one, no unmeasured stretch after the suspect exceeds this fraction of the history.
 	longestUnchecked = 1.0 / 8
+	// It takes this many rounds to believe that a change was undone, which is rarer than noise.
+	revertRounds = 6
 )
 
 // position places a measured revision on a scale from 0, the good end, to 1, the bad end.

@@ -66,3 +66,20 @@ func welch(a, b []float64) shift {
 	}
 	return s
 }
+
+// Fewest is the number of repeats that each side needs.
+const Fewest = 4
+
+// Enough reports whether both sides have enough repeats.
+func (c Case) Enough() bool {
+	for _, runs := range c.Sides {
+		blocks := map[int]bool{}
+		for _, r := range runs {
+			blocks[r.Block] = true
+		}
+		if len(blocks) < Fewest {
+			return false
+		}
+	}
+	return true
+}

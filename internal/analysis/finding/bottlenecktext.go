@@ -30,6 +30,11 @@ func StateLimits(all []hardware.Limit, shared bool, where string) string {
 	return phrase.Capitalize(join(", ", where, phrase.If(!alike, "some of ")+"the results were limited by "+List(names)+"."))
 }
 
+// StateSharedCores returns the sentence for a ranking whose nodes shared some cores with the load.
+func StateSharedCores(cores int) string {
+	return "All nodes shared " + format.Count(cores, "core") + " with the load, so the order may differ on separate machines."
+}
+
 // LimitedBy is the short form of [StateLimits], such as "limited by 2 shared cores".
 func LimitedBy(all []hardware.Limit, sharedCores int) string {
 	names := nameLimits(all, sharedCores > 0)

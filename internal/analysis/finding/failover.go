@@ -129,6 +129,9 @@ func (s FailingStore) recoveries() []*Recovery {
 	return slices.DeleteFunc([]*Recovery{s.Silence, s.Crash}, func(r *Recovery) bool { return r == nil })
 }
 
+// Freeze is the name, in tables and charts, of a silence in which some packets were not dropped.
+const Freeze = "freeze"
+
 // StateFailure returns a failure as in "the leader crashes".
 func StateFailure(silence bool) string {
 	if silence {

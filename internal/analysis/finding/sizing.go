@@ -33,34 +33,6 @@ type SizedCandidate struct {
 	PassedAbove, CloseAt float64
 }
 
-// TellsHeadroom reports whether the bounds of a headroom say more about the store than its verdict does.
-// `passed` and `missed` are multiples of the load, or nil.
-func TellsHeadroom(passed, missed *float64, machineLimited bool) bool {
-	switch {
-	case machineLimited:
-		return false
-	case passed == nil:
-		return missed != nil && *missed < 1
-	}
-	return missed != nil || *passed != 1
-}
-
-// FormatCores returns the cores that a node used, or "" if they are unknown.
-func FormatCores(cores *float64) string {
-	if cores == nil {
-		return ""
-	}
-	return strconv.FormatFloat(*cores, 'f', 2, 64)
-}
-
-// FormatMemory returns a number of bytes, or "" if it is unknown.
-func FormatMemory(bytes *float64) string {
-	if bytes == nil {
-		return ""
-	}
-	return format.Size(int64(*bytes))
-}
-
 // StateMultiple returns a multiple of the load in words, such as "twice this load".
 func StateMultiple(multiple float64) string {
 	switch {
@@ -182,21 +154,6 @@ func joinFewNames(names []string) string {
 		names = append(slices.Clone(names[:mostClauses]), fmt.Sprintf("%d more", more))
 	}
 	return List(names)
-}
-
-// Meets says in a word whether a candidate meets its targets. `result` is as in JSON documents.
-func Meets(result string, runsMet, runs int) string {
-	switch result {
-	case "pass":
-		return "yes"
-	case "fail":
-		return "no"
-	case "too close":
-		return "close"
-	case "mixed":
-		return fmt.Sprintf("%d of %d", runsMet, runs)
-	}
-	return "unknown"
 }
 
 // RestsOnOneRun follows the name of a candidate whose pass was not repeated.

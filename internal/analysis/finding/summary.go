@@ -11,7 +11,7 @@
 //   - setups*, sharedconnections.go, scaling.go, replication.go, hardwaretext.go: stores compared setup by setup
 //   - concerns.go, anomalytext.go, likeforliketext.go, bottlenecktext.go, memorytext.go, precision.go: what qualifies a claim
 //   - usedrunstext.go, leftouttext.go: the runs that a conclusion uses and omits
-//   - verdictheadline.go, targetstext.go: the sentences on gates and targets
+//   - verdictheadline.go, whomeetstarget.go: the sentences on gates and targets
 //   - sizing*, failover*: the answer of a sizing, and its failures of the leader
 //   - slidetitles*: the titles of slides
 //   - signedchange.go, wordlists.go, writesorreads.go: small parts of sentences

@@ -17,13 +17,13 @@ type Failures struct {
 	Rate      float64
 }
 
-// toleratedFailures is the highest error rate at which a target passes, unless another target
+// ToleratedFailures is the highest error rate at which a target passes, unless another target
 // limits the error rate. Most metrics cover only successful operations.
-const toleratedFailures = 0.01
+const ToleratedFailures = 0.01
 
 func checkFailures(e Evidence) (Obstacle, bool) {
 	for _, f := range e.Failures {
-		if f.Rate > toleratedFailures {
+		if f.Rate > ToleratedFailures {
 			reason := fmt.Sprintf("%s of the operations of %s failed", metric.Fraction.Format(f.Rate), f.Operation)
 			return Obstacle{reason, "find the cause of the failures, or add a target on the error rate"}, true
 		}

@@ -1,9 +1,6 @@
 package gate
 
-import (
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/metric"
-)
+import "github.com/benchctl/benchctl/core/record"
 
 // Evidence is what is known about one result. The zero value is not judged. A field that holds
 // text describes an observation for the reader, and is empty if there was none.
@@ -33,31 +30,4 @@ type Evidence struct {
 // Obstacle says why a result cannot be judged, and what the user can do about that.
 type Obstacle struct {
 	Reason, Remedy string
-}
-
-// Pooled compares the means over all runs of a metric that counts rare events, such as failures or
-// lost leases. A rank test disregards events that come in a burst in a few runs.
-type Pooled struct {
-	Limit               Limit
-	Unit                metric.Unit
-	Failures            bool // the events are failed operations
-	Baseline, Candidate float64
-}
-
-// Excessive reports whether the candidate's mean is too high to pass. The limit is widened by the
-// baseline's own mean, which allows for the noise of rare events. For a fraction, that allowance
-// shrinks towards 100 %, so that the limit can always be exceeded.
-func (p Pooled) Excessive() bool {
-	if p.Limit.OnDecrease() {
-		return false
-	}
-	allowed := p.Baseline + p.Limit.Change
-	if !p.Limit.Points {
-		allowed = p.Baseline*(1+p.Limit.Change) + DefaultErrorIncrease
-	}
-	noise := p.Baseline
-	if p.Unit == metric.Fraction {
-		noise *= max(1-allowed, 0)
-	}
-	return p.Candidate > allowed+noise
 }

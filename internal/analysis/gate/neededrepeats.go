@@ -16,3 +16,14 @@ func (s Shortfall) needed() map[int64]int { return s.repeats }
 
 // RepeatsNeeded returns the repeats by experiment, from a value that embeds [Shortfall].
 func RepeatsNeeded(value interface{ needed() map[int64]int }) map[int64]int { return value.needed() }
+
+func collectMore(e Evidence) string {
+	if e.OverTime {
+		return "wait for more results"
+	}
+	return "run more repeats"
+}
+
+func checkRepeats(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.TooFew, collectMore(e)}, e.TooFew != ""
+}

@@ -1,12 +1,6 @@
 package gate
 
-import (
-	"fmt"
-	"strings"
-
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/warning"
-)
+import "strings"
 
 // Decision is the judgement of one result.
 type Decision struct {
@@ -118,61 +112,6 @@ func checkCeiling(e Evidence) (Obstacle, bool) {
 		reason = "the rate search ended at its ceiling, below the target"
 	}
 	return Obstacle{reason, "raise the highest rate of the search"}, e.AtCeiling
-}
-
-func checkPooled(e Evidence) (Obstacle, bool) {
-	for _, p := range e.Pooled {
-		if !p.Excessive() {
-			continue
-		}
-		observed := "the mean of its runs is " + p.Unit.Format(p.Candidate)
-		if p.Failures {
-			observed = p.Unit.Format(p.Candidate) + " of its operations failed"
-		}
-		reason := fmt.Sprintf("%s, against %s of the baseline's, but too few runs show it to call it a regression", observed, p.Unit.Format(p.Baseline))
-		return Obstacle{reason, "find the cause in the warnings of the bad runs, or " + collectMore(e)}, true
-	}
-	return Obstacle{}, false
-}
-
-func collectMore(e Evidence) string {
-	if e.OverTime {
-		return "wait for more results"
-	}
-	return "run more repeats"
-}
-
-func checkRepeats(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.TooFew, collectMore(e)}, e.TooFew != ""
-}
-
-// checkValidity lets shared load through if the interval decides nevertheless, because such load
-// only widens it.
-func checkValidity(e Evidence) (Obstacle, bool) {
-	switch {
-	case len(e.Invalid) > 0:
-		return describeInvalid(e.Invalid[0]), true
-	case len(e.SharedLoad) > 0 && e.Position != Within:
-		return describeInvalid(e.SharedLoad[0]), true
-	}
-	return Obstacle{}, false
-}
-
-// describeInvalid describes a warning that invalidates a measurement.
-func describeInvalid(w record.Warning) Obstacle {
-	if AboutGenerator(w) {
-		w.Message = GeneratorLimit(w).Reason
-	}
-	return Obstacle{"the measurement is invalid: " + w.Message, remedyOf(w)}
-}
-
-// remedyOf returns the remedy that the catalogue gives for a warning, as a clause.
-func remedyOf(w record.Warning) string {
-	kind := warning.Lookup(w.Code)
-	if kind == nil || kind.Remedy == "" {
-		return "remove the cause, and repeat the run"
-	}
-	return strings.ToLower(kind.Remedy[:1]) + strings.TrimSuffix(kind.Remedy[1:], ".")
 }
 
 func checkSettled(e Evidence) (Obstacle, bool) {

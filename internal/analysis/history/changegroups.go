@@ -157,13 +157,8 @@ func changeOf(shifts []*Shift) *Change {
 		s.Change = c
 	}
 	lead := c.Effects[0].Typical
-	series := lead.Line.Series
-	c.Time = series.Points[lead.At].Time
-	if lead.End == 0 { // an event during a drift is not its cause
-		c.Events = series.CausesIn(c.window())
-	}
-	c.Conditions = slices.ContainsFunc(c.Events, Event.Breaks)
-	c.Regression = lead.Worse && !c.Conditions
+	c.Time = lead.Line.Series.Points[lead.At].Time
+	c.findCauses()
 	return c
 }
 

@@ -117,3 +117,7 @@ func (g *grid) departures(f Effect) (named []Departure) {
 	}
 	return named
 }
+
+// DetailLevel is the significance level of a departure's own interval, and of the regressions in a
+// matrix whose sides are not shown to differ.
+const DetailLevel = 0.01

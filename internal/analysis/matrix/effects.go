@@ -58,10 +58,6 @@ var (
 	departureLevels = [...]float64{0.006, 0.002, 0.002}
 )
 
-// DetailLevel is the significance level of a departure's own interval, and of the regressions in a
-// matrix whose sides are not shown to differ.
-const DetailLevel = 0.01
-
 // sharedLevel is like stats.FamilyLevel, for a family whose false discovery rate is `level`.
 func (g *grid) sharedLevel(ps []float64, level float64) float64 {
 	if fixed := level / float64(max(1, len(ps))); stats.LogRatiosLevelAfter(g.Looks, fixed) < fixed {

@@ -147,11 +147,6 @@ func (t *Table) compareWithLevel(level []int, after int) (differing []*OldAndNew
 
 func (o *OldAndNew) wasChanged() bool { return changesSide(o.Changed, o.Side) }
 
-// changesSide ignores a rebuilt plugin, which every upgrade of benchctl brings to all sides.
-func changesSide(changes []Change, side string) bool {
-	return slices.ContainsFunc(changes, func(c Change) bool { return c.side == side && history.KindOf(c.Key) != history.EventPlugin })
-}
-
 // compareSide compares a row with the newest one of a level from which it differs, or else with the newest that
 // can be tested. It must differ from the whole level too. The result is nil if no row has the side.
 func (t *Table) compareSide(side string, level []int, after int) (shown *OldAndNew) {
@@ -185,26 +180,6 @@ func (o *OldAndNew) keepDifferencesOf(other *OldAndNew) {
 			line.Cells[m].differs = line.Cells[m].differs && i >= 0 && other.Lines[i].Cells[m].differs
 		}
 	}
-}
-
-// compare tests a side against the unchanged sides. If there is none, a side that was changed is tested by itself,
-// because two upgrades can do the same harm. The ratio to a changed side can only reveal a further difference.
-func (t *Table) compare(side string, before []int, after int) *OldAndNew {
-	last := before[len(before)-1]
-	changes := t.changedIn(last, after)
-	others := slices.DeleteFunc(slices.Clone(t.Sides), func(other string) bool {
-		return other == side || t.Rows[last].Subject(other).Side == "" || t.Rows[after].Subject(other).Side == ""
-	})
-	unchanged := slices.DeleteFunc(slices.Clone(others), func(other string) bool { return changesSide(changes, other) })
-	o := t.compareAgainst(side, unchanged, before, after)
-	if len(unchanged) > 0 || len(others) == 0 || o.wasChanged() && o.differs() {
-		return o
-	}
-	relative := t.compareAgainst(side, others, before, after)
-	if o.wasChanged() && !relative.differs() {
-		return o
-	}
-	return relative
 }
 
 // compareAgainst returns the unmarked cells of the last of some rows and of a later one. Its tests concern all those rows.

@@ -90,47 +90,6 @@ func (t *Table) markLevels(o *OldAndNew, before, after []int) {
 	}
 }
 
-// machineNoise returns the largest difference between a side's two levels that the scatter of its own results
-// around the step explains, as a logarithm. It is 0 if these are too few.
-func (t *Table) machineNoise(o *OldAndNew, line Line, metric int) float64 {
-	const later = 10   // results
-	const farthest = 4 // standard errors
-	variance := t.scatter(contrast{side: o.Side, metric: metric}, []int{line.index}, o.After+later, false)
-	return farthest * math.Sqrt(variance/float64(len(o.OldLevel))+variance/float64(len(o.NewLevel)))
-}
-
-// moved reports whether a difference from the controls is the side's own: it moved further than they did, or it
-// was changed and clearly moved in the other direction.
-func (c Cell) moved(wasChanged bool) bool {
-	control := 0.0
-	if c.Control != nil {
-		control = math.Log1p(*c.Control)
-	}
-	beyond := c.size() - control*math.Copysign(1, *c.Change)
-	if math.Abs(*c.Change) < leastChange || beyond < math.Log1p(leastChange) {
-		return false
-	}
-	return c.size() >= math.Abs(control) || wasChanged && c.movedAlone
-}
-
-// leftControls reports whether a changed side rose relative to each of several unchanged sides, or fell relative to
-// each. A single control may have moved by itself, but the movement that several share is the machine's.
-func (t *Table) leftControls(o *OldAndNew, line Line, metric int) bool {
-	own := logRatio(t.meansOf(o, line, o.Side, metric))
-	var gaps []float64
-	for _, control := range o.Controls {
-		before, after := t.meansOf(o, line, control, metric)
-		if before.usable() && after.usable() && !changesSide(o.Changed, control) {
-			gaps = append(gaps, own-logRatio(before, after))
-		}
-	}
-	if !o.wasChanged() || len(gaps) < 2 {
-		return false
-	}
-	least := math.Log1p(leastChange)
-	return slices.Min(gaps) >= least || slices.Max(gaps) <= -least
-}
-
 // shift returns the logarithm of the change that a mark stands for.
 func (c Cell) shift() float64 {
 	if c.relative {

@@ -271,3 +271,14 @@ func (s *Series) causeAt(at int) (id string, rare bool) {
 	}
 	return id + "\x00" + e.From + "\x00" + e.To, true
 }
+
+// findCauses sets the events of a change. A change that comes with other conditions, such as a new machine,
+// is never a regression of the store.
+func (c *Change) findCauses() {
+	lead := c.Effects[0].Typical
+	if lead.End == 0 { // an event during a drift is not its cause
+		c.Events = lead.Line.Series.CausesIn(c.window())
+	}
+	c.Conditions = slices.ContainsFunc(c.Events, Event.Breaks)
+	c.Regression = lead.Worse && !c.Conditions
+}
