@@ -7,6 +7,7 @@ import (
 
 const (
 	gap          = 12 // between a text and what it labels
+	gutter       = 64 // between panels
 	barGutter    = 38 // between the panels of a table
 	mostAcross   = 3  // panels
 	shortestBars = 110

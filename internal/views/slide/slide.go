@@ -56,11 +56,8 @@ const (
 	Width      = 1280
 	Height     = 720
 	Margin     = 48
-	gutter     = 64 // between panels
 	lineHeight = 24
 	mostPanels = 3
-	mostLines  = 2 // of the footer
-	smallLine  = 22
 )
 
 // A body draws the part of one page between the conditions and the footer.

@@ -12,6 +12,11 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 )
 
+const (
+	mostLines = 2 // of the footer
+	smallLine = 22
+)
+
 // Frame is the layout of the texts above and below the body of a slide.
 type Frame struct {
 	Top, Bottom vg.Length // the heights that they take
