@@ -17,7 +17,7 @@
 //   - axis*.go: ranges, ticks, units, dates, and the user's overrides.
 //   - labels*.go: the labels at the ends of lines, above a panel and inside it.
 //   - seriesstyles.go and colourbar.go: shades, dashes, markers and colour scales. Package slide has the colours.
-//   - split*.go: dividing a large figure into pictures or small multiples.
+//   - split*.go: dividing a large figure into parts or small multiples.
 //   - layout*.go: arranging panels and pictures on a page.
 //   - toslide*.go: handing bars, tables, titles and footers to package slide, which draws them.
 //   - themepresets.go and zoomcanvas.go: page sizes, text styles and scaling.

@@ -12,6 +12,9 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
+// pixelsPerPoint is the resolution of a PNG. The help of --size states it too.
+const pixelsPerPoint = 2
+
 // A PNG (ISO/IEC 15948) is a signature followed by chunks. Each chunk has a length, a type,
 // content, and a checksum of the type and content.
 const pngSignature = "\x89PNG\r\n\x1a\n"

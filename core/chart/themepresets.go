@@ -132,7 +132,7 @@ func newTheme(width, height, zoom vg.Length) Theme {
 		}
 	}
 	return Theme{
-		Width: width, Height: height, DPI: 144, Margin: slide.Margin * zoom, Gap: 32 * zoom,
+		Width: width, Height: height, DPI: 72 * pixelsPerPoint, Margin: slide.Margin * zoom, Gap: 32 * zoom,
 		Title:    style(slide.TitleSize, stdfont.WeightBold),
 		Subtitle: style(slide.TextSize, stdfont.WeightNormal),
 		Panel:    style(slide.HeadingSize, stdfont.WeightBold),

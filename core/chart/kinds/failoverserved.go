@@ -15,9 +15,9 @@ import (
 // drawServed draws the share of the requests that were served in time. Each group of clients has its own
 // panel, with a grey line for the crash and a line in the store's colour for the silence.
 func drawServed(f *chart.Figure, found finding.LeaderFailures, examples []*comparison.Candidate) {
-	silence := "silence"
+	silence := string(comparison.LeaderSilence)
 	if found.StateFailure(true) != finding.StateFailure(true) {
-		silence = "freeze"
+		silence = finding.Freeze
 	}
 	f.Series = []chart.Series{{Words: []string{"", "crash"}, Hue: chart.Grey}}
 	for i, s := range found.Stores {

@@ -158,3 +158,63 @@ func leadOfRankings(s *comparison.Summary) float64 {
 	}
 	return lead
 }
+
+// concern is what a caveat means for the drawn results. Those before ofDoubt are red.
+type concern int
+
+const (
+	ofInvalid concern = iota
+	ofLostRuns
+	ofUnequal
+	ofFailures
+	ofOverload
+	ofWarmUp
+	ofDoubt   // in the footer
+	ofNothing // only in the file's description
+)
+
+// concernByKind lists the cautions that a chart shows whatever its title claims.
+var concernByKind = map[*warning.Kind]concern{
+	warning.RunsLostNodes:           ofLostRuns,
+	warning.UnequalGuarantees:       ofUnequal,
+	warning.DifferentTransports:     ofUnequal,
+	warning.MixedTLS:                ofUnequal,
+	warning.DurabilityContradicted:  ofUnequal,
+	warning.ReplicationContradicted: ofUnequal,
+	warning.OperationsFailed:        ofFailures,
+	warning.RateNotReached:          ofOverload,
+	warning.ColdStore:               ofWarmUp,
+	warning.NotSteady:               ofWarmUp,
+	warning.StoreClimbing:           ofWarmUp,
+	warning.ThroughputRising:        ofWarmUp,
+	warning.WarmUpNotSteady:         ofWarmUp,
+	warning.UnequalEffects:          ofDoubt,
+	warning.SyncedReads:             ofDoubt,
+	warning.NativeLock:              ofDoubt,
+	warning.RunsIncomplete:          ofDoubt,
+}
+
+func (cl claim) concernOf(c comparison.Caveat, l *comparison.Workload) concern {
+	kind := warning.Lookup(c.Code)
+	own, listed := concernByKind[kind]
+	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
+	included := slices.Contains(cl.included, c.Code)
+	switch {
+	case invalidates(c, l):
+		return ofInvalid
+	case c.Severity == measured.SeverityInvalid && len(c.Affects) == 0:
+		return ofLostRuns
+	case own == ofFailures && (affected == nil || cl.ofFaults):
+		return ofDoubt
+	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):
+		return ofNothing
+	case listed && affected != nil:
+		return own
+	}
+	w := c.Warning
+	w.Severity = cl.severityOf(c)
+	if !listed && w.Severity != "" && !included && warning.Threatens(w, cl.lead) {
+		return ofDoubt
+	}
+	return ofNothing
+}

@@ -15,42 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// This file decides which caveats a chart shows, and words them.
-
-// concern is what a caveat means for the drawn results. Those before ofDoubt are red.
-type concern int
-
-const (
-	ofInvalid concern = iota
-	ofLostRuns
-	ofUnequal
-	ofFailures
-	ofOverload
-	ofWarmUp
-	ofDoubt   // in the footer
-	ofNothing // only in the file's description
-)
-
-// concernByKind lists the cautions that a chart shows whatever its title claims.
-var concernByKind = map[*warning.Kind]concern{
-	warning.RunsLostNodes:           ofLostRuns,
-	warning.UnequalGuarantees:       ofUnequal,
-	warning.DifferentTransports:     ofUnequal,
-	warning.MixedTLS:                ofUnequal,
-	warning.DurabilityContradicted:  ofUnequal,
-	warning.ReplicationContradicted: ofUnequal,
-	warning.OperationsFailed:        ofFailures,
-	warning.RateNotReached:          ofOverload,
-	warning.ColdStore:               ofWarmUp,
-	warning.NotSteady:               ofWarmUp,
-	warning.StoreClimbing:           ofWarmUp,
-	warning.ThroughputRising:        ofWarmUp,
-	warning.WarmUpNotSteady:         ofWarmUp,
-	warning.UnequalEffects:          ofDoubt,
-	warning.SyncedReads:             ofDoubt,
-	warning.NativeLock:              ofDoubt,
-	warning.RunsIncomplete:          ofDoubt,
-}
+// This file words the caveats that a chart shows. warningsplacement.go decides which are red and which go into the footer.
 
 // fixedSentences words the caveats that need none of their values on a chart.
 var fixedSentences = map[*warning.Kind]string{
@@ -73,31 +38,6 @@ func (cl claim) topicOf(c comparison.Caveat, l *comparison.Workload) topic {
 		t.code = ""
 	}
 	return t
-}
-
-func (cl claim) concernOf(c comparison.Caveat, l *comparison.Workload) concern {
-	kind := warning.Lookup(c.Code)
-	own, listed := concernByKind[kind]
-	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
-	included := slices.Contains(cl.included, c.Code)
-	switch {
-	case invalidates(c, l):
-		return ofInvalid
-	case c.Severity == measured.SeverityInvalid && len(c.Affects) == 0:
-		return ofLostRuns
-	case own == ofFailures && (affected == nil || cl.ofFaults):
-		return ofDoubt
-	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):
-		return ofNothing
-	case listed && affected != nil:
-		return own
-	}
-	w := c.Warning
-	w.Severity = cl.severityOf(c)
-	if !listed && w.Severity != "" && !included && warning.Threatens(w, cl.lead) {
-		return ofDoubt
-	}
-	return ofNothing
 }
 
 // affectedSeries returns the series for which some caveats are more than a note.
