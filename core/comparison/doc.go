@@ -21,7 +21,7 @@
 //   - samples*: timelines, distributions and per-thread results
 //   - sides*, difference*: forming the sides, and their [Differences]
 //   - stats*: significance tests, interim analyses and power analysis
-//   - comparability*, guarantees*: whether results are like for like
+//   - likeforlike*, guaranteescontradicted.go: whether results are like for like
 //   - conditions*: the machines and setups behind a result
 //   - warning*: the type [Caveat], and the caveats that are computed from results
 //   - bottleneck*, explaincases.go: what limited a result, and the evidence for a difference

@@ -188,3 +188,47 @@ func (c *Candidate) failoverDetails() (details []string) {
 func preventsFailover(w record.Warning) bool {
 	return w.Code == warning.FaultSkipped.Code || w.Code == warning.FaultFailed.Code || w.Code == warning.RecoveryUnmeasured.Code
 }
+
+func (c *Candidate) outageDoubts() (doubts []string) {
+	if c.noFailover { // its outages claim no time
+		return nil
+	}
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }) {
+		doubts = append(doubts, "writes did not resume while the old leader was down")
+	}
+	if slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.IsTimeout }) {
+		doubts = append(doubts, "a failover lasted as long as the operation timeout, so it may reflect that timeout rather than the store")
+	}
+	if c.pooled != nil && c.disturbedFailover() {
+		doubts = append(doubts, "a busy machine may have prolonged a failover")
+	}
+	return doubts
+}
+
+// FormatOutages returns the range of the outages in seconds, as in "1.2–1.9 s". For a pooled experiment, it
+// returns the longest after a crash and the longest after silence, as in "1.2/13 s".
+func (c *Candidate) FormatOutages() string {
+	if c.noFailover {
+		return finding.NoFailoverCell
+	}
+	if len(c.Outages) == 0 {
+		return "–"
+	}
+	if c.pooled != nil {
+		return c.formatBothOutages()
+	}
+	return c.formatOutageRange()
+}
+
+func (c *Candidate) formatOutageRange() string {
+	byDuration := func(a, b Outage) int { return cmp.Compare(a.Duration, b.Duration) }
+	shortest, longest := slices.MinFunc(c.Outages, byDuration), slices.MaxFunc(c.Outages, byDuration)
+	seconds := func(o Outage) string { return strings.TrimSuffix(finding.Wait{Time: o.Duration}.String(), " s") }
+	switch {
+	case slices.ContainsFunc(c.Outages, func(o Outage) bool { return o.AtLeast }):
+		return "> " + seconds(longest) + " s"
+	case seconds(shortest) == seconds(longest):
+		return seconds(longest) + " s"
+	}
+	return seconds(shortest) + "–" + seconds(longest) + " s"
+}

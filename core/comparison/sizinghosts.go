@@ -3,7 +3,6 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -42,16 +41,6 @@ func (c *Candidate) changedHosts() bool {
 		}
 	}
 	return len(hardware) > 1
-}
-
-// sharedHosts returns a clause on nodes that shared their hosts, or "" if none did.
-func (c *Candidate) sharedHosts() string {
-	for _, r := range c.runs {
-		if r.bed != nil && c.Survives != nil && !r.noFailover() && len(r.bed.NodesPerMachine()) < len(r.bed.Nodes) {
-			return finding.StateSharedHosts(len(r.bed.Nodes), len(r.bed.NodesPerMachine()), *c.Survives)
-		}
-	}
-	return ""
 }
 
 // hostDetails returns the facts about a candidate's hosts that qualify its result.

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -81,25 +79,6 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 	return nil
 }
 
-// noteSetup notes what a run's cluster has declared.
-func (c *Candidate) noteSetup(r *targetRun) {
-	c.Nodes = r.Nodes // an existing cluster may have more members than endpoints
-	if r.noFailover() {
-		c.noFailover = true
-		c.Survives = new(0)
-		return
-	}
-	if r.Nodes == 1 && !r.Setup.External || r.Guarantees.HeldBy == driver.Majority && r.warned(warning.ClusterSizeUnknown.Code).Code == "" {
-		survives := (r.Nodes - 1) / 2
-		if r.bed != nil && len(r.bed.Nodes) > 0 {
-			survives = r.bed.SpareMachines(survives)
-		}
-		if c.Survives == nil || survives < *c.Survives {
-			c.Survives = &survives
-		}
-	}
-}
-
 func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) error {
 	targets := s.strictest(slices.Concat(s.own, j.given))
 	for _, t := range targets {
@@ -167,31 +146,6 @@ func mustParseTarget(text string) target.Target {
 		panic(err)
 	}
 	return t
-}
-
-var keepsUp = mustParseTarget("achieved>=99%")
-
-// judgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
-// operations that started, and need not limit latency at all.
-func (r *targetRun) judgeBacklog(run *CapacityRun) {
-	for _, w := range r.WarningDetails {
-		clients := slices.DeleteFunc(slices.Clone(r.clients), func(c target.Clients) bool { return c.Phase != w.Phase })
-		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {
-			continue
-		}
-		unstarted := w.Numbers["fraction"]
-		d := gate.Judge(r.evidence(keepsUp, targetValue{phase: w.Phase, value: 1 - unstarted, clients: clients}))
-		if d.Status == gate.Passed {
-			continue
-		}
-		run.Result = StepResult(targetResults[d.Status])
-		run.Cause = cmp.Or(d.Reason, "it did not keep up, and "+format.Share(unstarted)+" of the operations never started")
-		if d.Rule == gate.Confounded {
-			run.remedy = d.Remedy
-			run.advice = d.Remedy
-		}
-		return
-	}
 }
 
 // sizingSteps divides a run into the steps that it executed. If the store broke down in a step, the

@@ -271,55 +271,6 @@ func (l *Workload) lostNodes() bool {
 	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
 }
 
-// pickCaveats finds the warnings that affect the primary metric. The main caveat is the
-// caution that affects the most results. Cautions that the summary's sentences already
-// state are not candidates. Nor, if there is a main setup, are those that could not change its order.
-func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
-	parts := l.AnsweringOf(l.primaryFigure())
-	if !s.Metric.fault {
-		parts = append(parts, l.Suffered()...) // the sentences also give the outage
-	}
-	widest := 0
-	found := finding.Of(s)
-	for _, c := range caveats {
-		if l.concernsOneRun(c, nil) {
-			found.OfOneRun = append(found.OfOneRun, c.Code)
-		}
-		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
-			warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
-			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
-		switch {
-		case c.Severity == record.SeverityInvalid && c.reach(l, parts, record.SeverityInvalid) > 0:
-			s.Invalid = append(s.Invalid, c)
-		case !stated && s.threatensHeadline(l, c) && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
-			if n := c.reach(l, parts, record.SeverityCaution); n > widest {
-				s.Caveat, widest = &c, n
-			}
-		}
-	}
-}
-
-// reach counts the parts of a workload that the caveat affects at the given severity, in
-// any series. A caveat about no particular result counts once.
-func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n int) {
-	const enough = 16 // imported results can have thousands of parts
-	if len(c.Affects) == 0 {
-		return 1
-	}
-	ref := l.Ref()
-	for _, part := range parts {
-		if part.Op == AnyFault {
-			part.Op = ""
-		}
-		if c.SeverityFor(ref, "", part) == severity {
-			if n++; n == enough {
-				break
-			}
-		}
-	}
-	return n
-}
-
 // addPerThread sets Entry.PerThread if the workload's table and chart are per thread.
 func (s *Summary) addPerThread(l *Workload) {
 	if l.primaryFigure() != workload.FigurePerThread || l.Answers.Has(workload.FigureThroughput) || selection.Varies(l.Runs, "threads") {

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -13,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// This file finds what changes the meaning of a headline about the stores in a main setup.
+// This file picks the warnings of a summary, and finds what changes the meaning of a headline about the stores in a main setup.
 
 // headlineSeries returns the names of the series on which such a headline rests, or nil for another headline.
 func (s *Summary) headlineSeries() []string {
@@ -79,6 +78,55 @@ func (s *Summary) addMainLimit(l *Workload) {
 	case other:
 		finding.Of(s).MainLimit = finding.StateLimits(limits, cores > 0, "in the main setup")
 	case series != nil && cores > 0:
-		finding.Of(s).MainLimit = "All nodes shared " + format.Count(cores, "core") + " with the load, so the order may differ on separate machines."
+		finding.Of(s).MainLimit = finding.StateSharedCores(cores)
 	}
+}
+
+// pickCaveats finds the warnings that affect the primary metric. The main caveat is the
+// caution that affects the most results. Cautions that the summary's sentences already
+// state are not candidates. Nor, if there is a main setup, are those that could not change its order.
+func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
+	parts := l.AnsweringOf(l.primaryFigure())
+	if !s.Metric.fault {
+		parts = append(parts, l.Suffered()...) // the sentences also give the outage
+	}
+	widest := 0
+	found := finding.Of(s)
+	for _, c := range caveats {
+		if l.concernsOneRun(c, nil) {
+			found.OfOneRun = append(found.OfOneRun, c.Code)
+		}
+		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
+			warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
+			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
+		switch {
+		case c.Severity == record.SeverityInvalid && c.reach(l, parts, record.SeverityInvalid) > 0:
+			s.Invalid = append(s.Invalid, c)
+		case !stated && s.threatensHeadline(l, c) && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
+			if n := c.reach(l, parts, record.SeverityCaution); n > widest {
+				s.Caveat, widest = &c, n
+			}
+		}
+	}
+}
+
+// reach counts the parts of a workload that the caveat affects at the given severity, in
+// any series. A caveat about no particular result counts once.
+func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n int) {
+	const enough = 16 // imported results can have thousands of parts
+	if len(c.Affects) == 0 {
+		return 1
+	}
+	ref := l.Ref()
+	for _, part := range parts {
+		if part.Op == AnyFault {
+			part.Op = ""
+		}
+		if c.SeverityFor(ref, "", part) == severity {
+			if n++; n == enough {
+				break
+			}
+		}
+	}
+	return n
 }

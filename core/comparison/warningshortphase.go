@@ -8,6 +8,10 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
+// shortPhaseLimit is the duration below which a phase is short. The texts of [warning.ShortPhase] state it too,
+// as does its sentence in core/chart/kinds/warningstext.go.
+const shortPhaseLimit = time.Second
+
 // warnShortPhases warns of measured phases that, in most runs, were too short to check for warm-up or
 // background load.
 func (m Measured) warnShortPhases(l *Workload) []Caveat {
@@ -22,7 +26,7 @@ func (m Measured) warnShortPhases(l *Workload) []Caveat {
 	for _, r := range l.Rows {
 		c := counts[r.Phase]
 		c.all++
-		if r.Seconds < 1 && r.Origin == nil && planned(r) < time.Second {
+		if r.Seconds < shortPhaseLimit.Seconds() && r.Origin == nil && planned(r) < shortPhaseLimit {
 			c.short++
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
@@ -129,4 +130,22 @@ func warnNotInterleaved(sides []*Side) []Caveat {
 		}
 	}
 	return warnings
+}
+
+// versionsToPin suggests which workload version to run if the baseline and the second side used
+// different versions.
+func (c *Comparison) versionsToPin(side func(run int64) int) (hints []record.Warning) {
+	has := func(l *Workload, of int) bool {
+		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) == of })
+	}
+	for _, old := range c.Workloads {
+		other := slices.IndexFunc(c.Workloads, func(l *Workload) bool {
+			return l.Name == old.Name && l.Version != old.Version && !has(l, 0)
+		})
+		if other >= 0 && !has(old, 1) {
+			hints = append(hints, warning.WorkloadVersion.New(
+				warning.String("workload", old.Name), warning.ID("baseline", old.Version), warning.ID("version", c.Workloads[other].Version)))
+		}
+	}
+	return hints
 }

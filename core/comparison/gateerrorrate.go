@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"fmt"
 	"math"
 	"slices"
 
@@ -12,7 +13,13 @@ const errorRate = metric.ErrorRate
 
 // defaultErrorRate applies to every operation for which a gate has no threshold on the error
 // rate, because latency and resource usage look better when requests fail.
-var defaultErrorRate = Threshold{text: errorRate + ">+0.1pp", metric: errorRate, share: gate.DefaultErrorIncrease, points: true, implied: true}
+var defaultErrorRate = Threshold{
+	text:    fmt.Sprintf("%s>+%gpp", errorRate, 100*gate.DefaultErrorIncrease),
+	metric:  errorRate,
+	share:   gate.DefaultErrorIncrease,
+	points:  true,
+	implied: true,
+}
 
 // defaultErrorTest returns the test of [defaultErrorRate] for a workload. It covers the
 // operations that failed on a side other than the baseline, unless one of the given
