@@ -163,21 +163,6 @@ func (t changeTable) change(r metricRow, side int) []string {
 	return cells
 }
 
-// status returns the verdict on a cell that no threshold has judged.
-func (t changeTable) status(c comparison.Cell) string {
-	if t.untested {
-		return ""
-	}
-	text := cellVerdict(c, t.Margin)
-	if c.Outcome == comparison.Inconclusive && c.Verdict == comparison.Same && !c.AtCeiling && c.ReservedBy == "" {
-		text = "no clear change"
-	}
-	if t.verdict != nil && len(t.verdict.Gate.Unjudged) > 0 && c.Verdict != comparison.TooFew {
-		text += ", not judged"
-	}
-	return text
-}
-
 // gateStatus returns the status of a cell for each of its thresholds, and those thresholds.
 func (t changeTable) gateStatus(results []comparison.GateResult) (status, limit string) {
 	var statuses, limits []string

@@ -119,3 +119,18 @@ func Judged(all []*comparison.Differences) string {
 	}
 	return text
 }
+
+// status returns the verdict on a cell that no threshold has judged.
+func (t changeTable) status(c comparison.Cell) string {
+	if t.untested {
+		return ""
+	}
+	text := cellVerdict(c, t.Margin)
+	if c.Outcome == comparison.Inconclusive && c.Verdict == comparison.Same && !c.AtCeiling && c.ReservedBy == "" {
+		text = "no clear change"
+	}
+	if t.verdict != nil && len(t.verdict.Gate.Unjudged) > 0 && c.Verdict != comparison.TooFew {
+		text += ", not judged"
+	}
+	return text
+}

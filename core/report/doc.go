@@ -13,7 +13,7 @@
 //   - measurement: the table of results that ranks nothing
 //   - overtime: the tables with a line for each experiment
 //   - page: the report's sections, and their HTML and Markdown
-//   - scorecard: the scorecard and its marks, which reviewtable.go uses for the review
+//   - scorecard: the scorecard, which reviewtable.go uses for the review; cellmarks.go has the marks of both
 //   - setup: the comparison of stores in every setup
 //   - show: the details of one run
 //   - sizing: the candidates of a sizing and their failovers

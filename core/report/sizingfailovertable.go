@@ -100,7 +100,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 
 func nameFailure(failure comparison.LeaderFailure, r *finding.Recovery) string {
 	if r.Frozen {
-		return "freeze"
+		return finding.Freeze
 	}
 	return string(failure)
 }
