@@ -80,10 +80,3 @@ func (r *Result) judgeCapacity(ctx context.Context, from *archive.Archive) error
 	}
 	return nil
 }
-
-// noStep is the error for the searches in which no step passed.
-type noStep struct{ searches string }
-
-func (e noStep) Error() string { return "no step passed for " + e.searches }
-
-func (noStep) Unwrap() error { return ErrTargetMissed }

@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/memo"
@@ -72,23 +71,9 @@ type Listed struct {
 	marked   []ListedFinding // the changes within an import, in the words of its tables over time
 }
 
-// ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
-type ListedFinding struct {
-	Workload string `json:"workload,omitempty"` // empty for a verdict
-	Headline string `json:"headline"`
-	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
-
-	brief    string // replaces the headline in a list for people
-	failed   int    // requests
-	repeated bool   // a marked change states it
-}
-
 const (
 	stateImported = "imported"
 	stateUnknown  = "unknown"
-
-	// mostJudgedRuns keeps a list quick, even if one import holds years of runs.
-	mostJudgedRuns = 5000
 )
 
 // List describes the newest experiments that have a selected run. It lists `limit` of them, or N
@@ -307,33 +292,6 @@ func insertSorted[T cmp.Ordered](set []T, value T) []T {
 		return set
 	}
 	return slices.Insert(set, i, value)
-}
-
-func (e *Listed) takeFindings(r *Result) {
-	var runs []*comparison.Run
-	for _, l := range r.Workloads {
-		runs = append(runs, l.Runs...)
-	}
-	e.names = storename.Of(runs)
-	if r.Verdict != nil {
-		e.Verdict = r.Verdict.Status
-		for _, line := range r.Verdict.Lines() {
-			e.Findings = append(e.Findings, ListedFinding{Headline: line})
-		}
-		for _, c := range r.Verdict.Capacities { // the headline only names the search
-			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
-		}
-		for _, worse := range r.Verdict.Ungated {
-			e.Findings = append(e.Findings, ListedFinding{Headline: "Worse, without a threshold: " + worse})
-		}
-		return
-	}
-	for _, l := range r.Workloads {
-		e.Findings = append(e.Findings, findingOf(l))
-		for _, fault := range l.Faults {
-			e.faults = insertSorted(e.faults, finding.DescribeFault(fault.Op))
-		}
-	}
 }
 
 // readState sets the state of a measured experiment. A failed or interrupted run does not count

@@ -106,3 +106,44 @@ func ratesByStore(l *comparison.Workload) string {
 	}
 	return strings.Join(texts, "; ")
 }
+
+// ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
+type ListedFinding struct {
+	Workload string `json:"workload,omitempty"` // empty for a verdict
+	Headline string `json:"headline"`
+	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
+
+	brief    string // replaces the headline in a list for people
+	failed   int    // requests
+	repeated bool   // a marked change states it
+}
+
+// mostJudgedRuns keeps a list quick, even if one import holds years of runs.
+const mostJudgedRuns = 5000
+
+func (e *Listed) takeFindings(r *Result) {
+	var runs []*comparison.Run
+	for _, l := range r.Workloads {
+		runs = append(runs, l.Runs...)
+	}
+	e.names = storename.Of(runs)
+	if r.Verdict != nil {
+		e.Verdict = r.Verdict.Status
+		for _, line := range r.Verdict.Lines() {
+			e.Findings = append(e.Findings, ListedFinding{Headline: line})
+		}
+		for _, c := range r.Verdict.Capacities { // the headline only names the search
+			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
+		}
+		for _, worse := range r.Verdict.Ungated {
+			e.Findings = append(e.Findings, ListedFinding{Headline: "Worse, without a threshold: " + worse})
+		}
+		return
+	}
+	for _, l := range r.Workloads {
+		e.Findings = append(e.Findings, findingOf(l))
+		for _, fault := range l.Faults {
+			e.faults = insertSorted(e.faults, finding.DescribeFault(fault.Op))
+		}
+	}
+}

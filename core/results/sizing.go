@@ -118,15 +118,3 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	s.Command = nextcommand.OnRemoteHosts(e.Command, hosts)
 	return nil
 }
-
-// noCandidate is the error for a sizing experiment that has not passed.
-type noCandidate struct{ status comparison.Status }
-
-func (e noCandidate) Error() string {
-	if e.status == comparison.StatusTargetMissed {
-		return "no candidate meets the targets"
-	}
-	return "no candidate is known to meet the targets"
-}
-
-func (noCandidate) Unwrap() error { return ErrTargetMissed }

@@ -109,3 +109,22 @@ func missedTargets(results []comparison.TargetResult) error {
 	}
 	return fmt.Errorf("%d of %d targets %w: %s", len(missed), len(all), ErrTargetMissed, strings.Join(missed, ", "))
 }
+
+// noStep is the error for the searches in which no step passed.
+type noStep struct{ searches string }
+
+func (e noStep) Error() string { return "no step passed for " + e.searches }
+
+func (noStep) Unwrap() error { return ErrTargetMissed }
+
+// noCandidate is the error for a sizing experiment that has not passed.
+type noCandidate struct{ status comparison.Status }
+
+func (e noCandidate) Error() string {
+	if e.status == comparison.StatusTargetMissed {
+		return "no candidate meets the targets"
+	}
+	return "no candidate is known to meet the targets"
+}
+
+func (noCandidate) Unwrap() error { return ErrTargetMissed }
