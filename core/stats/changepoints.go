@@ -321,3 +321,7 @@ func (l *levels) changes() []Change {
 	}
 	return changes
 }
+
+// longRange is the number of values above which a range is scanned instead of split by
+// E-divisive.
+const longRange = 128

@@ -5,10 +5,6 @@ import (
 	"slices"
 )
 
-// longRange is the number of values above which a range is scanned instead of split by
-// E-divisive.
-const longRange = 128
-
 // scan returns the adjacent segments [start, at) and [at, until) whose means differ most
 // significantly. It searches overlapping windows of every size (seeded binary segmentation)
 // in O(n log n) time. A running median removes outliers first.

@@ -11,15 +11,6 @@ import (
 // Confidence is the default confidence level.
 const Confidence = 0.95
 
-// Enough is the number of repeats needed for a confidence interval at the level
-// [Confidence]. With exactly [Fewest] repeats, the interval is the range of the values.
-// That interval has a lower confidence level, [RangeConfidence], and is shown with a
-// warning. With fewer repeats there is no interval.
-const (
-	Enough = 6
-	Fewest = 5
-)
-
 // RangeConfidence is the probability that the range of a sample of size [Fewest] contains
 // the true median. This is the probability that the values do not all fall on one side of
 // the median.

@@ -6,14 +6,6 @@ import (
 	moremath "github.com/aclements/go-moremath/stats"
 )
 
-// The minimum numbers of blocks for the paired t-test and for the signed-rank test. Below
-// [fewestRanked], the signed-rank test is too coarse: with six blocks its interval is the
-// whole range of the ratios, and its p-value is never below 0.031.
-const (
-	fewestPaired = 4
-	fewestRanked = 12
-)
-
 // pairedT applies Student's t-test to the sorted shifts of blocks.
 func (s scale) pairedT(shifts []float64, level float64) Difference {
 	n, mean := len(shifts), moremath.Mean(shifts)

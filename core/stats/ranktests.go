@@ -8,13 +8,6 @@ import (
 	"golang.org/x/perf/benchmath"
 )
 
-// The minimum number of blocks, or of values per group, with which a rank test can reach p
-// ≤ 0.05. Unequal groups of 3 and 5, or 2 and 8, also suffice.
-const (
-	FewestBlocks = 6
-	FewestEach   = 4
-)
-
 // exactRanks is the largest sample for which the tests' null distributions are computed
 // exactly. Larger samples use the normal approximation.
 const exactRanks = 50

@@ -44,8 +44,6 @@ const (
 	MostLooks = 200
 	// FirstLookEach is the number of blocks from which [LevelPerLook] allows a look.
 	FirstLookEach = 6
-	// FewestPaired is the number of blocks from which [CompareAt] can give a verdict.
-	FewestPaired = fewestPaired
 )
 
 // PlanLooks plans the interim analyses for at most the given number of blocks: after 8
