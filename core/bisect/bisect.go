@@ -8,24 +8,16 @@ package bisect
 import (
 	"context"
 	"crypto/sha256"
+	"errors"
 	"fmt"
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/runner"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/commands/revision"
 	"github.com/benchctl/benchctl/internal/values/errkind"
-)
-
-// The labels of a bisection's runs. The label "setup" names a run's commit.
-const (
-	// Label is the label whose value identifies the bisection.
-	Label         = selection.BisectionLabel
-	stepLabel     = "bisection-step"     // the step's purpose and commit
-	binariesLabel = "bisection-binaries" // a hash of the step's binaries
 )
 
 // binaryOption is the driver option that names the server binary.
@@ -119,4 +111,34 @@ func (b *Bisection) Close() error { return b.source.Close() }
 
 func digest(parts []string) string {
 	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%q", parts)))
+}
+
+// Run searches for the commit, beginning with the steps that are already archived. If ctx is
+// cancelled, it returns the result so far together with an error. Use [Result.Err] for the verdict.
+func (b *Bisection) Run(ctx context.Context) (*Result, error) {
+	x, err := b.openExperiments(ctx)
+	if err != nil {
+		return nil, err
+	}
+	plan, s := b.Plan(), newSearch(b.request, b.source, x)
+	s.progress("bisection %s: %s", x.id, plan)
+	archived := 0
+	for _, ids := range x.archived {
+		archived += len(ids)
+	}
+	if archived > 0 && b.request.Resuming != nil {
+		b.request.Resuming(archived)
+	}
+	if err := s.run(ctx); err != nil {
+		return nil, err
+	}
+	r := s.result(ctx.Err() != nil)
+	r.ID, r.Workload, r.Store = x.id, plan.Workload, plan.Store
+	if s.followed != nil && r.Effect != nil {
+		err = b.explain(context.WithoutCancel(ctx), r, s.followed.confirmations[[2]int{r.good, r.bad}])
+	}
+	if r.Reason == reasonInterrupted {
+		err = errors.Join(errors.New("interrupted: the finished rounds are saved"), err)
+	}
+	return r, err
 }

@@ -267,3 +267,11 @@ func withSetups(spec experiment.Spec, sides []side, rounds int) experiment.Spec 
 	}
 	return spec
 }
+
+// The labels of a bisection's runs. The label "setup" names a run's commit.
+const (
+	// Label is the label whose value identifies the bisection.
+	Label         = selection.BisectionLabel
+	stepLabel     = "bisection-step"     // the step's purpose and commit
+	binariesLabel = "bisection-binaries" // a hash of the step's binaries
+)
