@@ -120,7 +120,8 @@ func (b *Bisection) Run(ctx context.Context) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	plan, s := b.Plan(), newSearch(b.request, b.source, x)
+	plan := b.Plan()
+	s := newSearch(b.request, b.source, x)
 	s.progress("bisection %s: %s", x.id, plan)
 	archived := 0
 	for _, ids := range x.archived {
@@ -133,7 +134,9 @@ func (b *Bisection) Run(ctx context.Context) (*Result, error) {
 		return nil, err
 	}
 	r := s.result(ctx.Err() != nil)
-	r.ID, r.Workload, r.Store = x.id, plan.Workload, plan.Store
+	r.ID = x.id
+	r.Workload = plan.Workload
+	r.Store = plan.Store
 	if s.followed != nil && r.Effect != nil {
 		err = b.explain(context.WithoutCancel(ctx), r, s.followed.confirmations[[2]int{r.good, r.bad}])
 	}

@@ -57,7 +57,8 @@ func (s *search) result(interrupted bool) *Result {
 	if t.invalid != "" && !overruled {
 		s.note("a warning invalidates some runs, so they can show a difference but not its absence: %s", t.invalid)
 	}
-	r.Notes, r.Headline = s.notes, r.headline(found.Identical)
+	r.Headline = r.headline(found.Identical)
+	r.Notes = s.notes
 	return r
 }
 
@@ -68,7 +69,9 @@ func (s *search) overrule(t *track, found culprit.Result) culprit.Result {
 	}
 	r := culprit.Result{Outcome: culprit.EndsUndecided, Reason: culprit.Invalid, Bad: s.last, Ends: found.Ends, Revisions: found.Revisions}
 	if i := slices.IndexFunc(s.verdict.regressions, t.follows); i >= 0 {
-		r.Outcome, r.Reason, r.Ends = culprit.Range, culprit.TooNoisy, s.verdict.regressions[i].Difference
+		r.Outcome = culprit.Range
+		r.Reason = culprit.TooNoisy
+		r.Ends = s.verdict.regressions[i].Difference
 	}
 	if found.Reason == culprit.Unfinished || t.missing {
 		r.Reason = found.Reason
@@ -150,8 +153,10 @@ func (s *search) noteScope(t *track, r *Result) {
 
 func (s *search) revisionAt(i int, known culprit.Revision, unit comparison.Unit) Revision {
 	r := revisionOf(s.revisions[i])
-	if r.State = string(known.State); known.State == culprit.Skipped {
-		r.Skipped, r.Cause = string(known.Skipped), cmp.Or(s.skipped[i], s.skipped[known.SameAs])
+	r.State = string(known.State)
+	if known.State == culprit.Skipped {
+		r.Skipped = string(known.Skipped)
+		r.Cause = cmp.Or(s.skipped[i], s.skipped[known.SameAs])
 	}
 	if known.SameAs != i {
 		r.SameAs = s.revisions[known.SameAs].Short

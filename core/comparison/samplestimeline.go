@@ -20,7 +20,8 @@ const (
 // seconds returns the timeline of the first compared run. For warm-up phases, the timeline
 // includes only the operations that are compared.
 func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Course, error) {
-	run, series := l.Runs[0], l.Series[l.Rows[0].group]
+	run := l.Runs[0]
+	series := l.Series[l.Rows[0].group]
 	phases, err := from.Phases(ctx, run.ID)
 	if err != nil {
 		return nil, err
@@ -34,17 +35,20 @@ func (l *Workload) seconds(ctx context.Context, from Detailed) (map[*Series]*Cou
 		compared := func(other Part) bool { return other.Label() == of.Label() }
 		return p.Warmup && slices.ContainsFunc(l.Parts, compared) || rows[part{run.ID, of}] != nil
 	}}
-	if c.Parts, err = g.scan(ctx, from, run.ID); err != nil {
+	c.Parts, err = g.scan(ctx, from, run.ID)
+	if err != nil {
 		return nil, err
 	}
-	if c.Events, err = from.Events(ctx, run.ID); err != nil {
+	c.Events, err = from.Events(ctx, run.ID)
+	if err != nil {
 		return nil, err
 	}
 	sumsUpPeriod := func(e record.Event) bool {
 		return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event
 	}
 	c.Events = slices.DeleteFunc(c.Events, sumsUpPeriod)
-	if c.Nodes, err = from.NodeSeconds(ctx, run.ID); err != nil {
+	c.Nodes, err = from.NodeSeconds(ctx, run.ID)
+	if err != nil {
 		return nil, err
 	}
 	return map[*Series]*Course{series: c}, nil
@@ -91,10 +95,12 @@ func (l *Workload) timelines(ctx context.Context, from Detailed) (map[*Series]*C
 	if err != nil {
 		return nil, err
 	}
-	begins, longest := map[*Run]time.Duration{}, time.Duration(0)
+	begins := map[*Run]time.Duration{}
+	longest := time.Duration(0)
 	for _, run := range l.Runs {
 		begin, end := extent(phases[run.ID], func(p record.Phase) bool { return slices.Contains(l.Phases, p.Name) })
-		begins[run], longest = begin, max(longest, end-begin)
+		begins[run] = begin
+		longest = max(longest, end-begin)
 	}
 	columns := min(max(mostMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), mostMoments/4), l.timelineColumns())
 	rows := l.rowsBy()
@@ -147,7 +153,8 @@ func extent(phases []record.Phase, of func(record.Phase) bool) (begin, end time.
 		if first || p.Started < begin {
 			begin = p.Started
 		}
-		end, first = max(end, p.Started, p.Ended), false
+		end = max(end, p.Started, p.Ended)
+		first = false
 	}
 	return begin, end
 }

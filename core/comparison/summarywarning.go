@@ -104,7 +104,8 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 			s.Invalid = append(s.Invalid, c)
 		case !stated && s.threatensHeadline(l, c) && warning.Weight(c.Severity) >= warning.Weight(record.SeverityCaution):
 			if n := c.reach(l, parts, record.SeverityCaution); n > widest {
-				s.Caveat, widest = &c, n
+				s.Caveat = &c
+				widest = n
 			}
 		}
 	}

@@ -38,7 +38,8 @@ func (v *FinalVerdict) summarizeGate(g *Gate) {
 		return
 	}
 	inconclusive := len(g.With(GateInconclusive))
-	within, were := "passed", "were"
+	within := "passed"
+	were := "were"
 	if inconclusive == 1 {
 		were = "was"
 	}

@@ -22,7 +22,8 @@ func Find(cases []Case) (found []Finding, compared int) {
 	var metrics, functions []signal
 	for i, c := range cases {
 		if c.Enough() {
-			metrics, functions = append(metrics, metricsOf(i, c)...), append(functions, functionsOf(i, c)...)
+			metrics = append(metrics, metricsOf(i, c)...)
+			functions = append(functions, functionsOf(i, c)...)
 		}
 	}
 	return append(byTopic(changed(cases, metrics)), distinct(changed(cases, functions))...), len(metrics) + len(functions)
@@ -36,14 +37,16 @@ func changed(cases []Case, signals []signal) []Finding {
 		all := slices.Concat(s.values[0], s.values[1])
 		return slices.Max(all)+s.floor < leastRatio*(slices.Min(all)+s.floor)
 	})
-	shifts, p := make([]shift, len(signals)), make([]float64, len(signals))
+	shifts := make([]shift, len(signals))
+	p := make([]float64, len(signals))
 	for i, s := range signals {
 		shifts[i] = test(cases[s.of], s)
 		p[i] = shifts[i].p
 	}
 	var found []Finding
 	for i, adjusted := range stats.Adjust(p) {
-		s, moved := signals[i], shifts[i]
+		s := signals[i]
+		moved := shifts[i]
 		before, after := median(s.values[0]), median(s.values[1])
 		if adjusted > 1-stats.Confidence || math.Abs(moved.effect) < math.Log(leastRatio) || (after-before)*moved.effect <= 0 {
 			continue
@@ -81,7 +84,8 @@ func byTopic(ranked []Finding) []Finding {
 			topics = append(topics, f)
 			continue
 		}
-		t, same := &topics[i], func(other Finding) bool { return other.Name == f.Name }
+		t := &topics[i]
+		same := func(other Finding) bool { return other.Name == f.Name }
 		if t.Case == f.Case && t.Consequence == f.Consequence && len(t.Related) < mostRelated && !same(*t) && !slices.ContainsFunc(t.Related, same) {
 			t.Related = append(t.Related, f)
 		}
