@@ -97,8 +97,8 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 
 // flagsLeft lists the files and packages below cmd that may mention flags.
 var flagsLeft = []string{
-	"core/plugin/serve.go",    // the plugin's own command line
-	"core/launch/lockfile.go", // a lock file names the command that created it
+	"core/plugin/pluginmain.go", // the plugin's own command line
+	"core/launch/lockfile.go",   // a lock file names the command that created it
 	"internal/execution/nextcommand",
 	"internal/values/dimension",
 	"internal/values/secret",  // masks command lines

@@ -15,9 +15,6 @@ const (
 	// reconnect policy allows one timeout, and a second is tolerated in case the machine
 	// is slow.
 	failoverTimeouts = 2
-	// failoverValue is the size of the written values. It is large enough for a proxy to
-	// tell writes from keepalives.
-	failoverValue = 2000
 
 	// A client must make attemptsPerEndpoint connection attempts within attemptsWithin.
 	// With driver.ReconnectPause, the attempts take 0.4 s for each endpoint. A client that

@@ -77,3 +77,6 @@ var cases = []testCase{
 	{name: "guarantees", function: Conduct, run: declares},
 	{name: "counting", function: Conduct, run: counting},
 }
+
+// passed is the summary that the cases of the [Conduct] function report.
+const passed = "passed"

@@ -106,3 +106,7 @@ func (p *proxied) write(s *client.Session, most int, after string) (timeouts int
 	}
 	return timeouts
 }
+
+// failoverValue is the size of the written values. It is large enough for a proxy to
+// tell writes from keepalives.
+const failoverValue = 2000

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 const (
@@ -133,5 +134,15 @@ func (e *encoder) encode(thread int, ring *ring, due bool, now time.Time) error 
 		if err := e.outbox.Put(protocol.Chunk(header, e.codec.Append(nil, samples))); err != nil {
 			return err
 		}
+	}
+}
+
+// worthStallWarn is the fraction of their time that threads may wait for full rings without a warning.
+const worthStallWarn = 0.001
+
+func (e *engine) warnOfEncoderBacklog(stalled time.Duration) {
+	total := time.Since(e.zero) * time.Duration(len(e.workers))
+	if float64(stalled) > worthStallWarn*float64(total) {
+		e.warn(warning.EncoderBacklog.New(warning.Duration("waited_ns", stalled), warning.Fraction(float64(stalled)/float64(total))))
 	}
 }

@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Ring sizes, in samples. A ring starts small, so that it stays in the CPU cache as long
@@ -116,13 +115,3 @@ func (r *ring) take(out []sample.Sample) int {
 
 // waiting returns how many samples have not been taken.
 func (r *ring) waiting() int { return int(r.head.Load() - r.tail.Load()) }
-
-// worthStallWarn is the fraction of their time that threads may wait for full rings without a warning.
-const worthStallWarn = 0.001
-
-func (e *engine) warnOfEncoderBacklog(stalled time.Duration) {
-	total := time.Since(e.zero) * time.Duration(len(e.workers))
-	if float64(stalled) > worthStallWarn*float64(total) {
-		e.warn(warning.EncoderBacklog.New(warning.Duration("waited_ns", stalled), warning.Fraction(float64(stalled)/float64(total))))
-	}
-}

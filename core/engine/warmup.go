@@ -112,26 +112,6 @@ func (w *warmUp) advance(until time.Duration) {
 	}
 }
 
-// examined returns the speeds that can show a trend. A brief warm-up forgets its start sooner.
-func (w *warmUp) examined() []float64 {
-	if !w.Brief {
-		return w.speeds
-	}
-	n := max(len(w.speeds)/steadyForgets, steadyFewest)
-	return w.speeds[max(len(w.speeds)-n, 0):]
-}
-
-// sustained reports whether an open loop has achieved its rate. That requires few failed
-// operations, and a mean start delay of the latest operations that is small compared with
-// the warm-up's duration.
-func (w *warmUp) sustained() bool {
-	var ops, delay int64
-	for _, recent := range w.windows[min(max(len(w.speeds)-steadyPoints, 0), len(w.windows)):] {
-		ops, delay = ops+recent.ops, delay+recent.delay
-	}
-	return ops > 0 && float64(delay/ops) <= steadyShortfall*float64(w.judged()) && float64(w.failed) <= steadyShortfall*float64(w.succeeded)
-}
-
 func (w *warmUp) judged() time.Duration { return time.Duration(len(w.speeds)) * w.width }
 
 // ops estimates the successful operations of all load generators.

@@ -77,3 +77,23 @@ func (s slope) significant() bool {
 // trendless reports whether the series is precise enough to show a steep trend, and has none. Unlike
 // [slope.levelled], it does not rule out a slow climb.
 func (s slope) trendless() bool { return s.err <= steadyErr && !s.significant() }
+
+// examined returns the speeds that can show a trend. A brief warm-up forgets its start sooner.
+func (w *warmUp) examined() []float64 {
+	if !w.Brief {
+		return w.speeds
+	}
+	n := max(len(w.speeds)/steadyForgets, steadyFewest)
+	return w.speeds[max(len(w.speeds)-n, 0):]
+}
+
+// sustained reports whether an open loop has achieved its rate. That requires few failed
+// operations, and a mean start delay of the latest operations that is small compared with
+// the warm-up's duration.
+func (w *warmUp) sustained() bool {
+	var ops, delay int64
+	for _, recent := range w.windows[min(max(len(w.speeds)-steadyPoints, 0), len(w.windows)):] {
+		ops, delay = ops+recent.ops, delay+recent.delay
+	}
+	return ops > 0 && float64(delay/ops) <= steadyShortfall*float64(w.judged()) && float64(w.failed) <= steadyShortfall*float64(w.succeeded)
+}

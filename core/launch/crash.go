@@ -1,6 +1,7 @@
 package launch
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -8,7 +9,10 @@ import (
 	"regexp"
 	"strings"
 	"sync"
+	"time"
 
+	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
@@ -135,4 +139,43 @@ func (p *Plugin) lastOutput() string {
 		return "; its last lines:\n" + lines
 	}
 	return ""
+}
+
+// crashTimeout is how long to wait for the process to exit after its connection breaks.
+var crashTimeout = 5 * time.Second
+
+// crashed returns an error that describes an unexpected exit, or nil if the process is
+// alive. It waits briefly, because the broken connection is often noticed before the exit.
+func (p *Plugin) crashed(when string) error {
+	ended := p.awaitEnd(crashTimeout)
+	// On a lost host the exit is reported late, so wait again.
+	if on := p.process.remoteProcess; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
+		ended = p.awaitEnd(closeTimeout)
+	}
+	if ended == nil {
+		return nil
+	}
+	// A crash that prints many stack traces can exceed the log rate limit. In that case,
+	// report the crash rather than the exceeded limit.
+	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
+		return client.Failf(nil, "plugin %s was killed %s: %s", p.name, when, fault)
+	}
+	return client.Failf(nil, "plugin %s exited %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
+}
+
+// awaitEnd waits until this process exits or, for an engine, until the plugin that it
+// drives exits. It returns whichever exited, or nil on timeout.
+func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
+	var driven chan struct{}
+	if p.driver != nil {
+		driven = p.driver.process.ended
+	}
+	select {
+	case <-p.process.ended:
+		return p
+	case <-driven:
+		return p.driver
+	case <-time.After(within):
+		return nil
+	}
 }

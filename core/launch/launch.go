@@ -10,14 +10,10 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"runtime"
 	"slices"
-	"strconv"
-	"strings"
 	"sync"
 	"sync/atomic"
-	"syscall"
 	"time"
 
 	"github.com/hashicorp/go-hclog"
@@ -31,17 +27,9 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/deployment/envvars"
-	"github.com/benchctl/benchctl/internal/deployment/prereq"
 )
 
-const (
-	startTimeout = 15 * time.Second
-	closeTimeout = 5 * time.Second
-	endTimeout   = 2 * time.Second // time for a plugin without an engine to notice that it should exit
-)
-
-// crashTimeout is how long to wait for the process to exit after its connection breaks.
-var crashTimeout = 5 * time.Second
+const startTimeout = 15 * time.Second
 
 // connectTimeout, if not 0, replaces the start timeout for connecting. Only tests set it.
 var connectTimeout time.Duration
@@ -247,68 +235,6 @@ func (p *Plugin) connect() error {
 	return nil
 }
 
-var otherVersion = regexp.MustCompile(`(?i)incompatible (?:core )?API version with plugin\. Plugin version: (\d+)`)
-
-// explain turns go-plugin's start error into a one-sentence message.
-func (p *Plugin) explain(err error) error {
-	path := p.Path()
-	if match := otherVersion.FindStringSubmatch(err.Error()); match != nil {
-		version, _ := strconv.Atoi(match[1])
-		if version > protocol.Version {
-			return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: upgrade benchctl", path, version, protocol.Version)
-		}
-		return client.Failf(err, "plugin %s speaks protocol %d, this benchctl speaks %d: rebuild the plugin with the current core/driver",
-			path, version, protocol.Version)
-	}
-	if missing := p.explainLibraries(err); missing != nil {
-		return missing
-	}
-	switch cause := prereq.Cause(err); {
-	case cause != nil:
-		return client.Failf(err, "plugin %s cannot be started: %v", path, cause)
-	case errors.Is(err, syscall.ETXTBSY):
-		return client.Failf(err, "plugin %s is being written: try again when the file is complete", path)
-	case errors.Is(err, os.ErrPermission):
-		return client.Failf(err, "no permission to execute plugin %s: %v", path, err)
-	case strings.Contains(err.Error(), "exec format error"):
-		return client.Failf(err, "%s is not an executable for this platform: build the plugin with `go build`", path)
-	case p.process.pid() == 0: // the process never started
-		return client.Failf(err, "plugin %s cannot be started: %v", path, err)
-	case strings.HasPrefix(firstLine(p.stderr.String()), protocol.CannotServe):
-		return client.Failf(err, "plugin %s %s", path, firstLine(p.stderr.String()))
-	case p.trace.summary(p.name) != "":
-		return client.Failf(err, "plugin %s crashed at startup%s", path, p.lastOutput())
-	case strings.Contains(err.Error(), "timeout while waiting"):
-		return client.Failf(err, "%s printed no plugin handshake within %v%s: "+
-			"either it is not a benchctl plugin (main must call plugin.Serve), or this machine is too busy to start it", path, p.within, p.said(err))
-	}
-	return client.Failf(err, "%s did not complete the plugin handshake%s: "+
-		"either it is not a benchctl plugin (main must call plugin.Serve), or it failed to start", path, p.said(err))
-}
-
-// said returns text for the error message about a failed handshake: the first output of
-// the process, or else its exit status.
-func (p *Plugin) said(err error) string {
-	if line := firstLine(p.stderr.String()); line != "" {
-		return fmt.Sprintf(" (it printed: %q)", line)
-	}
-	if _, rest, ok := strings.Cut(err.Error(), "Unrecognized remote plugin message: "); ok {
-		if line := firstLine(rest); line != "" && !strings.HasPrefix(rest, "\n") {
-			return fmt.Sprintf(" (it printed: %q)", line)
-		}
-		return fmt.Sprintf(" (%s)", p.process.how())
-	}
-	if !strings.Contains(err.Error(), "timeout while waiting") {
-		return fmt.Sprintf(" (%v)", err)
-	}
-	return ""
-}
-
-func firstLine(text string) string {
-	line, _, _ := strings.Cut(strings.TrimSpace(text), "\n")
-	return strings.TrimSpace(line)
-}
-
 // Path returns the path at which the plugin's binary was found.
 func (p *Plugin) Path() string { return p.binary().path }
 
@@ -333,83 +259,6 @@ func (p *Plugin) PIDs() []int {
 		return []int{p.PID(), p.driver.PID()}
 	}
 	return []int{p.PID()}
-}
-
-// Close shuts the process down gracefully, and kills it if that takes more than a few
-// seconds. It may be called more than once.
-func (p *Plugin) Close() error {
-	p.closed.Do(func() {
-		ended := make(chan struct{})
-		go func() {
-			defer close(ended)
-			if p.frames != "" {
-				p.awaitEnd(endTimeout) // go-plugin cannot request a shutdown over this protocol
-			}
-			if p.stranger { // go-plugin would send the shutdown request to the rejected address
-				p.process.kill()
-				<-p.process.ended
-				return
-			}
-			p.client.Kill()
-		}()
-		select {
-		case <-ended:
-		case <-time.After(closeTimeout):
-			p.process.kill()
-			<-ended
-		}
-		if p.driver != nil {
-			_ = p.driver.Close()
-		}
-		_ = p.socket.remove() // a later sweep removes any leftovers
-		if p.process.remoteProcess != nil {
-			p.process.remoteProcess.leave()
-		}
-		close(p.gone)
-	})
-	return nil
-}
-
-// end kills a misbehaving plugin and records the reason.
-func (p *Plugin) end(fault string) {
-	p.fault.CompareAndSwap(nil, fault)
-	p.process.kill()
-}
-
-// crashed returns an error that describes an unexpected exit, or nil if the process is
-// alive. It waits briefly, because the broken connection is often noticed before the exit.
-func (p *Plugin) crashed(when string) error {
-	ended := p.awaitEnd(crashTimeout)
-	// On a lost host the exit is reported late, so wait again.
-	if on := p.process.remoteProcess; ended == nil && on != nil && host.Lost(context.Background(), on.host) {
-		ended = p.awaitEnd(closeTimeout)
-	}
-	if ended == nil {
-		return nil
-	}
-	// A crash that prints many stack traces can exceed the log rate limit. In that case,
-	// report the crash rather than the exceeded limit.
-	if fault, killed := ended.fault.Load().(string); killed && ended.trace.summary(p.name) == "" {
-		return client.Failf(nil, "plugin %s was killed %s: %s", p.name, when, fault)
-	}
-	return client.Failf(nil, "plugin %s exited %s (%s)%s", p.name, when, ended.process.how(), ended.lastOutput())
-}
-
-// awaitEnd waits until this process exits or, for an engine, until the plugin that it
-// drives exits. It returns whichever exited, or nil on timeout.
-func (p *Plugin) awaitEnd(within time.Duration) *Plugin {
-	var driven chan struct{}
-	if p.driver != nil {
-		driven = p.driver.process.ended
-	}
-	select {
-	case <-p.process.ended:
-		return p
-	case <-driven:
-		return p.driver
-	case <-time.After(within):
-		return nil
-	}
 }
 
 // grpcPlugin makes go-plugin's Dispense return the raw gRPC connection.

@@ -91,17 +91,3 @@ func (p Phase) validateGroups(l *Load) *Breach {
 		rule(p.Rate == 0 && p.Think == 0 && p.Active == 0 && p.Until == nil, "groups", "only its groups can set the pace"),
 	)
 }
-
-// undividedGroups returns why the groups of a phase cannot be divided among several load
-// generators, or "" if they can.
-func (l *Load) undividedGroups(p Phase) string {
-	switch {
-	case len(p.Groups) == 0:
-		return ""
-	case p.Watchers > 0:
-		return "has groups with watchers"
-	case !p.Fill && len(p.Groups) < len(l.Members(1)):
-		return "leaves a group idle"
-	}
-	return ""
-}

@@ -14,8 +14,8 @@ var Limits = struct {
 	Size         Span[int64]   // bytes of a value
 	Compressible Span[float64] // in percent
 
-	Ops                          Span[int64] // per thread
-	KeysPerTransaction, Watchers Span[int64]
+	Ops                          Span[int64]   // per thread
+	KeysPerTransaction, Watchers Span[int64]   // Watchers also bounds the field `clients`
 	Rate                         Span[float64] // arrivals per second
 	Steps, Active                Span[int64]
 }{
@@ -35,10 +35,6 @@ var Limits = struct {
 	Steps:              Span[int64]{2, 1000},
 	Active:             Span[int64]{1, 1_000_000},
 }
-
-// InFlightLimit bounds the requests in flight per session. It is not a field of [Limits],
-// because the type of that variable is part of the released API.
-var InFlightLimit = Span[int64]{1, 10_000}
 
 // Maximum lengths of the lists in a load.
 const (
@@ -73,6 +69,3 @@ const (
 	maxGroups    = 32
 	maxGroupName = 20 // bytes; the name is part of the group's keys
 )
-
-// LiveClientsLimit bounds the live clients of a phase.
-var LiveClientsLimit = Span[int64]{0, 1_000_000}

@@ -31,3 +31,6 @@ func (p Phase) validateLiveClients() *Breach {
 			"a rate search overloads the store on purpose, which would end the sessions of `live-clients`: remove `until` or `live-clients`"),
 	)
 }
+
+// LiveClientsLimit bounds the live clients of a phase.
+var LiveClientsLimit = Span[int64]{0, 1_000_000}

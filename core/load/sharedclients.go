@@ -41,7 +41,7 @@ func (l *Load) clientsBreach() *Breach {
 	}
 	ownsLease := slices.ContainsFunc(l.Ops(), sample.Op.Ephemeral) || l.has(sample.OpLock, sample.OpElection, sample.OpBarrierEnter)
 	return cmp.Or(
-		within("clients", l.Clients, Limits.Watchers),
+		within("clients", l.Clients, Limits.Watchers), // a client has one watch, so one bound serves both
 		rule(max(l.Watchers(), l.LiveClients()) <= l.Clients, "clients",
 			"a client has one watch and one ephemeral key: raise `clients`, or lower `watchers` and `live-clients`"),
 		rule(len(l.Connections()) == 0 && !slices.ContainsFunc(l.Groups, Group.Aimed), "clients",

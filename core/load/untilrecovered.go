@@ -8,13 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// A phase with [Phase.Failover] ends once no operation has failed or stalled for FailoverCalm. An
-// operation has stalled if it is unfinished FailoverStall after its intended start.
-const (
-	FailoverCalm  = 2 * time.Second
-	FailoverStall = 500 * time.Millisecond
-)
-
 // Longest returns the maximum duration of a phase, or 0 if it has no time limit.
 func (p Phase) Longest() time.Duration { return max(p.For, p.TimeLimit, p.UntilRecovered) }
 

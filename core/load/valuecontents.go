@@ -7,8 +7,6 @@ import (
 )
 
 const (
-	stampBytes = 8
-	writeBits  = 40 // stamp bits for the write number; the rest hold the thread number
 	// piece is a block size in bytes. Each block of a value has the configured
 	// compressibility, so the setting also holds for stores that compress page by page.
 	piece = 1024
@@ -71,17 +69,6 @@ func (c *contents) size(random uint64) int {
 		return c.values.Size
 	}
 	return c.values.Sizes[lot(c.thresholds, random)].Size
-}
-
-// ReadStamp identifies the write that produced a value. The first 8 bytes hold, in
-// big-endian order, the thread number (24 bits) and the thread's write number in the run
-// (40 bits, from 0). Shorter values have no stamp.
-func ReadStamp(value []byte) (thread int, write int64, ok bool) {
-	if len(value) < stampBytes {
-		return 0, 0, false
-	}
-	stamp := binary.BigEndian.Uint64(value)
-	return int(stamp >> writeBits), int64(stamp & (1<<writeBits - 1)), true
 }
 
 // stream is a random number generator that is cheap to seed: SplitMix64, from G. L.

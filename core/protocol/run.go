@@ -29,45 +29,6 @@ type RunRequest struct {
 	ReplacePut bool
 }
 
-// Part is the range of a run's threads that one load generator executes. A thread's number
-// and operations do not depend on how the threads are divided.
-type Part struct {
-	First   int // number of the first thread
-	Threads int
-}
-
-// Divide divides threads among load generators as evenly as possible.
-func Divide(threads, generators int) []Part {
-	parts := make([]Part, generators)
-	for i := range parts {
-		first := i * threads / generators
-		parts[i] = Part{first, (i+1)*threads/generators - first}
-	}
-	return parts
-}
-
-// Own returns the threads that the load generator runs. That is all of them if the run has
-// only one load generator.
-func (r RunRequest) Own() Part {
-	if r.Alone() {
-		return Part{0, r.Threads}
-	}
-	return r.Part
-}
-
-// Watchers returns the index of the load generator's first watcher, and how many watchers
-// the generator runs. Watchers are distributed in proportion to threads.
-func (r RunRequest) Watchers() (first, n int) {
-	all, threads := r.Load.Watchers(), max(r.Threads, 1)
-	before := func(thread int) int { return (thread*all + threads - 1) / threads }
-	own := r.Own()
-	first = before(own.First)
-	return first, before(own.First+own.Threads) - first
-}
-
-// Alone reports whether the load generator is the only one of its run.
-func (r RunRequest) Alone() bool { return r.Part == Part{} }
-
 // Message encodes the request.
 func (r RunRequest) Message() (*driverpb.RunRequest, error) {
 	if r.Threads < 0 || r.Threads > MaxThreads { // the plugin rejects 0

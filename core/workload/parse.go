@@ -1,7 +1,6 @@
 package workload
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
@@ -10,8 +9,6 @@ import (
 
 // MaxSource is the maximum size of a workload or experiment file, in bytes.
 const MaxSource = 1 << 20
-
-var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
 // Parse parses a definition. The error is an *Error that names file and holds all mistakes
 // in it, or only the first one if the file is not YAML.
@@ -161,12 +158,4 @@ func (p *reading) typedFields(entries map[string]yamlfile.Entry, types []fieldTy
 		}
 	}
 	return read
-}
-
-func (p *reading) name(e yamlfile.Entry) string {
-	name := p.NameOf(e)
-	if !namePattern.MatchString(name) {
-		p.Report(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, starting with a letter", name)
-	}
-	return name
 }

@@ -14,8 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
-const defaultKeysPerTransaction = 2
-
 type phaseDefinition struct {
 	place
 	fields    fields
@@ -41,12 +39,6 @@ var phaseFields = slices.Concat([]fieldType{
 
 // endFields are the fields that end a phase, other than "fill".
 var endFields = []string{"for", "ops", "total-ops"}
-
-// clientFields belong to a group if the phase has groups, and otherwise to the phase.
-var clientFields = slices.Concat([]fieldType{
-	{"keys-per-transaction", ParamInt, UnitNone}, {"watchers", ParamInt, UnitNone}, {"in-flight", ParamInt, UnitNone},
-	{"limit", ParamInt, UnitNone}, {"page-size", ParamInt, UnitNone}, {"ttl", ParamDuration, UnitDuration},
-}, paceFields)
 
 func (p *reading) readPhases(phases yamlfile.Entry) {
 	items := p.Items(phases)
@@ -151,35 +143,6 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	b.untilRecovered(p, &phase)
 	phase.Bulk, phase.Optional = p.bulk && !p.endUnread, p.optional && len(phase.Faults) >= len(p.faults) // an invalid field has its own error
 	return phase
-}
-
-// clients binds the mix and the clientFields of a phase, or of a group in a phase.
-func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
-	if phase.Mix = b.mix(p); phase.Mix == nil {
-		phase.Mix, b.partial = []load.Share{{Op: sample.OpCreate, Weight: 1}}, true // suits every phase
-	}
-	b.pace(p.fields, phase)
-	phase.KeysPerTransaction = int(b.integer(p.fields, "keys-per-transaction", load.Limits.KeysPerTransaction))
-	switch {
-	case phase.Transacts():
-		phase.KeysPerTransaction = cmp.Or(phase.KeysPerTransaction, defaultKeysPerTransaction)
-	case slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op.Several() }):
-		phase.KeysPerTransaction = 0 // so that a sweep of the transaction weight can begin with 0
-	}
-	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
-	phase.InFlight = int(b.integer(p.fields, "in-flight", load.InFlightLimit))
-	keys := load.Span[int64]{Most: load.Limits.Count.Most}
-	phase.Limit, phase.PageSize = int(b.integer(p.fields, "limit", keys)), int(b.integer(p.fields, "page-size", keys))
-	phase.TTL = b.duration(p.fields, "ttl")
-	weightless := func(op sample.Op) bool { // as above, a sweep can begin with 0
-		return !phase.Has(op) && slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == op })
-	}
-	if weightless(sample.OpRange) {
-		phase.Limit, phase.PageSize = 0, 0
-	}
-	if weightless(sample.OpCreateLeased) {
-		phase.TTL = 0
-	}
 }
 
 // validatePhase records the rules that a bound phase violates.

@@ -1,6 +1,7 @@
 package workload
 
 import (
+	"regexp"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -92,4 +93,14 @@ func (p *reading) checkValues() {
 			p.Add(e)
 		}
 	}
+}
+
+var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
+
+func (p *reading) name(e yamlfile.Entry) string {
+	name := p.NameOf(e)
+	if !namePattern.MatchString(name) {
+		p.Report(p.At(e.Value), "name: %q should be lower-case letters, digits and hyphens, starting with a letter", name)
+	}
+	return name
 }

@@ -110,3 +110,9 @@ func (l *lease) destroy() error {
 	_, err := l.session.send(context.Background(), http.MethodPut, "/v1/session/destroy/"+l.id, nil)
 	return err
 }
+
+const (
+	// minTTL is Consul's default minimum session TTL, and maxTTL its fixed maximum.
+	minTTL = 10 * time.Second
+	maxTTL = 24 * time.Hour
+)

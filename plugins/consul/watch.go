@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
-	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -129,43 +128,4 @@ func pause(ctx context.Context) {
 	case <-ctx.Done():
 	case <-time.After(driver.ReconnectPause):
 	}
-}
-
-// AwaitPresent waits until a key exists.
-func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, func(entries []entry) bool { return len(entries) > 0 })
-}
-
-// AwaitAbsent waits until a key is deleted, even if it is then created again.
-func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	var first uint64
-	return s.await(ctx, key, func(entries []entry) bool {
-		if len(entries) > 0 && first == 0 {
-			first = entries[0].CreateIndex
-		}
-		return len(entries) == 0 || entries[0].CreateIndex != first
-	})
-}
-
-func (s *session) await(ctx context.Context, key []byte, seen func([]entry) bool) error {
-	waiting, cancel := s.sessionContext(ctx)
-	defer cancel()
-	v := blockingQuery{connection: &s.waits, path: "/v1/kv" + string(key) + "?" + s.store.reads}
-	for waiting.Err() == nil {
-		entries, err := v.next(waiting)
-		switch {
-		case err == nil && seen(entries):
-			return nil
-		case err == nil:
-		case waiting.Err() == nil && !errors.Is(err, driver.ErrUnavailable):
-			return err
-		default:
-			v.index = 0
-			pause(waiting)
-		}
-	}
-	if ctx.Err() != nil {
-		return ctx.Err()
-	}
-	return driver.ErrUnavailable // the session has ended
 }

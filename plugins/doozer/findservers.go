@@ -12,3 +12,7 @@ func (doozer) FindServers(ctx context.Context, setup driver.Setup) []driver.Inst
 	path, err := server(setup)
 	return []driver.InstalledServer{serverbinary.Describe(ctx, "doozerd", "-v", path, err)}
 }
+
+func server(setup driver.Setup) (string, error) {
+	return setup.Installed(name, "binary", "build it from source (no distribution packages it)", "doozerd")
+}

@@ -7,8 +7,6 @@ import (
 	"strings"
 	"time"
 
-	"golang.org/x/sync/errgroup"
-
 	"github.com/benchctl/benchctl/core/driver"
 )
 
@@ -154,35 +152,6 @@ func (s *store) Version(ctx context.Context) (version string, err error) {
 		return errors.New("no server publishes its version below /ctl/node")
 	})
 	return version, err
-}
-
-// cleanTimeout limits each request of a cleanup, which is not measured.
-const cleanTimeout = 10 * time.Second
-
-// Clean deletes the keys below prefix and their sequence counters. It spreads the deletes
-// over all servers, because the servers take turns proposing changes and an idle server
-// delays the others.
-func (s *store) Clean(ctx context.Context, prefix []byte) error {
-	var files []string
-	timeout := max(cleanTimeout, s.setup.Timeout)
-	err := s.withConnection(ctx, 0, func(l *connection) (err error) {
-		l.timeout = timeout
-		files, _, err = l.files(dirOf(prefix))
-		return err
-	})
-	if err != nil {
-		return err
-	}
-	group, ctx := errgroup.WithContext(ctx)
-	for index := range s.setup.Endpoints {
-		group.Go(func() error {
-			return s.withConnection(ctx, index, func(l *connection) error {
-				l.timeout = timeout
-				return l.remove(ctx, files, index, len(s.setup.Endpoints))
-			})
-		})
-	}
-	return group.Wait()
 }
 
 // Close does nothing, because the sessions own all connections.

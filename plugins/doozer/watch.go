@@ -3,7 +3,6 @@ package doozer
 import (
 	"bytes"
 	"context"
-	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -99,44 +98,4 @@ func (s *session) sessionContext(ctx context.Context) (context.Context, context.
 	ctx, cancel := context.WithCancel(ctx)
 	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
-}
-
-// AwaitPresent waits until a key is written.
-func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, true)
-}
-
-// AwaitAbsent waits until a key is deleted.
-func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	return s.await(ctx, key, false)
-}
-
-func (s *session) await(ctx context.Context, key []byte, present bool) error {
-	ctx, cancel := s.sessionContext(ctx)
-	defer cancel()
-	path := pathOf(nil, key)
-	err := s.store.withFailover(ctx, s.index, func(l *connection) error { return l.await(path, present) })
-	if err != nil && s.lifetime.Err() != nil {
-		return driver.ErrUnavailable
-	}
-	return err
-}
-
-// await reads a file at one revision and then follows its changes from that revision, so
-// that no change is missed.
-func (l *connection) await(path []byte, present bool) error {
-	rev, err := l.revision()
-	if err != nil {
-		return err
-	}
-	found, err := l.call(request{verb: verbGet, path: path, rev: rev})
-	for is := found.rev != absent; err == nil && is != present; {
-		var change response
-		change, err = l.call(request{verb: verbWait, path: path, rev: rev + 1})
-		rev, is = change.rev, change.flags&wasSet != 0
-	}
-	if errors.Is(err, tooLate) {
-		return l.await(path, present)
-	}
-	return err
 }

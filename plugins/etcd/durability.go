@@ -120,3 +120,39 @@ func (s *store) walMetrics(ctx context.Context, endpoint string) (m walMetrics, 
 	}
 	return m, nil
 }
+
+// deployedDurability returns the durability of servers that benchctl deploys.
+func deployedDurability(setup driver.Setup) (durability driver.Durability, note string) {
+	if !synced(setup) {
+		return driver.DurableMemory, ""
+	}
+	if setup.Option("binary") == "" || setup.Nodes > 1 {
+		return driver.DurableFsync, ""
+	}
+	version, err := deployedVersion(setup)
+	if err != nil {
+		return driver.NotKnown, fmt.Sprintf("durability depends on the server version, which could not be determined: %v", err)
+	}
+	return singleNodeDurability(version)
+}
+
+// These are the first versions in which a single node waits for the fsync before it
+// acknowledges a write. See https://github.com/etcd-io/etcd/issues/14370.
+var (
+	syncsFirst34 = semver.New("3.4.21")
+	syncsFirst35 = semver.New("3.5.5")
+)
+
+// mayAckBeforeSync reports whether a one-node cluster of the given version may acknowledge
+// a write just before the write is synced.
+func mayAckBeforeSync(v *semver.Version) bool {
+	return v.LessThan(*syncsFirst34) || v.Major == 3 && v.Minor == 5 && v.LessThan(*syncsFirst35)
+}
+
+// singleNodeDurability returns the durability of a one-node cluster of the given version.
+func singleNodeDurability(version *semver.Version) (durability driver.Durability, note string) {
+	if mayAckBeforeSync(version) {
+		return driver.DurableMemory, fmt.Sprintf("etcd %s with one node may acknowledge a write just before it is synced; 3.4.21 and 3.5.5 do not", version)
+	}
+	return driver.DurableFsync, ""
+}

@@ -2,6 +2,12 @@ package etcd
 
 import (
 	"context"
+	"fmt"
+	"os/exec"
+	"regexp"
+	"time"
+
+	"github.com/coreos/go-semver/semver"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
@@ -14,4 +20,31 @@ func (etcd) FindServers(ctx context.Context, setup driver.Setup) []driver.Instal
 	}
 	path, err := setup.Installed(name, "binary", "")
 	return []driver.InstalledServer{serverbinary.Describe(ctx, "etcd", "--version", path, err)}
+}
+
+var printedVersion = regexp.MustCompile(`(?m)^etcd Version: (\S+)$`)
+
+// deployedVersion returns the version of the named binary, which may be installed only on the node hosts.
+func deployedVersion(setup driver.Setup) (*semver.Version, error) {
+	if len(setup.Servers) > 0 {
+		return semver.NewVersion(setup.Servers[0].Version)
+	}
+	return versionOf(setup.Option("binary"))
+}
+
+// versionOf runs an etcd binary to get its version.
+func versionOf(binary string) (*semver.Version, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), driver.AskWithin)
+	defer cancel()
+	command := exec.CommandContext(ctx, binary, "--version")
+	command.WaitDelay = time.Second // a child process may keep the output pipe open
+	printed, err := command.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%s --version: %w", binary, err)
+	}
+	found := printedVersion.FindSubmatch(printed)
+	if found == nil {
+		return nil, fmt.Errorf("%s --version did not print an etcd version", binary)
+	}
+	return semver.NewVersion(string(found[1]))
 }

@@ -2,6 +2,13 @@ package kine
 
 import (
 	"context"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
@@ -28,4 +35,58 @@ func deployedVersion(ctx context.Context, setup driver.Setup) (string, error) {
 		return "", err
 	}
 	return versionOf(ctx, binary)
+}
+
+// server returns the kine binary to deploy.
+func server(setup driver.Setup) (string, error) {
+	return setup.Installed(name, "binary", "install it from https://github.com/k3s-io/kine/releases", "kine")
+}
+
+// output runs a kine binary with one flag, and returns its standard output.
+func output(ctx context.Context, binary, flag string) (string, error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	command := exec.CommandContext(ctx, binary, flag)
+	command.WaitDelay = time.Second // a child process may keep the output pipe open
+	printed, err := command.Output()
+	if err != nil {
+		return "", fmt.Errorf("%s %s: %w", binary, flag, err)
+	}
+	return string(printed), nil
+}
+
+// versionOf runs a kine binary to get its version, such as 0.17.6. The server's API
+// reports only the etcd version that it emulates.
+func versionOf(ctx context.Context, binary string) (string, error) {
+	printed, err := output(ctx, binary, "--version")
+	if err != nil {
+		return "", err
+	}
+	rest, ok := strings.CutPrefix(printed, "kine version ")
+	if !ok {
+		return "", fmt.Errorf("%s --version did not print a kine version: set the option kine.binary to a kine binary", binary)
+	}
+	version, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
+	return strings.TrimPrefix(version, "v"), nil
+}
+
+// debianPostgres is where Debian installs PostgreSQL, with one directory for each
+// major version. These directories are not on PATH.
+const debianPostgres = "/usr/lib/postgresql"
+
+// findPostgres returns the PostgreSQL server to deploy.
+func findPostgres(setup driver.Setup) (string, error) {
+	found, err := setup.Installed(name, optionPostgres, "install the package postgresql", "postgres")
+	if err == nil || setup.Option(optionPostgres) != "" {
+		return found, err
+	}
+	versions, _ := os.ReadDir(debianPostgres) // without the directory, err applies
+	newest := 0
+	for _, entry := range versions {
+		major, _ := strconv.Atoi(entry.Name()) // 0 for other names
+		if path, absent := exec.LookPath(filepath.Join(debianPostgres, entry.Name(), "bin", "postgres")); absent == nil && major > newest {
+			found, newest, err = path, major, nil
+		}
+	}
+	return found, err
 }

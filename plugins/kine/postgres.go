@@ -13,7 +13,6 @@ import (
 	"strconv"
 	"strings"
 	"syscall"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -21,9 +20,6 @@ import (
 const (
 	commandPostgres = "postgres"
 	commandRelease  = "release-postgres"
-	// debianPostgres is where Debian installs PostgreSQL, with one directory for each
-	// major version. These directories are not on PATH.
-	debianPostgres = "/usr/lib/postgresql"
 	// postgresData is the data directory, relative to the node's directory.
 	postgresData = "postgres"
 	// passwordVariable is read by kine's PostgreSQL client and by runPostgres.
@@ -31,27 +27,7 @@ const (
 	// postgresConnections stays below PostgreSQL's default max_connections of 100. kine's
 	// pool is unbounded by default.
 	postgresConnections = "90"
-	// asynchronousCommitWindow is three times PostgreSQL's default wal_writer_delay, the
-	// documented bound for synchronous_commit=off.
-	asynchronousCommitWindow = 600 * time.Millisecond
 )
-
-// findPostgres returns the PostgreSQL server to deploy.
-func findPostgres(setup driver.Setup) (string, error) {
-	found, err := setup.Installed(name, optionPostgres, "install the package postgresql", "postgres")
-	if err == nil || setup.Option(optionPostgres) != "" {
-		return found, err
-	}
-	versions, _ := os.ReadDir(debianPostgres) // without the directory, err applies
-	newest := 0
-	for _, entry := range versions {
-		major, _ := strconv.Atoi(entry.Name()) // 0 for other names
-		if path, absent := exec.LookPath(filepath.Join(debianPostgres, entry.Name(), "bin", "postgres")); absent == nil && major > newest {
-			found, newest, err = path, major, nil
-		}
-	}
-	return found, err
-}
 
 // addPostgres gives the node a PostgreSQL server as a helper, and points kine at it.
 func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) error {

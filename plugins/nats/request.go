@@ -16,13 +16,6 @@ import (
 // The requests in this file are the ones that JetStream clients send for the key-value
 // API, without the client library's retries and timers.
 
-// Names of the bucket that benchctl writes to, and of its underlying stream and subjects.
-const (
-	bucket   = "benchctl"
-	stream   = "KV_" + bucket
-	subjects = "$KV." + bucket + "."
-)
-
 const (
 	leaderGet = "$JS.API.STREAM.MSG.GET." + stream
 	directGet = "$JS.API.DIRECT.GET." + stream + "."

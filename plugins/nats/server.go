@@ -7,6 +7,7 @@ import (
 
 	"github.com/nats-io/nats-server/v2/server"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
 )
 
@@ -30,4 +31,13 @@ func serve(ctx context.Context, args []string) error {
 	s.Start()
 	s.WaitForShutdown()
 	return nil
+}
+
+// commandServer is the plugin subcommand that runs the bundled server.
+const commandServer = "nats-server"
+
+// Commands returns the subcommand that runs the bundled server. It takes nats-server's own
+// flags.
+func (natsDriver) Commands() []driver.Command {
+	return []driver.Command{{Name: commandServer, Run: serve}}
 }

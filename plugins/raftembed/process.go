@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
@@ -50,8 +49,8 @@ func runNode(ctx context.Context, args []string) error {
 	role := flags.String("role", "", "listen address on which this node reports whether it is the leader; empty: disabled")
 	metrics := flags.String("metrics", "", "listen address for Prometheus metrics at /metrics; empty: disabled")
 	sync := flags.Bool("sync", true, "fsync the log before a write is acknowledged")
-	heartbeat := flags.Duration("heartbeat", 500*time.Millisecond, "how long a follower waits for the leader before it starts an election")
-	election := flags.Duration("election", 500*time.Millisecond, "how long a candidate waits before it starts another election")
+	heartbeat := flags.Duration("heartbeat", raftTimeout, "how long a follower waits for the leader before it starts an election")
+	election := flags.Duration("election", raftTimeout, "how long a candidate waits before it starts another election")
 	threshold := flags.Int("snapshot-threshold", 100_000, "number of log entries between snapshots")
 	withParent := flags.Bool("with-parent", false, "exit when the parent process exits")
 	if err := flags.Parse(args); err != nil {

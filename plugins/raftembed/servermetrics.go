@@ -7,10 +7,6 @@ import (
 	c "github.com/benchctl/benchctl/plugins/internal/servermetric"
 )
 
-// portMetrics is the index of the metrics port among a node's ports, if the node has a
-// metrics port.
-const portMetrics = 3
-
 // servesMetrics reports whether the nodes have a metrics port. Embedded nodes have none,
 // because they share their process with the load generator.
 func servesMetrics(setup driver.Setup) bool {

@@ -17,3 +17,8 @@ func (redis) FindServers(ctx context.Context, setup driver.Setup) []driver.Insta
 	}
 	return []driver.InstalledServer{found}
 }
+
+// server returns the server binary to deploy.
+func server(setup driver.Setup) (string, error) {
+	return setup.Installed(name, "binary", "install one (Debian's package is redis-server)", "redis-server", "valkey-server")
+}

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 	"sync"
-	"time"
 
 	"github.com/redis/rueidis"
 
@@ -180,69 +179,4 @@ func (s *session) sessionContext(ctx context.Context) (context.Context, context.
 	ctx, cancel := context.WithCancel(ctx)
 	forget := context.AfterFunc(s.lifetime, cancel)
 	return ctx, func() { forget(); cancel() }
-}
-
-// AwaitPresent waits until a key is set.
-func (s *session) AwaitPresent(ctx context.Context, key []byte) error {
-	return s.await(ctx, string(key), true)
-}
-
-// AwaitAbsent waits until a key is deleted, expires or is evicted.
-func (s *session) AwaitAbsent(ctx context.Context, key []byte) error {
-	return s.await(ctx, string(key), false)
-}
-
-func (s *session) await(ctx context.Context, key string, present bool) error {
-	ctx, cancel := s.sessionContext(ctx)
-	defer cancel()
-	for {
-		err := s.awaitOnce(ctx, key, present)
-		switch class := driver.Classify(err); {
-		case err == nil:
-			return nil
-		case ctx.Err() == nil && (class == driver.Unavailable || class == driver.Timeout):
-		case s.lifetime.Err() != nil:
-			return driver.ErrUnavailable
-		default:
-			return err
-		}
-		select {
-		case <-ctx.Done():
-		case <-time.After(driver.ReconnectPause):
-		}
-	}
-}
-
-// awaitOnce subscribes before it checks the key, so that no change is missed in between.
-func (s *session) awaitOnce(ctx context.Context, key string, present bool) (err error) {
-	sub, err := s.store.listen(ctx, keyspace+key, "")
-	if err != nil {
-		return err
-	}
-	defer func() {
-		if err != nil {
-			go sub.close() // do not wait for a server that may be unresponsive
-		} else {
-			sub.close()
-		}
-	}()
-	resp, err := s.send(ctx, s.client, s.client.B().Exists().Key(key).Build())
-	if err != nil {
-		return err
-	}
-	if exists, err := resp.AsInt64(); err != nil || (exists > 0) == present {
-		return err
-	}
-	for {
-		select {
-		case m := <-sub.messages:
-			if m.Channel == keyspace+key && (present && m.Message == set || !present && gone[m.Message]) {
-				return nil
-			}
-		case <-sub.broken: //nolint:errcheck // the cause of the failure does not matter
-			return driver.ErrUnavailable
-		case <-ctx.Done():
-			return ctx.Err()
-		}
-	}
 }

@@ -3,24 +3,14 @@ package zookeeper
 import (
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
-	"net"
-	"net/http"
+	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
-
-// adminPort is the default port of ZooKeeper's HTTP admin server.
-const adminPort = 8080
-
-// notWhitelisted appears in the response to a four-letter command that a server does not
-// allow.
-const notWhitelisted = "not in the whitelist"
 
 // probeDurability checks every voting server, because any of them may be part of the
 // majority that acknowledges a write.
@@ -85,75 +75,24 @@ func (s *store) metrics(ctx context.Context, endpoint string) (map[string]string
 	return s.query(ctx, endpoint, "mntr", "monitor")
 }
 
-// fields parses the response to a four-letter command, which has a name and a value on
-// each line.
-func fields(resp string) map[string]string {
-	m := map[string]string{}
-	for line := range strings.Lines(resp) {
-		if i := strings.IndexAny(line, "\t="); i > 0 {
-			m[strings.TrimPrefix(line[:i], "zk_")] = strings.TrimSpace(line[i+1:])
-		}
+// synced reports whether the servers sync a write before they acknowledge it.
+func synced(setup driver.Setup) bool {
+	if value := property(setup, "zookeeper.forceSync"); value != "" {
+		return value != "no"
 	}
-	return m
+	return setup.Bool("sync")
 }
 
-// query sends a four-letter command. If the server does not allow that command, query
-// sends the equivalent command to the admin server.
-func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) (map[string]string, error) {
-	resp, err := s.ask(ctx, endpoint, word)
-	if err != nil {
-		return nil, err
+// deployedDurability returns the durability of servers that benchctl deploys.
+func deployedDurability(setup driver.Setup) (durability driver.Durability, notes []string) {
+	fromFile := func(flag string) bool {
+		return strings.HasPrefix(flag, "@") || strings.HasPrefix(flag, "-XX:VMOptionsFile=")
 	}
-	m := fields(resp)
-	if len(m) > 0 {
-		return m, nil
+	switch {
+	case setup.Family(optionConfig)["forceSync"] == "" && slices.ContainsFunc(jvmFlags(setup), fromFile):
+		return driver.NotKnown, []string{"a file of JVM flags may set forceSync: set zookeeper.config.forceSync to override it"}
+	case synced(setup):
+		return driver.DurableFsync, nil
 	}
-	if !strings.Contains(resp, notWhitelisted) {
-		return nil, fmt.Errorf("unexpected response to %s: %.60q", word, strings.TrimSpace(resp))
-	}
-	host, port, err := net.SplitHostPort(endpoint)
-	if err != nil {
-		return nil, err
-	}
-	admin := net.JoinHostPort(host, strconv.Itoa(s.adminPort))
-	if m, err = command(ctx, admin, "configuration"); err == nil && m["client_port"] != port && m["secure_client_port"] != port {
-		err = errors.New("the admin port belongs to another server")
-	}
-	if err == nil {
-		m, err = command(ctx, admin, adminCommand)
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s is not in 4lw.commands.whitelist, and the query to the admin server at %s failed: %w", word, admin, err)
-	}
-	return m, nil
-}
-
-// maxAnswer limits the response to an administrative command, after decompression.
-const maxAnswer = 16 << 20
-
-// command sends a command to the HTTP admin server.
-func command(ctx context.Context, admin, name string) (map[string]string, error) {
-	request, err := http.NewRequestWithContext(ctx, http.MethodGet, "http://"+admin+"/commands/"+name, nil)
-	if err != nil {
-		return nil, err
-	}
-	resp, err := (&http.Client{Transport: &http.Transport{DisableKeepAlives: true}}).Do(request) // bypasses HTTP proxies
-	if err != nil {
-		return nil, err
-	}
-	defer resp.Body.Close()
-	var body map[string]any
-	decoder := json.NewDecoder(io.LimitReader(resp.Body, maxAnswer))
-	decoder.UseNumber()
-	if err := decoder.Decode(&body); err != nil {
-		return nil, errors.New("not a ZooKeeper admin server")
-	}
-	if resp.StatusCode != http.StatusOK || body["error"] != nil {
-		return nil, fmt.Errorf("command %s failed with status %d: %.80v", name, resp.StatusCode, body["error"])
-	}
-	m := map[string]string{}
-	for name, value := range body {
-		m[name] = fmt.Sprint(value)
-	}
-	return m, nil
+	return driver.DurableMemory, nil
 }

@@ -78,24 +78,6 @@ func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []drive
 	return nodes, nil
 }
 
-// heapAuto is the value of the option `heap` that lets the heap grow with the data.
-const heapAuto = "auto"
-
-// heapFlags returns the JVM flags that size the heap of the node at index.
-func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
-	if heap := setup.Option("heap"); heap != heapAuto {
-		return []string{"-Xms" + heap, "-Xmx" + heap}
-	}
-	const percent = 60.0 // of a host's memory, for all its nodes
-	sharing := 0
-	for _, place := range places {
-		if onThisMachine(setup) || place.Host == places[index].Host {
-			sharing++
-		}
-	}
-	return []string{"-Xms512m", fmt.Sprintf("-XX:MaxRAMPercentage=%.1f", percent/float64(sharing))}
-}
-
 // onThisMachine reports whether all nodes are local. The emulated hosts of a network are, although
 // they have different addresses.
 func onThisMachine(setup driver.Setup) bool {

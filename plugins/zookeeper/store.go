@@ -6,7 +6,6 @@ import (
 	"crypto/tls"
 	"errors"
 	"fmt"
-	"io"
 	"strings"
 	"sync"
 	"sync/atomic"
@@ -16,7 +15,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
-	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -127,22 +125,6 @@ func (s *store) Version(ctx context.Context) (string, error) {
 		return "", nil // an external ensemble may have disabled four-letter commands
 	}
 	return "", fmt.Errorf("get the server version: %w", err)
-}
-
-func (s *store) ask(ctx context.Context, endpoint, word string) (string, error) {
-	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
-	defer cancel()
-	conn, err := rawsocket.Dial(ctx, endpoint, 0, s.tls)
-	if err != nil {
-		return "", err
-	}
-	defer conn.Close()
-	defer context.AfterFunc(ctx, func() { conn.Close() })()
-	if _, err := conn.Write([]byte(word)); err != nil {
-		return "", err
-	}
-	resp, err := io.ReadAll(io.LimitReader(conn, maxAnswer))
-	return string(resp), err
 }
 
 // Close does nothing, because the sessions own all connections.

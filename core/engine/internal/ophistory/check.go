@@ -188,3 +188,5 @@ func (h history) cut(start Value, lies func(o *operation) (whole, part bool)) hi
 	}
 	return cut
 }
+
+const searchBytes = 128 << 20 // memory limit of one search

@@ -89,9 +89,8 @@ func (s state) after(o *operation, readers map[Value]int) (next state, ok bool) 
 }
 
 const (
-	searchBytes = 128 << 20 // memory limit of one search
-	stateBytes  = 200       // porcupine's memory per visited state, plus one bit per operation
-	clockEvery  = 64        // steps between two deadline checks
+	stateBytes = 200 // porcupine's memory per visited state, plus one bit per operation
+	clockEvery = 64  // steps between two deadline checks
 )
 
 // checker checks histories until ctx ends or the deadline passes.

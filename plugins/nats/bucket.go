@@ -1,7 +1,6 @@
 package nats
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 
@@ -67,50 +66,6 @@ func (l *layout) readsDirect(reads driver.Consistency) bool {
 	return l.directIsCurrent() || l.bucket.AllowDirect && reads == driver.Stale
 }
 
-// guarantees returns the guarantees of the streams, given the durability of the servers.
-func (l *layout) guarantees(setup driver.Setup, durability driver.Durability) driver.Guarantees {
-	b := l.bucket
-	largest := min(l.maxPayload, cmp.Or(max(int(b.MaxMsgSize), 0), l.maxPayload))
-	g := driver.Guarantees{
-		Durability: durability, HeldBy: driver.Majority, Reads: driver.Linearizable,
-		Connections: 1, WatchCoalesces: true, LargestValue: max(largest-headerBytes, largest/2),
-		Notes: []string{"set and delete each take two requests, a read and a write"},
-	}
-	if b.Replicas > 1 {
-		g.FailureDetection = "election timeout 4s to 9s" // fixed in nats-server
-		g.Reads = driver.Stale
-		if !l.readsDirect(setup.Reads) {
-			g.Reads = driver.Sequential
-			g.Notes = append(g.Notes, "reads are not declared linearizable: "+
-				"the leader serves them without confirming its leadership, and lists come from any replica, which may lag")
-		}
-	}
-	if b.Replicas != setup.Nodes {
-		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's replica count is %d, and the endpoint count is %d", b.Replicas, setup.Nodes))
-	}
-	if b.Replicas/2 < setup.Nodes/2 { // a majority of the replicas is not a majority of the nodes
-		g.HeldBy = driver.NotKnown
-		if b.Replicas == 1 {
-			g.HeldBy = driver.Primary
-		}
-	}
-	if b.Storage == jetstream.MemoryStorage || b.PersistMode == jetstream.AsyncPersistMode {
-		g.Durability = driver.DurableMemory
-	}
-	if b.MaxMsgsPerSubject != 1 {
-		g.Notes = append(g.Notes, fmt.Sprintf("the bucket keeps earlier revisions of each key (max_msgs_per_subject %d)", b.MaxMsgsPerSubject))
-	}
-	if !b.AllowAtomicPublish {
-		g.Lacks = append(g.Lacks, driver.CapabilityTransaction)
-		g.Notes = append(g.Notes, "no transactions: the bucket does not have allow_atomic")
-	}
-	if l.counters == nil {
-		g.Lacks = append(g.Lacks, driver.CapabilityCreateSequential)
-		g.Notes = append(g.Notes, fmt.Sprintf("no sequential keys: %v", l.noCounters))
-	}
-	return g
-}
-
 // checkExisting rejects an existing stream if a run would harm it, or if its settings
 // would make the results wrong. The argument `want` is the stream that benchctl would have
 // created.
@@ -144,3 +99,10 @@ func checkExisting(c, want jetstream.StreamConfig) error {
 	}
 	return driver.Refused(fmt.Errorf("cannot use the existing stream %s, and benchctl does not change it: %s", c.Name, reason))
 }
+
+// Names of the bucket that benchctl writes to, and of its underlying stream and subjects.
+const (
+	bucket   = "benchctl"
+	stream   = "KV_" + bucket
+	subjects = "$KV." + bucket + "."
+)

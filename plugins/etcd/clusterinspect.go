@@ -74,20 +74,6 @@ func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
 	return ids, nil
 }
 
-// CheckAccess rejects a cluster that is out of space. Open accepts it, so that Clean can
-// still delete keys.
-func (s *store) CheckAccess(ctx context.Context) error {
-	client, err := s.connect(ctx, 0)
-	if err != nil {
-		return simplify(err)
-	}
-	defer client.Close()
-	if _, err := pb.NewKVClient(client.ActiveConnection()).Txn(ctx, s.noopWrite()); err != nil {
-		return s.explain(err)
-	}
-	return nil
-}
-
 // HoldsOtherData looks for the keys and the leases of other clients.
 func (s *store) HoldsOtherData(ctx context.Context) (bool, error) {
 	client, err := s.connect(ctx, 0)

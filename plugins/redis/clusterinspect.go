@@ -11,8 +11,6 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/redis/rueidis"
-
 	"github.com/benchctl/benchctl/core/driver"
 )
 
@@ -132,24 +130,4 @@ func otherKeys(keyspace map[string]string, seen int64) (other bool, err error) {
 		}
 	}
 	return false, err
-}
-
-// CheckAccess checks that the user may send the commands that every run needs.
-func (s *store) CheckAccess(ctx context.Context) error {
-	return s.visit(ctx, s.primary(), s.probeKeys)
-}
-
-// probeKeys tries the commands of a run on a key that does not exist, and does not create it.
-func (s *store) probeKeys(client rueidis.Client) error {
-	key := s.private("probe") + "/" + newID()
-	err := firstError(client.DoMulti(background,
-		client.B().Set().Key(key).Value("").Xx().Build(),
-		client.B().Get().Key(key).Build(),
-		client.B().Del().Key(key).Build(),
-		client.B().Unlink().Key(key).Build(),
-		client.B().Scan().Cursor(0).Match(key).Count(1).Build()))
-	if err != nil && driver.Classify(classify(err)) == driver.Other {
-		return driver.Refused(fmt.Errorf("cannot use keys below %s/: %w", s.setup.Root(), err))
-	}
-	return err
 }

@@ -135,19 +135,6 @@ func unknown(g *driver.Guarantees, why error) {
 	g.Notes = append(g.Notes, fmt.Sprintf("cannot determine whether the servers keep their log on disk: %v", why))
 }
 
-// CheckAccess checks for write permission with a write whose condition is never true.
-func (s *store) CheckAccess(ctx context.Context) error {
-	a, err := s.once(ctx, http.MethodPut, s.probePath()+"?cas=1")
-	if a.status == http.StatusForbidden {
-		return fmt.Errorf("the token of consul.credentials may not write below %s: it needs key_prefix %q { policy = \"write\" }",
-			s.setup.Root(), s.setup.Root()[1:]+"/")
-	}
-	if err == nil && a.status != http.StatusOK {
-		return a
-	}
-	return err
-}
-
 // ttlRange extracts session_ttl_min from the error for an invalid session TTL.
 var ttlRange = regexp.MustCompile(`must be between \[([^=]+)=`)
 

@@ -104,25 +104,3 @@ func property(setup driver.Setup, name string) (value string) {
 	}
 	return value
 }
-
-// synced reports whether the servers sync a write before they acknowledge it.
-func synced(setup driver.Setup) bool {
-	if value := property(setup, "zookeeper.forceSync"); value != "" {
-		return value != "no"
-	}
-	return setup.Bool("sync")
-}
-
-// deployedDurability returns the durability of servers that benchctl deploys.
-func deployedDurability(setup driver.Setup) (durability driver.Durability, notes []string) {
-	fromFile := func(flag string) bool {
-		return strings.HasPrefix(flag, "@") || strings.HasPrefix(flag, "-XX:VMOptionsFile=")
-	}
-	switch {
-	case setup.Family(optionConfig)["forceSync"] == "" && slices.ContainsFunc(jvmFlags(setup), fromFile):
-		return driver.NotKnown, []string{"a file of JVM flags may set forceSync: set zookeeper.config.forceSync to override it"}
-	case synced(setup):
-		return driver.DurableFsync, nil
-	}
-	return driver.DurableMemory, nil
-}

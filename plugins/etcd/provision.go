@@ -1,0 +1,83 @@
+package etcd
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+)
+
+func (etcd) Ports(_ context.Context, setup driver.Setup) (int, error) {
+	return 2 + pprofserver.Ports(setup), nil
+}
+
+// Provision returns the command line of each node. Apart from the user's flags, it uses
+// only flags that all etcd versions accept.
+func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+	command, err := setup.Server(name, "binary", commandServer)
+	if err != nil {
+		return nil, err
+	}
+	files, err := clustertls.Files(setup, places)
+	if err != nil {
+		return nil, err
+	}
+	scheme, probe := "http://", driver.Files{}
+	if clustertls.Enabled(setup) {
+		scheme, probe = "https://", clustertls.Probe
+	}
+	var members []string
+	for i, place := range places {
+		members = append(members, driver.NodeName(i)+"="+scheme+place.Address(1))
+	}
+	flags := []string{
+		"--initial-cluster", strings.Join(members, ","),
+		"--initial-cluster-state", "new",
+		"--initial-cluster-token", "benchctl-" + strconv.Itoa(places[0].Ports[1]),
+		"--heartbeat-interval", milliseconds(setup.Duration("heartbeat")),
+		"--election-timeout", milliseconds(setup.Duration("election")),
+		"--quota-backend-bytes", strconv.Itoa(setup.Int("quota") << 30),
+		"--logger", "zap", "--log-outputs", "stderr", "--log-level", "warn",
+	}
+	if !setup.Bool("sync") {
+		flags = append(flags, "--unsafe-no-fsync")
+	}
+	if clustertls.Enabled(setup) {
+		for _, side := range []string{"--", "--peer-"} {
+			flags = append(flags,
+				side+"cert-file", clustertls.Pair,
+				side+"key-file", clustertls.Pair,
+				side+"trusted-ca-file", clustertls.CA,
+				side+"client-cert-auth",
+			)
+		}
+	}
+	flags = append(flags, extraFlags(setup)...)
+	var nodes []driver.Node
+	for i, place := range places {
+		client, peer := place.Address(0), place.Address(1)
+		nodes = append(nodes, driver.Node{
+			Name:     driver.NodeName(i),
+			Endpoint: client,
+			Command: slices.Concat(command, []string{
+				"--name", driver.NodeName(i), "--data-dir", "data",
+				"--listen-client-urls", scheme + client, "--advertise-client-urls", scheme + client,
+				"--listen-peer-urls", scheme + peer, "--initial-advertise-peer-urls", scheme + peer,
+			}, flags),
+			Files: maps.Clone(files),
+			Ready: driver.Probe{Address: scheme + client + "/health", Field: "health", Expect: "true", TLS: probe},
+			Leads: driver.Probe{Address: scheme + client + "/metrics", Expect: "etcd_server_is_leader 1", TLS: probe},
+			Data:  "data", Joins: []string{"--initial-cluster-state", "existing"},
+		})
+		enableProfiles(&nodes[i], setup, place, scheme)
+	}
+	return nodes, nil
+}
+
+func milliseconds(d time.Duration) string { return strconv.FormatInt(d.Milliseconds(), 10) }
