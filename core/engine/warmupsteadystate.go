@@ -93,7 +93,8 @@ func (w *warmUp) examined() []float64 {
 func (w *warmUp) sustained() bool {
 	var ops, delay int64
 	for _, recent := range w.windows[min(max(len(w.speeds)-steadyPoints, 0), len(w.windows)):] {
-		ops, delay = ops+recent.ops, delay+recent.delay
+		ops += recent.ops
+		delay += recent.delay
 	}
 	return ops > 0 && float64(delay/ops) <= steadyShortfall*float64(w.judged()) && float64(w.failed) <= steadyShortfall*float64(w.succeeded)
 }

@@ -18,8 +18,10 @@ var clientFields = slices.Concat([]fieldType{
 
 // clients binds the mix and the clientFields of a phase, or of a group in a phase.
 func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
-	if phase.Mix = b.mix(p); phase.Mix == nil {
-		phase.Mix, b.partial = []load.Share{{Op: sample.OpCreate, Weight: 1}}, true // suits every phase
+	phase.Mix = b.mix(p)
+	if phase.Mix == nil {
+		phase.Mix = []load.Share{{Op: sample.OpCreate, Weight: 1}} // suits every phase
+		b.partial = true
 	}
 	b.pace(p.fields, phase)
 	phase.KeysPerTransaction = int(b.integer(p.fields, "keys-per-transaction", load.Limits.KeysPerTransaction))
@@ -32,7 +34,8 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
 	phase.InFlight = int(b.integer(p.fields, "in-flight", load.InFlightLimit))
 	keys := load.Span[int64]{Most: load.Limits.Count.Most}
-	phase.Limit, phase.PageSize = int(b.integer(p.fields, "limit", keys)), int(b.integer(p.fields, "page-size", keys))
+	phase.Limit = int(b.integer(p.fields, "limit", keys))
+	phase.PageSize = int(b.integer(p.fields, "page-size", keys))
 	phase.TTL = b.duration(p.fields, "ttl")
 	weightless := func(op sample.Op) bool { // as above, a sweep can begin with 0
 		return !phase.Has(op) && slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == op })

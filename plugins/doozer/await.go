@@ -39,7 +39,8 @@ func (l *connection) await(path []byte, present bool) error {
 	for is := found.rev != absent; err == nil && is != present; {
 		var change response
 		change, err = l.call(request{verb: verbWait, path: path, rev: rev + 1})
-		rev, is = change.rev, change.flags&wasSet != 0
+		rev = change.rev
+		is = change.flags&wasSet != 0
 	}
 	if errors.Is(err, tooLate) {
 		return l.await(path, present)

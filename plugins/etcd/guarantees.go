@@ -74,7 +74,8 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	var note string
 	limits := deployedLimits(setup)
 	if setup.External {
-		if limits, err = inspect(ctx, setup); err != nil {
+		limits, err = inspect(ctx, setup)
+		if err != nil {
 			return g, err
 		}
 		g.Durability, note = externalDurability(ctx, setup)

@@ -28,9 +28,11 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 	if err != nil {
 		return nil, err
 	}
-	scheme, probe := "http://", driver.Files{}
+	scheme := "http://"
+	probe := driver.Files{}
 	if clustertls.Enabled(setup) {
-		scheme, probe = "https://", clustertls.Probe
+		scheme = "https://"
+		probe = clustertls.Probe
 	}
 	var members []string
 	for i, place := range places {

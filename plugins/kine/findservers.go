@@ -85,7 +85,8 @@ func findPostgres(setup driver.Setup) (string, error) {
 	for _, entry := range versions {
 		major, _ := strconv.Atoi(entry.Name()) // 0 for other names
 		if path, absent := exec.LookPath(filepath.Join(debianPostgres, entry.Name(), "bin", "postgres")); absent == nil && major > newest {
-			found, newest, err = path, major, nil
+			found, newest = path, major
+			err = nil
 		}
 	}
 	return found, err

@@ -43,11 +43,13 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 	if setup.Nodes != 1 {
 		return g, fmt.Errorf("kine runs on 1 node, not %d: it leaves replication to its database", setup.Nodes)
 	}
-	g.Durability, g.HeldBy = driver.DurableFsync, driver.Majority
+	g.Durability = driver.DurableFsync
+	g.HeldBy = driver.Majority
 	switch postgres, sync := setup.Option(optionBackend) == backendPostgres, setup.Bool(optionSync); {
 	case postgres:
 		if !sync {
-			g.Durability, g.Window = driver.DurableInterval, asynchronousCommitWindow
+			g.Durability = driver.DurableInterval
+			g.Window = asynchronousCommitWindow
 		}
 		if _, err := findPostgres(setup); err != nil && serverbinary.NeededHere(setup) {
 			return g, err

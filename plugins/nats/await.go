@@ -44,7 +44,8 @@ func (s *session) awaitOnce(ctx context.Context, subject string, present bool) e
 	var changes *consumer
 	var found entry
 	err := s.do(ctx, func(ctx context.Context) (err error) {
-		if changes, err = s.follow(ctx, subject, 0); err != nil {
+		changes, err = s.follow(ctx, subject, 0)
+		if err != nil {
 			return err
 		}
 		found, err = s.current(ctx, subject)

@@ -54,7 +54,8 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 	g := planned.guarantees(setup, driver.DurableFsync)
 	if interval := setup.Option("sync-interval"); interval != always {
 		g.Durability = driver.DurableInterval
-		if g.Window, err = time.ParseDuration(interval); err != nil || g.Window <= 0 {
+		g.Window, err = time.ParseDuration(interval)
+		if err != nil || g.Window <= 0 {
 			return g, fmt.Errorf("invalid nats.sync-interval %q: want \"always\" or a duration such as 2m", interval)
 		}
 	}
@@ -70,7 +71,8 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 		return g, err
 	case err != nil: // Open waits for the servers, and fails if they stay unreachable
 		g = planned.guarantees(setup, driver.NotKnown)
-		g.HeldBy, g.Reads = driver.NotKnown, driver.NotKnown
+		g.HeldBy = driver.NotKnown
+		g.Reads = driver.NotKnown
 		g.Notes = append(g.Notes, fmt.Sprintf("the bucket's settings are not known: %v", err))
 		return g, nil
 	}

@@ -28,7 +28,9 @@ func (redis) Provision(_ context.Context, setup driver.Setup, places []driver.Pl
 	}
 	var nodes []driver.Node
 	for i, place := range places {
-		address, config, ready := place.Address(0), fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync")), "role:master"
+		address := place.Address(0)
+		config := fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync"))
+		ready := "role:master"
 		if i > 0 {
 			config += fmt.Sprintf("replicaof %s %d\n", places[0].Host, places[0].Ports[0])
 			ready = "master_link_status:up"

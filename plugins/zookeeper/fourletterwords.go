@@ -53,7 +53,8 @@ func (s *store) query(ctx context.Context, endpoint, word, adminCommand string) 
 		return nil, err
 	}
 	admin := net.JoinHostPort(host, strconv.Itoa(s.adminPort))
-	if m, err = command(ctx, admin, "configuration"); err == nil && m["client_port"] != port && m["secure_client_port"] != port {
+	m, err = command(ctx, admin, "configuration")
+	if err == nil && m["client_port"] != port && m["secure_client_port"] != port {
 		err = errors.New("the admin port belongs to another server")
 	}
 	if err == nil {
