@@ -1,11 +1,14 @@
 package experiment
 
 import (
+	"cmp"
 	"math"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/execution/kind"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // A generous model of a node's files, which keep every write.
@@ -67,4 +70,29 @@ func mostWrittenBytes(l *load.Load, threads int) (bytes float64) {
 		}
 	}
 	return bytes
+}
+
+// DataHere returns the local data directory for nodes. If none is configured or all nodes are remote,
+// that is [machine.DefaultDataDir], or a directory in memory: see [Plan.EmulatesDisksInMemory].
+func (p *Plan) DataHere() string {
+	here := slices.ContainsFunc(p.Runs, Run.Here)
+	if !here || p.DataDir == "" {
+		return cmp.Or(p.memoryDataDir(), machine.DefaultDataDir())
+	}
+	return p.DataDir
+}
+
+// warnOfMemory warns if the data directory is on an in-memory filesystem.
+func (s *site) warnOfMemory(on, filesystem string) {
+	if !machine.KeptInMemory(filesystem) {
+		return
+	}
+	w := warning.DataInMemory.New(
+		warning.String("filesystem", filesystem),
+		warning.String("directory", cmp.Or(s.dir, "the temporary directory")),
+		warning.String("host", on),
+	)
+	if !slices.Contains(warning.Texts(s.warnings), w.Text) {
+		s.warnings = append(s.warnings, w)
+	}
 }

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // site describes the machines that a run's nodes are deployed on.
@@ -97,31 +96,6 @@ func (m machineNotes) of(there string) (notes []string) {
 		notes = append(notes, fmt.Sprintf("%s %s: %s", there, strings.Join(m[what], ", "), what))
 	}
 	return notes
-}
-
-// DataHere returns the local data directory for nodes. If none is configured or all nodes are remote,
-// that is [machine.DefaultDataDir], or a directory in memory: see [Plan.EmulatesDisksInMemory].
-func (p *Plan) DataHere() string {
-	here := slices.ContainsFunc(p.Runs, Run.Here)
-	if !here || p.DataDir == "" {
-		return cmp.Or(p.memoryDataDir(), machine.DefaultDataDir())
-	}
-	return p.DataDir
-}
-
-// warnOfMemory warns if the data directory is on an in-memory filesystem.
-func (s *site) warnOfMemory(on, filesystem string) {
-	if !machine.KeptInMemory(filesystem) {
-		return
-	}
-	w := warning.DataInMemory.New(
-		warning.String("filesystem", filesystem),
-		warning.String("directory", cmp.Or(s.dir, "the temporary directory")),
-		warning.String("host", on),
-	)
-	if !slices.Contains(warning.Texts(s.warnings), w.Text) {
-		s.warnings = append(s.warnings, w)
-	}
 }
 
 // known wraps the callback `report` so that written bytes are omitted unless the system

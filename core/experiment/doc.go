@@ -8,22 +8,22 @@
 //
 // A file's name begins with its topic:
 //
-//   - file*: parsing an experiment file into a [Spec]
+//   - experimentfile*, exclude.go: parsing an experiment file into a [Spec], and excluding runs
 //   - plan*: expanding a spec into a [Plan], its estimated duration and its archived form
 //   - suite*: adapting a suite's defaults, and the runs around its main setup
 //   - check*: rejecting a plan before it runs
 //   - existing*: the guards of existing clusters
-//   - secrets.go: masking secrets in the archive, and restoring them
+//   - secretsmasking.go: masking secrets in the archive, and restoring them
 //   - execute*, resume.go, extend.go: the [Executor], and continuing an archived experiment
 //   - scheduler*: choosing the next round, also with a budget or until decided
 //   - capacity*, sizing*: the steps of a search
 //   - paired*: rounds whose sides take turns
-//   - run*, warmup*: executing one run, and its warm-up
+//   - run*, warmup*, throughputrising.go: executing one run, its warnings and its warm-up
 //   - deployment*, datadir*, node*: clusters, their data directories, and their nodes' events
-//   - hardware.go, network.go: emulated disks, cores and networks
-//   - hosts*: remote hosts, and what happens if one is lost
+//   - hardware*, network.go: emulated disks, cores and networks
+//   - hosts*: remote hosts, several load generators, and what happens if a host stalls or is lost
 //   - fault*, failover*: injecting faults, and timing the recovery
-//   - measure*: resource usage, interference, server metrics and profiles
+//   - measure*: resource usage, CPU saturation, background load, server metrics and profiles
 //   - guarantees*, leases*, stalereads.go: checking the store's guarantees
 //   - archive*, plugin.go: the interfaces to the archive and to plugins
 package experiment

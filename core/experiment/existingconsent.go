@@ -204,22 +204,6 @@ func effectNames(effects []load.Effect) []string {
 
 func joinEffects(effects []load.Effect) string { return strings.Join(effectNames(effects), ",") }
 
-// sizeWarnings returns the caveats about the members of the cluster.
-func (a Admission) sizeWarnings() (warnings []record.Warning) {
-	endpoints := len(a.Run.Endpoints)
-	size := len(a.cluster.Members)
-	switch {
-	case a.cluster.Voters() == 0:
-		warnings = append(warnings, warning.ClusterSizeUnknown.New(warning.Count("endpoints", endpoints, "endpoint"), warning.Detail(a.cluster.MembersError)))
-	case size > endpoints:
-		warnings = append(warnings, warning.MembersWithoutEndpoint.New(
-			warning.Count("members", size, "member"),
-			warning.Count("endpoints", endpoints, "endpoint"),
-		))
-	}
-	return warnings
-}
-
 // admit applies [Plan.Admit] to a run that is about to start on an existing cluster. It shows
 // each new caveat before the run writes anything.
 func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error {

@@ -171,55 +171,6 @@ func (a Admission) suggestLimit(err error) error {
 	return hint.WithValue(hint.GiveStorageLimit, a.resource().Advice(a.cluster.Space), err)
 }
 
-// connections returns the cluster's connection limit, and what the run's round needs of it.
-func (a Admission) connections() (limit driver.ConnectionLimit, need int) {
-	limit = quota.ConnectionLimit(a.cluster.Connections, a.terms.ConnectionLimit)
-	hosts := len(slices.Compact(slices.Sorted(slices.Values(a.terms.Hosts))))
-	return limit, a.sides() * quota.Connections(limit, a.Run.load, a.Run.Threads, a.Run.usedEndpoints(), hosts)
-}
-
-func describeConnectionLimit(limit driver.ConnectionLimit) string {
-	setting := limit.Setting
-	if limit.Assumed {
-		setting = "the default of " + setting + ", which the servers do not publish"
-	}
-	text := fmt.Sprintf("at most %s of %s (%s)", format.Integer(quota.UsableConnections(limit)), format.Integer(limit.Max), setting)
-	if limit.InUse > 0 {
-		text += ", of which " + format.Integer(limit.InUse) + " are in use"
-	}
-	return text
-}
-
-func (a Admission) checkConnections() error {
-	limit, need := a.connections()
-	if limit.Max <= 0 || need <= quota.UsableConnections(limit) {
-		return nil
-	}
-	var err error = &Refused{fmt.Sprintf("workload %s needs %s to one server of %s, "+
-		"but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
-		a.Run.Workload, count(need, "connection"), a.where(), describeConnectionLimit(limit))}
-	if params := a.fittingParams(); params != "" {
-		err = hint.WithValue(hint.FewerConnections, params, err)
-	}
-	if limit.Assumed {
-		return hint.With(hint.GiveConnectionLimit, err)
-	}
-	return err
-}
-
-// reviewConnections describes the connections of the runs on one cluster, if it limits them.
-func reviewConnections(admitted []Admission) string {
-	limit, most := admitted[0].connections()
-	if limit.Max <= 0 {
-		return ""
-	}
-	for _, a := range admitted {
-		_, need := a.connections()
-		most = max(most, need)
-	}
-	return fmt.Sprintf("up to %s to one server; benchctl takes %s", format.Integer(most), describeConnectionLimit(limit))
-}
-
 // admitResources sets the allowance of a run. Before the first run on a cluster, it checks all of
 // the experiment's runs there. They all get the same allowance, so that they stay comparable.
 func (e *execution) admitResources(p *prepared, a Admission) error {

@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -95,18 +94,6 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 		}
 	}
 	return review
-}
-
-func (a Admission) members() string {
-	endpoints := count(len(a.Run.Endpoints), "endpoint")
-	if a.cluster.Voters() == 0 {
-		return fmt.Sprintf("unknown (%s); %s", cmp.Or(a.cluster.MembersError, "none was reported"), endpoints)
-	}
-	text := fmt.Sprint(a.cluster.Voters())
-	if others := len(a.cluster.Members) - a.cluster.Voters(); others > 0 {
-		text += fmt.Sprintf(" and %d non-voting", others)
-	}
-	return text + ", reached through " + endpoints
 }
 
 // remains describes what is left on the cluster after the runs.

@@ -16,9 +16,6 @@ const (
 	// decoded after the load, when that takes no CPU time from the measurement.
 	maxKeptChunks = 4 << 20
 
-	// clockSlack allows for the clock offsets of remote load generators.
-	clockSlack = 250 * time.Millisecond
-
 	historyCompacted driver.IncidentKind = "history-compacted"
 )
 

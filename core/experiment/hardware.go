@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"os"
 	"slices"
-	"sync"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
@@ -23,13 +22,6 @@ import (
 
 // latencies returns the run's emulated latencies. Those that are not emulated are 0.
 func (r Run) latencies() hardware.Latencies { return hardware.Parse(r.Disk, r.Fsync, r.Distance) }
-
-// delaysSyncs reports whether the syncs of the run's nodes pass through a supervisor.
-func (r Run) delaysSyncs() bool { return r.Disk != "" || r.Fsync != "" }
-
-func syncDelay(l hardware.Latencies) syncdelay.Delay {
-	return syncdelay.Delay{Fixed: l.Fsync, Disk: l.Disk}
-}
 
 // wrapsNodes reports whether the run's nodes must be started through another program.
 func (r Run) wrapsNodes() bool { return r.delaysSyncs() || r.NodeCores > 0 }
@@ -94,15 +86,6 @@ func (s Setup) checkHardware() error {
 	return nil
 }
 
-// checkSyncDelay tests once whether this machine can delay syncs.
-var checkSyncDelay = sync.OnceValue(func() error {
-	dir, err := host.This.MakeFolder(context.Background(), host.Folder{Name: "fsync"})
-	if err != nil {
-		return err
-	}
-	return errors.Join(syncdelay.Check(dir), host.This.RemoveFolder(context.Background(), dir))
-})
-
 // checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned.
 func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	if !r.wrapsNodes() {
@@ -154,26 +137,6 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 	return err
 }
 
-func (p *Plan) mostPinnedNodes() (most int) {
-	for _, run := range p.Runs {
-		if run.NodeCores > 0 {
-			most = max(most, run.Nodes)
-		}
-	}
-	return most
-}
-
-// emulatedDisk delays the syncs of a cluster.
-type emulatedDisk struct {
-	*syncdelay.Supervisor
-	dir   string
-	delay syncdelay.Delay
-}
-
-func (d *emulatedDisk) close() error {
-	return errors.Join(d.Close(), host.This.RemoveFolder(context.Background(), d.dir))
-}
-
 // prepareHardware starts a deployment's emulated disk, and returns the function that wraps the
 // command lines of its nodes.
 func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
@@ -202,28 +165,6 @@ func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prep
 		}
 		return command
 	}, nil
-}
-
-// pinGenerator moves a run's load generator to the cores that the nodes leave.
-func (r *running) pinGenerator(ctx context.Context) error {
-	if r.run.NodeCores == 0 {
-		return nil
-	}
-	cores, err := hardware.DivideCores(r.execution.deployments.mostNodes, r.run.NodeCores, machine.CPUQuota())
-	if err != nil {
-		return err
-	}
-	r.used.generatorCores = float64(cores.Spare())
-	for _, pid := range r.deployment.plugin.Identity.PIDs {
-		p, err := r.deployment.pluginHost().Start(ctx, host.Command{Args: cores.MoveToSpare(pid), Dir: os.TempDir()})
-		if err != nil {
-			return err
-		}
-		if <-p.Ended(); p.How() != "exit status 0" {
-			return fmt.Errorf("pin the load generator to its cores: taskset ended with %s", p.How())
-		}
-	}
-	return nil
 }
 
 // emulate changes the latencies of a running cluster. No load may be running on it.

@@ -4,31 +4,22 @@ import (
 	"cmp"
 	"context"
 	"math"
-	"slices"
 	"strconv"
 	"sync"
 	"time"
 
-	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/deployment/syncdelay"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file archives the evidence from which package hardware names the limit of a result.
 
 // shortestUsage is the shortest phase whose CPU time, which is counted in ticks of 10 ms, means anything.
 const shortestUsage = 200 * time.Millisecond
-
-// An emulated sync is too slow if its mean exceeds the request by both of these margins together.
-const (
-	syncSlackShare = 0.25
-	syncSlack      = 100 * time.Microsecond
-)
 
 // usageReading holds a run's totals at one moment. A CPU time is NaN if it is unknown.
 type usageReading struct {
@@ -198,35 +189,6 @@ func (r *running) archiveHostValues(phase string) {
 	for name, value := range values {
 		writePhaseValue(r.writer, record.PhaseValue{Phase: phase, Name: name, Value: value})
 	}
-}
-
-// mustSync reports whether a phase cannot pass without a sync.
-func mustSync(phase load.Phase, g driver.Guarantees) bool {
-	return g.Durability == driver.DurableFsync && len(phase.Mix) > 0 && !slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return !s.Op.Writes() })
-}
-
-func syncWarnings(l hardware.Latencies, syncs syncdelay.Counters, missed int64, unsynced bool) (warnings []record.Warning) {
-	if unsynced {
-		warnings = append(warnings, warning.FsyncNotSeen.New())
-	}
-	if missed > 0 {
-		warnings = append(warnings, warning.FsyncBypassed.New())
-	}
-	if l.Storage() == 0 || syncs.Requested == 0 {
-		return warnings
-	}
-	took := syncs.Took / time.Duration(syncs.Timed)
-	requested := syncs.Requested / time.Duration(syncs.Timed)
-	fraction := float64(syncs.Took) / float64(syncs.Requested)
-	kind := warning.EmulatedDisk
-	switch {
-	case float64(took-requested-syncSlack) > syncSlackShare*float64(requested):
-		kind = warning.FsyncSlower
-	case l.Disk > 0:
-		return append(warnings, warning.DiskModel.New(warning.Duration("fsync_ns", took), warning.Duration("disk_ns", l.Disk), warning.Fraction(fraction)))
-	}
-	return append(warnings, kind.New(warning.Duration("fsync_ns", took), warning.Duration("requested_ns", requested),
-		warning.Duration("native_fsync_ns", syncs.Real/time.Duration(syncs.Timed)), warning.Fraction(fraction)))
 }
 
 // cpuValues returns the metrics of CPU usage. Unknown values are NaN or absent.

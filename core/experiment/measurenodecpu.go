@@ -7,7 +7,12 @@ import (
 	"sync"
 	"time"
 
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // This file measures the CPU time of the busiest node in a phase. docs/results/metrics.md describes the method.
@@ -197,4 +202,102 @@ func (a *cpuAccount) book(times []node.CPUTime, period time.Duration) (mostCores
 		a.unsettled = 0
 	}
 	return mostCores, nil
+}
+
+// mostLateness is the fraction of a phase by which the readings may miss its edges, if the load does
+// not wait for them.
+const mostLateness = 0.02
+
+// nodeCPUMeter archives the metric node-cpu from the events of a load. A nil *nodeCPUMeter does nothing.
+type nodeCPUMeter struct {
+	run    *running
+	ctx    context.Context // of the run
+	clocks cpuClocks
+
+	waits    bool          // the load waits at the edges of the current phase
+	began    time.Duration // if it does not
+	lateness time.Duration // of the first reading
+	ops      int64         // the successful operations of the current phase
+}
+
+// nodeCPUMeter returns nil unless benchctl deployed the nodes outside the plugin.
+func (r *running) nodeCPUMeter(ctx context.Context) *nodeCPUMeter {
+	clocks, ok := r.deployment.cluster.(cpuClocks)
+	if !ok || r.withoutServers {
+		return nil
+	}
+	return &nodeCPUMeter{run: r, ctx: ctx, clocks: clocks}
+}
+
+// heldAtStart is called while the load waits before a measured phase.
+func (m *nodeCPUMeter) heldAtStart() {
+	if m == nil {
+		return
+	}
+	m.waits = true
+	m.run.cpu.begin(m.ctx, m.clocks)
+}
+
+// heldAtEnd is called while the load waits after a measured phase.
+func (m *nodeCPUMeter) heldAtEnd(stage load.Stage, at time.Duration) {
+	if m == nil || !m.waits {
+		return
+	}
+	m.waits = false
+	m.run.cpu.release(m.ctx)
+	busiest, err := m.run.cpu.end(m.ctx)
+	m.archive(stage, at, busiest, err)
+}
+
+// followsEvents reports whether a phase is measured when its events arrive, because the load does not wait.
+func (m *nodeCPUMeter) followsEvents(stage load.Stage) bool {
+	return m != nil && !m.waits && !stage.Warmup && m.run.side == nil
+}
+
+// phaseStarted is called with the start of a phase as an offset from the run start, `zero`.
+func (m *nodeCPUMeter) phaseStarted(stage load.Stage, zero time.Time, at time.Duration) {
+	if m == nil {
+		return
+	}
+	m.ops = 0
+	if m.followsEvents(stage) {
+		m.run.cpu.begin(m.ctx, m.clocks)
+		m.began = at
+		m.lateness = (time.Since(zero) - at).Abs()
+	}
+}
+
+func (m *nodeCPUMeter) phaseEnded(stage load.Stage, zero time.Time, at time.Duration) {
+	if !m.followsEvents(stage) {
+		return
+	}
+	busiest, err := m.run.cpu.end(m.ctx)
+	lateness := m.lateness + (time.Since(zero) - at).Abs()
+	if err != nil || float64(lateness) <= mostLateness*float64(at-m.began) { // or else the archive derives a value
+		m.archive(stage, at, busiest, err)
+	}
+}
+
+// chunk counts operations. The events of watchers, which are numbered after the threads, are none.
+func (m *nodeCPUMeter) chunk(header sample.Header) {
+	if m != nil && header.Thread < m.run.run.Threads {
+		m.ops += int64(header.Count)
+	}
+}
+
+func (m *nodeCPUMeter) failure(f record.Failure) {
+	if m != nil && f.Op != sample.OpWatch.String() {
+		m.ops -= f.Count
+	}
+}
+
+func (m *nodeCPUMeter) archive(stage load.Stage, at, busiest time.Duration, failure error) {
+	r := m.run
+	switch {
+	case failure != nil:
+		detail := protocol.Line(stage.Name + ": " + r.hide(failure.Error()))
+		_ = r.writer.Event(record.Event{At: at, Kind: metric.NoNodeCPUEvent, Detail: detail}) // see RunWriter
+	case busiest > 0 && m.ops > 0:
+		writePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.NodeCPU, Value: float64(busiest) / float64(m.ops)})
+	}
 }

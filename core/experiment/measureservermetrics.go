@@ -22,6 +22,9 @@ import (
 // noServerMetrics is the kind of event that says why server metrics are missing.
 const noServerMetrics = "no-server-metrics"
 
+// clockSlack allows for the clock offsets of remote load generators.
+const clockSlack = 250 * time.Millisecond
+
 // metricsLocator is a Preparer that knows where servers publish their metrics.
 type metricsLocator interface {
 	ServerMetrics(ctx context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error)

@@ -19,6 +19,10 @@ import (
 // guestWarmUp is how long a guest warms up its own process, sessions and keys.
 const guestWarmUp = 500 * time.Millisecond
 
+// sharingWarmUp is how long a guest with shared connections warms up. Its pipelined requests take
+// other paths through the servers.
+const sharingWarmUp = time.Second
+
 // sharedClusterEvent is the kind of event that names the runs on a shared cluster.
 const sharedClusterEvent = "shared-cluster"
 

@@ -34,12 +34,7 @@ const (
 	fewestCycles  = 8 // before cycles grow beyond shortestCycle
 )
 
-const (
-	// deferredWarnRatio is the fraction of the cores that a side may use outside its slices
-	// without a warning.
-	deferredWarnRatio = 0.05
-	statusEvery       = time.Second
-)
+const statusEvery = time.Second
 
 // SlicesEvent is the kind of event that describes the slices of a phase of a paired run.
 const SlicesEvent = "slices"

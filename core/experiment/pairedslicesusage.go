@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // tally sums up the slices of one side in one phase.
@@ -131,14 +130,3 @@ func (t *tally) archive(phase load.Phase) {
 }
 
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
-
-func (t *tally) warnings(cores float64) (warnings []record.Warning) {
-	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.
-	if used := t.deferred / t.idle.Seconds(); t.idle >= disturbedLeast && cores > 0 && used > deferredWarnRatio*cores {
-		warnings = append(warnings, warning.PairingDeferredWork.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores)))
-	}
-	if t.took >= disturbedLeast && t.meanSlice() < latenciesInSlice/2*t.latency() {
-		warnings = append(warnings, warning.PairingShortSlices.New(warning.Duration("latency_ns", t.latency()), warning.Duration("slice_ns", t.meanSlice())))
-	}
-	return warnings
-}

@@ -394,15 +394,3 @@ func (s Spec) deployed(store string) []Run {
 	}
 	return runs
 }
-
-// included returns the combinations that are neither excluded nor skipped.
-func (s Spec) included(combinations []Run) []Run {
-	excluded, _ := matchRuns(s.Exclude, combinations, s.Labels)
-	left := combinations[:0]
-	for i, run := range combinations {
-		if !excluded[i] && !slices.ContainsFunc(s.Skipped, func(skip Skip) bool { return skip.covers(run) }) {
-			left = append(left, run)
-		}
-	}
-	return left
-}

@@ -147,32 +147,6 @@ func (p planned) Given() selection.Given {
 	return selection.Given{Params: p.Params, Options: p.Options, Env: p.Env, Labels: p.all}
 }
 
-// matchRuns reports for each run whether any expression selects it, and for each expression
-// whether it selects any run.
-func matchRuns(expressions []*selection.Expression, runs []Run, labels map[string]string) (selected, used []bool) {
-	return selection.MatchAny(expressions, len(runs), func(i int, key string) string { return runs[i].planned(labels).Value(key) })
-}
-
-// name gives every run its name.
-func (p *Plan) name() {
-	if p.Capacity != nil {
-		p.nameSteps()
-		return
-	}
-	rows := make([]planned, len(p.Runs))
-	for i, run := range Masked(p.Runs) {
-		rows[i] = run.planned(p.Labels)
-	}
-	keys := selection.Series(rows)
-	values := make([]string, len(keys))
-	for i, row := range rows {
-		for k, key := range keys {
-			values[k] = row.Value(key)
-		}
-		p.Runs[i].name = selection.Name(keys, values)
-	}
-}
-
 // choices returns the size of the Cartesian product of the lists.
 func choices(lists map[string][]string) float64 {
 	n := 1.0
@@ -239,14 +213,6 @@ func (p *Plan) Workloads() []string {
 	return refs
 }
 
-// Title returns the experiment's name or, if it has none, the names of its workloads.
-func (p *Plan) Title() string {
-	if p.Name != "" {
-		return p.Name
-	}
-	return strings.Join(p.Workloads(), ", ")
-}
-
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
 // It fails if the plugin cannot execute the run.
 func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Setup, error) {
@@ -290,27 +256,6 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 	}
 	copyToDriver(&setup, &run)
 	return setup, nil
-}
-
-// CheckGuarantees rejects a run whose load needs an operation or size that the setup does
-// not support.
-func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
-	if err := r.refuseTarget("shares connections among sessions"); err != nil && g.SharedConnections != 0 {
-		return err
-	}
-	lacks := Lacking(r.load, description, g)
-	if len(lacks) == 0 {
-		return nil
-	}
-	what := "the operation " + lacks[0].What
-	if slices.Contains(load.Features, load.Feature(lacks[0].What)) {
-		what = "`" + lacks[0].What + "`"
-	}
-	reason := fmt.Sprintf("workload %s needs %s, and %s %s", r.Workload, what, r.where(), lacks[0].But)
-	if len(r.Endpoints) > 0 && len(g.Lacks) > 0 && len(g.Notes) > 0 { // the notes name the missing setting or permission
-		reason += " (" + strings.Join(g.Notes, "; ") + ")"
-	}
-	return &Refused{reason}
 }
 
 // where describes a run's store and deployment for messages.

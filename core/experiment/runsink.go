@@ -1,22 +1,16 @@
 package experiment
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"slices"
-	"strings"
-	"syscall"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -161,10 +155,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if !p.Warmup {
 		s.warn(inPhase(p.Name, append(warnings, more...))...)
 	}
-	if unstarted > 0 && !p.Warmup {
-		s.warn(warning.RateNotReached.New(warning.Phase(p.Name), warning.Int("unstarted", unstarted), warning.Count("arrivals", unstarted+samples, "operation"),
-			warning.Fraction(float64(unstarted)/float64(unstarted+samples))))
-	}
+	s.warnOfUnstarted(p, samples, unstarted)
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
 	s.metrics.boundary(p, true, false)
@@ -195,57 +186,6 @@ func (s *sink) Failure(phase int, f record.Failure) error {
 	return s.writer.Failure(phase, f)
 }
 
-// succeeded checks that at least one operation of a phase succeeded. If no operation of a
-// measured phase succeeded, there is no result and the run fails. Steps of a rate search
-// are exempt, because the search reports such steps itself. The run also fails if the load
-// generator could not open its connections.
-func (s *sink) succeeded(p load.Stage, samples int64) {
-	if slices.ContainsFunc(s.failed, lackedDescriptor) {
-		const remedy = "use fewer threads or watchers, or raise its hard limit (`ulimit -Hn`)"
-		s.warn(warning.GeneratorLimit.New(warning.Phase(p.Name), warning.String("resource", string(protocol.ResourceDescriptors)), warning.Detail(remedy)))
-		s.empty = append(s.empty, fmt.Errorf("%s, phase %s: the load generator, not the store, ran out of %s: %s",
-			s.run, p.Name, protocol.ResourceDescriptors, remedy))
-		return
-	}
-	failed := int64(0)
-	for _, f := range s.failed {
-		failed += f.Count
-	}
-	if samples > failed || p.Try > 0 {
-		return
-	}
-	if p.Warmup {
-		s.warn(warning.WarmUpFailed.New(warning.Phase(p.Name), warning.Int("failed", failed), warning.Detail(firstOf(s.failed))))
-		return
-	}
-	text := fmt.Sprintf("%s, phase %s: no operation was executed", s.run, p.Name)
-	if failed > 0 {
-		operations := format.Count(int(failed), "operation")
-		text = fmt.Sprintf("%s, phase %s: %s failed and none succeeded; first error: %s", s.run, p.Name, operations, firstOf(s.failed))
-	}
-	s.empty = append(s.empty, errors.New(text))
-}
-
-// lackedDescriptor reports whether an operation failed at the limit on open files. Only the text
-// of an error crosses the plugin protocol.
-func lackedDescriptor(f record.Failure) bool {
-	return strings.Contains(f.Error, "socket: "+syscall.EMFILE.Error())
-}
-
-// firstOf returns the message of the earliest failure.
-func firstOf(failures []record.Failure) string {
-	if len(failures) == 0 {
-		return ""
-	}
-	first := failures[0]
-	for _, f := range failures {
-		if f.First < first.First {
-			first = f
-		}
-	}
-	return first.Said()
-}
-
 // Progress shows the run's progress.
 func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 	if s.remoteStart != nil {
@@ -269,68 +209,10 @@ func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 	return s.writer.Event(record.Event{At: at, Kind: string(i.Kind), Node: i.Node, Detail: i.Detail})
 }
 
-// Verdict archives a verification result. A violation fails the run, because a store that
-// violates its guarantees cannot be compared fairly.
-func (s *sink) Verdict(phase int, v record.Verdict) error {
-	v.Phase = s.stages[phase].Name
-	switch v.Result {
-	case record.Violated:
-		err := s.contact.confirm()
-		if err != nil { // the store may have lost its nodes with their hosts
-			return err
-		}
-		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
-		s.storeFailures.addViolation(s.violations[0])
-	case record.Undecided:
-		if couldNotCheck(v) {
-			w := warning.Unverified.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail))
-			s.warn(w)
-			s.unverified = append(s.unverified, errors.New(warning.Named(s.run.String(), w).Text))
-			break
-		}
-		s.warn(warning.VerificationUndecided.New(warning.Phase(v.Phase), warning.String("property", v.Property), warning.Detail(v.Detail)))
-	}
-	return s.writer.Verdict(v)
-}
-
-// couldNotCheck reports whether an undecided verification checked nothing, or could not read the store. The
-// plugins of all releases give the reason only as text.
-func couldNotCheck(v record.Verdict) bool {
-	if v.Checked == 0 {
-		return !strings.Contains(v.Detail, "no checkable operation") // there was nothing to check
-	}
-	return strings.Contains(v.Detail, " could not be read: ") || strings.Contains(v.Detail, "not all sessions could be synced")
-}
-
 // Finished archives the plugin's final report.
 func (s *sink) Finished(f protocol.Finished) error {
 	s.warn(warning.Join(f.Warnings, f.WarningDetails)...)
 	return s.writer.Client(f.Client)
-}
-
-// ErrViolated matches the failure of a run in which the store lost or contradicted an
-// acknowledged operation. The finding stands even if other runs pass.
-var ErrViolated = errors.New("the store lost or contradicted an acknowledged operation")
-
-// failure returns the error, if any, that fails a run whose load ran to completion.
-func (s *sink) failure() error {
-	if len(s.violations) > 0 {
-		return s.several(s.violations, "other violation")
-	}
-	empty := s.several(s.empty, "other phase")
-	unverified := s.several(s.unverified, "other check")
-	if empty != nil && unverified != nil {
-		return fmt.Errorf("%w; %w", empty, unverified)
-	}
-	return cmp.Or(empty, unverified)
-}
-
-// several returns the first error with a count of the others.
-func (s *sink) several(errs []error, other string) error {
-	if len(errs) < 2 {
-		return errors.Join(errs...)
-	}
-	return fmt.Errorf("%w; and %s: `benchctl show %d` lists them all", errs[0], count(len(errs)-1, other), s.writer.ID())
 }
 
 func (s *sink) warn(warnings ...record.Warning) { warn(s.writer, s.run, warnings...) }

@@ -15,10 +15,6 @@ import (
 
 // This file plans an experiment that repeats until its headline is decided: see Terms.Budget.
 
-// headlineRepeats is the most repeats of such an experiment, unless its file sets `repeat`. Each
-// further repeat that is allowed makes the verdicts of the earlier ones stricter.
-const headlineRepeats = 10
-
 // checkHeadline rejects a spec that has a budget, but not exactly one headline to decide.
 func (s Spec) checkHeadline() error {
 	switch {

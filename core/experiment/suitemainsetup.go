@@ -4,7 +4,6 @@ import (
 	"maps"
 	"slices"
 	"strconv"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
@@ -14,19 +13,8 @@ import (
 // This file plans the runs around the main setup of a comparison: see Spec.OtherSetupsFor,
 // Spec.OtherSizesFor and Spec.SharingStores.
 
-const (
-	// JIT-compiled servers that share their cores with much load compile slowly, and their throughput pauses on
-	// the way up. Their first warm-up therefore needs the driver's minimum of operations once for each
-	// threadsPerWarmUpFactor, but at most once more than there are nodes.
-	threadsPerWarmUpFactor = 16
-
-	// usualNodes is the size of most clusters in production.
-	usualNodes = 3
-
-	// sharingWarmUp is how long a guest with shared connections warms up. Its pipelined requests take
-	// other paths through the servers.
-	sharingWarmUp = time.Second
-)
+// usualNodes is the size of most clusters in production.
+const usualNodes = 3
 
 // withFocus adds the runs with shared connections to the main setup of each paired workload, and
 // shortens the other setups.
@@ -107,7 +95,7 @@ func (s Spec) focus(run *Run, main experimentplan.Size, comparesSizes bool) {
 		limit = s.OtherSizesFor
 		warmedAs = max(run.Nodes, usualNodes)
 	}
-	run.WarmUpFactor = min(max(run.Threads/threadsPerWarmUpFactor, 1), warmedAs+1)
+	run.WarmUpFactor = warmUpFactor(run.Threads, warmedAs)
 	if s.Adaptable != nil && !s.Adaptable.Duration {
 		return
 	}
@@ -172,29 +160,4 @@ func (r Run) serverOptions() map[string]string {
 	options := maps.Clone(r.Options)
 	delete(options, driver.OptionConnections)
 	return options
-}
-
-// focusedWarmUp returns an automatic warm-up of a fresh cluster for a run with a [Run.WarmUpFactor]. It ends
-// at its minimums unless throughput is clearly still changing, so a store that declares none hardly waits.
-// After the first warm-up, a JIT compiler has only the code of another operation left.
-func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
-	if followsWarmUp(r.load, phase) {
-		least.Time = least.Time * 2 / 3
-	} else {
-		reachable := int64(phase.For.Seconds() * typicalOpsPerSec / 2)
-		least.Ops = max(least.Ops, min(least.Ops*int64(r.WarmUpFactor), reachable))
-	}
-	return &load.Auto{Least: max(phase.Auto.Least, least.Time), Ops: max(phase.Auto.Ops, least.Ops), Brief: true}
-}
-
-// withFocusedWarmUps applies focusedWarmUp to a copy of the run's load.
-func (r Run) withFocusedWarmUps(least driver.WarmUp) *load.Load {
-	focused := *r.load
-	focused.Phases = slices.Clone(r.load.Phases)
-	for i, phase := range r.load.Phases {
-		if phase.Auto != nil {
-			focused.Phases[i].Auto = r.focusedWarmUp(phase, least)
-		}
-	}
-	return &focused
 }

@@ -12,6 +12,10 @@ import (
 // the variation between deployments almost unknown.
 const fewestInTurns = 3
 
+// HeadlineRepeats is the most repeats of an experiment that repeats until its headline is decided, unless its
+// file sets `repeat`. Each further repeat that is allowed makes the verdicts of the earlier ones stricter.
+const HeadlineRepeats = 10
+
 // FewestRounds returns the number of rounds from which an experiment that repeats until its headline
 // is decided can have a verdict.
 func FewestRounds(paired bool) int {

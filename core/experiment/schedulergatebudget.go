@@ -53,7 +53,7 @@ func (p *reading) gateSettings(top map[string]yamlfile.Entry) {
 	} else if p.Gate == nil {
 		p.Field(top, "budget", func(e yamlfile.Entry) { p.Budget = p.duration(e) })
 		if _, given := top["repeat"]; !given && p.Budget > 0 {
-			p.Repeat = headlineRepeats
+			p.Repeat = experimentplan.HeadlineRepeats
 		}
 		delete(top, "budget")
 	}

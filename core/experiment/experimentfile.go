@@ -3,24 +3,17 @@ package experiment
 import (
 	_ "embed"
 	"errors"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
-)
-
-var (
-	namePattern  = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
-	titlePattern = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN._+-]*$`) // of an experiment or a setup
 )
 
 // The fields allowed in each YAML mapping.
@@ -211,23 +204,6 @@ func (p *reading) each(e yamlfile.Entry, advice string, read func(yamlfile.Entry
 	})
 }
 
-// name reads the name of the experiment or of a setup.
-func (p *reading) name(e yamlfile.Entry) string {
-	name := p.NameOf(e)
-	if !titlePattern.MatchString(name) || strings.Contains(name, "..") { // in a selection, 1..2 is a range
-		p.Report(p.At(e.Value), "invalid name %q: want letters and digits, joined by any of - _ . +", name)
-	}
-	return name
-}
-
-func (p *reading) store(e yamlfile.Entry) string {
-	name := p.NameOf(e)
-	if !namePattern.MatchString(name) {
-		p.Fail(p.At(e.Value), "%s: invalid store name %q: want a name such as etcd", e.Name, name)
-	}
-	return name
-}
-
 // upTo returns a reader of numbers from 1 to a limit.
 func (p *reading) upTo(limit limits.Limit) func(yamlfile.Entry) int {
 	return func(e yamlfile.Entry) int { return int(p.Whole(e, 1, uint64(limit.Max))) }
@@ -365,54 +341,6 @@ func message(err error) string {
 		return mistake.Msg
 	}
 	return err.Error()
-}
-
-// exclusions reads the selections of runs to exclude. A selection that matches nothing is
-// an error, because it is probably a typo.
-func (p *reading) exclusions(exclude yamlfile.Entry) {
-	items := p.Items(exclude)
-	expressions := make([]*selection.Expression, len(items))
-	for i, item := range items {
-		p.Try(func() { expressions[i] = p.excluded(item) })
-	}
-	if p.Errors() > 0 { // the runs are not known
-		return
-	}
-	combinations, err := p.combinations()
-	if err != nil {
-		p.Fail(exclude.At, "%s", message(err))
-	}
-	excluded, used := matchRuns(expressions, combinations, p.Labels)
-	for i, item := range items {
-		if !used[i] {
-			p.Report(item.At, "%q excludes nothing: it matches no run of this experiment", expressions[i])
-		}
-	}
-	p.Exclude = append(p.Exclude, expressions...)
-	if !slices.Contains(excluded, false) {
-		p.Fail(exclude.At, "every run is excluded: nothing is left to run")
-	}
-}
-
-func (p *reading) excluded(e yamlfile.Entry) *selection.Expression {
-	text := p.TextOf(e)
-	if text == "" {
-		p.Fail(p.At(e.Value), "an empty selection would exclude every run")
-	}
-	expression, err := selection.Parse(text)
-	if err != nil {
-		p.Fail(p.At(e.Value), "%v", err)
-	}
-	if expression.Last() > 0 {
-		p.Fail(p.At(e.Value), "selection %q: last:N applies only to archived runs", text)
-	}
-	for _, key := range expression.Keys() {
-		if known, _ := selection.Lookup(key); !known.Planned {
-			p.Fail(p.At(e.Value), "selection %q: %s is not known before a run is executed; use one of %s",
-				text, key, selection.Names(func(k selection.Key) bool { return k.Planned }))
-		}
-	}
-	return expression
 }
 
 func verifications() string {

@@ -19,13 +19,6 @@ const (
 	roundingError  = 1e-3 // fraction by which CPU time may exceed the capacity of the cores
 )
 
-// A phase has overrun if it exceeds its planned duration by both margins below: a fraction
-// of that duration, and a fixed time.
-const (
-	longerShare = 0.25
-	longerLeast = time.Second
-)
-
 // interferenceMeter measures interference on this machine during a phase.
 type interferenceMeter struct {
 	environment record.Environment
@@ -49,13 +42,7 @@ func (a *interferenceMeter) end(p load.Phase, at time.Duration) (s *record.Surro
 	}
 	s, took := a.since(), at-a.began
 	prorate(s, took, time.Since(a.wall))
-	if over := took - p.Longest(); p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.Longest()) {
-		warnings = append(warnings, warning.PhaseOverrun.New(
-			warning.Duration("duration_ns", took),
-			warning.Duration("planned_ns", p.Longest()),
-			warning.Duration("overrun_ns", over),
-		))
-	}
+	warnings = overrunWarnings(p, took)
 	if s != nil {
 		warnings = append(warnings, place{environment: a.environment}.interferenceWarnings(*s, took, a.external)...)
 	}
