@@ -130,9 +130,6 @@ func (c *Cluster) Endpoints() []string {
 	return endpoints
 }
 
-// Secret returns the random secret for the nodes' passwords and keys (see driver.Setup).
-func (c *Cluster) Secret() string { return c.secret }
-
 // Cgroups returns the local cgroups of nodes whose processes are started by another
 // program (see driver.Node).
 func (c *Cluster) Cgroups() []string {
@@ -264,14 +261,6 @@ func (c *Cluster) Close(keep bool) error {
 		err = errors.Join(survivors, err, c.allocation.leave(keep))
 	})
 	return err
-}
-
-// hide redacts the secret from node output, because the output is archived.
-func (c *Cluster) hide(text string) string {
-	if c.secret == "" {
-		return text
-	}
-	return strings.ReplaceAll(text, c.secret, "(secret)")
 }
 
 func (c *Cluster) member(name string) (*member, error) {

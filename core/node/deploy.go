@@ -3,15 +3,11 @@ package node
 import (
 	"cmp"
 	"context"
-	"crypto/rand"
 	"errors"
 	"fmt"
-	"path/filepath"
 	"slices"
 	"strings"
 	"time"
-
-	"golang.org/x/sync/errgroup"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
@@ -92,7 +88,7 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
-	d.Setup.Secret = rand.Text()
+	d.Setup.Secret = newSecret()
 	c, err := d.provision(ctx, g)
 	if err != nil {
 		return nil, errors.Join(err, g.leave(false))
@@ -167,36 +163,4 @@ func (d Deployment) wrap(c *Cluster) {
 			m.Helpers[j].Command = d.Wrap(i, h.Command)
 		}
 	}
-}
-
-// placeOwn links the plugin's binary into the directory of each node that runs this
-// binary. The nodes then run the same build as the plugin, even if the original file is
-// replaced.
-func (d Deployment) placeOwn(ctx context.Context, c *Cluster) error {
-	var placed errgroup.Group
-	for _, m := range c.nodes {
-		if len(m.Command) == 0 && m.host != host.This {
-			return fmt.Errorf("node %s runs inside the plugin on this machine: "+
-				"choose a setup whose nodes are separate processes, or do not place the nodes on hosts", m.Name)
-		}
-		commands := [][]string{m.Command}
-		for _, h := range m.Helpers {
-			commands = append(commands, h.Command)
-		}
-		link := ""
-		for _, command := range commands {
-			if d.Own != nil && len(command) > 0 && command[0] == d.Own.Name {
-				link = filepath.Join(m.place.Dir, filepath.Base(d.Own.Name))
-				command[0] = link
-			}
-		}
-		if link != "" {
-			m.program = filepath.Base(link)
-			placed.Go(func() error { return m.placeProgram(ctx, d.Own, link) })
-		}
-	}
-	if err := placed.Wait(); err != nil {
-		return fmt.Errorf("copy the plugin's binary to the node hosts: %w", err)
-	}
-	return nil
 }

@@ -18,21 +18,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
 
-// marker begins each reply of a script. Output of the login shell may precede it, even on
-// the same line.
-const marker = "benchctl-host "
-
-// prologue begins every script. It defines the shell function `say`, which prints a reply,
-// and the directory that caches programs. The marker is split in two, so that it does not
-// appear in the output of a shell that echoes its command.
-//
-// The login shell, which may be csh or fish, gets a script in single quotes. A script must
-// therefore contain no single quote, backslash, line break or exclamation mark.
-const prologue = `say() { echo "benchctl""-host $*"; }; fail() { say error "$*"; exit 1; }; ` +
-	`need() { for tool; do command -v "$tool" >/dev/null || fail "$tool is not on its PATH: install coreutils or busybox"; done; }; ` +
-	`[ -n "$XDG_CACHE_HOME$HOME" ] || fail "neither HOME nor XDG_CACHE_HOME is set there"; ` +
-	`cache="${XDG_CACHE_HOME:-$HOME/.cache}/benchctl"; `
-
 // overrides neutralize settings of the user's configuration that suit only interactive logins.
 var overrides = []string{
 	"ClearAllForwardings=yes", "PermitLocalCommand=no", "EscapeChar=none",

@@ -41,18 +41,6 @@ func Parse(text string) (Target, error) {
 // uname.
 type Agents func(system, machine string) (*host.Program, error)
 
-// begin is a script that reports the host's platform and reads which agent to run. The
-// script then receives the agent's binary, unless it is cached, and executes the binary.
-const begin = `need uname sha256sum head cat wc mkdir chmod mv rm; say platform "$(uname -s)" "$(uname -m)"; ` +
-	`read -r name sum upload || exit; agent="$cache/$sum/$name"; part="$agent.$upload"; ` +
-	`is() { [ "$(sha256sum <"$1")" = "$sum  -" ]; }; ` +
-	`if [ -x "$agent" ] && is "$agent"; then :; else ` +
-	`why=$(mkdir -p "$cache/$sum" 2>&1) || fail "its cache directory $cache is not writable:" $why; ` +
-	receive +
-	`fi; ` +
-	`[ -x "$agent" ] || fail "its cache directory $cache is mounted noexec: set XDG_CACHE_HOME there to another directory"; ` +
-	`say serve; exec "$agent" -programs "$cache" "$@"`
-
 // Connect connects to a machine and returns it as a host named after its destination.
 func Connect(ctx context.Context, t Target, agents Agents) (host.Host, error) {
 	arguments := ""

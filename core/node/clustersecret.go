@@ -1,0 +1,20 @@
+package node
+
+import (
+	"crypto/rand"
+	"strings"
+)
+
+// newSecret returns the [driver.Setup.Secret] of a new cluster.
+func newSecret() string { return rand.Text() }
+
+// Secret returns the random secret for the nodes' passwords and keys (see driver.Setup).
+func (c *Cluster) Secret() string { return c.secret }
+
+// hide redacts the secret from node output, because the output is archived.
+func (c *Cluster) hide(text string) string {
+	if c.secret == "" {
+		return text
+	}
+	return strings.ReplaceAll(text, c.secret, "(secret)")
+}
