@@ -10,9 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/plugin/adapter"
 )
 
-// DefaultWorkload is the workload of `run` without an argument.
-const DefaultWorkload = "create-set-delete"
-
 // The flags of `run` that a fingerprint treats specially. Any other flag counts with its value.
 var (
 	// switches take no value from the next word.

@@ -18,6 +18,9 @@ import (
 	"github.com/benchctl/benchctl/internal/plugin/safetext"
 )
 
+// LongestStart is the time that an adapter has to start and to open its clients.
+const LongestStart = 30 * time.Second
+
 const (
 	longestCheck = time.Minute
 	longestExit  = 5 * time.Second

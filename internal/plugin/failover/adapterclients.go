@@ -14,8 +14,7 @@ import (
 )
 
 const (
-	longestConnecting = 30 * time.Second // includes the adapter's start
-	longestLag        = time.Second      // of a read behind an acknowledged write
+	longestLag = time.Second // of a read behind an acknowledged write
 
 	// A pause of longestPause always spoils a result. Shorter ones may account for backTolerance of the time until
 	// the clients are back, or for stuckTolerance of the time for which they were not.
@@ -52,7 +51,7 @@ func (g *adapterGroup) connect(ctx context.Context, o opening) {
 		g.err = errors.New(g.program.Error)
 		return
 	}
-	ctx, cancel := context.WithTimeout(ctx, longestConnecting)
+	ctx, cancel := context.WithTimeout(ctx, adapter.LongestStart)
 	defer cancel()
 	own := o.driver.Library(o.setup)
 	g.adapter, g.err = o.start(ctx, g.program.Command, o.setup, own.SessionTimeout)

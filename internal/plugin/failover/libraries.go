@@ -11,7 +11,7 @@ import (
 )
 
 // LongestAdapterDelay is the most time that adapters add to [OpenLibraries].
-const LongestAdapterDelay = longestConnecting + 2*LongestSettling
+const LongestAdapterDelay = adapter.LongestStart + 2*LongestSettling
 
 // Libraries holds all groups of clients that meet one failure: those of the driver, and one for each adapter.
 type Libraries struct {

@@ -65,3 +65,9 @@ func (r Resource) withinMemory(policy Policy, space *driver.Space, named map[str
 	}
 	return policy
 }
+
+// memoryLimitCommand prints the lowest memory limit of a process's cgroup and its ancestors, or nothing
+// if there is none. It works with both cgroup versions, and both inside and outside a container.
+const memoryLimitCommand = `grep -Ehsx '[0-9]{1,15}' /dev/null $(awk -F: '$2 ~ /^(memory)?$/ ` +
+	`{for (d = "/sys/fs/cgroup/" $2 $3 "/"; sub("/[^/]*$", "", d);) print d "/memory.max", d "/memory.limit_in_bytes"}' /proc/PID/cgroup) ` +
+	`| sort -n | head -1`

@@ -25,20 +25,6 @@ type Resource struct {
 // figure is a size that the user can state, and the way to look it up.
 type figure struct{ name, lookup string }
 
-// These commands print one size of a JVM, or nothing if they do not recognize its output. The usage is
-// the sum over all generations. It includes garbage, because forcing a collection would pause the server.
-// jcmd is a second JVM in the server's container, so choom makes the kernel kill it first.
-const (
-	heapCommand     = `choom -n 1000 jcmd PID VM.flags | sed -n 's/.*:MaxHeapSize=\([0-9]*\).*/\1/p'`
-	usedHeapCommand = `choom -n 1000 jcmd PID GC.heap_info | awk -F used '/total.*used.[0-9]+K/ {k += $2} END {if (k) print k "K"}'`
-)
-
-// memoryLimitCommand prints the lowest memory limit of a process's cgroup and its ancestors, or nothing
-// if there is none. It works with both cgroup versions, and both inside and outside a container.
-const memoryLimitCommand = `grep -Ehsx '[0-9]{1,15}' /dev/null $(awk -F: '$2 ~ /^(memory)?$/ ` +
-	`{for (d = "/sys/fs/cgroup/" $2 $3 "/"; sub("/[^/]*$", "", d);) print d "/memory.max", d "/memory.limit_in_bytes"}' /proc/PID/cgroup) ` +
-	`| sort -n | head -1`
-
 var (
 	memoryLimit = figure{"memory-limit", "the output of `" + memoryLimitCommand + "` with the server's process ID as PID " +
 		"(`free` does not show a container's limit), or, if that prints nothing, the machine's memory minus that of other programs"}
@@ -50,15 +36,6 @@ var (
 		Title:     "etcd's quota",
 		limit:     figure{"quota-backend-bytes", "the metric etcd_server_quota_backend_bytes in a member's own /metrics"},
 		findUsage: "DB SIZE in `etcdctl endpoint status -w table`",
-	}
-	zooKeeperHeap = Resource{
-		Title:     "ZooKeeper's Java heap",
-		limit:     figure{"heap", "the output of `" + heapCommand + "`"},
-		findUsage: "the output of `" + usedHeapCommand + "`",
-		memory:    memoryLimit,
-		otherWay: "if there is no jcmd, as in the official image, or the container is near its memory limit, " +
-			"add mntr and envi to 4lw.commands.whitelist instead, and state only " + memoryLimit.name,
-		reserved: 1.0 / 3, // the young generation of the parallel and serial collectors
 	}
 	redisMemory = Resource{
 		Title:     "Redis's maxmemory",
