@@ -63,3 +63,7 @@ func (r *running) noneRuns() bool {
 	r.mu.Unlock()
 	return r.deployment.cluster != nil && len(r.deployment.cluster.Running()) == 0 && (faults == nil || !faults.holds())
 }
+
+// lastFailures is how long a run continues after its last node exits unexpectedly. That is
+// enough for in-flight operations to fail and be counted.
+const lastFailures = time.Second

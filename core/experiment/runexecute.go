@@ -362,7 +362,3 @@ func withGracePeriod(ctx context.Context, while time.Duration) (context.Context,
 	})
 	return longer, func() { stop(); cancel() }
 }
-
-// lastFailures is how long a run continues after its last node exits unexpectedly. That is
-// enough for in-flight operations to fail and be counted.
-const lastFailures = time.Second

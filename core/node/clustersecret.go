@@ -5,7 +5,7 @@ import (
 	"strings"
 )
 
-// newSecret returns the [driver.Setup.Secret] of a new cluster.
+// newSecret returns the secret of a new cluster.
 func newSecret() string { return rand.Text() }
 
 // Secret returns the random secret for the nodes' passwords and keys (see driver.Setup).
