@@ -91,7 +91,8 @@ func (k *deployments) addHere(ctx context.Context, d *deployment, r Run) (err er
 	g := loadGenerator{Plugin: d.plugin, host: Local, on: host.This, own: true}
 	if slices.ContainsFunc(d.generators, func(other loadGenerator) bool { return other.own }) {
 		g.own = false
-		if g.Plugin, err = k.launcher.Launch(ctx, r.Store, r.Env); err != nil {
+		g.Plugin, err = k.launcher.Launch(ctx, r.Store, r.Env)
+		if err != nil {
 			return err
 		}
 	}

@@ -28,7 +28,8 @@ type slicedCPU struct {
 func (s *slicedCPU) add(seconds float64, wall time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.seconds, s.wall = s.seconds+seconds, s.wall+wall
+	s.seconds += seconds
+	s.wall += wall
 }
 
 // cores returns the mean number of busy cores, or 0 if the slices were too short to tell.

@@ -24,9 +24,11 @@ func WithoutShort(command string, params ...string) string {
 	var kept []string
 	words := word.FindAllString(command, -1)
 	for i := 0; i < len(words); i++ {
-		flag, last := words[i], i
+		flag := words[i]
+		last := i
 		if !strings.Contains(flag, "=") && i+1 < len(words) {
-			flag, last = flag+"="+words[i+1], i+1
+			flag += "=" + words[i+1]
+			last = i + 1
 		}
 		setting, isFlag := strings.CutPrefix(flag, "--")
 		name, value, _ := strings.Cut(strings.TrimPrefix(setting, "param="), "=")
