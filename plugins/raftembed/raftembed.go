@@ -46,7 +46,10 @@ func (*raftembed) Info() driver.Info {
 				Help:    "where nodes run: in the plugin's process, or each in a separate process",
 			},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged"},
-			{Name: "heartbeat", Type: driver.Duration, Default: raftTimeout.String(), Help: "how long a follower waits for the leader before it starts an election"},
+			{
+				Name: "heartbeat", Type: driver.Duration, Default: raftTimeout.String(),
+				Help: "how long a follower waits for the leader before it starts an election",
+			},
 			{Name: "election", Type: driver.Duration, Default: raftTimeout.String(), Help: "how long a candidate waits before it starts another election"},
 			{Name: "snapshot-threshold", Type: driver.Int, Default: "100000", Help: "number of log entries between snapshots"},
 			{
