@@ -52,7 +52,7 @@ type listEntry struct {
 	ops, errors, p99        int64
 	throughput              float64
 	shared                  *record.Line // the other fields
-	verdict                 int          // an index in verdictOrder
+	verdict                 uint8        // an index in verdictOrder
 	mostlyFailed            bool         // the failed operations invalidate one of its results
 }
 
@@ -76,7 +76,7 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 	find := entryFinder(entries)
 	return entries, a.eachVerdict(ctx, doing, ids, func(run int64, verdict int) {
 		if i := find(run); i >= 0 {
-			entries[i].verdict = max(entries[i].verdict, verdict)
+			entries[i].verdict = max(entries[i].verdict, uint8(verdict))
 		}
 	})
 }
