@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -22,6 +23,7 @@ phases:
 
 func TestAPartialBackupWarnsOfAnotherExperimentsWorkloadText(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	s := historyShell(t)
 	file := filepath.Join(s.dir, "text.db")
 	importNight(t, file, 1, 1000)

@@ -10,6 +10,7 @@ import (
 
 func TestARoutineMergeDoesNotUndoARemovalSilently(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	directory := t.TempDir()
 	lab := filepath.Join(directory, "lab.db")
 	other := filepath.Join(directory, "other.db")

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -52,6 +53,7 @@ func TestANoteIsShownAsItWasWritten(t *testing.T) {
 
 func TestAShortReportHasOnlyTheNewestNotes(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	directory := t.TempDir()
 	file := filepath.Join(directory, "a.db")
 	for night := 1; night <= 4; night++ {

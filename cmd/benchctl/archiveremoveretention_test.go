@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // importCSV imports a text as one experiment, and returns the output.
@@ -52,6 +54,7 @@ func TestARemovalListsLabelsAndRejectsAMistypedPattern(t *testing.T) {
 
 func TestARetentionJob(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	file := filepath.Join(t.TempDir(), "a.db")
 	for night := 1; night <= 3; night++ {
 		importNight(t, file, night, 1000)
@@ -118,6 +121,7 @@ func TestARetentionJob(t *testing.T) {
 
 func TestRemovingAnImportWarnsOfTheRowsThatLaterImportsSkipped(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	file := filepath.Join(t.TempDir(), "a.db")
 	good := "store,op,ops,throughput,started_at\n"
 	for day := 10; day < 30; day++ {

@@ -3,12 +3,15 @@ package main
 import (
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 var newBuild = columns{"store_version": "1.1", "label.build": "b"}
 
 func TestAGateThatComparesNothingNewFails(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for name, prepare := range map[string]func(b *gatedBuilds){
 		"nothing was measured": func(b *gatedBuilds) {
 			b.measure(b.archive, healthyRate, 6, nil)
@@ -46,6 +49,7 @@ func TestAGateThatComparesNothingNewFails(t *testing.T) {
 
 func TestLastSelectsOnlyTheCandidateOfAGate(t *testing.T) {
 	t.Parallel()
+	testenv.Slow(t)
 	for name, first := range map[string]columns{"workloads": {"workload": "other"}, "threads": {"threads": "64"}, "labels": {"label.role": "tls"}} {
 		for baseline, isCopy := range map[string]bool{"copy": true, "separate": false} {
 			t.Run(name+","+baseline, func(t *testing.T) {

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -73,6 +74,7 @@ func workloadFor(t *testing.T, k Kind) (*comparison.Workload, comparison.Detaile
 }
 
 func TestLawEveryPictureShowsItsOrigin(t *testing.T) {
+	testenv.Slow(t)
 	for i, k := range All {
 		t.Run(k.Name, func(t *testing.T) {
 			for seed := range uint64(2) {

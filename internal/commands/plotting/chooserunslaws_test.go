@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -149,6 +150,7 @@ func answered(t *testing.T, from *archive.Archive, q results.Query) (*results.Re
 // The expected runs have both named stores (law 1), do not depend on other workloads (law 2), are all repeats since
 // the upgrade (law 3), and include no try-out (law 4).
 func TestLawsOfChoosingRuns(t *testing.T) {
+	testenv.Slow(t)
 	lawtest.Check(t, 25, func(r *rapid.T) {
 		commands := drawCommands(r)
 		from := grow(t, commands)

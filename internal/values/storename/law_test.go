@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // knownStore is a store with the name that every view must give it.
@@ -45,6 +46,7 @@ var usages = []struct {
 // or driver. In the second it is a stand-in, which has the same length and order but means nothing. All views of the
 // two must differ only in that word, and those of the second must never show a store's selecting name.
 func TestViewsKeepUserWordsAndNameStoresAlike(t *testing.T) {
+	testenv.Slow(t)
 	for seed := range uint64(len(knownStores) * len(usages)) {
 		usage := usages[seed%uint64(len(usages))]
 		random := rand.New(rand.NewPCG(seed, 127))
