@@ -129,7 +129,8 @@ func (l *Workload) saturatesCores() bool {
 		if s.Rows[0].Nodes != most {
 			continue
 		}
-		if all++; s.Limit() == string(hardware.CPU) {
+		all++
+		if s.Limit() == string(hardware.CPU) {
 			limited++
 		}
 	}

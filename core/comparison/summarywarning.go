@@ -124,7 +124,8 @@ func (c Caveat) reach(l *Workload, parts []Part, severity record.Severity) (n in
 			part.Op = ""
 		}
 		if c.SeverityFor(ref, "", part) == severity {
-			if n++; n == enough {
+			n++
+			if n == enough {
 				break
 			}
 		}

@@ -19,7 +19,8 @@ func compactHistory(t *trial) (string, string) {
 			}
 			compacted, err = s.CompactHistory(t.ctx, t.key(""))
 		}
-		if t.must("compaction", err); compacted != (tick > 0) {
+		t.must("compaction", err)
+		if compacted != (tick > 0) {
 			t.failf("tick %d of the only compacting session returned %v: every tick but the first must compact", tick+1, compacted)
 		}
 		t.reads(s, key, value, "a compaction")

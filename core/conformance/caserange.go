@@ -42,7 +42,8 @@ func readsRange(t *trial) (string, string) {
 		}
 	}
 	keys, _, err := s.Range(t.ctx, t.key("empty/"), 0, 2)
-	if t.must("range of an empty prefix", err); len(keys) > 0 {
+	t.must("range of an empty prefix", err)
+	if len(keys) > 0 {
 		t.failf("range of an empty prefix returned %s", some(keys))
 	}
 	return provenRange, ""

@@ -35,7 +35,8 @@ func versionedWrite(t *trial) (string, string) {
 		for _, version := range []int64{first, 0} {
 			what := fmt.Sprintf("%s with version %d of a key with version %d", write.name, version, second)
 			current, err := write.do(version)
-			if t.want(what, err, driver.ErrConflict); current != second {
+			t.want(what, err, driver.ErrConflict)
+			if current != second {
 				t.failf("%s returned %d as the current version", what, current)
 			}
 		}

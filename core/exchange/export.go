@@ -32,7 +32,8 @@ func (m *meter) run() {
 }
 
 func (m *meter) row() {
-	if m.rows++; m.rows%(1<<16) == 0 {
+	m.rows++
+	if m.rows%(1<<16) == 0 {
 		m.say()
 	}
 }

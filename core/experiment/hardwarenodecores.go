@@ -34,7 +34,8 @@ func (r *running) pinGenerator(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		if <-p.Ended(); p.How() != "exit status 0" {
+		<-p.Ended()
+		if p.How() != "exit status 0" {
 			return fmt.Errorf("pin the load generator to its cores: taskset ended with %s", p.How())
 		}
 	}

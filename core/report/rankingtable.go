@@ -43,7 +43,8 @@ func casesShown(s *comparison.Summary) int {
 		most *= 2 // a client group must not be left out for being listed last
 	}
 	for i, r := range s.Ranking {
-		if rows += len(r.Entries); rows > most && i > 0 {
+		rows += len(r.Entries)
+		if rows > most && i > 0 {
 			return i
 		}
 	}
