@@ -75,7 +75,8 @@ const maxQuoted = 60
 func Quote(s string) string {
 	count := 0
 	for at := range s {
-		if count++; count > maxQuoted {
+		count++
+		if count > maxQuoted {
 			return strconv.Quote(s[:at]) + "..."
 		}
 	}
