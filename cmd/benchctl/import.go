@@ -77,11 +77,16 @@ that holds them. The output names that experiment.`,
 			if err != nil {
 				return err
 			}
+			invalid, err := countAddedInvalid(cmd.Context(), into.Archive, runs, ids)
+			if err != nil {
+				return err
+			}
 			imported := imported{
 				Archive: a.archivePath,
 				Runs:    append([]int64{}, ids...),
 				Known:   len(runs) - len(ids),
 				KnownIn: append([]int64{}, holders...),
+				Invalid: invalid,
 			}
 			if asJSON {
 				return report.WriteJSON(a.json, imported)
@@ -118,6 +123,7 @@ type imported struct {
 	Runs    []int64 `json:"runs"`     // ids of the new runs
 	Known   int     `json:"known"`    // number of runs that were already in the archive
 	KnownIn []int64 `json:"known_in"` // the experiments that hold those runs
+	Invalid int     `json:"invalid"`  // number of invalid results in the new runs
 }
 
 func (i imported) String() string {
@@ -128,7 +134,7 @@ func (i imported) String() string {
 	if len(i.KnownIn) > 0 {
 		known += "\nthe skipped runs stay in " + nameExperiments(i.KnownIn) + ", so repeat this import if you remove them"
 	}
-	return fmt.Sprintf("imported %s into %s%s", format.Count(len(i.Runs), "run"), i.Archive, known)
+	return fmt.Sprintf("imported %s into %s%s%s", format.Count(len(i.Runs), "run"), i.Archive, invalidClause(i.Invalid), known)
 }
 
 // readImport reads the runs of files, or of a bundled set of published results.

@@ -21,6 +21,7 @@ type importPreview struct {
 	Read    int                 `json:"read"`     // number of runs in the files
 	KnownIn []int64             `json:"known_in"` // the experiments that already hold some of them
 	Rows    []map[string]string `json:"rows"`     // the first rows, as printed
+	Invalid int                 `json:"invalid"`  // number of invalid results in the files
 }
 
 // previewImport prints the first rows as they would be stored.
@@ -41,6 +42,7 @@ func (a *app) previewImport(ctx context.Context, runs []archive.External, asJSON
 	const shown = 10
 	total := 0
 	for i := range runs {
+		preview.Invalid += countInvalid(runs[i])
 		for _, s := range runs[i].Summaries {
 			total++
 			if total <= shown {
@@ -54,7 +56,8 @@ func (a *app) previewImport(ctx context.Context, runs []archive.External, asJSON
 	if err := previewTable(preview.Rows).Write(a.stdout); err != nil {
 		return err
 	}
-	fmt.Fprintf(a.stdout, "\nread %s in %s, and imported nothing\n", format.Count(total, "result"), format.Count(len(runs), "run"))
+	fmt.Fprintf(a.stdout, "\nread %s in %s, and imported nothing%s\n",
+		format.Count(total, "result"), format.Count(len(runs), "run"), invalidClause(preview.Invalid))
 	if len(preview.KnownIn) > 0 {
 		fmt.Fprintln(a.stdout, "an import would skip the runs that are already in", nameExperiments(preview.KnownIn))
 	}

@@ -26,7 +26,12 @@ type External struct {
 	// Aliases lists the UIDs that earlier releases gave to the same input. It is not encoded,
 	// because the encoding determines the UID.
 	Aliases []string `json:"-"`
+	// Spellings holds a parameter's number as the file wrote it and in its plain form, such as 0.50 and 0.5, if they differ.
+	Spellings map[string][2]string `json:"-"`
 }
+
+// importPlan is the plan of every imported experiment.
+const importPlan = `{"version":1,"runs":[]}`
 
 // Import atomically stores external runs as one experiment and returns their ids. It skips
 // a run if the archive already has the run's UID, a UID in External.Copied or External.Aliases,
@@ -50,7 +55,7 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 		Experiment: record.Experiment{
 			UID:       uid,
 			CreatedAt: time.Now(),
-			Plan:      json.RawMessage(`{"version":1,"runs":[]}`),
+			Plan:      json.RawMessage(importPlan),
 			Command:   secret.Input.Command(command),
 		},
 		owner: identity,
@@ -256,6 +261,10 @@ func (r External) insert(ctx context.Context, tx *sql.Tx, identity string) (int6
 		}
 	}
 	if _, err := tx.ExecContext(ctx, "update summaries set "+silences+" where run_id = ?", id); err != nil {
+		return 0, err
+	}
+	err = r.recordSpellings(ctx, tx, id)
+	if err != nil {
 		return 0, err
 	}
 	return id, seal(ctx, tx, id, nil)

@@ -5,6 +5,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
@@ -147,6 +148,7 @@ type index struct {
 	workloads    map[string]int64              // by SHA-256; workloads have no ids
 	environments map[archivedEnvironment]int64 // ids, by all other fields
 	results      resultSet
+	imports      map[string]bool   // the UIDs and aliases of imported runs
 	extensions   map[string]string // by the experiment's uid
 	removals     removalTimes
 	notes        noteIndex
@@ -159,6 +161,7 @@ func newIndex() *index {
 		workloads:    map[string]int64{},
 		environments: map[archivedEnvironment]int64{},
 		results:      resultSet{},
+		imports:      map[string]bool{},
 		extensions:   map[string]string{},
 		removals:     removalTimes{},
 		notes:        noteIndex{},
@@ -168,7 +171,12 @@ func newIndex() *index {
 var foreignRunTable = runTable.only("id", "uid", "experiment", "position", "state", "owner", "seal")
 
 func (x *index) read(ctx context.Context, from queryer) error {
+	imports, err := readImportUIDs(ctx, from)
+	for _, uids := range imports {
+		x.addImport(uids)
+	}
 	return errors.Join(
+		err,
 		foreignRunTable.each(ctx, from, "", nil, func(r *archivedRun) error { x.runs[r.UID] = *r; return nil }),
 		experimentTable.only("id", "uid", "extension").each(ctx, from, "", nil, func(e *archivedExperiment) error {
 			x.experiments[e.UID], x.extensions[e.UID] = e.ID, e.extension
@@ -180,6 +188,12 @@ func (x *index) read(ctx context.Context, from queryer) error {
 		x.removals.read(ctx, from),
 		x.notes.read(ctx, from),
 	)
+}
+
+func (x *index) addImport(uids []string) {
+	for _, uid := range uids {
+		x.imports[uid] = true
+	}
 }
 
 // merger holds the state of a merge from one source archive.
@@ -223,7 +237,14 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) { // a corrupt run is reported when it is copied
 		return m.theirs(err)
 	}
+	imports, err := readImportUIDs(ctx, m.from.reader)
+	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) {
+		return m.theirs(err)
+	}
 	isDuplicate := func(r *archivedRun) bool {
+		if slices.ContainsFunc(imports[r.ID], func(uid string) bool { return here.imports[uid] }) {
+			return true // both archives imported the same rows, possibly into different experiments
+		}
 		result, isBundled := results[r.ID]
 		return isBundled && here.results[result] // the UID and the wording may differ
 	}
@@ -243,7 +264,7 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		known, present := here.runs[r.UID]
 		result, isBundled := results[r.ID]
 		duplicate := isDuplicate(r)
-		needed[r.Experiment] = needed[r.Experiment] || !duplicate
+		needed[r.Experiment] = needed[r.Experiment] || !duplicate && !present
 		switch {
 		case duplicate:
 			m.Present++
@@ -274,6 +295,9 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil {
 		return m.theirs(err)
 	}
+	for _, id := range m.lacking {
+		here.addImport(imports[id])
+	}
 	experiments, workloads, environments := m.sharedToCopy()
 	m.Experiments, err = bringShared(ctx, m, tx, experimentTable, experiments, here.experiments, m.experiments,
 		func(e *archivedExperiment) (*int64, string) { return &e.ID, e.UID })
@@ -294,9 +318,18 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	return err
 }
 
-// omitExperiments marks the experiments that are listed as not needed as present, so that they
+// omitExperiments marks empty imports and the experiments that are listed as not needed as present, so that they
 // are not copied without their runs.
 func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[int64]bool) error {
+	empty, err := readEmptyImports(ctx, m.from.reader)
+	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) { // a corrupt run is reported when it is copied
+		return err
+	}
+	for _, id := range empty {
+		if _, hasRuns := needed[id]; !hasRuns { // a corrupt index can hide runs
+			needed[id] = false
+		}
+	}
 	return experimentTable.only("id", "uid").each(ctx, m.from.reader, "", nil, func(e *archivedExperiment) error {
 		need, listed := needed[e.ID]
 		if _, present := here.experiments[e.UID]; listed && !need && !present {

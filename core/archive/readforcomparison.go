@@ -36,6 +36,10 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 		return nil, explain(a.path, doing, err)
 	}
 	runs := found.all()
+	err = a.respell(ctx, runs)
+	if err != nil {
+		return nil, err
+	}
 	return runs, check(len(runs))
 }
 

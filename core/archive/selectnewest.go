@@ -19,7 +19,7 @@ func (a *Archive) Newest(ctx context.Context) (run, experiment int64, err error)
 	// The inner limit makes SQLite sort first even without the index experiments_created, so that
 	// it reads the runs of only the newest experiments.
 	err = a.reader.QueryRowContext(ctx, `select coalesce((select id from (select id from experiments order by created_at desc, id desc limit -1) e
-		where not exists (select 1 from runs where experiment = e.id and origin is not null) limit 1), 0)`).Scan(&experiment)
+		where not exists (select 1 from runs where experiment = e.id and origin is not null) and not `+isEmptyImport+` limit 1), 0)`).Scan(&experiment)
 	if err != nil {
 		return 0, 0, explain(a.path, doing, err)
 	}
@@ -53,6 +53,21 @@ func (a *Archive) NewestExperiments(ctx context.Context) ([]int64, error) {
 		return nil, explain(a.path, doing, err)
 	}
 	return ids, a.indexIntactIfSmall(ctx, doing, "experiments", "experiments_created")
+}
+
+// isEmptyImport is the SQL condition that the experiment e is an import without runs. It reads the plan only if there are no runs.
+const isEmptyImport = `iif(exists (select 1 from runs where experiment = e.id), 0,
+	(select plan from experiments where id = e.id) = '` + importPlan + "')"
+
+// EmptyImports returns the ids of the imported experiments that have no runs. An interrupted merge can leave
+// one, and so could any merge up to 0.12.0.
+func (a *Archive) EmptyImports(ctx context.Context) ([]int64, error) {
+	ids, err := readEmptyImports(ctx, a.reader)
+	return ids, explain(a.path, "look for empty imports", err)
+}
+
+func readEmptyImports(ctx context.Context, from queryer) ([]int64, error) {
+	return readIDs(ctx, from, "select id from experiments e where "+isEmptyImport)
 }
 
 // CountRuns returns the number of runs.

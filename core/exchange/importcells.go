@@ -118,14 +118,21 @@ func (r *cellReader) limited(column string, limit limits.Limit) int64 {
 }
 
 func (r *cellReader) boolean(column string) bool {
-	switch strings.ToLower(r.row[column]) {
-	case "1", "1.0", "1,0", "t", "true", "yes":
-		return true
-	case "", "0", "0.0", "0,0", "f", "false", "no":
-	default:
+	value, ok := parseTruth(r.row[column])
+	if !ok {
 		r.reject(column, "is invalid: want 1, 0, true or false")
 	}
-	return false
+	return value
+}
+
+func parseTruth(cell string) (value, ok bool) {
+	switch strings.ToLower(cell) {
+	case "1", "1.0", "1,0", "t", "true", "yes":
+		return true, true
+	case "", "0", "0.0", "0,0", "f", "false", "no":
+		return false, true
+	}
+	return false, false
 }
 
 func (r *cellReader) date(column string) time.Time {

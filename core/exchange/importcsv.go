@@ -45,7 +45,7 @@ func (c *collector) readCSV(text []byte) error {
 	if _, err := released.all(record.Origin{}); err != nil {
 		return err
 	}
-	c.released = released.byLine
+	c.otherReadings = append(c.otherReadings, released.byLine)
 	if !c.options.isEmpty() {
 		return c.readTable(header, allHeadings)
 	}

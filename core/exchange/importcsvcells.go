@@ -102,7 +102,12 @@ func (t *csvTable) takeRow(written []string) error {
 		row["store"], row["op"] = cmp.Or(row["store"], "store"), cmp.Or(row["op"], "op")
 		maps.DeleteFunc(row, func(column, _ string) bool { return heading.IsLatency(column) && t.scales[column] == 0 })
 	}
-	return t.take(row, ignored...)
+	err = t.take(row, ignored...)
+	if err != nil {
+		return err
+	}
+	t.byLine[t.line].Spellings = t.spellingsIn(written)
+	return nil
 }
 
 // readCell returns a cell without its unit, which it records in t.scales.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
@@ -35,6 +36,7 @@ type csvColumn struct {
 	keepsText bool
 	skipped   string            // why the column is ignored, if its heading is understood
 	spellings map[string]string // of a parameter's numbers, where they change
+	plain     map[string]string // the plain spelling of each number that has another, whether it changes or not
 }
 
 // columnOf returns what a heading means on its own.
@@ -90,6 +92,7 @@ func (t *csvTable) resolveColumns() error {
 	for _, title := range t.header.cells[:t.width] {
 		t.columns = append(t.columns, t.columnFor(title))
 	}
+	t.ignoreOwnInvalid()
 	for i := range t.columns {
 		if err := t.settleRivals(i); err != nil {
 			return err
@@ -128,6 +131,27 @@ func (t *csvTable) resolveColumns() error {
 	t.askAboutMisspellings()
 	t.askForRequired()
 	return nil
+}
+
+// ignoreOwnInvalid ignores a column that is named invalid but means something else, such as a count of invalid responses.
+// In an export, which has UIDs, such a cell stays an error, because ignoring the column would make invalid results valid.
+func (t *csvTable) ignoreOwnInvalid() {
+	if slices.ContainsFunc(t.columns, func(c csvColumn) bool { return c.name == "uid" }) {
+		return
+	}
+	for i, c := range t.columns {
+		if c.described != invalidColumn || c.source == byUser {
+			continue
+		}
+		for _, row := range t.rows {
+			cell := escape.FromCSVCell(row[i])
+			if _, isTruth := parseTruth(cell); !isTruth && !heading.IsMissing(cell) {
+				why := input.Quote(cell) + " is not a truth value, so this column marks no result as invalid"
+				t.columns[i] = csvColumn{title: c.title, omitted: true, skipped: why}
+				break
+			}
+		}
+	}
 }
 
 // columnFor returns what a heading means in the table's reading.

@@ -48,6 +48,15 @@ func (t *csvTable) askAboutDecimalMark(column, cell string) {
 	}
 }
 
+// respelling says which numbers in parameters get their plain spelling.
+type respelling int
+
+const (
+	respellSafely respelling = iota // unless that would join two values or end a history
+	respellNone
+	respellAll
+)
+
 // findNumericParams gives each number one spelling, in the parameters whose cells are all numbers.
 func (t *csvTable) findNumericParams() {
 	for i := range t.width {
@@ -62,12 +71,35 @@ func (t *csvTable) findNumericParams() {
 				cells[row[i]] = true
 			}
 		}
-		c.spellings = t.spellNumbers(cells)
-		// A spelling that the archive has must stay, or its history would end.
-		maps.DeleteFunc(c.spellings, func(cell, spelled string) bool {
-			return cell == spelled || t.archived[[2]string{"param." + c.key, cell}]
-		})
+		c.plain = t.spellNumbers(cells)
+		numbers := slices.Compact(slices.Sorted(maps.Values(c.plain)))
+		areNames := len(numbers) < len(c.plain) // such as the releases 3.1 and 3.10
+		maps.DeleteFunc(c.plain, func(cell, plain string) bool { return cell == plain })
+		switch {
+		case t.respelling == respellAll:
+			c.spellings = c.plain
+		case t.respelling == respellSafely && !areNames:
+			// A spelling that the archive has must stay, or its history would end.
+			c.spellings = maps.Clone(c.plain)
+			maps.DeleteFunc(c.spellings, func(cell, _ string) bool { return t.archived[[2]string{"param." + c.key, cell}] })
+		}
 	}
+}
+
+// spellingsIn returns the written and the plain spelling of a row's parameters, where they differ.
+func (t *csvTable) spellingsIn(row []string) map[string][2]string {
+	var spellings map[string][2]string
+	for i, c := range t.columns[:t.width] {
+		plain, differs := c.plain[row[i]]
+		if !differs {
+			continue
+		}
+		if spellings == nil {
+			spellings = map[string][2]string{}
+		}
+		spellings[c.key] = [2]string{row[i], plain}
+	}
+	return spellings
 }
 
 // spellNumbers returns the plain spelling of each cell, or nil unless all are numbers in the file's convention.

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"github.com/google/uuid"
+
+	"github.com/benchctl/benchctl/core/record"
 )
 
 // uidOf returns the UID of the nth run with the given JSON encoding.
@@ -42,13 +44,38 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 	return uids, nil
 }
 
-// releasedUIDs returns the UIDs of the runs that held a run's rows when fewer headings and numbers were understood.
-func (c *collector) releasedUIDs(r *importedRun) (uids []string) {
-	var previous *importedRun
-	for _, line := range r.lines {
-		if earlier := c.released[line]; earlier != nil && earlier != previous {
-			uids = append(append(uids, earlier.UID), earlier.Aliases...)
-			previous = earlier
+// readOtherSpellings reads a table again with its numbers as written and in their plain spelling. An archive may
+// have its runs in either form.
+func (c *collector) readOtherSpellings() error {
+	if !slices.ContainsFunc(c.runs, func(r *importedRun) bool { return len(r.Spellings) > 0 }) {
+		return nil
+	}
+	for _, rule := range []respelling{respellNone, respellAll} {
+		other := c.trial()
+		other.options = c.options
+		other.respelling = rule
+		err := other.readTable(c.table.header, c.table.reading)
+		if err != nil { // then no archive has the table in that form
+			continue
+		}
+		_, err = other.all(record.Origin{})
+		if err != nil {
+			return err
+		}
+		c.otherReadings = append(c.otherReadings, other.byLine)
+	}
+	return nil
+}
+
+// otherUIDs returns the UIDs of the runs that hold a run's rows in the other readings of the file.
+func (c *collector) otherUIDs(r *importedRun) (uids []string) {
+	for _, byLine := range c.otherReadings {
+		var previous *importedRun
+		for _, line := range r.lines {
+			if other := byLine[line]; other != nil && other != previous {
+				uids = append(append(uids, other.UID), other.Aliases...)
+				previous = other
+			}
 		}
 	}
 	slices.Sort(uids)

@@ -185,6 +185,10 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 		if err != nil {
 			return nil, nil, cmp.Or(identifyText(f.name, f.text), err)
 		}
+		err = c.readOtherSpellings()
+		if err != nil {
+			return nil, nil, err
+		}
 		some, err := c.all(f.origin)
 		if err != nil {
 			return nil, nil, err

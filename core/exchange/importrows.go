@@ -22,9 +22,10 @@ type collector struct {
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
 
-	table    *csvTable            // nil unless the file is CSV
-	byLine   map[int]*importedRun // the run of each row
-	released map[int]*importedRun // the same, as 0.11.0 read the file
+	table         *csvTable              // nil unless the file is CSV
+	byLine        map[int]*importedRun   // the run of each row
+	otherReadings []map[int]*importedRun // the same, as earlier releases or imports into other archives read the file
+	respelling    respelling
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows

@@ -35,7 +35,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 			if err != nil {
 				return nil, err
 			}
-			r.Aliases = append(r.Aliases, c.releasedUIDs(r)...)
+			r.Aliases = append(r.Aliases, c.otherUIDs(r)...)
 			r.Copied = r.UID
 			r.UID = uidOf(content, seen[digest])
 		}

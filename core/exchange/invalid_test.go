@@ -247,7 +247,10 @@ func TestImportReadsTheColumnInvalid(t *testing.T) {
 		{name: "false", column: "invalid", value: "0"},
 		{name: "empty", column: "invalid"},
 		{name: "a similar column", column: "valid", value: "1"},
-		{name: "no truth value", column: "invalid", value: "maybe", rejected: true},
+		{name: "no truth value", column: "invalid", value: "maybe"},
+		{name: "a count", column: "Invalid", value: "1\na,read-write@1,get,6,3"},
+		{name: "a missing value", column: "invalid", value: "1\na,read-write@1,get,6,n/a", want: []string{"a/mix"}},
+		{name: "no truth value in an export", column: "invalid,uid", value: "maybe,u", rejected: true},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			// The phase comes from the workload.

@@ -171,7 +171,11 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	e.describeRuns(runs)
 	e.settings = newListedSettings(runs)
 	e.addLabels(runs)
-	if slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
+	imported, err := isImport(ctx, from, e.ID, runs)
+	if err != nil {
+		return err
+	}
+	if imported {
 		return e.readImport(ctx, from, runs)
 	}
 	var workloads []string

@@ -17,6 +17,14 @@ import (
 // This file finds what a list says about an import. An import can hold months of results, and a summary would
 // pool those before and after a change, so its changes come first.
 
+func isImport(ctx context.Context, from *archive.Archive, id int64, runs []record.Run) (bool, error) {
+	if len(runs) > 0 {
+		return slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }), nil
+	}
+	empty, err := from.EmptyImports(ctx)
+	return slices.Contains(empty, id), err
+}
+
 func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []record.Run) error {
 	e.Kind, e.State = "import", stateImported
 	if e.Runs > mostJudgedRuns || e.Complete == 0 {

@@ -2,6 +2,7 @@ package results
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
@@ -21,7 +22,13 @@ func Shorthand(ctx context.Context, open func() (*archive.Archive, error), now t
 			if key == "run" {
 				return from.NewestRuns(ctx, 0, 2)
 			}
-			return from.NewestExperiments(ctx)
+			ids, err := from.NewestExperiments(ctx)
+			if err != nil {
+				return nil, err
+			}
+			// A measured experiment without runs stays, or a gate on `last` would pass on older results.
+			empty, err := from.EmptyImports(ctx)
+			return slices.DeleteFunc(ids, func(id int64) bool { return slices.Contains(empty, id) }), err
 		},
 		Values: func(keys []string, take func([]string)) error {
 			from, err := open()
