@@ -129,17 +129,19 @@ func TestRemovalAndBackupAgreeOnTheArchiveOfEveryRelease(t *testing.T) {
 				// Experiment 2 was removed. Experiment 3 is part of an accepted level, which a removal shortens and a backup does not.
 				chosen = "experiment:8"
 			}
+			// Both paths have the same length, because a path in a hint affects the width of a table.
+			rest := filepath.Join(t.TempDir(), filepath.Base(file))
 			archiveOutput(t, file, "archive", "backup", file+".one", chosen)
-			archiveOutput(t, file, "archive", "backup", file+".rest", "NOT", chosen)
+			archiveOutput(t, file, "archive", "backup", rest, "NOT", chosen)
 			if len(plainRows(t, file, "select name from sqlite_schema where name = 'leads'")) > 0 {
 				archiveOutput(t, file, "archive", "upgrade") // earlier releases rounded the last digit differently
 			}
 			archiveOutput(t, file, "archive", "remove", chosen, "--yes")
-			expectSameAnswers(t, file+".rest", file)
+			expectSameAnswers(t, rest, file)
 			if free := plainRows(t, file, "pragma freelist_count"); free[0] != "0" {
 				t.Errorf("%s pages were not returned", free[0])
 			}
-			archiveOutput(t, file, "archive", "merge", file+".one", file+".rest")
+			archiveOutput(t, file, "archive", "merge", file+".one", rest)
 			if diff := cmp.Diff(before, queryRows(t, file, contents)); diff != "" {
 				t.Error(diff)
 			}

@@ -21,7 +21,20 @@ import (
 const compatDir = "testdata/compat"
 
 // releases lists the releases, oldest first.
-var releases = []string{"9202f77", "2ea75c2", "e1024905", "fe603a43", "2021348d", "c8679020", "67b6055a", "ebc548c9", "5cb01816", "edc2a411", "3ae56f03"}
+var releases = []string{
+	"9202f77",  // 0.1.0
+	"2ea75c2",  // 0.2.0
+	"e1024905", // 0.3.0
+	"fe603a43", // 0.4.0
+	"2021348d", // 0.5.0
+	"c8679020", // 0.6.0
+	"67b6055a", // 0.7.0
+	"ebc548c9", // 0.8.0
+	"5cb01816", // 0.9.0
+	"edc2a411", // 0.10.0
+	"3ae56f03", // 0.11.0
+	"cc0754ce", // 0.12.0
+}
 
 // releasesSince returns `first` and all later releases.
 func releasesSince(first string) []string {

@@ -39,6 +39,9 @@ type releaseReadings struct {
 		Args []string
 		Exit int
 	}
+
+	// sortedRows means that the rows of Queries were recorded in the order of their JSON text, not in the query's order.
+	sortedRows bool
 }
 
 func TestCompatArchives(t *testing.T) {
@@ -50,6 +53,7 @@ func TestCompatArchives(t *testing.T) {
 		if len(want.Tables) == 0 || len(want.Queries) == 0 || len(want.Runs) == 0 {
 			t.Fatalf("expected.json of %s lacks tables, queries or runs", release)
 		}
+		want.sortedRows = release == "cc0754ce"
 		t.Run(release+"/original", func(t *testing.T) {
 			t.Parallel()
 			file := releaseArchive(t, release)
@@ -154,7 +158,11 @@ func (want releaseReadings) check(t *testing.T, file string) {
 	want.checkTables(t, file)
 	for i, query := range want.Queries {
 		t.Run(fmt.Sprint("query ", i), func(t *testing.T) {
-			if diff := cmp.Diff(query.Rows, queryRows(t, file, query.SQL), cmpopts.EquateEmpty(), cmp.Comparer(sameNumber)); diff != "" {
+			rows := queryRows(t, file, query.SQL)
+			if want.sortedRows {
+				slices.SortFunc(rows, func(a, b []any) int { return strings.Compare(canonicalRow(t, a), canonicalRow(t, b)) })
+			}
+			if diff := cmp.Diff(query.Rows, rows, cmpopts.EquateEmpty(), cmp.Comparer(sameNumber)); diff != "" {
 				t.Errorf("%s\n(-release +now):\n%s", query.SQL, diff)
 			}
 		})

@@ -34,6 +34,8 @@ func TestCompatJSONCommands(t *testing.T) {
 	dir := filepath.Dir(releaseArchive(t, "2ea75c2"))
 	files := map[string][]byte{
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),
+		"removed.db":      releaseFile(t, "cc0754ce", "inputs/removed.db"),
+		"sizes.csv":       releaseFile(t, "cc0754ce", "inputs/sizes.csv"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	}
 	for _, release := range releasesSince("e1024905") {
@@ -113,6 +115,16 @@ func TestCompatJSONCommands(t *testing.T) {
 		"report experiment:1 --archive 3ae56f03.db",
 		"report experiment:8 --archive 3ae56f03.db",
 		"archive remove experiment:5 --dry-run --archive 3ae56f03.db",
+		"experiments --archive cc0754ce.db",
+		"show 11 --archive cc0754ce.db",
+		"report experiment:11 --archive cc0754ce.db",
+		"report experiment:12 --archive cc0754ce.db",
+		"compare 9 10 --archive cc0754ce.db",
+		"history workload:nightly --archive cc0754ce.db",
+		"workload diff cache@1 cache@2 --archive cc0754ce.db",
+		"import sizes.csv --dry-run --archive cc0754ce.db",
+		"import sizes.csv --archive cc0754ce.db",
+		"archive merge removed.db --archive cc0754ce.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -136,6 +148,9 @@ func TestCompatJSONTypes(t *testing.T) {
 		"archive merge":                        new([]archive.Merged),
 		"archive prune":                        new(archive.Pruned),
 		"archive remove":                       new(removal),
+		"import":                               new(imported),
+		"import --dry-run":                     new(importPreview),
+		"workload diff":                        new(diffDocument),
 		"workload show":                        new(workloadDocument),
 		"plugin list":                          new([]pluginDocument),
 		"plugin describe":                      new(described),
