@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/shortanswer"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -36,6 +37,10 @@ selection that contains spaces. A name alone selects a store, workload or named
 setup, and a number selects an experiment. If you give more than two names, each
 becomes one group. Without A and B, compare takes the stores of the newest
 experiment, or of the one whose number you give.
+
+The first name is the baseline. With --by, name the baseline with --vs. Otherwise
+gates and JSON start from the value that sorts first, and a gate exits with code 1
+if its outcome depends on that guess (see docs/reference/selections.md).
 
 Before against after, and every gate, shows what differs between the groups, and
 then one table: the value of each group, its change from the baseline (the first
@@ -113,13 +118,13 @@ which an operation was due, and service time from the time at which it started.
 					return err
 				}
 			}
-			args, listed, err := a.expandSides(cmd.Context(), args, by != "" || baseline != "", baseline != "")
+			sides, err := a.expandSides(cmd.Context(), args, by != "" || baseline != "", baseline != "")
 			if err != nil {
 				return err
 			}
 			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
 			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
-			return a.compare(cmd.Context(), q, args, compareFlags{cmp.Or(by, listed), baseline, layout, asJSON})
+			return a.compare(cmd.Context(), q, sides, compareFlags{cmp.Or(by, sides.listKey), baseline, layout, asJSON})
 		},
 	}
 	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
@@ -178,7 +183,8 @@ type compareFlags struct {
 }
 
 // compare compares two selections, two archives, or the groups of one selection.
-func (a *app) compare(ctx context.Context, q results.Query, args []string, f compareFlags) error {
+func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments, f compareFlags) error {
+	args := sides.selections
 	from, err := a.readArchive(ctx)
 	if err != nil {
 		return err
@@ -215,21 +221,9 @@ func (a *app) compare(ctx context.Context, q results.Query, args []string, f com
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
-	again := q
-	again.Versus, err = workloadchoice.Baseline(ctx, from, q, r)
+	r, err = a.settleBaseline(ctx, baselinechoice.Comparison{From: from, Query: q, Result: r}, sides, f.asJSON)
 	if err != nil {
 		return err
-	}
-	switch {
-	case again.Versus == "" || f.asJSON:
-	case len(q.Criteria.Thresholds) > 0: // a gate's baseline must not depend on dates
-		const swapped = "the gate's baseline is %[1]s, so every change is from %[1]s to the other side: add --vs %[2]s to start from %[2]s"
-		report.Notes(a.stderr, "!", []string{fmt.Sprintf(swapped, r.Differences[0].Sides[0].Name, again.Versus)})
-	default:
-		r, err = results.Of(ctx, from, again)
-		if err != nil {
-			return err
-		}
 	}
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)

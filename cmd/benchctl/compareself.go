@@ -10,7 +10,7 @@ import (
 
 // compareSelf runs an A/A test, which compares identical runs with each other.
 func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) error {
-	words, _, err := a.expandSides(ctx, words, true, false)
+	sides, err := a.expandSides(ctx, words, true, false)
 	if err != nil {
 		return err
 	}
@@ -19,7 +19,7 @@ func (a *app) compareSelf(ctx context.Context, words []string, asJSON bool) erro
 		return err
 	}
 	defer from.Close()
-	expression, err := selected(ctx, from, words)
+	expression, err := selected(ctx, from, sides.selections)
 	if err != nil {
 		return err
 	}

@@ -115,13 +115,20 @@ func (a *app) noteExpansions(notes []string) {
 	}
 }
 
+// sideArguments holds the expanded arguments of `compare`.
+type sideArguments struct {
+	selections []string
+	listKey    string              // the key whose listed values are the sides, if any
+	named      map[string][]string // see selection.Expansion
+}
+
 // expandSides expands the arguments of `compare`, which are two selections unless a flag chooses
 // the sides. Other arguments that list several stores, experiments or the like, as in
-// `etcd nats redis nodes:3`, become one selection, and the key of that list is returned as `by`.
-func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (selections []string, by string, err error) {
+// `etcd nats redis nodes:3`, become one selection.
+func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (sides sideArguments, err error) {
 	if twoArchives {
-		selections, err = a.expandAgainst(ctx, args)
-		return selections, "", err
+		sides.selections, err = a.expandAgainst(ctx, args)
+		return sides, err
 	}
 	if !sidesChosen && len(args) == 3 && slices.Contains([]string{"vs", "vs.", "versus"}, args[1]) {
 		args = []string{args[0], args[2]}
@@ -131,20 +138,22 @@ func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoAr
 	}
 	expanded, err := a.expand(ctx, false, args...)
 	if err != nil {
-		return nil, "", err
+		return sides, err
 	}
 	for _, e := range expanded {
-		selections = append(selections, e.Text)
+		sides.selections = append(sides.selections, e.Text)
 	}
+	sides.named = expanded[0].Named
 	switch {
 	case sidesChosen:
-		return selections, "", nil
+		return sides, nil
 	case len(expanded) == 2 && (len(expanded[0].Lists) != 1 || !restricts(expanded[1].Text, expanded[0].Lists[0])):
-		return selections, "", nil
+		return sides, nil
 	case len(expanded[0].Lists) == 1:
-		return selections, expanded[0].Lists[0], nil
+		sides.listKey = expanded[0].Lists[0]
+		return sides, nil
 	}
-	return nil, "", usagef("name two selections (quote any that has several words), or use --by KEY or --baseline FILE")
+	return sides, usagef("name two selections (quote any that has several words), or use --by KEY or --baseline FILE")
 }
 
 // restricts reports whether a selection narrows a list of values of a key, instead of being the

@@ -54,6 +54,9 @@ type Side struct {
 	label     string // see Differences.Label
 }
 
+// Members returns the side's runs.
+func (s *Side) Members() []*Run { return slices.Clone(s.runs) }
+
 // Label returns a side's name for use in a sentence, such as "3 nodes" for a side whose
 // Name is "3".
 func (d *Differences) Label(side int) string { return cmp.Or(d.Sides[side].label, d.Sides[side].Name) }

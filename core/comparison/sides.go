@@ -187,6 +187,11 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 // By groups the runs by the values of the keys. It compares each group with the group
 // named `base`, or with the first group if `base` is empty.
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
+	return c.groupBy(keys, base, nil)
+}
+
+// groupBy is like By, and applies [Criteria.PreferredBaselines].
+func (c *Comparison) groupBy(keys []string, base string, preferred []string) ([]*Differences, error) {
 	base = c.sideName(keys, base)
 	masked := secret.GroupName(keys, base)
 	var all []*Differences
@@ -200,8 +205,12 @@ func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
 			c.noteExcluded(l.Ref(), l.LeftOut)
 			continue
 		}
+		chosen := base
+		if chosen == "" {
+			chosen = movePreferredToFront(sides, preferred)
+		}
 		if len(sides) > 1 {
-			all = append(all, compareSides(l, sides, keys).splitAs(splitByKeys, base))
+			all = append(all, compareSides(l, sides, keys).splitAs(splitByKeys, chosen))
 		} else {
 			c.noteExcluded(l.Ref(), l.LeftOut)
 		}
@@ -246,6 +255,17 @@ func moveToFront(sides []*Side, name string) bool {
 		sides[0] = first
 	}
 	return i >= 0
+}
+
+// movePreferredToFront moves the first of the named sides that exists to the front, and returns its name or "".
+func movePreferredToFront(sides []*Side, names []string) string {
+	for _, name := range names {
+		found := moveToFront(sides, name)
+		if found {
+			return name
+		}
+	}
+	return ""
 }
 
 // sideNames names sides by their values of some keys.

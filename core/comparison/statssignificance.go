@@ -80,6 +80,9 @@ type Criteria struct {
 	Targets []string
 	// Nightly makes a history choose its runs as a gate does, even without thresholds.
 	Nightly bool
+	// PreferredBaselines names sides for a split by keys that has no requested baseline. Each workload
+	// starts from the first of them that it has.
+	PreferredBaselines []string
 }
 
 // Needs returns the data required to judge sides by the criteria. `keys`, if given, are
@@ -180,7 +183,7 @@ func (k Criteria) Split(c *Comparison, keys []string, base string) (all []*Diffe
 	if len(keys) == 0 {
 		all, err = c.contrasts(base)
 	} else {
-		all, err = c.By(keys, base)
+		all, err = c.groupBy(keys, base, k.PreferredBaselines)
 	}
 	k.Judge(all)
 	return all, err

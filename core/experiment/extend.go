@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"math/rand/v2"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
@@ -10,17 +9,12 @@ import (
 	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
-// combinations returns the runs of the first repeat, in their order before shuffling. An earlier
-// release did not archive that order, so the shuffle is undone, which is exact unless the sides of
-// comparisons were then grouped.
+// combinations returns the runs of the first repeat, in their order before shuffling.
 func (p *Plan) combinations() ([]Run, error) {
 	first := p.firstRepeat()
 	positions, order := positionsOfRuns(first), p.unshuffledPositions()
 	if order == nil {
-		order = make([]int, len(first))
-		for i, before := range rand.New(rand.NewPCG(p.Seed, 0)).Perm(len(first)) {
-			order[before] = positions[i]
-		}
+		order = experimentplan.Unshuffle(positions, p.Seed)
 	}
 	if len(first) == 0 || !slices.Equal(slices.Sorted(slices.Values(order)), positions) {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: `unshuffled` does not list the runs of the first repeat")

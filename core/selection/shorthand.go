@@ -42,6 +42,9 @@ type Expansion struct {
 	Notes []string
 	// Lists holds the keys that got several values from words without a key.
 	Lists []string
+	// Named holds a term for each value that was written without a key or in a list, by key and in the
+	// order of the text. It omits negated terms.
+	Named map[string][]string
 }
 
 // ShorthandError is the error for a word that has no meaning or several.
@@ -105,12 +108,17 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		switch {
 		case keyed:
 			term, err = x.expandValues(key, values, written)
-			key = ""
 		case !isOperator(written):
 			key, term, err = x.expandWords(values, written)
 		}
 		if err != nil {
 			return Expansion{}, err
+		}
+		if key != "" && !negated && (!keyed || len(values) > 1) {
+			x.addNamed(key, values)
+		}
+		if keyed {
+			key = ""
 		}
 		joined := key != "" && key == open
 		if joined {
@@ -131,6 +139,15 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	}
 	x.Text = out.String()
 	return x.Expansion, nil
+}
+
+func (x *expander) addNamed(key string, values []value) {
+	if x.Named == nil {
+		x.Named = map[string][]string{}
+	}
+	for _, v := range values {
+		x.Named[key] = append(x.Named[key], formatTerm(key, []value{v}))
+	}
 }
 
 // skipSigns consumes and returns the spaces and signs before the next term.

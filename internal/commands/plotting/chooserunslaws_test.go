@@ -1,7 +1,6 @@
 package plotting_test
 
 import (
-	"cmp"
 	"fmt"
 	"math"
 	"path/filepath"
@@ -20,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
@@ -227,9 +227,12 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	got, err := workloadchoice.Baseline(t.Context(), from, q, r)
-	if err != nil || got != "before" {
-		t.Errorf("the baseline is %q (%v), want before", got, err)
+	r, err := baselinechoice.Comparison{From: from, Query: q, Result: r}.ForPeople(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := r.Differences[0].Sides[0].Name; got != "before" {
+		t.Errorf("the baseline is %q, want before", got)
 	}
 	workloadchoice.OmitUnused(r)
 	if got := len(r.Differences[0].Workload.Runs); got != 4 {
@@ -244,9 +247,11 @@ func TestDefaultIsTheBaselineEvenIfItRanLater(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	got, err := workloadchoice.Baseline(t.Context(), from, q, r)
-	got = cmp.Or(got, r.Differences[0].Sides[0].Name)
-	if err != nil || got != "none" {
-		t.Errorf("the baseline is %q (%v), want none", got, err)
+	r, err := baselinechoice.Comparison{From: from, Query: q, Result: r}.ForPeople(t.Context(), nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := r.Differences[0].Sides[0].Name; got != "none" {
+		t.Errorf("the baseline is %q, want none", got)
 	}
 }
