@@ -18,8 +18,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
-	"github.com/benchctl/benchctl/internal/commands/shortanswer"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -228,51 +226,7 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	noteAge(r.Verdict, r.Until)
-	if !f.asJSON {
-		_, err = a.leadWithWorkload(ctx, from, q, r, true)
-		if err != nil {
-			return err
-		}
-	}
-	switch {
-	case f.asJSON:
-		err = r.AddSearches(ctx, from, q)
-		if err == nil {
-			err = report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
-		}
-	case f.layout == "markdown":
-		err = a.terminalForSides(ctx, from, q, r).MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
-	default:
-		wantsTables := a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0
-		if !a.allNotes {
-			report.Notes(a.stderr, "!", shortanswer.Focus(ctx, from, q, r))
-			workloadchoice.OmitUnused(r)
-		}
-		var experiments []int64
-		experiments, err = from.NewestExperiments(ctx)
-		if err != nil {
-			return err
-		}
-		if len(experiments) > len(r.Experiments()) {
-			shortanswer.NameExperiments(q, r)
-		}
-		page := a.page(wantsTables)
-		if !wantsTables && q.Versus == "" && shortanswer.IsOneTable(r) {
-			return errors.Join(r.Err(), a.terminal().Print(page, r.Comparison))
-		}
-		if !wantsTables && r.Verdict == nil {
-			for _, d := range r.Differences {
-				shortanswer.OmitUncompared(d)
-				if q.Versus == "" {
-					shortanswer.OmitRepeatedThroughput(d)
-				}
-			}
-		}
-		err = a.terminalForSides(ctx, from, q, r).PrintDifferences(page, r.Differences, r.Comparison)
-		if err == nil && len(q.Require) > 0 {
-			err = report.PrintTargets(page, r.Targets)
-		}
-	}
+	err = a.printComparison(ctx, from, q, r, f)
 	if err != nil {
 		return err
 	}
@@ -297,17 +251,29 @@ func withoutResults(r *results.Result) error {
 	return fmt.Errorf("%w: %s", results.ErrRegression, strings.Join(slices.Compact(exceeded), ", "))
 }
 
-// terminalForSides is like terminal, and adds what a table of changes needs.
-func (a *app) terminalForSides(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result) report.Terminal {
-	t := a.terminal()
-	t.Metrics = q.Criteria.Needs().Metrics
-	if q.Baseline != nil {
-		return t
+func (a *app) printComparison(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, f compareFlags) error {
+	if f.asJSON {
+		err := r.AddSearches(ctx, from, q)
+		if err != nil {
+			return err
+		}
+		return report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
 	}
-	report.Notes(a.stderr, "!", shortanswer.ReadConditions(ctx, from, r.Comparison))
-	ids := r.Experiments()
-	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
-		t.Plot = fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())
+	_, err := a.leadWithWorkload(ctx, from, q, r, true)
+	if err != nil {
+		return err
 	}
-	return t
+	terminal, err := a.terminalFor(ctx, from, q, r)
+	if err != nil {
+		return err
+	}
+	if f.layout == "markdown" {
+		return terminal.MarkdownDifferences(a.stdout, r.Differences, r.Comparison)
+	}
+	page := a.page(a.allNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0)
+	err = terminal.PrintDifferences(page, r.Differences, r.Comparison)
+	if err != nil || len(q.Require) == 0 {
+		return err
+	}
+	return report.PrintTargets(page, r.Targets)
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/commands/shortanswer"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
@@ -100,10 +99,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				if !asJSON && !a.allNotes {
-					report.Notes(a.stderr, "!", shortanswer.Focus(cmd.Context(), from, q, r))
-				}
-				err = a.printReport(cmd.Context(), from, r, q.Needs.Metrics, asJSON)
+				err = a.printReport(cmd.Context(), from, q, r, asJSON)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -149,7 +145,7 @@ func asksForOwnAnswers(r *results.Result) bool {
 }
 
 // printReport prints a comparison as tables or as JSON.
-func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results.Result, metrics string, asJSON bool) error {
+func (a *app) printReport(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, asJSON bool) error {
 	c := r.Comparison
 	if asJSON {
 		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
@@ -158,8 +154,10 @@ func (a *app) printReport(ctx context.Context, from *archive.Archive, r *results
 	if len(c.SelectedOf()) == 1 && c.Review == nil && !a.allNotes {
 		page.defaultWidth = usualWidth // as `run` printed it
 	}
-	terminal := a.terminalFor(ctx, from, c)
-	terminal.Metrics = metrics
+	terminal, err := a.terminalFor(ctx, from, q, r)
+	if err != nil {
+		return err
+	}
 	return terminal.PrintWithTargets(page, c)
 }
 

@@ -1,9 +1,11 @@
 package main
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -15,10 +17,13 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/commands/shortanswer"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // printExperiment prints an experiment's results.
@@ -33,11 +38,14 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 	case asJSON:
 		return a.writeExperiment(ctx, from, r.Experiment, r.Comparison, decisions)
 	}
-	terminal := a.terminalFor(ctx, from, r.Comparison)
+	terminal, err := a.terminalFor(ctx, from, results.Query{}, r)
+	if err != nil {
+		return err
+	}
 	if decisions == nil {
 		return terminal.PrintWithTargets(a.screen(), r.Comparison)
 	}
-	err := terminal.PrintDecided(a.screen(), r.Comparison, decisions)
+	err = terminal.PrintDecided(a.screen(), r.Comparison, decisions)
 	if err != nil {
 		return err
 	}
@@ -49,26 +57,43 @@ func (a *app) notesFlag(cmd *cobra.Command) {
 	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print all tables, warnings and other notes in full, instead of the main ones")
 }
 
-// terminal returns the printer that --notes selects.
-func (a *app) terminal() report.Terminal {
-	if a.allNotes {
-		return report.Terminal{}
+// terminalFor returns the printer of the answer to a query.
+func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result) (report.Terminal, error) {
+	t := report.Terminal{More: phrase.If(!a.allNotes, "--notes"), Bars: a.onTerminal(), Metrics: q.Criteria.Needs().Metrics}
+	scope, err := workloadchoice.Scope(ctx, from, q, r)
+	if err != nil || q.Baseline != nil {
+		return t, err
 	}
-	return report.Terminal{More: "--notes"}
+	var shown []*comparison.Workload
+	for _, l := range r.Workloads {
+		if slices.Contains(scope.Whole, l.Ref()) {
+			shown = append(shown, l)
+		} else if a.allNotes || !slices.Contains(scope.Hidden, l.Ref()) {
+			shown = append(shown, workloadchoice.Basis(l))
+		}
+	}
+	scope.Order, err = baselinechoice.Order(ctx, from, shown, a.named)
+	for _, l := range shown {
+		err = cmp.Or(err, condition.Read(ctx, from, l))
+	}
+	if err != nil { // an unreadable plan must not cost the runs their answer
+		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
+	}
+	answer.SetScope(&t, scope)
+	t.Plot = a.plotAdvice(q, r)
+	return t, nil
 }
 
-// terminalFor is like terminal, and adds what the answer to a single experiment needs.
-func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *comparison.Comparison) report.Terminal {
-	t := a.terminal()
-	if len(c.SelectedOf()) != 1 {
-		return t
+// plotAdvice returns the command that draws one experiment, or two that are compared, or else "".
+func (a *app) plotAdvice(q results.Query, r *results.Result) string {
+	ids := r.Experiments()
+	if len(ids) == 2 && len(r.Differences) == 1 && q.Other != nil && r.Differences[0].Sides[1].Blocks == 0 {
+		return fmt.Sprintf("benchctl plot answers %d,%d%s", ids[0], ids[1], a.archiveFlag())
 	}
-	t.Bars = a.onTerminal()
-	report.Notes(a.stderr, "!", shortanswer.ReadConditions(ctx, from, c))
-	if len(c.Workloads) != 1 {
-		return t
+	if len(r.SelectedOf()) != 1 || len(r.Workloads) != 1 || len(r.Differences) > 0 {
+		return ""
 	}
-	l := c.Workloads[0]
+	l := r.Workloads[0]
 	kind, options := kinds.Fitting(l)
 	picture := kind.Name + phrase.If(options.Over != "", " --over "+escape.Shell(options.Over))
 	switch {
@@ -77,8 +102,7 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, c *compari
 	case options.Over == "threads":
 		picture = "threads"
 	}
-	t.Plot = fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, a.archiveFlag())
-	return t
+	return fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, a.archiveFlag())
 }
 
 // writeExperiment prints all runs of an experiment as JSON.

@@ -83,6 +83,7 @@ func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...strin
 			return nil, expansionError(text, err)
 		}
 		all = append(all, expanded)
+		a.named = expanded.Named
 		notes = append(notes, expanded.Notes...)
 	}
 	a.noteExpansions(notes)

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 )
 
@@ -36,7 +37,7 @@ func machineNumbers(known map[int64]record.Environment) map[int64]int64 {
 		machine := known[id]
 		machine.ID, machine.Filesystem = 0, ""
 		if _, seen := first[machine]; !seen {
-			if id < apartBy {
+			if id < runchoice.BaselineOffset {
 				last = id
 			} else {
 				last++

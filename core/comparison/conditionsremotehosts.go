@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -65,7 +66,7 @@ type testbeds struct {
 func (m *Measured) testbeds(machines map[int64]int64) testbeds {
 	last := int64(0)
 	for id, number := range machines {
-		last = max(last, number, id%apartBy)
+		last = max(last, number, id%runchoice.BaselineOffset)
 	}
 	return testbeds{testbed.Of(m.RemoteHosts, last), map[int64]*history.Host{}}
 }

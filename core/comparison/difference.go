@@ -206,7 +206,7 @@ func compareSidesIn(l *Workload, metrics []Metric, sides []*Side, asked []string
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	}
 	pools := func(c Compared) bool {
-		return selection.Varies(c.rowsOf(0), "experiment") || selection.Varies(c.rowsOf(c.Side), "experiment")
+		return selection.Varies(c.RowsOf(0), "experiment") || selection.Varies(c.RowsOf(c.Side), "experiment")
 	}
 	if l.gatedResults != nil && !slices.ContainsFunc(d.Compared(), pools) { // a gate can split a series
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.MixedExperiments.Code })

@@ -65,7 +65,7 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 
 // countWithoutRow counts the runs of the cell's series on a side that never executed its operation.
 func (c Compared) countWithoutRow(side int) int {
-	rows := c.rowsOf(side)
+	rows := c.RowsOf(side)
 	if len(rows) == 0 || c.Of.index == nil {
 		return 0
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/explain"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/profiles"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -199,7 +200,7 @@ func (e explainer) cases(ctx context.Context, sides [2][]*Run) (map[string]expla
 
 // phasesOf reads the phases of a run in which operations succeeded.
 func (e explainer) phasesOf(ctx context.Context, r *Run) (map[string]explain.Run, error) {
-	from, id := e.sources[sideOf(r.ID)], r.ID%apartBy
+	from, id := e.sources[sideOf(r.ID)], r.ID%runchoice.BaselineOffset
 	if from == nil {
 		return nil, errors.New("the baseline archive is missing")
 	}
@@ -242,7 +243,7 @@ func (e explainer) phasesOf(ctx context.Context, r *Run) (map[string]explain.Run
 func (e explainer) operationsOf(ctx context.Context, from ServerSource, r *Run) (_ map[string]metric.Servers, err error) {
 	var summaries []record.Summary
 	if whole, is := from.(Source); is {
-		summaries, err = whole.Figures(ctx, false, r.ID%apartBy)
+		summaries, err = whole.Figures(ctx, false, r.ID%runchoice.BaselineOffset)
 	} else {
 		for _, row := range e.rows[r] {
 			summaries = append(summaries, *row.Summary)

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -197,7 +198,7 @@ func (g *Gate) noteShortfall(c Compared) {
 			continue
 		}
 		newest := slices.MaxFunc(runs, func(a, b *Run) int { return a.StartedAt.Compare(b.StartedAt) })
-		if newest.Origin == nil && newest.Experiment < apartBy {
+		if newest.Origin == nil && newest.Experiment < runchoice.BaselineOffset {
 			gate.NeedRepeats(&g.shortfall, newest.Experiment, c.Difference.Needed)
 		}
 	}
@@ -324,7 +325,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	e := gate.Evidence{Position: t.threshold.locate(c), Implied: t.threshold.implied, Unlike: k.unaccepted(c.unlike()), AtCeiling: c.AtCeiling}
 	e.Invalid, e.SharedLoad = c.invalidWarnings()
 	if m := c.Table.Metric; m.countsRareEvents() {
-		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.rowsOf(0)), m.sum(c.rowsOf(c.Side)))}
+		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.RowsOf(0)), m.sum(c.RowsOf(c.Side)))}
 	}
 	if n := c.countWithoutRow(c.Side); n > 0 && c.countWithoutRow(0) == 0 { // otherwise the operation is just rare
 		e.Missing = "it was not measured in " + format.Count(n, "run") + " of " + c.Of.Sides[c.Side].Name
@@ -338,7 +339,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if c.ReservedBy != "" {
 		e.Confounder = gate.ReservedMemory(c.ReservedBy)
 	}
-	e.Uncounted = c.Table.isUncounted(c.rowsOf(0)) || c.Table.isUncounted(c.rowsOf(c.Side))
+	e.Uncounted = c.Table.isUncounted(c.RowsOf(0)) || c.Table.isUncounted(c.RowsOf(c.Side))
 	if e.Position == gate.Across {
 		e.Unsettled = t.earlierRegression(c, t.levelOf(c, level))
 	}

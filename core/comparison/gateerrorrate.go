@@ -54,7 +54,7 @@ func (f failureCount) rate() float64 { return float64(f.failed) / float64(max(f.
 func (f failureCount) String() string { return metric.Fraction.Format(f.rate()) }
 
 // failures counts the operations of one side of the cell's row.
-func (c Compared) failures(side int) failureCount { return countFailures(c.rowsOf(side)) }
+func (c Compared) failures(side int) failureCount { return countFailures(c.RowsOf(side)) }
 
 func countFailures(rows []*Row) (f failureCount) {
 	for _, r := range rows {

@@ -53,7 +53,7 @@ func (t thresholdTest) expectedGap(d *Differences, i int) (_ gate.Selected, expe
 	switch {
 	case c.plannedOnce():
 		return c.uncompared(m, measuredOnce), true
-	case len(c.rowsOf(c.Side)) == 0 && t.unsupported(c):
+	case len(c.RowsOf(c.Side)) == 0 && t.unsupported(c):
 		return c.uncompared(m, gate.Uncompared{Unsupported: true}), true
 	case c.onlyCopied():
 		return c.uncompared(m, gate.Uncompared{Copied: true}), true

@@ -48,7 +48,7 @@ func (g *Gate) newUnpairedResults(workloads []*Workload) *unpairedResults {
 		}
 		for _, c := range t.cells {
 			for _, r := range c.runsOf(c.Side) {
-				u.baselines[r.ID] = c.rowsOf(0)[0].Run
+				u.baselines[r.ID] = c.RowsOf(0)[0].Run
 			}
 		}
 	}

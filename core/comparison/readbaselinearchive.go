@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
 // Archived is an archive and the name under which its runs appear in a comparison.
@@ -19,10 +20,6 @@ type Archived struct {
 	// Selection, if set, selects this archive's runs instead of the expression for both archives.
 	Selection *selection.Expression
 }
-
-// apartBy is added to the baseline archive's IDs so that they cannot collide with the IDs
-// of the other archive.
-const apartBy = int64(1) << 40
 
 // Against applies an expression to two archives, and compares the runs selected in `from`
 // with the runs selected in `baseline`.
@@ -56,7 +53,7 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 			missing = lacking
 		}
 	}
-	of := both[1].with(both[0].offsetIDs(apartBy))
+	of := both[1].with(both[0].offsetIDs(runchoice.BaselineOffset))
 	err := of.readImpliedOptions(ctx, from.Source, baseline.Source)
 	if err != nil {
 		return nil, nil, err
@@ -116,7 +113,7 @@ func builds(c *Comparison) []string {
 
 // sideOf returns 0 for runs of the baseline, and 1 for all other runs.
 func sideOf(run int64) int {
-	if run >= apartBy {
+	if run >= runchoice.BaselineOffset {
 		return 0
 	}
 	return 1

@@ -4,6 +4,7 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
 )
 
@@ -13,18 +14,18 @@ func (m *Measured) readImpliedOptions(ctx context.Context, from ...Source) (err 
 	return err
 }
 
-// planSources reads experiments from sources whose IDs are offset by multiples of apartBy.
+// planSources reads experiments from sources whose IDs are offset by multiples of runchoice.BaselineOffset.
 type planSources []Source
 
 // Experiments implements [optiondefaults.Source].
 func (s planSources) Experiments(ctx context.Context, ids ...int64) (all []record.Experiment, _ error) {
 	for _, id := range ids {
-		at := min(max(id/apartBy, 0), int64(len(s)-1))
+		at := min(max(id/runchoice.BaselineOffset, 0), int64(len(s)-1))
 		source, ok := s[at].(optiondefaults.Source)
 		if !ok {
 			continue
 		}
-		found, err := source.Experiments(ctx, id-at*apartBy)
+		found, err := source.Experiments(ctx, id-at*runchoice.BaselineOffset)
 		if err != nil {
 			return nil, err
 		}

@@ -87,6 +87,7 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 	}
 	found.Concerns.Regressions = s.hiddenRegressions(allMetrics, found.Claim, main)
 	under := d.primaryConditions()
+	found.Unlike = found.Obstacle(under)
 	s.Guarantees, s.unlike = found.StateConditions(under, stated), under.Unequal || under.Transports
 }
 

@@ -96,8 +96,7 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 		if l.concernsOneRun(c, nil) {
 			found.OfOneRun = append(found.OfOneRun, c.Code)
 		}
-		stated := c.Code == warning.UnequalGuarantees.Code || c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code ||
-			warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
+		stated := warning.KindOf(c.Warning).Prominence == warning.Unlike || warning.UnlikeWork(c.Code) && s.Guarantees != "" ||
 			c.Code == warning.FewRepeats.Code && len(s.Ranking) > 0 // ratios have their own intervals
 		switch {
 		case c.Severity == record.SeverityInvalid && c.reach(l, parts, record.SeverityInvalid) > 0:

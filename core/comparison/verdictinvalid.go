@@ -88,9 +88,10 @@ func (c Compared) invalidWarnings() (invalid, sharedLoad []record.Warning) {
 // runs returns the runs of the baseline and of the cell's side.
 func (c Compared) runs() []*Run { return slices.Concat(c.runsOf(0), c.runsOf(c.Side)) }
 
-func (c Compared) runsOf(side int) []*Run { return runsOf(c.rowsOf(side)) }
+func (c Compared) runsOf(side int) []*Run { return runsOf(c.RowsOf(side)) }
 
-func (c Compared) rowsOf(side int) []*Row {
+// RowsOf returns the results of a side's runs in the cell's row.
+func (c Compared) RowsOf(side int) []*Row {
 	if side >= len(c.Row.samples) { // the caller built the row
 		return nil
 	}

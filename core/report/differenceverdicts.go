@@ -10,17 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 )
-
-// repeatsNeeded formats an estimate of stats.Difference.RepeatsToDecide.
-func repeatsNeeded(n int) string {
-	if n > stats.MostRepeats {
-		return "needs over " + format.Count(stats.MostRepeats, "repeat")
-	}
-	return "needs about " + format.Count(n, "repeat")
-}
 
 // Verdicts returns the conclusion about the primary metric, or nothing if no difference in it has
 // an interval.
@@ -116,21 +107,6 @@ func Judged(all []*comparison.Differences) string {
 	}
 	if paired {
 		text += "; a paired difference comes from the ratios within blocks, and need not equal the ratio of the values"
-	}
-	return text
-}
-
-// status returns the verdict on a cell that no threshold has judged.
-func (t changeTable) status(c comparison.Cell) string {
-	if t.untested {
-		return ""
-	}
-	text := cellVerdict(c, t.Margin)
-	if c.Outcome == comparison.Inconclusive && c.Verdict == comparison.Same && !c.AtCeiling && c.ReservedBy == "" {
-		text = "no clear change"
-	}
-	if t.verdict != nil && len(t.verdict.Gate.Unjudged) > 0 && c.Verdict != comparison.TooFew {
-		text += ", not judged"
 	}
 	return text
 }

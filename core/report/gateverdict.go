@@ -135,7 +135,10 @@ func VerdictSection(v *comparison.FinalVerdict) Section {
 		s.Groups = []Group{{"Notes", v.Notes}}
 	}
 	if v.Gate != nil && len(v.Gate.Results) > 0 {
-		s.Collapsed, s.Tables = "All gated results, and notes", []Named{{Name: explainGateTable(v.Gate), Table: gateTable(v), Folds: true}}
+		s.Collapsed = "All gated results, and notes"
+		for _, own := range gatedResults(v) {
+			s.Tables = append(s.Tables, pageTables(own)...)
+		}
 	}
 	if v.Sizing != nil {
 		if v.Sizing.Recommendation != "" {

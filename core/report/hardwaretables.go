@@ -1,9 +1,7 @@
 package report
 
 import (
-	"cmp"
 	"fmt"
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -52,19 +50,6 @@ func formatWait(w comparison.Wait) string {
 		return fmt.Sprintf("%.1f", w.Count)
 	}
 	return fmt.Sprintf("%.1f (%.1f to %.1f)", w.Count, w.Least, w.Most)
-}
-
-// limitsTable names the limit of each series, unless the summary's sentence already does.
-func limitsTable(s *comparison.Summary) (tables []Named) {
-	if len(slices.Compact(slices.Sorted(maps.Values(s.Limits)))) < 2 || s.Differences == nil {
-		return nil
-	}
-	t := Named{Name: "What limited each setup"}
-	t.Columns = []Column{{"setup", false}, {"limit", false}}
-	for _, series := range s.Differences.Workload.Series {
-		t.Rows = append(t.Rows, []string{finding.Of(s).StoreNames.Series(series.Name), cmp.Or(s.Limits[series.Name], "unknown")})
-	}
-	return []Named{t}
 }
 
 // usedFormerHardware reports whether repeating an experiment's command would emulate another disk.

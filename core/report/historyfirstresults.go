@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -22,7 +23,7 @@ func (h History) firstResults() (doc document.Document) {
 		}
 		table, invalid := firstResultsTable(all[:n])
 		title := document.Paragraph("Results of " + all[0].Workload + " so far:")
-		doc.Add(document.Warnings(shortList(invalid)...), optionalTable(rankTable, document.Document{title, table.keyedBlock(2)}))
+		doc.Add(document.Warnings(shortList(invalid)...), optionalTable(answer.RankTable, document.Document{title, table.keyedBlock(2)}))
 		all = all[n:]
 	}
 	return doc

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -68,7 +69,7 @@ func (h History) document(limit func([]string) []string, more string) (doc docum
 	}
 	doc.Add(overTimeDocument(overtime.TablesOf(h.OverTime), true, func(y oldAndNew) document.Block { return h.confirmed(y, digest, limit, more) }))
 	if digest.IsComplete() {
-		return append(doc, optionalList(rankFurtherFindings, "Notes:", h.Notes))
+		return append(doc, optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
 	if headline := digest.Headline(h.Headline); headline != "" {
 		doc.Add(document.Heading(2, headline))
@@ -76,7 +77,7 @@ func (h History) document(limit func([]string) []string, more string) (doc docum
 	for _, c := range overtime.Without(h.Changes, digest.StatedChanges) {
 		title := document.Heading(3, c.Sentence)
 		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, nil, limit)...), document.Command(c.Command)}
-		doc.Add(document.Optional{Rank: rankMainTable, Full: full, Short: optional(rankHeadline, title)})
+		doc.Add(document.Optional{Rank: answer.RankMainTable, Full: full, Short: optional(answer.RankHeadline, title)})
 	}
 	values := h.Values
 	if len(h.Changes) > 0 || h.Verdict != nil {
@@ -86,12 +87,12 @@ func (h History) document(limit func([]string) []string, more string) (doc docum
 	if len(first) > 0 && h.Verdict == nil {
 		doc.Add(first)
 	} else {
-		doc.Add(optionalList(rankTable, "Results so far:", values))
+		doc.Add(optionalList(answer.RankTable, "Results so far:", values))
 	}
 	doc.Add(
-		optionalList(rankFindings, "Bad results that recur:", limit(h.Recurring)),
-		optionalList(rankFindings, "Too recent to tell from an outlier:", limit(overtime.Without(h.Unconfirmed, digest.StatedRecent))),
-		optionalList(rankFurtherFindings, "Notes:", h.Notes),
+		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
+		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(overtime.Without(h.Unconfirmed, digest.StatedRecent))),
+		optionalList(answer.RankFurtherFindings, "Notes:", h.Notes),
 	)
 	return doc
 }

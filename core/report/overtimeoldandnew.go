@@ -6,15 +6,16 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -43,26 +44,26 @@ func (y oldAndNew) versionOf(level []int) string {
 }
 
 // table returns a row for each line. Only a page has the settings in its rows, and a heading for the changes.
-func (y oldAndNew) table(forPage bool) *measuredTable[overtime.Line] {
+func (y oldAndNew) table(forPage bool) *document.Columns[overtime.Line] {
 	size := func(n int) string { return cmp.Or(phrase.If(n > 0, strconv.Itoa(n)), "?") }
 	before, after := y.versions()
-	t := tableOf(y.Lines)
-	t.add(Column{Name: "nodes × threads"}, func(l overtime.Line) string {
+	t := document.ColumnsOf(y.Lines)
+	t.AddText("nodes × threads", func(l overtime.Line) string {
 		return phrase.JoinNames(size(l.Nodes)+" × "+size(l.Threads), phrase.If(forPage, l.Settings))
 	})
-	t.add(Column{Name: "op"}, func(l overtime.Line) string { return l.Name })
+	t.AddText("op", func(l overtime.Line) string { return l.Name })
 	for i, m := range y.of.Metrics {
-		t.addSide(storename.Label(y.Side)+" "+figureHeading(workload.Figure(m.Name))+phrase.If(m.Unit == metric.Nanoseconds, ", ms"), func() {
-			t.add(Column{before, true}, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].Before) })
-			t.add(Column{after, true}, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].After) })
-			t.add(Column{phrase.If(forPage, "change"), true}, func(l overtime.Line) string {
+		t.Span(storename.Label(y.Side)+" "+answer.Heading(metric.Of(m.Name))+phrase.If(m.Unit == metric.Nanoseconds, ", ms"), func() {
+			t.AddNumbers(before, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].Before) })
+			t.AddNumbers(after, func(l overtime.Line) string { return formatOldOrNew(m.Unit, l.Cells[i].After) })
+			t.AddNumbers(phrase.If(forPage, "change"), func(l overtime.Line) string {
 				return overtime.FormatChange(l.Cells[i].Change) + cmp.Or(phrase.If(l.Cells[i].Marked, " *"), phrase.If(!forPage, "  "))
 			})
 		})
 	}
-	t.addSide(y.NameControls(), func() {
+	t.Span(y.NameControls(), func() {
 		for i, m := range y.of.Metrics {
-			t.add(Column{figureHeading(workload.Figure(m.Name)), true}, func(l overtime.Line) string {
+			t.AddNumbers(answer.Heading(metric.Of(m.Name)), func(l overtime.Line) string {
 				return phrase.If(len(y.Controls) > 0, overtime.FormatChange(l.Cells[i].Control))
 			})
 		}
@@ -82,11 +83,13 @@ func formatOldOrNew(unit metric.Unit, value *float64) string {
 
 // named returns the table for a page.
 func (y oldAndNew) named() Named {
-	return Named{Name: y.caption(), Table: y.table(true).flat(), Folds: true}
+	return Named{Name: y.caption(), Table: flatTable(y.table(true).Flat()), Folds: true}
 }
 
 func (y oldAndNew) block() document.Block {
-	out := y.table(false).titled(2, func(l overtime.Line) string { return phrase.If(l.Settings != "", "with "+l.Settings) })
+	out := y.table(false).Text(func(l overtime.Line) string { return phrase.If(l.Settings != "", "with "+l.Settings) })
+	out.NoRule = false
+	out.Keys = 2
 	out.Columns[0].Name = "nodes ×\nthreads"
 	text := document.Compact{out, document.Paragraph(y.caption() + ".")}
 	return document.Alternative{Text: text, Markdown: tablesDocument([]Named{y.named()})}
@@ -123,4 +126,12 @@ func (y oldAndNew) caption() string {
 		parts = append(parts, phrase.If(row.Failures != "", fmt.Sprintf("In experiment %d, %s", row.Experiment, row.Failures)))
 	}
 	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ". ")
+}
+
+func milliseconds(ns float64) string {
+	ms := ns / float64(time.Millisecond)
+	if ms >= 0.1 && ms < 1 {
+		return strconv.FormatFloat(ms, 'f', 2, 64)
+	}
+	return format.Number(ms)
 }

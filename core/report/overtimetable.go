@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -24,27 +25,27 @@ func overTimeDocument(tables []*overtime.Table, whole bool, comparisonBlock func
 	for i, t := range tables {
 		title := phrase.If(len(tables) > 1, t.Title()+": ")
 		if i >= mostInFull && !t.Marked() && !t.OfSizings() {
-			doc.Add(optional(rankFurtherFindings, document.Paragraph(title+t.Sentences[0])))
+			doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(title+t.Sentences[0])))
 			continue
 		}
-		rank := rankMainTable
+		rank := answer.RankMainTable
 		if i > 0 {
-			rank = rankFurtherFindings
+			rank = answer.RankFurtherFindings
 		}
 		if len(t.Comparisons) == 0 {
 			sentences := document.Sentences(slices.Clone(t.Sentences))
 			sentences[0] = title + sentences[0]
-			doc.Add(optional(rankHeadline, sentences))
+			doc.Add(optional(answer.RankHeadline, sentences))
 		}
 		for n, o := range t.Comparisons {
-			sentence, table := rankHeadline, rank
+			sentence, table := answer.RankHeadline, rank
 			if n > 0 {
-				sentence, table = rankFindings, rankFurtherFindings
+				sentence, table = answer.RankFindings, answer.RankFurtherFindings
 			}
 			doc.Add(optional(sentence, document.Paragraph(title+o.Sentence)), optional(table, comparisonBlock(oldAndNew{o, t})))
 		}
 		if len(t.Comparisons) > 0 {
-			rank = max(rank, rankTable)
+			rank = max(rank, answer.RankTable)
 		}
 		rows := optional(rank, overTimeBlock(t, t.NotableRows()))
 		switch {
@@ -53,22 +54,13 @@ func overTimeDocument(tables []*overtime.Table, whole bool, comparisonBlock func
 		case len(t.Comparisons) == 0:
 			doc.Add(rows)
 		}
-		doc.Add(optional(rankFindings, document.Facts(t.Limits...)))
+		doc.Add(optional(answer.RankFindings, document.Facts(t.Limits...)))
 	}
 	return doc
 }
 
 // hasTimeline reports whether a line for each experiment adds to the comparisons.
 func hasTimeline(t *overtime.Table) bool { return len(t.Rows) > 2 || len(t.Comparisons) == 0 }
-
-// overTimeOpening returns the tables that precede the conclusion about several experiments.
-func overTimeOpening(c *comparison.Comparison) document.Block {
-	tables := openingTables(c)
-	if len(tables) == 0 {
-		return nil
-	}
-	return overTimeDocument(tables, false, oldAndNew.block)
-}
 
 // openingTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
 func openingTables(c *comparison.Comparison) []*overtime.Table {
@@ -123,7 +115,7 @@ func namedOverTime(t *overtime.Table, rows []int) Named {
 		named.Table = sizingsOverTime(t, rows)
 		return named
 	}
-	named.Table = overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}.table(" ").Table
+	named.Table = flatTable(overTimeLayout{Table: t, rows: rows, values: t.Operations, leads: t.Operations}.table(" ").Flat())
 	return named
 }
 
@@ -149,28 +141,30 @@ type overTimeLayout struct {
 }
 
 // table returns the table. `between` separates the two lines of a heading.
-func (y overTimeLayout) table(between string) *measuredTable[int] {
-	t := tableOf(y.rows)
-	t.add(Column{"date", true}, y.ShortDate)
-	t.add(Column{"exp", true}, func(i int) string { return format.Integer(y.Rows[i].Experiment) })
+func (y overTimeLayout) table(between string) *document.Columns[int] {
+	t := document.ColumnsOf(y.rows)
+	t.AddNumbers("date", y.ShortDate)
+	t.AddNumbers("exp", func(i int) string { return format.Integer(y.Rows[i].Experiment) })
 	for _, op := range y.values {
 		for _, side := range y.Sides {
-			t.add(Column{storename.Label(side) + between + overtime.ValueHeading(y.Metric, op), true}, func(i int) string {
+			t.AddNumbers(storename.Label(side)+between+overtime.ValueHeading(y.Metric, op), func(i int) string {
 				return estimateCells(comparison.Unit(y.Metric.Unit), y.Rows[i].Case(y.Setup, op).Value(side))[0]
 			})
 		}
 	}
 	for _, op := range y.leads {
 		for _, rival := range y.Rivals() {
-			t.add(Column{Name: y.leadHeading(op, rival) + between + "in " + op.Name}, func(i int) string { return y.leadCell(y.Rows[i], op, rival) })
+			t.AddText(y.leadHeading(op, rival)+between+"in "+op.Name, func(i int) string { return y.leadCell(y.Rows[i], op, rival) })
 		}
 	}
-	t.add(Column{Name: "changed"}, func(i int) string { return phrase.If(!y.titled, y.remarks(i)) })
+	t.AddText("changed", func(i int) string { return phrase.If(!y.titled, y.remarks(i)) })
 	return t
 }
 
 func (y overTimeLayout) text() document.Table {
-	out := y.table("\n").titled(2, func(int) string { return "" })
+	out := y.table("\n").Text(func(int) string { return "" })
+	out.NoRule = false
+	out.Keys = 2
 	for at, i := range y.rows {
 		out.Titles[at] = phrase.If(y.titled && y.remarks(i) != "", y.remarks(i)+":")
 	}

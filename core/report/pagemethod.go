@@ -35,7 +35,7 @@ func (r Review) method() []string {
 			notes = append(notes, sentence(of+"each put was sent as "+requests+"."))
 		}
 		if l.Pipelining != "" {
-			notes = append(notes, sentence(of+pipeliningNote(l)))
+			notes = append(notes, sentence(of+describePipelining(l)))
 		}
 	}
 	if measured := r.measured(); len(measured) > 0 {

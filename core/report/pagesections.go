@@ -68,7 +68,7 @@ func (r Review) page() (Page, error) {
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref(), Conclusion: workloadConclusion(l, targetsInReview(r.Comparison))})
+			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, targetsInReview(r.Comparison)))
 			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
 		}
 		if err := r.results(&page, l, evidence); err != nil {
@@ -188,29 +188,25 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 		verdicts = append(verdicts, take(isVerdict))
 	}
 	page.Sections[len(page.Sections)-1].Figure = take(func(f Figure) bool { return f.Missing == "" })
-	for i, t := range tablesOf(l) {
-		table := t.table(l)
-		s := Section{Title: t.title, Under: i > 0 || len(r.Workloads) > 1, Tables: []Named{{Table: table.Table}},
-			Text: []string{sentence(t.lead) + table.describeAverages(l) + "."}}
-		if i == 0 && l.Question != "" {
-			s.Text = slices.Insert(s.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
-		}
-		if bySetup(l.Summarize()) && len(table.Rows) > mostRanked { // the summary's table has the main values
-			s.Collapsed = "Show " + format.Count(len(table.Rows), "row")
-		}
-		if address := page.addLinked(s); t.lead == ofFaults {
-			evidence[evidenceOf{l, metric.Faults}] = address
-		}
+	g := detailedGrid(subject{Workload: l})
+	results := tableSection(tableTitle(l), g.resultsTable())
+	results.Under = len(r.Workloads) > 1
+	if l.Question != "" {
+		results.Text = slices.Insert(results.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
+	}
+	page.addLinked(results)
+	if len(l.Faults) > 0 {
+		evidence[evidenceOf{l, metric.Faults}] = page.addLinked(tableSection("Faults", g.named(g.faultMetrics())))
 	}
 	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
 	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
 	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
-	percentiles := latencies(l)
-	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles.Table,
-		"The percentiles of the latency of each run's successful operations"+percentiles.describeAverages(l)+
-			". A percentile is omitted if any run has too few samples for it.")
-	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usageTable(l),
+	percentiles := g.named(g.only(workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax))
+	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
+		"The percentiles of the latency of each run's successful operations.")
+	usage := g.named(g.only("cpu", metric.Memory, "written", metric.NodeCPU))
+	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
 		"Resource usage of the servers over the whole seconds of the phase: "+
 			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
@@ -245,11 +241,9 @@ func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
 
 // addMetrics adds the section on a group of metrics, with the wanted figures and then the table.
 // It returns the section's address, or "" if there is nothing to show.
-func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t Table, legend string) string {
-	numbers := Section{Title: s.Title + " in numbers", Under: true, Text: []string{legend}, Tables: []Named{{Table: t}}}
-	if len(t.Rows) > mostRanked {
-		numbers.Collapsed = "Show " + format.Count(len(t.Rows), "row")
-	}
+func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t Named, legend string) string {
+	t.Name = legend + " " + t.Name
+	numbers := tableSection(s.Title+" in numbers", t)
 	if !slices.ContainsFunc(figures, wanted) {
 		if len(t.Rows) == 0 {
 			return ""
@@ -323,4 +317,12 @@ func sideKeys(d *comparison.Differences) string {
 		words[i] = selection.Short(key)
 	}
 	return strings.Join(words, ", ")
+}
+
+// tableSection returns a subsection with one table, which is hidden if it is long.
+func tableSection(title string, t Named) Section {
+	const mostRows = 12
+	s := Section{Title: title, Under: true, Text: []string{paragraph(t.Name)}, Tables: []Named{{Table: t.Table}}}
+	s.Collapsed = phrase.If(len(t.Rows) > mostRows, "Show "+format.Count(len(t.Rows), "row"))
+	return s
 }

@@ -4,54 +4,65 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/values/average"
 )
-
-// primaryTable returns the table of the primary metric, or the first table if no side has that
-// metric.
-func primaryTable(d *comparison.Differences) comparison.Table {
-	return d.Tables[max(0, slices.IndexFunc(d.Tables, func(t comparison.Table) bool { return t.Name == d.Primary }))]
-}
 
 // statistics builds the section with the tests behind a workload's conclusion. The primary
 // metric's table comes first.
 func statistics(d *comparison.Differences) Section {
-	first := primaryTable(d)
-	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences, p-values and repeats needed",
-		Text: []string{fmt.Sprintf("Each %s against %s.", sideKeys(d), sideNames(d)[0])}}
 	summary := summaryOf(d)
-	s.Tables = slices.Concat(setupDetails(summary), waitsTables(summary), limitsTable(summary))
-	if !bySetup(summary) && casesShown(summary) < len(summary.Ranking) {
-		s.Tables = append(s.Tables, rankingTable(summary, summary.Ranking))
-	}
-	tables := slices.DeleteFunc(slices.Clone(d.Tables), func(t comparison.Table) bool { return t.Name == first.Name })
+	g := detailedGrid(subject{Workload: d.Workload, sides: d, asked: d, summary: summary})
+	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences and p-values"}
+	s.Text = []string{fmt.Sprintf("Each %s against %s.", sideKeys(d), g.names[0])}
 	if slices.ContainsFunc(summary.Setups, func(r comparison.Ranking) bool { return !r.Main }) {
-		// The ranking has judged the primary metric. Its table would give a second, stricter verdict.
-		s.Text = append(s.Text, "The main setup is fixed before the measurement, so the ranking tests it on its own. The other setups share a stricter test.")
-	} else {
-		tables = slices.Insert(tables, 0, first)
+		s.Text = append(s.Text, "The main setup is fixed before the measurement, so it is tested on its own. The other setups share a stricter test.")
 	}
-	for _, t := range tables {
-		s.Tables = append(s.Tables, namedDifference(changeTableOf(d, nil), t))
-	}
+	s.Tables = slices.Concat(g.tablesByMetric(d.Primary), replicationTable(summary), waitsTables(summary))
 	return s
 }
 
-// Verdict is the same as [Difference].
-func Verdict(d *comparison.Differences, t comparison.Table) Table { return Difference(d, t) }
+// DifferenceSections returns the tables and notes of a comparison of two selections, for a web
+// page. It calls the sides "before" and "after", because selections are too long for names. The
+// table of the metric `first` comes first.
+func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison, first string) (sections []Section) {
+	if len(all) == 0 {
+		return nil
+	}
+	before, after := all[0].Sides[0].Name, all[0].Sides[1].Name
+	roles := strings.NewReplacer(before, "before", after, "after")
+	if len(after) > len(before) { // one name may be the start of the other
+		roles = strings.NewReplacer(after, "after", before, "before")
+	}
+	b := Terminal{}.builderOf(c, all)
+	notes := slices.Clone(c.Absent)
+	for i, d := range all {
+		g := b.gridOf(subject{Workload: d.Workload, selected: d.Workload, sides: d, asked: d, summary: summaryOf(d)})
+		g.names = slices.Replace(g.names, 0, 2, "before", "after")
+		g.namedBy = nil
+		own := b.section(g)
+		s := Section{ID: "difference-" + strconv.Itoa(i+1), Title: d.Ref + ": after against before", Text: []string{"Before: " + before, "After: " + after}}
+		for _, n := range slices.Concat(b.alerts([]*grid{g}), own.Alerts) {
+			s.Text = append(s.Text, n.String())
+		}
+		for _, n := range own.Warnings {
+			notes = append(notes, roles.Replace(n.String()))
+		}
+		own.Tables = nil
+		s.Tables = append(g.tablesByMetric(cmp.Or(first, d.Primary)), pageTables(own)...)
+		sections = append(sections, s)
+	}
+	notes = slices.Concat(notes, b.warningsOfNoSection(), []string{Judged(all)}, guaranteesOf(c), c.Verified, c.Machines)
+	return append(sections, Section{ID: "notes", Title: "Caveats and notes", Groups: []Group{{Notes: withoutRepeats(notes)}}})
+}
 
-// namedDifference returns the table of one metric for a page.
-func namedDifference(changes changeTable, t comparison.Table) Named {
-	var kinds average.Kinds
-	for _, row := range t.Rows {
-		for _, cell := range row.Cells {
-			kinds.Add(cell.Estimate)
+func withoutRepeats(texts []string) (kept []string) {
+	for _, text := range texts {
+		if !slices.Contains(kept, text) {
+			kept = append(kept, text)
 		}
 	}
-	table := changes.ofMetric(t)
-	verdict := &table.Columns[len(table.Columns)-1]
-	verdict.Name = cmp.Or(verdict.Name, "verdict") // a narrow screen labels each cell
-	return Named{Name: t.Name + ": " + t.Help + " (" + kinds.Plural() + ")", Table: table, Folds: true}
+	return kept
 }

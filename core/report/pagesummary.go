@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -52,7 +53,7 @@ func (a Alert) Label() string {
 	if a.Invalid {
 		return "Do not rely on this result"
 	}
-	return "Main caveat"
+	return "Caveat"
 }
 
 // SummarySection returns a section with the conclusion about a comparison. For one
@@ -64,9 +65,7 @@ func SummarySection(c *comparison.Comparison) Section { return summarySection(c)
 func summarySection(c *comparison.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
-		s.Conclusion = workloadConclusion(c.Workloads[0], targetsInVerdict(c))
-		s.showMeasurements(c)
-		return s
+		return s.withAnswer(c, c.Workloads[0], targetsInVerdict(c))
 	}
 	s.Conclusion = &Conclusion{}
 	ranked := divide(c).ranked
@@ -99,7 +98,7 @@ func summarySection(c *comparison.Comparison) Section {
 			main = append(main, *summary.Caveat)
 		}
 	}
-	s.Conclusion.Alerts = alerts(invalid, main, true)
+	s.Conclusion.Alerts = alerts(invalid, main)
 	if card := ranked.Scorecard(); card != nil {
 		alerted := func(c comparison.Caveat) bool {
 			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
@@ -123,12 +122,6 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
 	}
-	var main []comparison.Caveat
-	if s.Caveat != nil {
-		main = append(main, *s.Caveat)
-	}
-	c.Alerts = alerts(s.Invalid, main, false)
-	c.Ranking = supportingTable(s)
 	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
 		c.addTopics(s)
 	}
@@ -147,7 +140,7 @@ func asInvalid(text string) string {
 
 // alerts returns one alert for each kind of invalidating warning. If there is none, it
 // returns the most frequent kind of main caveat.
-func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
+func alerts(invalid, main []comparison.Caveat) []Alert {
 	notes := merged(invalid)
 	if len(notes) == 0 && len(main) > 0 {
 		notes = []note{slices.MaxFunc(merged(main), func(a, b note) int { return len(a.caveats) - len(b.caveats) })}
@@ -155,12 +148,12 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 	var all []Alert
 	for _, n := range notes {
 		if len(invalid) == 0 {
-			all = append(all, Alert{Text: n.standalone(nameWorkload) + "."})
+			all = append(all, Alert{Text: n.text(true) + "."})
 			continue
 		}
 		a := Alert{Invalid: true}
 		for _, c := range n.caveats {
-			if nameWorkload && c.Workload != "" && !slices.Contains(a.workloads, c.Workload) {
+			if c.Workload != "" && !slices.Contains(a.workloads, c.Workload) {
 				a.workloads = append(a.workloads, c.Workload)
 			}
 		}
@@ -168,14 +161,6 @@ func alerts(invalid, main []comparison.Caveat, nameWorkload bool) []Alert {
 		all = append(all, a)
 	}
 	return all
-}
-
-// standalone is like [note.text], for a place where no footnote mark shows which series is meant.
-func (n note) standalone(nameWorkload bool) string {
-	if len(n.caveats) == 1 && !nameWorkload {
-		return n.caveats[0].Text
-	}
-	return n.text(nameWorkload)
 }
 
 // remedy returns the suggested remedy for the note's warning, preceded by a space, or "".
@@ -215,11 +200,80 @@ func (c *Conclusion) document() document.Document {
 	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), suggestionsDocument(c.Suggestions))
 }
 
-// workloadConclusion is like conclusionOf, but does not rank the steps of a search.
-func workloadConclusion(l *comparison.Workload, said []string) *Conclusion {
-	s := l.Conclusion()
-	if l.SearchVerdict() == nil {
-		return conclusionOf(withoutContest(s), said)
+// withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does
+// not rank the steps of a search.
+func (s Section) withAnswer(c *comparison.Comparison, l *comparison.Workload, said []string) Section {
+	summary := l.Conclusion()
+	if l.SearchVerdict() != nil {
+		main := Finding{Text: withFailover(summary.Brief, summary), Aside: summary.Guarantees}
+		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
+		return s
 	}
-	return &Conclusion{Findings: []Finding{{Text: withFailover(s.Brief, s), Aside: s.Guarantees}}, Basis: s.Basis, Others: s.OtherFindings()}
+	s.Conclusion = conclusionOf(withoutContest(summary), said)
+	b := Terminal{More: "the appendix"}.builderOf(c, nil)
+	if d := summary.Differences; d != nil && len(d.By) == 1 && (d.By[0] != "store" || len(d.Sides) > 2) { // the page's other tables have this baseline
+		b.scope.Order = map[string][]string{d.By[0]: valuesOfSides(d, d.By[0])}
+	}
+	g := b.gridOf(b.subjectOf(l, nil))
+	own := b.section(g)
+	stated := append(finding.Of(summary).StateAnomalies(), withFailover("", summary))
+	for _, n := range slices.Concat(b.alerts([]*grid{g}), own.Alerts, own.Warnings) {
+		if !slices.Contains(b.rename.Each(stated), n.Text) {
+			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})
+		}
+	}
+	tables := pageTables(own)
+	if len(tables) > 0 {
+		s.Conclusion.Ranking = tables[0]
+		s.Tables = tables[1:]
+	}
+	return s
+}
+
+// addTopics gives each finding about several setups its topic.
+func (c *Conclusion) addTopics(s *comparison.Summary) {
+	c.Findings = nil
+	for _, st := range finding.Of(s).Statements() {
+		last := len(c.Findings) - 1
+		if last >= 0 && (st.Topic == "" || st.Topic == c.Findings[last].Topic) {
+			c.Findings[last].Text += " " + st.Text
+		} else {
+			c.Findings = append(c.Findings, Finding{Topic: st.Topic, Text: st.Text})
+		}
+	}
+	c.Findings = append(c.Findings, Finding{Topic: "Guarantees", Text: s.Guarantees})
+	if len(s.Invalid) > 0 {
+		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
+	}
+}
+
+// withFailover adds to a finding which of its stores do not fail over by themselves.
+func withFailover(text string, s *comparison.Summary) string {
+	if s.Differences == nil {
+		return text
+	}
+	return strings.TrimSpace(text + " " + condition.StateFailover(s.Differences.Workload.Runs))
+}
+
+// ranksAxis reports whether the sides of a summary are the steps of a sweep.
+func ranksAxis(s *comparison.Summary) bool {
+	return s.Differences != nil && slices.ContainsFunc(s.Differences.By, condition.IsAxis)
+}
+
+// withoutContest returns a summary that names a sweep, instead of ranking its steps.
+func withoutContest(s *comparison.Summary) *comparison.Summary {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || setupsOf(s).All != nil && finding.Of(s).Decided() {
+		return s
+	}
+	found := *finding.Of(s)
+	found.Concerns.Regressions = nil
+	stated := *s
+	stated.Sentences = without([]string{"A sweep over " + sideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, is(""))
+	stated.Brief = strings.Join(stated.Sentences, " ")
+	stated.Ranking = nil
+	if s.Differences.Workload.Unfinished == nil && s.LikeForLike() {
+		stated.RepeatsNeeded = 0
+		stated.Command = ""
+	}
+	return &stated
 }

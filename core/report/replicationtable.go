@@ -6,7 +6,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // replicationTable returns the table of each store's results by cluster size, or none if the size does not vary.
@@ -34,20 +33,4 @@ func replicationTable(s *comparison.Summary) []Named {
 		}
 	}
 	return []Named{t}
-}
-
-func isReplicationACost(s *comparison.Summary) bool {
-	r := setupsOf(s).Replication
-	return r != nil && r.ByCost
-}
-
-// briefReplication returns the table of cluster sizes if it has the costs and there is room. With more than two
-// sizes, it is what the user has asked for.
-func briefReplication(s *comparison.Summary, level brevity) document.Block {
-	r := setupsOf(s).Replication
-	if r == nil || len(r.Nodes) <= 2 && (!r.ByCost || level >= withoutReplication) {
-		return nil
-	}
-	t := replicationTable(s)[0]
-	return optionalTable(rankTable, document.Compact{t.block(), document.Paragraph(t.Name + ".")})
 }

@@ -2,177 +2,149 @@ package report
 
 import (
 	"cmp"
-	"math"
 	"slices"
-	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
-// resultTable describes one result table of a workload.
-type resultTable struct {
-	title, lead string // the section title, and a description of the metrics
-	table       func(*comparison.Workload) estimatesTable
+// This file gives single tables of the answer to pages and to callers of this package.
+
+func flatTable(t document.Table) (flat Table) {
+	for _, c := range t.Columns {
+		flat.Columns = append(flat.Columns, Column(c))
+	}
+	flat.Rows = t.Rows
+	return flat
 }
 
-// tablesOf returns a workload's result tables, starting with its primary metric.
-func tablesOf(l *comparison.Workload) []resultTable {
-	var all []resultTable
-	if slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }) {
-		all = append(all, resultTable{tableTitle(l), lead(l), answersTable})
+// detailedGrid returns a grid that stands alone: it names all its keys, and every value has its interval.
+func detailedGrid(s subject) *grid {
+	g := newGrid(s, true)
+	g.detailed = true
+	return g
+}
+
+// named returns a table for a page. Its name explains its cells.
+func (g *grid) named(choice metricChoice) Named {
+	g.shown = shownValues{}
+	tables := []answer.Table{g.table(choice)}
+	name := paragraph(slices.Concat([]string{g.describeValues(tables)}, g.describeChanges(), g.legends(tables))...)
+	return Named{Name: strings.TrimSuffix(name, "."), Table: flatTable(tables[0].Flat()), Folds: g.sides != nil}
+}
+
+// only chooses some metrics, of which the first has the rows.
+func (g *grid) only(figures ...workload.Figure) metricChoice {
+	choice := metricChoice{rows: []metric.Metric{g.metricOf(figures[0])}}
+	for _, f := range figures[1:] {
+		choice.beside = append(choice.beside, answer.Column{Metric: g.metricOf(f), Need: answer.Kept})
 	}
-	if len(l.Faults) > 0 {
-		all = append(all, resultTable{"Faults", ofFaults, faultsTable})
-	}
-	if l.Answers.Figures[0].OfFaults() {
-		slices.Reverse(all)
-	}
-	return all
+	return choice
+}
+
+// resultsTable returns the results of all series in the workload's usual metrics.
+func (g *grid) resultsTable() Named {
+	choice := g.operationMetrics(nil)
+	choice.beside = append(choice.beside, answer.Column{Metric: runCount})
+	return g.named(choice)
 }
 
 // Answers returns the table of a workload's primary metrics by store and setup, as averages with
 // confidence intervals. Fault impact has its own table: see Faults.
-func Answers(l *comparison.Workload) Table { return answersTable(l).Table }
-
-// answersTable is the long form of the table of measurements: every series with all its keys, and every value with
-// its interval. The throughput per thread follows its total.
-func answersTable(l *comparison.Workload) estimatesTable {
-	figures := without(l.Answers.Figures, workload.Figure.OfFaults)
-	if i := slices.Index(figures, workload.FigurePerThread); i >= 0 && !slices.Contains(figures, workload.FigureThroughput) {
-		figures = slices.Insert(figures, i, workload.FigureThroughput)
-	}
-	m := measurements{Workload: l, lines: linesOf(l, slices.Contains(figures, workload.FigureThroughput))}
-	t := tableOf(m.allRows())
-	m.addKeys(t, l.Keys, false)
-	estimates := m.addEstimates(t, figures)
-	t.add(Column{"runs", true}, func(r measuredRow) string { return phrase.If(r.line == 0, format.Integer(r.series.Runs)) })
-	estimates.Table = t.Table
-	return estimates
+func Answers(l *comparison.Workload) Table {
+	return detailedGrid(subject{Workload: l}).resultsTable().Table
 }
 
-// addEstimates adds the operations, and each value of some metrics with its interval. It returns the table so far.
-func (m measurements) addEstimates(t *measuredTable[measuredRow], figures []workload.Figure) (estimates estimatesTable) {
-	m.addOperations(t)
-	for _, f := range figures {
-		t.addValues(figureHeading(f), func(r measuredRow) (value, interval string) {
-			e, applies := m.estimate(r.series, r.line, f)
-			if !applies {
-				return "", ""
-			}
-			value, interval = metricCells(f, e)
-			if f != workload.FigureOffered {
-				estimates.averages.Add(e)
-			}
-			estimates.hasIntervals = estimates.hasIntervals || interval != ""
-			return value, interval
-		})
-	}
-	estimates.Table = t.Table
-	return estimates
+// Faults returns the fault impact table. It has a row for each kind of fault and series.
+func Faults(l *comparison.Workload) Table {
+	g := detailedGrid(subject{Workload: l})
+	return g.named(g.faultMetrics()).Table
 }
 
-// allRows returns each line of each series.
-func (m measurements) allRows() (rows []measuredRow) {
-	for _, s := range m.Series {
-		for line := range m.lines {
-			rows = append(rows, measuredRow{series: s, line: line})
+// Difference returns the table of one metric, with each side's result and its difference
+// from the baseline. If there are two sides, they share a row. If there are more, each
+// side gets its own row, to limit the table's width.
+func Difference(d *comparison.Differences, t comparison.Table) Table {
+	own := *d
+	own.Tables = []comparison.Table{t}
+	g := newGrid(subject{Workload: d.Workload, sides: &own}, false)
+	g.detailed = true
+	return g.named(g.only(workload.Figure(t.Name))).Table
+}
+
+// Verdict is the same as [Difference].
+func Verdict(d *comparison.Differences, t comparison.Table) Table { return Difference(d, t) }
+
+// resultsBlock returns the tables of all series of a workload, without comparing them.
+func resultsBlock(l *comparison.Workload) (doc document.Document) {
+	for _, t := range detailedGrid(subject{Workload: l}).tables(nil) {
+		doc.Add(t.Block())
+	}
+	return doc
+}
+
+// tablesByMetric returns a table for each metric in which the sides were compared, beginning with `first`.
+func (g *grid) tablesByMetric(first string) (tables []Named) {
+	for _, m := range g.metrics {
+		t := g.named(g.only(workload.Figure(m.Name)))
+		t.Name = m.Name + ": " + m.Help + ". " + t.Name
+		at := len(tables)
+		if m.Name == first {
+			at = 0
 		}
+		tables = slices.Insert(tables, at, t)
 	}
-	return rows
+	return tables
 }
 
-// latencies returns the table of percentiles by series and operation.
-func latencies(l *comparison.Workload) estimatesTable {
-	m := measurements{Workload: l, lines: l.Parts}
-	figures := []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax}
-	t := tableOf(without(m.allRows(), func(r measuredRow) bool {
-		return !slices.ContainsFunc(figures, func(f workload.Figure) bool { return r.series.Answer(f, l.Parts[r.line]).N > 0 })
-	}))
-	m.addKeys(t, l.Keys, true)
-	return m.addEstimates(t, figures)
-}
-
-// usageTable returns the table of the servers' resource usage by series and phase.
-func usageTable(l *comparison.Workload) Table {
-	m := measurements{Workload: l, lines: make([]comparison.Part, len(l.Phases))}
-	cost := func(r measuredRow) comparison.Cost { return r.series.Cost(l.Phases[r.line]) }
-	hasBusiest := func(r measuredRow) bool { return cost(r).NodeCPU.N > 0 }
-	t := tableOf(without(m.allRows(), func(r measuredRow) bool { return !cost(r).Known() && !hasBusiest(r) }))
-	m.addKeys(t, l.Keys, true)
-	t.add(Column{Name: "phase"}, func(r measuredRow) string { return l.Phases[r.line] })
-	t.add(Column{"CPU time per op", true}, func(r measuredRow) string { return joined(estimateCells(comparison.Nanoseconds, cost(r).CPU)) })
-	t.add(Column{"memory", true}, func(r measuredRow) string {
-		setting := r.series.Rows[0].ReservedMemory()
-		return joined(estimateCells(comparison.Bytes, cost(r).Memory)) + phrase.If(setting != "", " with "+setting)
-	})
-	t.add(Column{"written per op", true}, func(r measuredRow) string { return joined(estimateCells(comparison.Bytes, cost(r).Written)) })
-	if slices.ContainsFunc(t.rows, hasBusiest) {
-		t.add(Column{"busiest node's CPU time per op", true}, func(r measuredRow) string {
-			return joined(estimateCells(comparison.Nanoseconds, cost(r).NodeCPU))
-		})
-	}
-	return t.Table
-}
-
-func nanoseconds(ns float64) string { return format.Duration(time.Duration(math.Round(ns))) }
-
-// lead describes a workload's primary metrics.
-func lead(l *comparison.Workload) string {
-	a := l.Answers
-	var of []string
-	if a.Has(workload.FigureRate) {
-		of = append(of, rateLegend(l))
-	}
-	together := "all threads together"
-	if l.Grouped() {
-		together = "by client group"
-	}
-	switch {
-	case a.Has(workload.FigureOffered):
-		of = append(of, "arrivals and successful operations per second, "+together)
-	case a.Has(workload.FigurePerThread):
-		of = append(of, "successful operations per second per thread, and "+phrase.If(!l.Grouped(), "of ")+together)
-	case a.Has(workload.FigureThroughput):
-		of = append(of, "successful operations per second, "+together)
-	}
-	if slices.ContainsFunc(a.Figures, workload.Figure.OfLatency) {
-		of = append(of, "latency of successful operations")
-	}
-	return strings.Join(append(of, legends(l)...), "; ")
-}
-
-func rateLegend(l *comparison.Workload) string {
-	return "the highest arrival rate per second that met " + cmp.Or(l.Bound, "the latency target")
-}
-
-// legends explains the primary metrics whose headings do not.
-func legends(l *comparison.Workload) (of []string) {
-	watches := slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() })
-	if watches && slices.ContainsFunc(l.Answers.Figures, workload.Figure.OfLatency) {
-		of = append(of, watchDelay)
-	}
-	for _, f := range l.Answers.Figures {
-		if legend := metric.Of(f).Legend(); legend != "" {
-			of = append(of, legend)
+// gatedResults returns a section for each workload that a gate has judged, with only the gated rows. The last explains the cells of all.
+func gatedResults(v *comparison.FinalVerdict) (sections []answer.Section) {
+	var g *grid
+	var all []answer.Table
+	var shown shownValues
+	seen := map[*comparison.Workload]bool{}
+	for _, r := range v.Gate.Results {
+		if seen[r.Of.Workload] {
+			continue
 		}
+		seen[r.Of.Workload] = true
+		g = newGrid(subject{Workload: r.Of.Workload, sides: r.Of, gate: v}, false)
+		g.shown = shown
+		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
+		for _, ofFaults := range []bool{true, false} {
+			var choice metricChoice
+			for _, m := range without(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() != ofFaults }) {
+				choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
+			}
+			if len(choice.further) > 0 {
+				s.Tables = append(s.Tables, g.table(choice))
+			}
+		}
+		s.Tables = without(s.Tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+		all = append(all, s.Tables...)
+		shown = g.shown
+		sections = append(sections, s)
 	}
-	return of
+	if g != nil {
+		sections[len(sections)-1].Footer = paragraph(append([]string{g.describeValues(all)}, g.describeChanges()...)...)
+	}
+	return sections
 }
 
-// numeric reports whether all of the series' values for a key are numbers or durations.
-func numeric(series []*comparison.Series, key int) bool {
-	return !slices.ContainsFunc(series, func(s *comparison.Series) bool { return s.Values[key] != "" && !isNumber(s.Values[key]) })
-}
-
-func isNumber(value string) bool {
-	_, notNumber := strconv.ParseFloat(value, 64)
-	_, notDuration := time.ParseDuration(value)
-	return notNumber == nil || notDuration == nil
+// pageTables returns the tables of a section for a page. The name of the last has the footer.
+func pageTables(s answer.Section) (tables []Named) {
+	for i, t := range s.Tables {
+		footer := phrase.If(i == len(s.Tables)-1, s.Footer)
+		name := strings.TrimSpace(phrase.If(i == 0, s.Heading+". ") + footer)
+		tables = append(tables, Named{Name: strings.TrimSuffix(name, "."), Table: flatTable(t.Flat()), Folds: true})
+	}
+	if len(s.Differs) > 0 {
+		tables = append(tables, Named{Table: flatTable(s.DiffersTable()), Folds: true})
+	}
+	return tables
 }

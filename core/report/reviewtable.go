@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -75,10 +76,10 @@ func (s Scorecard) reviewDocument() document.Document {
 		}
 		markdown.Rows = append(markdown.Rows, row)
 	}
-	table := optionalTable(rankMainTable, document.Alternative{Text: text, Markdown: markdown})
+	table := optionalTable(answer.RankMainTable, document.Alternative{Text: text, Markdown: markdown})
 	conditions, others := s.reviewNotes()
 	notes := document.Optional{
-		Rank:  rankFurtherFindings,
+		Rank:  answer.RankFurtherFindings,
 		Full:  document.Paragraph(strings.Join(others, " ")),
 		Short: document.Sentences(s.marks().legend()),
 	}
@@ -139,8 +140,8 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 	return c
 }
 
-// withReview returns the review in place of the experiments' own answers, or before them in the full output.
-func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) document.Block {
+// review returns the review, which replaces the experiments' own answers, or precedes them in the full output.
+func (t Terminal) review(c *comparison.Comparison) document.Block {
 	r := c.Review
 	doubts := shortList(reviewfacts.Doubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
@@ -148,7 +149,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 	doc := document.Document{document.Headline(r.Title), opening, reviewTable(r).reviewDocument(), document.Paragraph(stateLeftOut(r))}
 	doc = renamerOfReview(r).Document(doc...)
 	if t.More == "" {
-		return append(doc, answers)
+		return doc
 	}
 	if r.Unfinished != nil {
 		doc.Add(suggestionsDocument([]comparison.Suggestion{{Text: r.Unfinished.Advice(), Command: r.Unfinished.Command}}))
@@ -157,7 +158,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 		doc = append(renamerOf(c).Document(verdictWithNotes(c.Verdict)), doc...)
 	}
 	for _, table := range openingTables(c) {
-		doc.Add(optional(rankFurtherFindings, document.Paragraph(phrase.If(table.Marked() && endsInReview(table, r), table.Sentences[0]))))
+		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(phrase.If(table.Marked() && endsInReview(table, r), table.Sentences[0]))))
 	}
 	var commands []string
 	for _, id := range r.Experiments {
@@ -165,7 +166,7 @@ func (t Terminal) withReview(c *comparison.Comparison, answers document.Block) d
 	}
 	others := len(r.LeftOut) > 0 || len(overtime.TablesOf(c.OverTime)) > 0
 	details := "details: " + strings.Join(commands, ", ") + phrase.If(others, ", or add "+t.More+" for all experiments")
-	return append(doc, document.Compact{optional(rankNextStep, document.Facts(details)), t.shortenedNotice()})
+	return append(doc, optional(answer.RankNextStep, document.Facts(details)))
 }
 
 // addReview makes the review and the slides of its sources the page, and everything else its appendix.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -204,7 +205,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 			}
 			cell.Spread = rename(c.Lead)
 			if s.review == nil && c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
-				cell.Spread = spread(c.Estimate, metric.Unit(r.Unit).Format)
+				_, cell.Spread = answer.Estimate(metric.Unit(r.Unit), c.Estimate)
 				intervals = true
 			}
 			row.Cells = append(row.Cells, cell)

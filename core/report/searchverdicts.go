@@ -5,7 +5,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -37,6 +38,31 @@ func divide(c *comparison.Comparison) (d division) {
 	return d
 }
 
+// setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
+// the builder. A sizing whose sides the user compares has no answer of its own.
+func (b *builder) setSearchesAside() (doc document.Document) {
+	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
+	doc.Add(overTimeDocument(without(openingTables(b.Comparison), ofOthers), false, oldAndNew.block))
+	d := divide(b.Comparison)
+	if b.asked == nil && len(d.sized) > 0 {
+		doc.Add(b.sizings(b.Comparison, d.sized, d.unsized))
+		b.Comparison = d.unsized
+		d = divide(b.Comparison)
+	}
+	if len(d.searched) == 0 {
+		return doc
+	}
+	if d.ranked.Verdict == nil {
+		doc.Add(verdictWithNotes(b.Verdict))
+	}
+	doc.Add(b.searches(b.Comparison, d.searched))
+	if b.targets {
+		doc.Add(optionalTable(answer.RankNextStep, targetsBlock(without(b.Targets, among(d.ranked.Targets)))))
+	}
+	b.Comparison = d.ranked
+	return doc
+}
+
 // searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
 func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Workload) (doc document.Document) {
@@ -47,12 +73,12 @@ func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Work
 			doc.Add(searchSection(c, fmt.Sprintf("Experiment %d", v.Experiment), v))
 		}
 		if !shown[v.Experiment] && (t.More == "" || len(c.SelectedOf()) == 1) {
-			doc.Add(optionalTable(rankTable, capacitySteps(v.Capacities)))
+			doc.Add(optionalTable(answer.RankTable, capacitySteps(v.Capacities)))
 		}
 		shown[v.Experiment] = true
-		doc.Add(optional(rankFurtherFindings, document.Sentences(otherExperiments(l))))
+		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(otherExperiments(l))))
 		if t.More == "" {
-			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l, l.Summarize(), nil))
+			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l))
 		}
 	}
 	if len(searched) < len(c.Workloads) {
@@ -63,33 +89,20 @@ func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Work
 	return doc
 }
 
-// workloadsWithSearches is like [Terminal.workloads].
-func (t Terminal) workloadsWithSearches(c *comparison.Comparison, d division) document.Block {
-	doc := t.searches(c, d.searched)
-	if len(d.ranked.Workloads) > 0 {
-		summaries, notes := t.summarize(d.ranked)
-		doc.Add(t.workloads(d.ranked, summaries, notes))
+// searchSection lets the verdict of a search shrink if there are other workloads. The title may be empty.
+func searchSection(c *comparison.Comparison, title string, v *comparison.FinalVerdict) document.Block {
+	var heading document.Block
+	if title != "" {
+		heading = document.Heading(2, title)
 	}
-	return doc
-}
-
-// differencesWithSearches is like [Terminal.differences].
-func (t Terminal) differencesWithSearches(
-	all []*comparison.Differences, c *comparison.Comparison, searched []*comparison.Workload, rest *comparison.Comparison,
-) document.Document {
-	all = slices.DeleteFunc(slices.Clone(all), func(d *comparison.Differences) bool { return slices.Contains(searched, d.Workload) })
-	compared := *c
-	if len(all) == 0 {
-		compared.Workloads = searched
+	if len(c.Workloads) == 1 {
+		return document.Document{heading, verdictWithNotes(v)}
 	}
-	doc := document.Document{verdictWithNotes(c.Verdict), t.searches(&compared, searched)}
-	if len(all) > 0 {
-		rest.Verdict = nil
-		doc.Add(t.differences(all, rest))
+	withoutTable := document.Document{verdictBlock(v), document.Facts(v.Notes...)}
+	full := document.Document{heading, document.Optional{Rank: answer.RankMainTable, Full: verdictWithNotes(v), Short: withoutTable}}
+	if v == c.Verdict {
+		return full
 	}
-	return doc
-}
-
-func omittedSearches(c *comparison.Comparison) document.Block {
-	return document.Sentences(finding.OmittedSearches(c.OmittedSearches))
+	headline := document.Compact{heading, document.Sentences(v.Lines())}
+	return document.Optional{Rank: answer.RankMainTable, Full: full, Short: optional(answer.RankHeadline, headline)}
 }

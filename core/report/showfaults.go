@@ -145,3 +145,16 @@ func events(r record.Account) Table {
 	}
 	return t
 }
+
+// periodCell formats the restart time, catch-up time or stall of a fault.
+func periodCell(m metric.Metric, f record.Fault) string {
+	switch value, over := m.OfFault(f); {
+	case over:
+		return m.Unit.Format(value)
+	case !m.AppliesTo(f):
+		return "–"
+	case f.Unended:
+		return "> " + m.Unit.Format(value)
+	}
+	return "unknown"
+}

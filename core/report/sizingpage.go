@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -70,30 +71,29 @@ func sizingHeading(c *comparison.Comparison, l sizedWorkload) string {
 	return fmt.Sprintf("%s, sizing experiment %d", l.Ref(), l.verdict.Experiment)
 }
 
-// withSizing returns the verdicts of sizing experiments, and then any other workloads.
-func (t Terminal) withSizing(c *comparison.Comparison, sized []sizedWorkload, rest *comparison.Comparison, withTargets bool) document.Block {
+// sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
+func (t Terminal) sizings(c *comparison.Comparison, sized []sizedWorkload, rest *comparison.Comparison) document.Block {
 	var doc document.Document
 	for _, l := range sized {
 		v := l.verdict
-		answer := searchSection(c, sizingHeading(c, l), v)
+		own := searchSection(c, sizingHeading(c, l), v)
 		if t.More != "" && sizingHeading(c, l) == "" {
-			answer = briefSizing(v, "add "+t.More+" to see all steps, clients and conditions")
+			own = briefSizing(v, "add "+t.More+" to see all steps, clients and conditions")
 		}
-		doc.Add(answer, optional(rankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
+		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(otherExperiments(l.Workload))))
 		if t.More == "" {
 			doc.Add(failoverBlock(v.Sizing, v.Sizing.Candidates, true))
-			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l.Workload, l.Summarize(), nil))
+			doc.Add(document.Paragraph(describeSizingSteps(v.Sizing)), sizingStepsTable(v.Sizing).keyedBlock(2), resultsBlock(l.Workload))
 		}
 	}
 	if len(rest.Workloads) == 0 {
-		doc.Add(verdictWithNotes(rest.Verdict)) // on other runs of the sized workloads
 		if t.More == "" {
 			notes := document.Notes(slices.Concat(guaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
 			doc.Add(document.Paragraph(ofSizingWarnings), notes)
 		}
 		return doc
 	}
-	return append(doc, document.Heading(2, "Other workloads: "+rest.Refs()), t.results(rest, withTargets))
+	return append(doc, document.Heading(2, "Other workloads: "+rest.Refs()))
 }
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.

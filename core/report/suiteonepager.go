@@ -6,10 +6,9 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
-	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -43,33 +42,6 @@ func (p OnePager) verdict() *comparison.FinalVerdict {
 
 func (p OnePager) attempts() comparison.Attempts {
 	return comparison.Attempts{Missing: p.Missing, Violated: p.Violated}
-}
-
-func explainGateTable(g *comparison.Gate) string {
-	var averages average.Kinds
-	for _, r := range g.Results {
-		averages.Add(r.Estimate)
-	}
-	return "Values are " + averages.Plural() + ". A change compares the two runs of each repeat, so it can differ from the ratio of the values."
-}
-
-func gateTable(v *comparison.FinalVerdict) Table {
-	g := v.Gate
-	sides := g.Results[0].Of.Sides
-	t := Table{Columns: []Column{{"status", false}, {"result", false}, {sides[0].Name, true}, {sides[1].Name, true},
-		{"change", true}, {format.Confidence(g.Confidence) + " CI", false}, {"threshold", false}}}
-	for _, status := range []comparison.GateStatus{comparison.GateRegressed, comparison.GateInconclusive, comparison.GatePassed} {
-		for _, r := range g.With(status) {
-			effect, interval := r.Change()
-			perSecond := ""
-			if r.Table.Unit == comparison.PerSecond {
-				perSecond = "/s"
-			}
-			t.Rows = append(t.Rows, []string{v.Label(status), r.Name(), estimateCells(r.Table.Unit, r.Row.Cells[0].Estimate)[0] + perSecond,
-				estimateCells(r.Table.Unit, r.Estimate)[0] + perSecond, effect, interval, limitOf(r.Threshold)})
-		}
-	}
-	return t
 }
 
 func (p OnePager) notes(v *comparison.FinalVerdict) (notes []string) {
@@ -135,9 +107,7 @@ func (p OnePager) document() (doc document.Document) {
 	}
 	switch {
 	case v != nil && v.Gate != nil:
-		if len(v.Gate.Results) > 0 {
-			doc.Add(document.Paragraph(explainGateTable(v.Gate)), gateTable(v).block())
-		}
+		doc.Add(answer.Answer{Sections: gatedResults(v)}.Document())
 	case v != nil && v.Capacities != nil:
 		doc.Add(capacitySteps(v.Capacities))
 	case p.Scorecard != nil:

@@ -8,7 +8,9 @@ import (
 	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -64,55 +66,10 @@ func (t Table) whole() document.Table {
 	return out
 }
 
-// onItsSide exchanges rows and columns. If that is too wide as well, each cell gets a row.
-func (t Table) onItsSide() document.Block {
-	wide := t.withIntervalsJoined(false)
-	turned := document.Table{Columns: []document.Column{{}}}
-	for _, c := range wide.Columns {
-		turned.Rows = append(turned.Rows, []string{c.Name})
-	}
-	list := document.Table{Columns: make([]document.Column, 2), Keys: 2}
-	for _, row := range wide.Rows {
-		turned.Columns = append(turned.Columns, document.Column{Right: true})
-		for i, cell := range row {
-			turned.Rows[i] = append(turned.Rows[i], cell)
-			if cell != "" {
-				list.Rows = append(list.Rows, []string{wide.Columns[i].Name, cell})
-			}
-		}
-	}
-	return document.Layouts{turned, list}
-}
-
-// narrow is like whole, with headings of two lines.
-func (t Table) narrow() document.Table {
-	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{strings.Replace(c.Name, " ", "\n", 1), c.Right} })
-	return t.whole()
-}
-
 func (t Table) withoutColumn(name string) Table {
 	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
 	rows := document.Map(t.Rows, func(row []string) []string { return slices.Concat(row[:i], row[i+1:]) })
 	return Table{slices.Concat(t.Columns[:i], t.Columns[i+1:]), rows}
-}
-
-// estimatesTable is a table of averages, which knows their kinds and whether any has a confidence interval.
-type estimatesTable struct {
-	Table
-	averages     average.Kinds
-	hasIntervals bool
-}
-
-// describeAverages says in parentheses, after a space, what the table's values are. It mentions an
-// interval only if the table has one.
-func (t estimatesTable) describeAverages(l *comparison.Workload) string {
-	switch {
-	case t.hasIntervals:
-		return " (" + t.averages.Singular() + " and " + l.Interval + ")"
-	case l.Compared > len(l.Series):
-		return " (" + t.averages.Singular() + ")"
-	}
-	return ""
 }
 
 // isInterval reports whether a column is an [intervalColumn] whose cells are shown as part of the
@@ -169,3 +126,11 @@ func Notes(w io.Writer, sign string, notes []string) {
 func writeText(w io.Writer, blocks ...document.Block) error {
 	return document.Document(blocks).Write(w, document.Text)
 }
+
+// estimateCells formats an estimate and its interval.
+func estimateCells(u comparison.Unit, e stats.Estimate) []string {
+	value, interval := answer.Estimate(metric.Unit(u), e)
+	return []string{value, interval}
+}
+
+func nanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -34,7 +35,7 @@ func targetsTable(results []comparison.TargetResult) (t Table, reasons []string)
 				measured += "/s"
 			}
 			if r.AtLeast {
-				measured = atLeast + measured
+				measured = answer.AtLeast + measured
 			}
 		}
 		t.Rows = append(t.Rows, []string{series, r.Target, result, measured, r.Where, fmt.Sprintf("%d of %d", r.Met, r.Runs)})
@@ -53,42 +54,14 @@ func PrintTargets(w io.Writer, results []comparison.TargetResult) error {
 	return writeText(w, document.Margin{}, targetsBlock(results))
 }
 
+// targetsBlock returns the table of some targets, or nil. A narrow terminal omits where each worst value occurred.
 func targetsBlock(results []comparison.TargetResult) document.Block {
+	if len(results) == 0 {
+		return nil
+	}
 	t, reasons := targetsTable(results)
-	return document.Document{document.Paragraph(ofTargets), document.Compact{t.block(), document.Warnings(reasons...)}}
-}
-
-// briefTargets is like targetsBlock for one workload. It omits a long table that the findings repeat, and the
-// columns that do not fit.
-func briefTargets(c *comparison.Comparison, more string) document.Block {
-	const mostRows = 4
-	if len(c.Targets) > mostRows && statesAllTargets(c) && hasVerdict(c.Workloads[0].Summarize()) {
-		return omittedTargets(c.Targets, more)
-	}
-	t, reasons := targetsTable(c.Targets)
-	if len(c.Workloads[0].Series) == 1 && c.Compared == c.Selected {
-		t = t.withoutColumn("series")
-	}
 	layouts := document.Layouts{t.whole(), t.withoutColumn("in").whole()}
 	return document.Compact{document.Paragraph(ofTargets + ":"), layouts, document.Warnings(reasons...)}
-}
-
-// omittedTargets replaces the table of targets. It keeps the first reason for a missing value. `more`
-// names the option that shows the table.
-func omittedTargets(results []comparison.TargetResult, more string) document.Block {
-	_, reasons := targetsTable(results)
-	return document.Compact{
-		document.Warnings(reasons[:min(len(reasons), 1)]...),
-		document.Paragraph("Every run must meet a target; " + more + " shows the worst values."),
-	}
-}
-
-// statesAllTargets reports whether the findings cover all results of targets. They omit the targets
-// that only a workload has.
-func statesAllTargets(c *comparison.Comparison) bool {
-	required := c.Workloads[0].RequiredTargets()
-	other := func(r comparison.TargetResult) bool { return !slices.Contains(required, r.Target) }
-	return len(c.Targets) > 0 && !slices.ContainsFunc(c.Targets, other)
 }
 
 // withOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -37,24 +38,28 @@ func runsOfStore(l *comparison.Workload, store string) []*comparison.Run {
 	return slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store })
 }
 
-// Heading names the stores of a workload, and the main conditions that all its series have in common. If several
-// experiments are selected, it also names the workload and the experiments of each store.
-func Heading(l *comparison.Workload) string {
-	isSeparate := selection.Varies(l.Runs, "experiment")
-	isOneOfSeveral := isSeparate || l.Summary != nil && finding.Of(l.Summary).Omitted != nil
-	return heading(l, isOneOfSeveral, isSeparate)
+// NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
+func NamesExperiments(l *comparison.Workload) bool {
+	stores := selection.GroupBy(l.Runs, "store")
+	differs := func(g selection.Group[*comparison.Run]) bool {
+		return nameExperiments(g.Rows) != nameExperiments(stores[0].Rows)
+	}
+	inBaseline := func(r *comparison.Run) bool { return r.Experiment >= runchoice.BaselineOffset }
+	return slices.ContainsFunc(stores, differs) && !slices.ContainsFunc(l.Runs, inBaseline)
 }
 
-// HeadingOfSides is like [Heading], above a table that names the sides. It always names the workload, and never the experiments.
-func HeadingOfSides(l *comparison.Workload) string { return heading(l, true, false) }
-
-func heading(l *comparison.Workload, namesWorkload, namesExperiments bool) string {
+// Heading names the stores, the workload, and the main conditions that all its series have in common.
+func Heading(l *comparison.Workload) string {
+	namesExperiments := NamesExperiments(l)
 	l = withUnits(l)
 	all := OfCommon(l)
 	rate := l.Runs[0].Params["rate"]
 	for i, f := range all {
 		if f.Kind == Version && namesExperiments {
 			all[i].Text += " (" + nameExperiments(runsOfStore(l, f.Store)) + ")"
+		}
+		if f.Kind == Origin && slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin == nil }) {
+			all[i].Text = "partly " + f.Text
 		}
 		if f.Kind == Mix && describeShare(l, "rate") != "" && offersInTotal(l, rate) {
 			all[i].Text = strings.Replace(f.Text, describeShare(l, "rate"), rate+" requests/s", 1)
@@ -69,10 +74,10 @@ func heading(l *comparison.Workload, namesWorkload, namesExperiments bool) strin
 	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
-		phrase.If(namesWorkload, l.Ref()),
+		l.Ref(),
 		all.Phrase(Threads, Connections, Mix, Values),
 		phrase.If(writesWithFsync(l), "writes with fsync"),
-		all.Phrase(Reads, Emulated, Memory, Members),
+		all.Phrase(Reads, Emulated, Memory, Members, Origin),
 	)
 	return subject + phrase.If(rest != "", ": "+rest)
 }

@@ -214,17 +214,22 @@ func commonSharing(runs []*comparison.Run) string {
 	return phrase.If(shared && !selection.Varies(runs, transport.SharingKey), transport.DescribeSharing(count))
 }
 
-// NameSeries names a series by the keys of its workload, except for some that the slide states elsewhere.
+// NameSeries names a series by its keys, except the omitted ones.
 func NameSeries(l *comparison.Workload, s *comparison.Series, omitted ...string) string {
+	return storename.Of(l.Runs).Side(cmp.Or(NameSetup(l.Keys, s.Values, omitted...), s.Store), "")
+}
+
+// NameSetup words the values of some keys, except the omitted ones.
+func NameSetup(keys, values []string, omitted ...string) string {
 	var words []string
-	for i, key := range l.Keys {
+	for i, key := range keys {
 		switch {
 		case slices.Contains(omitted, key):
 		case key == transport.SharingKey:
-			words = append(words, phrase.If(s.Values[i] != transport.NoSharing, transport.DescribeSharing(s.Values[i])))
+			words = append(words, phrase.If(values[i] != transport.NoSharing, transport.DescribeSharing(values[i])))
 		default:
-			words = append(words, selection.Name(l.Keys[i:i+1], s.Values[i:i+1]))
+			words = append(words, selection.Name(keys[i:i+1], values[i:i+1]))
 		}
 	}
-	return storename.Of(l.Runs).Side(cmp.Or(phrase.JoinNames(words...), s.Store), "")
+	return phrase.JoinNames(words...)
 }

@@ -133,7 +133,7 @@ func (s Scaling) stateAmount(w writer, amount string) string {
 // formatRange formats the range of all gains, and names its ends if they clearly differ or are the only two.
 func (s Scaling) formatRange(w writer) string {
 	least, most := s.extremes(w.Summary, s.Pairs)
-	low, high := s.FormatGain(w.Summary, least), s.FormatGain(w.Summary, most)
+	low, high := s.formatEnds(w.Summary, least, most)
 	switch {
 	case low == high:
 		return low
@@ -146,7 +146,7 @@ func (s Scaling) formatRange(w writer) string {
 // formatShortRange formats the range of some gains, as in "35–45 %".
 func (s Scaling) formatShortRange(w writer, pairs []Pair) string {
 	least, most := s.extremes(w.Summary, pairs)
-	low, high := s.FormatGain(w.Summary, least), s.FormatGain(w.Summary, most)
+	low, high := s.formatEnds(w.Summary, least, most)
 	return phrase.If(low != high, strings.TrimRight(low, " %×")+"–") + high
 }
 
@@ -217,4 +217,13 @@ func (s Scaling) stateSharedCores() string {
 		return ", limited by " + format.Count(s.SharedCores, "shared core")
 	}
 	return ", on " + format.Count(s.SharedCores, "shared core")
+}
+
+// formatEnds formats the lowest and the highest gain alike, so that rounding cannot reverse them.
+func (s Scaling) formatEnds(of *Summary, least, most Pair) (low, high string) {
+	if s.inPercent(of) {
+		return s.FormatGain(of, least), s.FormatGain(of, most)
+	}
+	first := s.gain(of, least)
+	return first.Factor(), first.format(s.gain(of, most).Value) + "×"
 }

@@ -68,8 +68,7 @@ type Summary struct {
 	OfOneRun []string
 
 	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
-	// Omitted is set if a short answer was reduced to the runs behind this summary.
-	Omitted *Omitted
+	Unlike      string // the result of [Summary.Obstacle]
 }
 
 // Claim is the main finding: [Setups] or [Results].

@@ -33,8 +33,8 @@ func (e ExperimentRuns) String() string {
 	return format.Count(e.Runs, "run") + " of " + NameExperiments(e.Experiments)
 }
 
-// besides describes omitted runs, and says which of their experiments are partly used.
-func (e ExperimentRuns) besides(used []int64) string {
+// Besides describes omitted runs, and says which of their experiments are partly used.
+func (e ExperimentRuns) Besides(used []int64) string {
 	isUsed := func(id int64) bool { return slices.Contains(used, id) }
 	whole := slices.DeleteFunc(slices.Clone(e.Experiments), isUsed)
 	partly := slices.DeleteFunc(slices.Clone(e.Experiments), func(id int64) bool { return !isUsed(id) })
@@ -88,7 +88,7 @@ func (b Basis) describeRuns() string {
 		return b.DescribeUsed()
 	}
 	stores := phrase.If(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.besides(b.Used.Experiments), stores, nextcommand.Look(b.Omitted.Experiments))
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.Besides(b.Used.Experiments), stores, nextcommand.Look(b.Omitted.Experiments))
 }
 
 // DescribeUsed returns a sentence that names the used runs.

@@ -226,3 +226,6 @@ func (c *Candidates) Separately(chosen Choice) (separate []*Experiment) {
 	}
 	return separate
 }
+
+// BaselineOffset is added to the IDs in a baseline's archive, so that they cannot collide with those in the candidate's.
+const BaselineOffset = int64(1) << 40

@@ -34,6 +34,11 @@ func Of(d *comparison.Differences) []Row {
 			}
 		}
 	}
+	for i, side := range d.Sides {
+		if sides[i] == nil { // it has no setup in common with the baseline
+			sides[i] = side.Members()
+		}
+	}
 	return slices.DeleteFunc(Between(sides...), func(row Row) bool { return slices.Contains(d.Keys, row.Key) })
 }
 

@@ -118,3 +118,6 @@ func nameOf(key string) string {
 	}
 	return strings.Replace(key, ".", " ", 1)
 }
+
+// Value returns the value of a setting for a reader, such as "default". It masks a secret.
+func Value(key, raw string) string { return newRow(key, []string{raw}).Values[0] }

@@ -7,9 +7,11 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
 // ForPeople returns the result from the side that a reader expects: the first that the selection names, the first
@@ -83,4 +85,31 @@ func (c Comparison) firstValue(ctx context.Context, runs []*comparison.Run, key 
 		}
 	}
 	return cmp.Or(values...), nil
+}
+
+// Order returns, for each setting of some workloads, the values with which an answer without asked sides begins:
+// those that the selection names, or else the one that ForPeople would choose. Unnamed stores keep their order.
+func Order(ctx context.Context, from *archive.Archive, workloads []*comparison.Workload, named map[string][]string) (map[string][]string, error) {
+	order := map[string][]string{}
+	for _, l := range workloads {
+		for _, key := range slices.DeleteFunc(slices.Clone(l.Keys), condition.IsAxis) {
+			for _, text := range named[key] {
+				term, err := selection.Parse(text)
+				if err != nil {
+					return nil, err
+				}
+				values := selection.ValuesOf(l.Runs, key)
+				order[key] = append(order[key], slices.DeleteFunc(values, func(value string) bool { return !term.Match([]string{value}) })...)
+			}
+			if key == "store" || !selection.Varies(l.Runs, key) {
+				continue
+			}
+			first, err := Comparison{From: from}.firstValue(ctx, l.Runs, key)
+			if err != nil {
+				return nil, err
+			}
+			order[key] = append(order[key], first)
+		}
+	}
+	return order, nil
 }

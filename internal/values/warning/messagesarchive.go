@@ -46,7 +46,8 @@ var (
 	})
 	RecordChanged = define(Kind{
 		Code: "record-changed", Scope: run, Severity: caution,
-		Template: "this run's row in the table {table} was changed after the run had ended",
+		Prominence: Essential,
+		Template:   "this run's row in the table {table} was changed after the run had ended",
 		Meaning: "Several runs share the archive's row for their machine, workload or experiment. " +
 			"`benchctl archive verify --repair` found that such a row no longer matches this run's checksum.",
 		Effect: "The measurements are intact, but their machine, workload or experiment may be described wrongly.",
@@ -54,9 +55,10 @@ var (
 	})
 	RunCorrupt = define(Kind{
 		Code: "run-corrupt", Scope: run, Severity: caution,
-		Template: "[{archive}: ]run {run} is corrupt and was skipped",
-		Meaning:  "A selected run could not be read from the archive.",
-		Effect:   "The results are based on fewer repeats.",
-		Remedy:   "Check the archive with `benchctl archive verify`.",
+		Prominence: Essential,
+		Template:   "[{archive}: ]run {run} is corrupt and was skipped",
+		Meaning:    "A selected run could not be read from the archive.",
+		Effect:     "The results are based on fewer repeats.",
+		Remedy:     "Check the archive with `benchctl archive verify`.",
 	})
 )

@@ -11,30 +11,34 @@ var (
 	})
 	UnequalGuarantees = define(Kind{
 		Code: "unequal-guarantees", Scope: run, Severity: caution,
-		Template: "unequal guarantees: {guarantees}",
-		Meaning:  "The setups differ in a durability, replication or consistency guarantee that the workload uses, or such a guarantee is unknown.",
-		Effect:   "Weaker guarantees are usually faster, so neither side is called better.",
-		Remedy:   "Configure the stores for the same guarantees.",
+		Prominence: Unlike,
+		Template:   "unequal guarantees: {guarantees}",
+		Meaning:    "The setups differ in a durability, replication or consistency guarantee that the workload uses, or such a guarantee is unknown.",
+		Effect:     "Weaker guarantees are usually faster, so neither side is called better.",
+		Remedy:     "Configure the stores for the same guarantees.",
 	})
 	DifferentTransports = define(Kind{
 		Code: "different-transports", Scope: run, Severity: caution,
-		Template: "different transports: {stores} is called in-process and the others over sockets, so neither is called better",
-		Meaning:  "An embedded store is compared with stores that are reached over the network.",
-		Effect:   "The embedded store saves a round trip in every operation.",
-		Remedy:   "Compare stores that use the same transport. raftembed uses sockets with the option placement=processes.",
+		Prominence: Unlike,
+		Template:   "different transports: {stores} is called in-process and the others over sockets, so neither is called better",
+		Meaning:    "An embedded store is compared with stores that are reached over the network.",
+		Effect:     "The embedded store saves a round trip in every operation.",
+		Remedy:     "Compare stores that use the same transport. raftembed uses sockets with the option placement=processes.",
 	})
 	MixedTLS = define(Kind{
 		Code: "mixed-tls", Scope: run, Severity: caution,
-		Template: "different transports: runs of {stores} with TLS are compared with runs without it, so neither is called better",
-		Meaning:  "Only some of the compared runs encrypt their connections.",
-		Effect:   "TLS costs CPU time in every request, and a handshake for every connection.",
-		Remedy:   "Use TLS in all setups or in none, unless its cost is what you measure.",
+		Prominence: Unlike,
+		Template:   "different transports: runs of {stores} with TLS are compared with runs without it, so neither is called better",
+		Meaning:    "Only some of the compared runs encrypt their connections.",
+		Effect:     "TLS costs CPU time in every request, and a handshake for every connection.",
+		Remedy:     "Use TLS in all setups or in none, unless its cost is what you measure.",
 	})
 	UnequalEffects = define(Kind{
 		Code: "unequal-effects", Scope: run, Severity: caution,
-		Template: "the loads are not alike: runs of {stores} without {effects} are compared with runs that include it",
-		Meaning:  "Only some of the compared runs have the warning effect-omitted.",
-		Effect:   "Those runs were spared some background work, so they may look faster.",
+		Prominence: Essential,
+		Template:   "the loads are not alike: runs of {stores} without {effects} are compared with runs that include it",
+		Meaning:    "Only some of the compared runs have the warning effect-omitted.",
+		Effect:     "Those runs were spared some background work, so they may look faster.",
 		Remedy: "Select only one kind of run, with a term such as `without:compaction` or `NOT without:compaction`. " +
 			"Alternatively, repeat those runs with a flag such as `--allow compaction`.",
 	})
@@ -56,38 +60,43 @@ var (
 	})
 	RunsIncomplete = define(Kind{
 		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
-		Template: "only complete runs are compared: of {runs}, skipped {states}[; {violations} of them violated a guarantee, first {first}]",
-		Meaning:  "Some selected runs failed, were interrupted or are in progress.",
-		Effect:   "The results describe only the runs that went well. A store that violated a guarantee should not be judged by its speed.",
-		Remedy:   "Find the runs with `benchctl runs`, fix the cause, and resume the experiment.",
+		Prominence: Essential,
+		Template:   "only complete runs are compared: of {runs}, skipped {states}[; {violations} of them violated a guarantee, first {first}]",
+		Meaning:    "Some selected runs failed, were interrupted or are in progress.",
+		Effect:     "The results describe only the runs that went well. A store that violated a guarantee should not be judged by its speed.",
+		Remedy:     "Find the runs with `benchctl runs`, fix the cause, and resume the experiment.",
 	})
 	RunsLostNodes = define(Kind{
 		Code: "runs-lost-nodes", Scope: run, Severity: caution,
-		Template: "skipped {runs} that lost a node: see `benchctl report lost:1..`",
-		Meaning:  "Some complete runs have the warning node-exited or node-unresponsive.",
-		Effect:   "The results are based on fewer repeats, and do not show the crashes.",
-		Remedy:   "Read the nodes' logs in `benchctl show RUN`.",
+		Prominence: Essential,
+		Template:   "skipped {runs} that lost a node: see `benchctl report lost:1..`",
+		Meaning:    "Some complete runs have the warning node-exited or node-unresponsive.",
+		Effect:     "The results are based on fewer repeats, and do not show the crashes.",
+		Remedy:     "Read the nodes' logs in `benchctl show RUN`.",
 	})
 	WorkloadNotCompared = define(Kind{
 		Code: "workload-not-compared", Scope: run, Severity: caution,
-		Template: "{workload} is not compared[ for {sides}]: {reason}",
-		Meaning:  "The workload was selected, but at least one side of the comparison has no usable run of it.",
-		Effect:   "The comparison says nothing about this workload. It does not mean that nothing changed.",
-		Remedy:   "Run the workload to completion on every side.",
+		Prominence: Essential,
+		Template:   "{workload} is not compared[ for {sides}]: {reason}",
+		Meaning:    "The workload was selected, but at least one side of the comparison has no usable run of it.",
+		Effect:     "The comparison says nothing about this workload. It does not mean that nothing changed.",
+		Remedy:     "Run the workload to completion on every side.",
 	})
 	WorkloadVersion = define(Kind{
 		Code: "workload-version", Scope: run, Severity: caution,
-		Template: "the baseline ran version {baseline} of {workload}, not {version}: pin it with `benchctl run {workload}@{baseline}`",
-		Meaning:  "The two sides ran different versions of a workload.",
-		Effect:   "Different versions are never compared.",
-		Remedy:   "Run the baseline's version, or record a new baseline.",
+		Prominence: Essential,
+		Template:   "the baseline ran version {baseline} of {workload}, not {version}: pin it with `benchctl run {workload}@{baseline}`",
+		Meaning:    "The two sides ran different versions of a workload.",
+		Effect:     "Different versions are never compared.",
+		Remedy:     "Run the baseline's version, or record a new baseline.",
 	})
 	OneSided = define(Kind{
 		Code: "one-sided", Scope: run, Severity: note,
-		Template: "not compared, because only one side has these series: {series}",
-		Meaning:  "Some setups were measured on only one side.",
-		Effect:   "The comparison says nothing about those setups.",
-		Remedy:   "Run the same setups on every side.",
+		Prominence: Stated,
+		Template:   "not compared, because only one side has these series: {series}",
+		Meaning:    "Some setups were measured on only one side.",
+		Effect:     "The comparison says nothing about those setups.",
+		Remedy:     "Run the same setups on every side.",
 	})
 	PartialMetric = define(Kind{
 		Code: "partial-metric", Scope: operation, Severity: note,
@@ -98,10 +107,11 @@ var (
 	})
 	Confounded = define(Kind{
 		Code: "confounded", Scope: run, Severity: caution,
-		Template: "{baseline} and {side} also differ in {differences}",
-		Meaning:  "The sides differ in settings other than those being compared.",
-		Effect:   "The difference may come from any of those settings.",
-		Remedy:   "Narrow the selection, or repeat the runs with only one setting changed.",
+		Prominence: Stated,
+		Template:   "{baseline} and {side} also differ in {differences}",
+		Meaning:    "The sides differ in settings other than those being compared.",
+		Effect:     "The difference may come from any of those settings.",
+		Remedy:     "Narrow the selection, or repeat the runs with only one setting changed.",
 	})
 	ScrapesIncluded = define(Kind{
 		Code: "scrapes-included", Scope: run, Severity: caution,

@@ -29,7 +29,8 @@ var (
 	})
 	FsyncSlower = define(Kind{
 		Code: "fsync-slower", Scope: run, Severity: caution, Rank: "fraction",
-		Template: "a sync took {fsync_ns} on average instead of the requested {requested_ns}; the real disk needed {native_fsync_ns}",
+		Prominence: NotAsAsked,
+		Template:   "a sync took {fsync_ns} on average instead of the requested {requested_ns}; the real disk needed {native_fsync_ns}",
 		Meaning: "The emulated syncs exceeded the requested time by more than 25 % and by more than 0.1 ms. " +
 			"The real disk is slower than the requested time, or the cores were too busy to end the syncs on time. " +
 			"With the setting `disk`, the requested time is the mean that these syncs would take on that disk.",
@@ -45,7 +46,8 @@ var (
 	})
 	FsyncBypassed = define(Kind{
 		Code: "fsync-bypassed", Scope: run, Severity: caution,
-		Template: "the nodes used asynchronous I/O or synchronous files whose syncs the emulated disk cannot delay",
+		Prominence: NotAsAsked,
+		Template:   "the nodes used asynchronous I/O or synchronous files whose syncs the emulated disk cannot delay",
 		Meaning: "A node used io_uring or kernel AIO, or wrote with O_SYNC or O_DSYNC to a file that benchctl lacked the permission to open. " +
 			"benchctl cannot delay such syncs.",
 		Effect: "If the store syncs in that way, it looks faster than on a real disk with this latency.",

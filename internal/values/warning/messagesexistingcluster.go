@@ -4,10 +4,11 @@ package warning
 var (
 	EffectOmitted = define(Kind{
 		Code: "effect-omitted", Scope: run, Severity: caution,
-		Template: "the workload runs without {effect}, which needs your consent because {detail}",
-		Meaning:  "The workload includes background activity, such as compaction, that other clients of an existing cluster would notice.",
-		Effect:   "The results lack the cost of the omitted background activity, so they form a separate series.",
-		Remedy:   "Use a cluster that holds no other data, or give your consent with a flag such as `--allow compaction`.",
+		Prominence: NotAsAsked,
+		Template:   "the workload runs without {effect}, which needs your consent because {detail}",
+		Meaning:    "The workload includes background activity, such as compaction, that other clients of an existing cluster would notice.",
+		Effect:     "The results lack the cost of the omitted background activity, so they form a separate series.",
+		Remedy:     "Use a cluster that holds no other data, or give your consent with a flag such as `--allow compaction`.",
 	})
 	ClusterSizeUnknown = define(Kind{
 		Code: "cluster-size-unknown", Scope: run, Severity: note,
@@ -26,10 +27,11 @@ var (
 	})
 	EndpointsNotReady = define(Kind{
 		Code: "endpoints-not-ready", Scope: run, Severity: caution, Rank: "not_ready",
-		Template: "{not_ready} of {endpoints} endpoints were not ready at the start, so the load went to the others: {detail}",
-		Meaning:  "Some endpoints of an external cluster failed their check before the load began.",
-		Effect:   "The results describe a degraded cluster, or fewer endpoints than intended.",
-		Remedy:   "Repair those endpoints, or remove them from the list.",
+		Prominence: NotAsAsked,
+		Template:   "{not_ready} of {endpoints} endpoints were not ready at the start, so the load went to the others: {detail}",
+		Meaning:    "Some endpoints of an external cluster failed their check before the load began.",
+		Effect:     "The results describe a degraded cluster, or fewer endpoints than intended.",
+		Remedy:     "Repair those endpoints, or remove them from the list.",
 	})
 	StorageBudget = define(Kind{
 		Code: "storage-budget", Scope: run, Severity: note,
@@ -50,10 +52,11 @@ var (
 	})
 	PhaseShortened = define(Kind{
 		Code: "phase-shortened", Scope: phase, Severity: caution, Rank: "omitted_ns",
-		Template: "the run was shortened to save the cluster's storage: {operations} in {duration_ns} instead of {planned_ns}",
-		Meaning:  "benchctl limits how much it writes to an existing cluster, and the phase ended early because it had used its share.",
-		Effect:   "The results are less precise than planned, and may miss periodic work such as snapshots. Only repeats show how much the results vary.",
-		Remedy:   "Use smaller values. If a budget applies, raise it with `--storage-limit NAME=SIZE`.",
+		Prominence: NotAsAsked,
+		Template:   "the run was shortened to save the cluster's storage: {operations} in {duration_ns} instead of {planned_ns}",
+		Meaning:    "benchctl limits how much it writes to an existing cluster, and the phase ended early because it had used its share.",
+		Effect:     "The results are less precise than planned, and may miss periodic work such as snapshots. Only repeats show how much the results vary.",
+		Remedy:     "Use smaller values. If a budget applies, raise it with `--storage-limit NAME=SIZE`.",
 	})
 	TLSUnverified = define(Kind{
 		Code: "tls-unverified", Scope: run, Severity: note,

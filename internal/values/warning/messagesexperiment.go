@@ -28,16 +28,18 @@ var (
 	})
 	PluginChanged = define(Kind{
 		Code: "plugin-changed", Scope: run, Severity: caution,
-		Template: "the experiment was resumed with another binary of plugin {plugin} (sha256 {sha256}; earlier runs used {earlier})",
-		Meaning:  "The plugin was rebuilt or replaced between runs of one experiment.",
-		Effect:   "Differences between repeats may come from the plugin.",
-		Remedy:   "Restore the earlier binary, or start a new experiment.",
+		Prominence: NotAsAsked,
+		Template:   "the experiment was resumed with another binary of plugin {plugin} (sha256 {sha256}; earlier runs used {earlier})",
+		Meaning:    "The plugin was rebuilt or replaced between runs of one experiment.",
+		Effect:     "Differences between repeats may come from the plugin.",
+		Remedy:     "Restore the earlier binary, or start a new experiment.",
 	})
 	MachineChanged = define(Kind{
 		Code: "machine-changed", Scope: run, Severity: caution,
-		Template: "the experiment was resumed on another machine ({machine}; earlier runs used {earlier})",
-		Meaning:  "The CPU model, cores, memory or limits changed between runs of one experiment.",
-		Effect:   "Results from the two machines are not comparable, and are shown as separate series.",
-		Remedy:   "Start a new experiment.",
+		Prominence: NotAsAsked,
+		Template:   "the experiment was resumed on another machine ({machine}; earlier runs used {earlier})",
+		Meaning:    "The CPU model, cores, memory or limits changed between runs of one experiment.",
+		Effect:     "Results from the two machines are not comparable, and are shown as separate series.",
+		Remedy:     "Start a new experiment.",
 	})
 )

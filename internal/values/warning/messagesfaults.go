@@ -4,10 +4,11 @@ package warning
 var (
 	FaultSkipped = define(Kind{
 		Code: "fault-skipped", Scope: phase, Severity: caution, Rank: "times",
-		Template: "{fault} was skipped[ {times} times]: {reason}",
-		Meaning:  "A planned fault could not be injected at its time.",
-		Effect:   "The phase had fewer faults than planned.",
-		Remedy:   "Space the faults further apart, or lengthen the phase.",
+		Prominence: NotAsAsked,
+		Template:   "{fault} was skipped[ {times} times]: {reason}",
+		Meaning:    "A planned fault could not be injected at its time.",
+		Effect:     "The phase had fewer faults than planned.",
+		Remedy:     "Space the faults further apart, or lengthen the phase.",
 	})
 	FaultFailed = define(Kind{
 		Code: "fault-failed", Scope: phase, Severity: invalid,
@@ -25,10 +26,11 @@ var (
 	})
 	FaultCutShort = define(Kind{
 		Code: "fault-cut-short", Scope: phase, Severity: caution,
-		Template: "{fault} was still active when the phase ended, and was undone early",
-		Meaning:  "The phase ended before the fault's duration was over.",
-		Effect:   "The fault was shorter than planned, and the recovery was not measured.",
-		Remedy:   "Lengthen the phase, or inject the fault earlier.",
+		Prominence: NotAsAsked,
+		Template:   "{fault} was still active when the phase ended, and was undone early",
+		Meaning:    "The phase ended before the fault's duration was over.",
+		Effect:     "The fault was shorter than planned, and the recovery was not measured.",
+		Remedy:     "Lengthen the phase, or inject the fault earlier.",
 	})
 	RecoveryUnmeasured = define(Kind{
 		Code: "recovery-unmeasured", Scope: phase, Severity: note,
@@ -81,6 +83,7 @@ var (
 	})
 	NoFailover = define(Kind{
 		Code: "no-failover", Scope: phase, Severity: caution,
+		Prominence: Essential,
 		Template: "these outages do not prove a failover, " +
 			"because benchctl brought the leader back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
 		Meaning: "No write was acknowledged while the leader was down.",
@@ -89,7 +92,8 @@ var (
 	})
 	OutageIsTimeout = define(Kind{
 		Code: "outage-is-timeout", Scope: phase, Severity: caution,
-		Template: "these outages measure the operation timeout, not the store's recovery: {outages}",
+		Prominence: Stated,
+		Template:   "these outages measure the operation timeout, not the store's recovery: {outages}",
 		Meaning: "An outage is the longest time after a fault in which no write was acknowledged. " +
 			"Here, operations timed out, and the outage lasted about one or two operation timeouts.",
 		Effect: "The store may have recovered much sooner, while clients were still waiting.",

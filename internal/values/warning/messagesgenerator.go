@@ -36,8 +36,9 @@ var (
 	})
 	PerThreadArrivals = define(Kind{
 		Code: "per-thread-arrivals", Scope: run, Severity: caution,
-		Template: "plugin {plugin} gives each thread its own arrivals and session, so latency includes waiting for a busy thread",
-		Meaning:  "The workload has `threads: auto` or `clients`, and the plugin was built with an SDK that predates these fields.",
+		Prominence: NotAsAsked,
+		Template:   "plugin {plugin} gives each thread its own arrivals and session, so latency includes waiting for a busy thread",
+		Meaning:    "The workload has `threads: auto` or `clients`, and the plugin was built with an SDK that predates these fields.",
 		Effect: "Tail latency is too high, and the store has more sessions than the workload has clients. " +
 			"A missed latency target is not judged if the service time meets it.",
 		Remedy: "Rebuild the plugin with the current SDK.",

@@ -4,7 +4,8 @@ package warning
 var (
 	DurabilityContradicted = define(Kind{
 		Code: "durability-contradicted", Scope: run, Severity: caution,
-		Template: "the setup declares fsync, but the servers report {fsyncs} for at least {writes} in a row, so its durability is not known",
+		Prominence: NotAsAsked,
+		Template:   "the setup declares fsync, but the servers report {fsyncs} for at least {writes} in a row, so its durability is not known",
 		Meaning: "The servers' metrics show too few fsyncs for the writes that one thread made. " +
 			"The thread waited for each acknowledgement before its next write, so these writes could not share an fsync. " +
 			"A setting that the driver cannot see may have turned fsync off.",
@@ -13,10 +14,11 @@ var (
 	})
 	ReplicationContradicted = define(Kind{
 		Code: "replication-contradicted", Scope: run, Severity: caution,
-		Template: "the setup declares that {required} hold each write, but {detail} received none of at least {writes}, so its replication is not known",
-		Meaning:  "The servers' metrics show that too few nodes logged or applied the acknowledged writes. The nodes may not form one cluster.",
-		Effect:   "Writes may be faster than replicated ones. Comparisons treat the run's replication guarantee as unknown, so they call neither side better.",
-		Remedy:   "Check the servers' binary, flags and cluster membership.",
+		Prominence: NotAsAsked,
+		Template:   "the setup declares that {required} hold each write, but {detail} received none of at least {writes}, so its replication is not known",
+		Meaning:    "The servers' metrics show that too few nodes logged or applied the acknowledged writes. The nodes may not form one cluster.",
+		Effect:     "Writes may be faster than replicated ones. Comparisons treat the run's replication guarantee as unknown, so they call neither side better.",
+		Remedy:     "Check the servers' binary, flags and cluster membership.",
 	})
 	ActionContradicted = define(Kind{
 		Code: "action-contradicted", Scope: phase, Severity: invalid,
@@ -35,9 +37,10 @@ var (
 	})
 	VerificationUndecided = define(Kind{
 		Code: "verification-undecided", Scope: phase, Severity: caution,
-		Template: "the check of {property} was inconclusive: {detail}",
-		Meaning:  "A verification checked only a part of the run, for example because it reached a limit of time or memory.",
-		Effect:   "Performance results are still valid, but a violation may have gone unnoticed.",
-		Remedy:   "Remove the cause that the message names, and repeat the run.",
+		Prominence: Essential,
+		Template:   "the check of {property} was inconclusive: {detail}",
+		Meaning:    "A verification checked only a part of the run, for example because it reached a limit of time or memory.",
+		Effect:     "Performance results are still valid, but a violation may have gone unnoticed.",
+		Remedy:     "Remove the cause that the message names, and repeat the run.",
 	})
 )

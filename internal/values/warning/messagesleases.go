@@ -29,7 +29,8 @@ var (
 	})
 	LeasesNotMeasured = define(Kind{
 		Code: "leases-not-measured", Scope: phase, Severity: caution,
-		Template: "lost-leases has no value: {detail}",
+		Prominence: Essential,
+		Template:   "lost-leases has no value: {detail}",
 		Meaning: "The phase or one of its faults was shorter than the session timeout, the timeout is unknown, " +
 			"the keys could not be read, faults cut off all clients, or a fault was not injected. " +
 			"In the structured warning, `reason` is respectively short-phase, short-fault, unknown-timeout, unreadable, cut-off or no-fault.",

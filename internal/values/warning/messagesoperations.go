@@ -19,10 +19,11 @@ var (
 	})
 	CompactionFailed = define(Kind{
 		Code: "compaction-failed", Scope: phase, Severity: caution, Rank: "times",
-		Template: "scheduled compaction failed {times}, first with: {detail}",
-		Meaning:  "The store rejected or did not answer a compaction that the workload's field `compact-every` had scheduled.",
-		Effect:   "The results may lack the cost of compaction, and the store kept more history than planned.",
-		Remedy:   "Fix the cause of the error, such as a missing permission or a short timeout.",
+		Prominence: NotAsAsked,
+		Template:   "scheduled compaction failed {times}, first with: {detail}",
+		Meaning:    "The store rejected or did not answer a compaction that the workload's field `compact-every` had scheduled.",
+		Effect:     "The results may lack the cost of compaction, and the store kept more history than planned.",
+		Remedy:     "Fix the cause of the error, such as a missing permission or a short timeout.",
 	})
 	CompactionSkipped = define(Kind{
 		Code: "compaction-skipped", Scope: phase, Severity: caution, Rank: "times",
@@ -41,7 +42,8 @@ var (
 	})
 	FillIncomplete = define(Kind{
 		Code: "fill-incomplete", Scope: phase, Severity: caution, Rank: "missing",
-		Template: "{missing} of {keys} shared keys could not be created, so operations on them may find nothing",
+		Prominence: NotAsAsked,
+		Template:   "{missing} of {keys} shared keys could not be created, so operations on them may find nothing",
 		Meaning: "A fill phase, which creates the keys that all threads share, failed to create some of them. " +
 			"Verification does not report these keys as lost.",
 		Effect: "Later operations on those keys may fail, or be cheaper than intended. " +
@@ -50,10 +52,11 @@ var (
 	})
 	PhaseOmitted = define(Kind{
 		Code: "phase-omitted", Scope: phase, Severity: note,
-		Template: "omitted, because {reason}",
-		Meaning:  "The workload marks the phase as `optional`, and the phase's faults cannot be injected into this store or setup.",
-		Effect:   "The run has no results for the phase, and the phase's targets do not apply to it.",
-		Remedy:   "To measure the phase, choose a store and a setup that support its faults.",
+		Prominence: Essential,
+		Template:   "omitted, because {reason}",
+		Meaning:    "The workload marks the phase as `optional`, and the phase's faults cannot be injected into this store or setup.",
+		Effect:     "The run has no results for the phase, and the phase's targets do not apply to it.",
+		Remedy:     "To measure the phase, choose a store and a setup that support its faults.",
 	})
 	WatchEventsMissed = define(Kind{
 		Code: "watch-events-missed", Scope: run, Severity: caution, Rank: "missed",
@@ -71,10 +74,11 @@ var (
 	})
 	ConnectionsLost = define(Kind{
 		Code: "connections-lost", Scope: run, Severity: caution, Rank: "times",
-		Template: "sessions lost their connection {times}[, to {detail}]",
-		Meaning:  "Clients were disconnected during the run. Each disconnection is also an event of the run.",
-		Effect:   "Operations in flight may have failed, and reconnecting adds latency.",
-		Remedy:   "Unless a fault was injected, check the named endpoints and the network.",
+		FollowsFaults: true,
+		Template:      "sessions lost their connection {times}[, to {detail}]",
+		Meaning:       "Clients were disconnected during the run. Each disconnection is also an event of the run.",
+		Effect:        "Operations in flight may have failed, and reconnecting adds latency.",
+		Remedy:        "Unless a fault was injected, check the named endpoints and the network.",
 	})
 	SessionsAdded = define(Kind{
 		Code: "sessions-added", Scope: run, Severity: note, Rank: "sessions",
@@ -92,7 +96,8 @@ var (
 	})
 	LeaderUnknown = define(Kind{
 		Code: "leader-unknown", Scope: run, Severity: note,
-		Template: "the clients were placed by node number and not by role, because {detail}",
+		Prominence: NotAsAsked,
+		Template:   "the clients were placed by node number and not by role, because {detail}",
 		Meaning: "benchctl spreads the clients over the nodes, starting with the leader. " +
 			"It did not know the leader in this run, so it started with the first node.",
 		Effect: "If the store has a leader, a result with few threads depends on which node won the election.",
@@ -104,6 +109,8 @@ var (
 var (
 	OperationsFailed = define(Kind{
 		Code: "operations-failed", Scope: operation, Severity: note, Grade: Grade{By: "fraction", Caution: 0.001, Invalid: 0.5}, Rank: "fraction",
+		FollowsFaults: true,
+		Prominence:    Essential,
 		Template: "{failed} of {total} {ops} operations failed and are excluded from throughput and latency[; " +
 			"{most_common} failed with {detail}][ (the worst of {cases} results with failures)]",
 		Meaning: "Operations returned errors or timed out. A result is one type of operation in one phase of a series. " +

@@ -45,6 +45,7 @@ var (
 	})
 	SearchAtCeiling = define(Kind{
 		Code: "search-at-ceiling", Scope: phase, Severity: caution,
+		Prominence: Essential,
 		Template: "the rate search ended at its ceiling of {rate}/s in {limited} of {runs}: " +
 			"raise `rate-to` and `steps` (in find-max-rate, the parameters `to` and `tries`)",
 		Meaning: "A rate search looks for the highest request rate that meets a latency target. " +

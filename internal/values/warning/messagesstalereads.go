@@ -14,7 +14,8 @@ var ReadsStale = define(Kind{
 var (
 	ReadsNotMeasured = define(Kind{
 		Code: "reads-not-measured", Scope: phase, Severity: caution,
-		Template: "stale reads were not measured: {detail}",
+		Prominence: Essential,
+		Template:   "stale reads were not measured: {detail}",
 		Meaning: "A fault was not injected, no reader was connected to one of the nodes, or the reads could not be checked. " +
 			"In the structured warning, `reason` is respectively no-fault, unread-nodes or unchecked.",
 		Effect: "The metrics of stale reads have no value, so a target or threshold for them cannot pass.",
@@ -22,7 +23,8 @@ var (
 	})
 	PartlyTested = define(Kind{
 		Code: "partly-tested", Scope: phase, Severity: caution,
-		Template: "{metric} is only a lower bound: {detail}",
+		Prominence: Essential,
+		Template:   "{metric} is only a lower bound: {detail}",
 		Meaning: "Leases were lost or reads were stale, and a complete test might have found more. " +
 			"In the structured warning, `reason` says why the test was incomplete: no-fault (a fault was not injected), " +
 			"short-fault or short-phase (too short for a lease to expire), or unread-nodes (some nodes had no reader).",

@@ -4,6 +4,7 @@ package warning
 var (
 	FewRepeats = define(Kind{
 		Code: "few-repeats", Scope: operation, Severity: caution,
+		Prominence: Stated,
 		Template: "too few repeats for {interval}: {repeats} of the {needed} needed[ in {short} of {results} results][; " +
 			"the range of the runs is shown instead, with {confidence} confidence]",
 		Meaning: "A 95 % confidence interval needs 4 runs for a geometric mean, and 6 for a median. " +
@@ -45,10 +46,11 @@ var (
 	})
 	NotInterleaved = define(Kind{
 		Code: "not-interleaved", Scope: run, Severity: caution,
-		Template: "{baseline} and {side} were not run in the same repeats, so the difference includes any drift of the machine",
-		Meaning:  "The sides come from different experiments or repeats.",
-		Effect:   "A change in the machine's speed looks like a difference between the sides.",
-		Remedy:   "Run both sides in one experiment.",
+		Prominence: Stated,
+		Template:   "{baseline} and {side} were not run in the same repeats, so the difference includes any drift of the machine",
+		Meaning:    "The sides come from different experiments or repeats.",
+		Effect:     "A change in the machine's speed looks like a difference between the sides.",
+		Remedy:     "Run both sides in one experiment.",
 	})
 	ReusedClusters = define(Kind{
 		Code: "reused-clusters", Scope: run, Severity: note,
@@ -61,7 +63,8 @@ var (
 	})
 	FewClusters = define(Kind{
 		Code: "few-clusters", Scope: run, Severity: caution,
-		Template: "no verdict on {sides} against {baseline}: clusters were reused, and all runs on one cluster count as one repeat",
+		Prominence: Essential,
+		Template:   "no verdict on {sides} against {baseline}: clusters were reused, and all runs on one cluster count as one repeat",
 		Meaning: "Each side ran on its own clusters, and had too few of them for a verdict. " +
 			"One cluster can be consistently faster than another with the same setup.",
 		Effect: "A difference between the sides may be only a chance difference between their clusters. More runs on the same clusters do not help.",
@@ -77,7 +80,8 @@ var (
 	})
 	UncorrectedStopping = define(Kind{
 		Code: "uncorrected-stopping", Scope: run, Severity: caution,
-		Template: "the verdict on {sides} against {baseline} does not allow for early stopping, because these are not the runs that the experiment tested",
+		Prominence: Essential,
+		Template:   "the verdict on {sides} against {baseline} does not allow for early stopping, because these are not the runs that the experiment tested",
 		Meaning: "An experiment with `--until-decided` stops once its results are decided, and its verdicts are corrected for that. " +
 			"The correction does not apply here, because the selection omits some of its runs, adds other runs, " +
 			"or compares two sides that the experiment did not compare.",

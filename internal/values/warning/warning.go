@@ -7,6 +7,7 @@
 package warning
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -17,17 +18,35 @@ import (
 
 // Kind is an entry of the catalogue.
 type Kind struct {
-	Code     string
-	Scope    record.Scope
-	Severity record.Severity // the default, which Grade may raise
-	Grade    Grade
-	Rank     string // name of the number that ranks warnings of this kind; may be empty
+	Code          string
+	Scope         record.Scope
+	Severity      record.Severity // the default, which Grade may raise
+	Grade         Grade
+	Rank          string // name of the number that ranks warnings of this kind; may be empty
+	Prominence    Prominence
+	FollowsFaults bool // an injected fault explains it
+
 	// Template is the message, with the names of values in braces. A part in square
 	// brackets is omitted if one of its values is missing or empty.
 	Template string
 
 	Meaning, Effect, Remedy string
 }
+
+// Prominence says where a short answer shows a warning. An invalid one is always an alert.
+type Prominence int
+
+// The prominences.
+const (
+	Ordinary   Prominence = iota // shown if it is the main caveat, and otherwise named by its code
+	Stated                       // the answer's tables or its footer say the same
+	Essential                    // always shown, because it explains a missing result or certainly biases one
+	Unlike                       // an alert, because the sides are not like for like
+	NotAsAsked                   // an alert, because something else was measured than the user asked for
+)
+
+// KindOf returns the kind of a warning, which is [Unclassified] if its code is unknown.
+func KindOf(w record.Warning) *Kind { return cmp.Or(Lookup(w.Code), Unclassified) }
 
 // Grade raises the severity when a number reaches a threshold. A threshold of 0 is unused.
 type Grade struct {

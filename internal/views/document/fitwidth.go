@@ -42,8 +42,10 @@ type rendered string
 
 func (r rendered) render(Format) string { return string(r) }
 
-// Lines returns the height of a block on a screen.
-func Lines(b Block, width int) int { return heightOf(fit(b, width)) }
+// Lazy builds a table only if it is needed, because most of a table's [Layouts] never are.
+type Lazy func() Table
+
+func (l Lazy) render(f Format) string { return l().render(f) }
 
 // fit returns a block whose terminal text has no line longer than the width. It breaks lines only
 // between words, so a longer word overflows.
@@ -100,12 +102,14 @@ func (l *layout) fit(block Block) Block {
 		l.notices = append(l.notices, c)
 		return c
 	case Layouts:
-		for _, layout := range b[:len(b)-1] {
-			if tableWidth(layout) <= width {
+		for i, layout := range b {
+			if build, isLazy := layout.(Lazy); isLazy {
+				layout = build()
+			}
+			if i == len(b)-1 || tableWidth(layout) <= width {
 				return l.fit(layout)
 			}
 		}
-		return l.fit(b[len(b)-1])
 	case Table:
 		return rendered(b.fit(width).render(Text))
 	case GroupedTable:

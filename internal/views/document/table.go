@@ -2,6 +2,7 @@ package document
 
 import (
 	"bufio"
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -73,7 +74,7 @@ func (t Table) render(f Format) string {
 	out, widths := bufio.NewWriter(&b), t.Widths(nil)
 	t.WriteHeader(out, widths)
 	for i, row := range t.Rows {
-		out.WriteString(line(plain(t.Titles[i])))
+		out.WriteString(line(breakLines(plain(t.Titles[i]), cmp.Or(t.screen, MaxColumnWidth), "")))
 		t.WriteRow(out, row, widths)
 	}
 	_ = out.Flush()

@@ -1,0 +1,210 @@
+package report
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
+)
+
+// This file words the changes that the judges have found. It judges nothing itself.
+
+// The verdicts on an inconclusive change.
+const (
+	unclear     = "unclear"       // its interval includes zero
+	mayBeChance = "may be chance" // only the correction for many tests withholds a verdict
+)
+
+// change returns a side's change from the baseline. It is that of the gate, or else that of the summary's pair of
+// stores, or else that of the cell. Their intervals differ, because they allow for different tests.
+func (g *grid) change(at position, side int, m metric.Metric) (change answer.Change) {
+	if side == 0 {
+		return change
+	}
+	c := at.setup.judged[keyOf(m, at.Part)]
+	gated := without(g.gated[c.Row], func(r comparison.GateResult) bool { return r.Side != side })
+	pair, isRanked := g.pair(at, side, m)
+	switch {
+	case isRanked:
+		change = g.lead(pair.Ratio, m, side)
+		change.Unlike = pair.Incomparable != ""
+		g.shown.addChange(change, pair.Ratio.Confidence, false)
+		return change
+	case c.Row == nil || c.Row.Cells[side].Difference == nil || !appliesAt(at, m):
+		return change
+	case len(gated) > 0:
+		c = gated[0].Compared
+	default:
+		c.Cell = &c.Row.Cells[side]
+	}
+	change = g.changeOfCell(c, m, side)
+	if len(gated) > 0 {
+		change.Verdict, change.Limit = gateStatus(g.gate, gated)
+	} else if g.gate != nil && len(g.gate.Gate.Unjudged) > 0 {
+		change.Verdict = phrase.JoinNames(change.Verdict, "not judged")
+	}
+	g.shown.addChange(change, c.Confidence, c.Difference.Paired && c.Difference.A > 1)
+	return change
+}
+
+func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (change answer.Change) {
+	if g.asLeads && c.Absolute == nil {
+		r := c.Ratio()
+		change = g.lead(finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), AtCeiling: c.AtCeiling}, m, side)
+	} else {
+		effect, interval := finding.SignedChange(c.Difference, c.Absolute)
+		change = answer.Change{Effect: cmp.Or(effect, unknownCell), Interval: interval, Verdict: verdictOnChange(*c.Cell)}
+		change.Effect = phrase.If(g.asLeads, g.names[side]+" ") + change.Effect
+	}
+	change.Tested = c.Verdict != comparison.TooFew
+	change.Unlike = c.Unequal || c.OtherTransport
+	switch {
+	case c.ReservedBy != "":
+		change.Verdict = "set by " + c.ReservedBy
+	case c.Outcome == comparison.NotTested:
+		return answer.Change{Effect: phrase.If(!g.asLeads, change.Effect), Verdict: "fixed rate"}
+	case c.Outcome == comparison.Inconclusive && c.AtCeiling:
+		change.Verdict = "search at its ceiling"
+	case !change.Tested:
+		change.Verdict = ""
+		change.Interval = ""
+	}
+	if g.detailed && change.Tested && !math.IsNaN(c.Adjusted) {
+		change.P = format.Probability(c.Adjusted)
+	}
+	return change
+}
+
+func verdictOnChange(c comparison.Cell) string {
+	d := cmp.Or(c.Absolute, c.Difference)
+	switch {
+	case c.Outcome == comparison.Equivalent:
+		return string(c.Outcome)
+	case c.Outcome != comparison.Inconclusive:
+		return string(c.Verdict)
+	case d.Low > 0 || d.High < 0:
+		return mayBeChance
+	}
+	return unclear
+}
+
+// lead names the side that is ahead. The ratio says how many times worse `side` is than the baseline. A clear
+// lead needs no word beside its interval.
+func (g *grid) lead(r finding.Ratio, m metric.Metric, side int) answer.Change {
+	ahead, behind := g.names[0], g.names[side]
+	if r.Value < 1 {
+		r = r.Inverse()
+		ahead, behind = behind, ahead
+	}
+	change := answer.Change{Interval: strings.TrimSpace(r.ShortInterval()), Tested: r.Bounded() || r.Outcome != finding.Inconclusive}
+	change.Effect = ahead + " " + phrase.If(r.AtCeiling && r.Outcome == finding.Differs, answer.AtLeast) + r.Factor()
+	if !r.Known() {
+		change.Effect, _ = finding.StateRatio(m, r, behind, ahead)
+	}
+	switch {
+	case r.Outcome == finding.Equivalent:
+		change.Verdict = string(r.Outcome)
+	case r.Outcome == finding.Differs:
+		change.Verdict = phrase.If(change.Interval == "", "significant")
+	case r.Low > 1:
+		change.Verdict = mayBeChance
+	case r.Bounded() || r.Low > 0 || !math.IsInf(r.High, 0):
+		change.Verdict = unclear
+		change.Tested = true
+	}
+	return change
+}
+
+// gateStatus returns the status of a cell for each of its thresholds, and those thresholds without their metric.
+func gateStatus(v *comparison.FinalVerdict, results []comparison.GateResult) (status, limit string) {
+	var statuses, limits []string
+	for _, r := range results {
+		text := v.Label(r.Status)
+		switch {
+		case r.FarBeyond():
+			text += ", far beyond"
+		case r.Suspect():
+			text += ", but " + string(r.Verdict)
+		}
+		statuses = append(statuses, text)
+		threshold := r.Threshold.String()
+		limits = append(limits, strings.TrimSpace(threshold[strings.IndexAny(threshold, "<>")+1:]))
+	}
+	return strings.Join(statuses, "; "), strings.Join(limits, "; ")
+}
+
+// setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
+func setupsOf(s *comparison.Summary) finding.Setups {
+	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	return claim
+}
+
+// isSummarized reports whether the summary compares the grid's runs and sides.
+func (g *grid) isSummarized() bool {
+	if g.summary == nil || g.sides == nil || g.summary.Differences == nil {
+		return false
+	}
+	d := g.summary.Differences
+	sameKeys := g.asked != nil && g.gate == nil || slices.Equal(d.By, g.sides.By)
+	return sameKeys && len(d.Sides) == len(g.names) && len(d.Workload.Runs) == len(g.Runs)
+}
+
+// statesFinding reports whether the summary decides between the grid's stores.
+func (g *grid) statesFinding() bool {
+	return g.asLeads && g.isSummarized() && slices.Contains(g.summary.Differences.By, "store") && finding.Of(g.summary).Decided()
+}
+
+// ranked returns the summary's result at a position, or nil.
+func (g *grid) ranked(at position, m metric.Metric) *finding.SetupResult {
+	if !g.asLeads || !g.isSummarized() {
+		return nil
+	}
+	claim := setupsOf(g.summary)
+	series := slices.Concat(at.setup.series...)
+	if m.Name != g.summary.Metric.Name || len(series) == 0 {
+		return nil
+	}
+	for _, setup := range claim.All {
+		if slices.ContainsFunc(series, func(s *comparison.Series) bool { return !slices.Contains(setup.Series, s.Name) }) {
+			continue
+		}
+		for i, r := range setup.Results {
+			first := r.Operations[0]
+			covers := first.Phase == at.Phase && at.Op == phrase.If(len(r.Operations) == 1, first.Op)
+			if r.Combined && at.Part == meanLine || !r.Combined && covers {
+				return &setup.Results[i]
+			}
+		}
+	}
+	return nil
+}
+
+// storeOf returns the index that the summary has for a side's store. The side must have runs at the position.
+func (g *grid) storeOf(at position, side int) int {
+	return slices.Index(setupsOf(g.summary).Stores, at.setup.series[side][0].Store)
+}
+
+// pair returns the summary's comparison of a side with the baseline, which is then the pair's first store.
+func (g *grid) pair(at position, side int, m metric.Metric) (_ finding.Pair, found bool) {
+	r := g.ranked(at, m)
+	if r == nil || len(at.setup.series[0]) == 0 || len(at.setup.series[side]) == 0 {
+		return finding.Pair{}, false
+	}
+	wanted := finding.Pair{Ahead: at.setup.series[0][0].Store, Behind: at.setup.series[side][0].Store}
+	for _, p := range r.Pairs {
+		if p.Mirrors(wanted) {
+			p.Ratio = p.Ratio.Inverse()
+		}
+		if p.Matches(wanted) || p.Mirrors(wanted) {
+			return p, true
+		}
+	}
+	return finding.Pair{}, false
+}

@@ -1,0 +1,198 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/answer"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// This file says what the values of a section are, and what was checked.
+
+// shownValues collects what the footer must explain about the cells of a grid's tables.
+type shownValues struct {
+	levels           []float64 // of the changes' intervals
+	tested, untested bool
+	mayBeChance      bool
+	equivalent       bool
+	unlike           bool
+	timeouts         bool
+	paired           bool
+	lacksSamples     bool
+	alsoWorse        []string // the metrics that are worse in a result without a row
+}
+
+func (s *shownValues) addChange(c answer.Change, level float64, paired bool) {
+	if c.Interval != "" && level > 0 {
+		s.levels = append(s.levels, level)
+	}
+	s.tested = s.tested || c.Tested
+	s.untested = s.untested || !c.Tested && (c.Verdict == "" || c.Verdict == "not judged")
+	s.mayBeChance = s.mayBeChance || c.Verdict == mayBeChance
+	s.equivalent = s.equivalent || c.Verdict == string(comparison.Equivalent)
+	s.unlike = s.unlike || c.Unlike
+	s.paired = s.paired || paired
+}
+
+// footer returns the paragraph below the tables of a section.
+func (g *grid) footer(tables []answer.Table, shown *comparison.Workload) string {
+	found := finding.Of(g.summary)
+	var limits []hardware.Limit
+	for _, s := range shown.Series {
+		limits = append(limits, hardware.Limit(g.summary.Limits[s.Name]))
+	}
+	limit := finding.LimitedBy(limits, found.SharedCores)
+	if limit == "" && found.SharedCores > 0 && g.sides != nil {
+		limit = "on " + format.Count(found.SharedCores, "shared core")
+	}
+	var conditions []string
+	if g.statesFinding() && found.MainLimit != "" {
+		limit = ""
+		conditions = []string{setupsOf(g.summary).Sharing.StateLibraries(), found.MainLimit}
+	}
+	if found.Stopping != nil && !g.statesFinding() {
+		conditions = append(conditions, found.Stopping.Sentence())
+	}
+	apart := g.sides != nil && slices.ContainsFunc(g.sides.Sides[1:], func(side *comparison.Side) bool { return side.Blocks == 0 })
+	runs := phrase.JoinNames(g.describeValues(tables), phrase.If(apart, "not interleaved"), limit)
+	worse := finding.List(slices.Compact(slices.Sorted(slices.Values(g.shown.alsoWorse))))
+	sentences := []string{phrase.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs}
+	return paragraph(slices.Concat(sentences, g.describeChanges(), g.legends(tables), conditions, []string{g.describeChecks(), describeSource(shown)})...)
+}
+
+// paragraph makes a sentence of each text that is not empty.
+func paragraph(texts ...string) string {
+	return strings.Join(document.Map(without(texts, is("")), func(text string) string { return strings.TrimSuffix(sentence(text), ".") + "." }), " ")
+}
+
+// describeValues says how the values of some tables summarize their runs.
+func (g *grid) describeValues(tables []answer.Table) string {
+	var runs []int
+	var kinds average.Kinds
+	intervals := false
+	for _, t := range tables {
+		for _, row := range t.Rows {
+			for _, c := range row.Cells {
+				if c.Value.N > 0 {
+					runs = append(runs, c.Value.N)
+					kinds.Add(c.Value.Estimate)
+					intervals = intervals || c.Value.Known() && (t.Intervals || len(t.Sides) == 1)
+				}
+			}
+		}
+	}
+	each := phrase.If(len(g.setups) > 1 || len(g.names) > 1, " each")
+	noun := "run"
+	if slices.ContainsFunc(g.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.ReusedClusters.Code }) {
+		noun = "cluster" // all runs on one cluster count as one value
+	}
+	switch {
+	case len(runs) == 0:
+		return ""
+	case slices.Max(runs) == 1:
+		return "one " + noun + each
+	}
+	return kinds.Plural() + " of " + finding.CountRange(runs) + " " + noun + "s" + each + phrase.If(intervals, " with the "+g.Interval)
+}
+
+func (g *grid) describeChanges() (sentences []string) {
+	s := g.shown
+	if len(s.levels) > 0 {
+		levels := slices.Compact([]string{format.Confidence(slices.Min(s.levels)), format.Confidence(slices.Max(s.levels))})
+		corrected := phrase.If(s.mayBeChance, "; the verdicts also allow for the number of tests")
+		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+corrected)
+	}
+	if s.equivalent {
+		sentences = append(sentences, "equivalent means within "+Margin(g.sides.Margin))
+	}
+	return append(sentences,
+		phrase.If(s.untested, "too few runs for a verdict"+phrase.If(s.tested, " where there is no interval")),
+		phrase.If(s.paired && !g.asLeads, "a change pairs the runs of each repeat, so it can differ from the values' ratio"),
+	)
+}
+
+// legends explains the cells and headings that do not explain themselves.
+func (g *grid) legends(tables []answer.Table) (legends []string) {
+	var metrics []metric.Metric
+	hasMean := false
+	for _, t := range tables {
+		for _, c := range t.Beside {
+			metrics = append(metrics, c.Metric)
+		}
+		for _, row := range t.Rows {
+			hasMean = hasMean || row.Op == meanLine.Name
+			if len(metrics) == 0 || metrics[len(metrics)-1].Name != row.Metric.Name {
+				metrics = append(metrics, row.Metric)
+			}
+		}
+	}
+	watches := slices.ContainsFunc(g.Answering(), func(p comparison.Part) bool { return p.Op == sample.OpWatch.String() })
+	for _, m := range metrics {
+		legend := phrase.If(g.Answers.Has(workload.Figure(m.Name)), m.Legend())
+		switch f := workload.Figure(m.Name); {
+		case f == workload.FigureRate:
+			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
+		case f == workload.FigureOutage:
+			legend = paragraph(append([]string{"an outage is the longest time without an acknowledged write"}, g.FailureDetection()...)...)
+		case f == workload.FigureMax && g.Compared > len(g.Series):
+			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"
+		case f.OfLatency() && watches:
+			legend = "watch delay counts from the write's acknowledgement, and is 0 if the event came first"
+		}
+		if !slices.Contains(legends, legend) {
+			legends = append(legends, legend)
+		}
+	}
+	return append(legends,
+		phrase.If(g.shown.timeouts, "a time marked"+timeoutMark+" reflects benchctl's timeout, and not the store"),
+		phrase.If(hasMean, "the mean stands for operations that agree"),
+		phrase.If(g.shown.lacksSamples, "a latency of – had too few samples"),
+		describePipelining(g.Workload),
+	)
+}
+
+// describeChecks states the failed requests and the result of the verification. It claims nothing about runs that
+// were left out or imported.
+func (g *grid) describeChecks() string {
+	complete := len(g.LeftOut) == 0
+	checks := cmp.Or(strings.Join(g.Verified, "; "), "nothing was verified")
+	if complete && finding.Of(g.summary).Verified == len(g.Runs) && finding.Of(g.summary).Runs == len(g.Runs) {
+		checks = "verification passed"
+	}
+	switch {
+	case g.failed() > 0:
+		return "rates and latencies omit " + format.Count(int(g.failed()), "failed request") + "; " + checks
+	case complete && !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return r.Origin != nil }):
+		return "no measured request failed; " + checks
+	}
+	return checks
+}
+
+// describeSource names the experiments, unless the heading does or they are in two archives.
+func describeSource(l *comparison.Workload) string {
+	ids := experimentsOf(l.Runs)
+	return phrase.If(!condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset, "archived as "+finding.NameExperiments(ids))
+}
+
+func experimentsOf(runs []*comparison.Run) []int64 {
+	return (&comparison.Comparison{Workloads: []*comparison.Workload{{Runs: runs}}}).Experiments()
+}
+
+// describePipelining explains the thread count of a workload whose threads share sessions, or returns "".
+func describePipelining(l *comparison.Workload) string {
+	return phrase.If(l.Pipelining != "", "Requests are pipelined: "+l.Pipelining+". Threads count requests in flight, not sessions.")
+}

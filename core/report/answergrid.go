@@ -1,0 +1,240 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// grid arranges the results of a subject by setup, line and side. Every table of results is read from it.
+type grid struct {
+	subject
+	detailed bool       // adds the intervals of the values, and the tests
+	notes    []footnote // those that may mark a cell
+
+	keys     []string // tell the setups apart
+	setups   []*gridSetup
+	unshared int // counts the setups that have no row, because no side can be compared there
+	lines    []comparison.Part
+	faults   []comparison.Part
+
+	differs  []setupdiff.Row
+	namedBy  []string // the keys whose values are the names
+	names    []string // of the sides
+	stores   storename.Names
+	compares bool // the sides have a setup in common
+	asLeads  bool
+	metrics  []comparison.Metric // those that the sides were compared in
+	gated    map[*comparison.Cells][]comparison.GateResult
+	hasCells map[*comparison.Series]int // counts the sources that have runs of a series
+
+	shown shownValues
+}
+
+// gridSetup holds the results that have the same values of the grid's keys.
+type gridSetup struct {
+	values []string
+	series [][]*comparison.Series // by side
+	judged map[resultKey]comparison.Compared
+}
+
+// resultKey identifies a result within a setup.
+type resultKey struct{ metric, phase, group, op string }
+
+func keyOf(m metric.Metric, line comparison.Part) resultKey {
+	if m.Scope == metric.Phase {
+		return resultKey{metric: m.Name, phase: line.Phase}
+	}
+	return resultKey{m.Name, line.Phase, line.Group, line.Op}
+}
+
+// newGrid arranges a subject. With `all`, it also has the setups in which nothing can be compared.
+func newGrid(s subject, all bool) *grid {
+	g := &grid{subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
+	d := s.sides
+	if d == nil {
+		g.names = []string{""}
+		g.keys = s.Keys
+		for _, series := range s.Series {
+			g.setups = append(g.setups, &gridSetup{values: series.Values, series: [][]*comparison.Series{{series}}})
+		}
+		return g
+	}
+	g.keys = d.Keys
+	g.compares = len(d.Compared()) > 0
+	g.differs = setupdiff.Of(d)
+	g.namedBy, g.names = nameSides(d, g.differs)
+	g.asLeads = s.gate == nil && slices.Index(g.namedBy, "store") == 0
+	g.addJudged()
+	unshared := g.unsharedSetups()
+	if all {
+		g.setups = append(g.setups, unshared...)
+	} else {
+		g.unshared = len(unshared)
+	}
+	return g
+}
+
+// addJudged adds the rows of the differences, and the error rates that a gate has judged in a table of its own.
+func (g *grid) addJudged() {
+	var rows []comparison.Compared
+	for i := range g.sides.Tables {
+		for _, row := range g.sides.Tables[i].Rows {
+			rows = append(rows, comparison.Compared{Of: g.sides, Table: &g.sides.Tables[i], Row: row})
+		}
+	}
+	g.gated = map[*comparison.Cells][]comparison.GateResult{}
+	for i := 0; g.gate != nil && i < len(g.gate.Gate.Results); i++ {
+		r := g.gate.Gate.Results[i]
+		if r.Of.Workload == g.Workload {
+			g.gated[r.Row] = append(g.gated[r.Row], r)
+			rows = append(rows, r.Compared)
+		}
+	}
+	series := map[string]*comparison.Series{}
+	for _, s := range g.Series {
+		series[s.Name] = s
+	}
+	setups := map[string][]*gridSetup{}
+	hasLine := map[comparison.Part]bool{}
+	for _, line := range slices.Concat(g.lines, g.faults) {
+		hasLine[comparison.Part{Phase: line.Phase, Group: line.Group, Op: line.Op}] = true
+	}
+	for _, c := range rows {
+		line := comparison.Part{Phase: c.Row.Phase, Group: c.Row.Group, Op: c.Row.Op}
+		if !hasLine[line] {
+			hasLine[line] = true
+			g.addLine(line, c)
+		}
+		if !slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Table.Name }) {
+			g.metrics = append(g.metrics, c.Table.Metric)
+		}
+		setup := g.place(setups, c)
+		for side := range g.names {
+			for _, name := range c.Of.SeriesOf(c.Row, side) {
+				g.addSeries(setup, side, series[name])
+			}
+		}
+	}
+}
+
+// place puts a row into its setup. A gate can have several setups with the same values, such as two builds.
+func (g *grid) place(setups map[string][]*gridSetup, c comparison.Compared) *gridSetup {
+	id := strings.Join(c.Row.Values, "\x00")
+	key := resultKey{c.Table.Name, c.Row.Phase, c.Row.Group, c.Row.Op}
+	i := slices.IndexFunc(setups[id], func(s *gridSetup) bool { return s.judged[key].Table != c.Table || s.judged[key].Row == c.Row })
+	if i < 0 {
+		i = len(setups[id])
+		setups[id] = append(setups[id], g.newSetup(c.Row.Values))
+		g.setups = append(g.setups, setups[id][i])
+	}
+	setups[id][i].judged[key] = c
+	return setups[id][i]
+}
+
+func (g *grid) newSetup(values []string) *gridSetup {
+	return &gridSetup{values, make([][]*comparison.Series, len(g.names)), map[resultKey]comparison.Compared{}}
+}
+
+func (g *grid) addSeries(setup *gridSetup, side int, s *comparison.Series) {
+	if !slices.Contains(setup.series[side], s) {
+		setup.series[side] = append(setup.series[side], s)
+		g.hasCells[s]++
+	}
+}
+
+// addLine adds the line of a row that the workload does not list, such as that of sides with different faults.
+func (g *grid) addLine(line comparison.Part, c comparison.Compared) {
+	line.Name = c.Row.Name
+	samePhase := func(p comparison.Part) bool { return p.Phase == line.Phase }
+	switch {
+	case c.Table.OfFaults():
+		g.faults = append(without(g.faults, samePhase), line)
+	case line.Op != "" || !slices.ContainsFunc(g.lines, samePhase):
+		g.lines = append(g.lines, line)
+	}
+}
+
+// unsharedSetups returns the setups of the series that the differences omit.
+func (g *grid) unsharedSetups() (setups []*gridSetup) {
+	missing := map[*comparison.Run]*comparison.Series{}
+	for _, s := range g.Series {
+		for i := 0; g.hasCells[s] == 0 && i < len(s.Rows); i++ {
+			missing[s.Rows[i].Run] = s
+		}
+	}
+	known := map[string]*gridSetup{}
+	for side, of := range g.sides.Sides {
+		runs := without(of.Members(), func(r *comparison.Run) bool { return missing[r] == nil })
+		for _, group := range selection.GroupBy(runs, g.keys...) {
+			id := strings.Join(group.Values, "\x00")
+			if known[id] == nil {
+				known[id] = g.newSetup(group.Values)
+				setups = append(setups, known[id])
+			}
+			for _, r := range group.Rows {
+				g.addSeries(known[id], side, missing[r])
+			}
+		}
+	}
+	return setups
+}
+
+// linesOf returns the operations of a workload. A mixed phase or client group begins with its total.
+func linesOf(l *comparison.Workload) (lines []comparison.Part) {
+	operations := map[comparison.Part]int{}
+	for _, part := range l.Executed() {
+		operations[totalOf(part)]++
+	}
+	kinds := map[string]string{sample.OpPut.String(): finding.Writes, sample.OpGet.String(): finding.Reads}
+	byKind := len(l.Parts) == 2 && kinds[l.Parts[0].Name] != "" && kinds[l.Parts[1].Name] != ""
+	for _, part := range l.Parts {
+		total := totalOf(part)
+		if operations[total] > 1 {
+			delete(operations, total)
+			total.Name = phrase.If(len(l.Phases) > 1, part.Phase+" ") + phrase.If(part.Group != "", part.Group+" ") + "all"
+			lines = append(lines, total)
+		}
+		if len(l.Parts) == 2 && slices.Equal(l.Phases, []string{finding.Writes, finding.Reads}) {
+			part.Name = part.Phase
+		} else if byKind {
+			part.Name = kinds[part.Op]
+		}
+		lines = append(lines, part)
+	}
+	return lines
+}
+
+func totalOf(p comparison.Part) comparison.Part {
+	return comparison.Part{Phase: p.Phase, Group: p.Group}
+}
+
+// shownRuns returns a copy of the workload that has only the series with a row, and the conditions that were read.
+func (g *grid) shownRuns() *comparison.Workload {
+	shown := *g.Workload
+	if g.selected != nil && shown.Details.Environments == nil {
+		shown.Details = g.selected.Details
+	}
+	if g.unshared == 0 {
+		return &shown
+	}
+	hasRow := map[*comparison.Run]bool{}
+	for _, setup := range g.setups {
+		for _, s := range slices.Concat(setup.series...) {
+			for _, r := range s.Rows {
+				hasRow[r.Run] = true
+			}
+		}
+	}
+	shown.Runs = without(shown.Runs, func(r *comparison.Run) bool { return !hasRow[r] })
+	shown.Series = without(shown.Series, func(s *comparison.Series) bool { return !hasRow[s.Rows[0].Run] })
+	return &shown
+}

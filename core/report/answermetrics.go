@@ -1,0 +1,169 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/answer"
+)
+
+// This file decides which metrics have rows, and which stand beside the value.
+
+// metricChoice lists the metrics of a table.
+type metricChoice struct {
+	rows    []metric.Metric // the first has the columns beside it
+	further []metric.Metric // these have a row only where it is gated, is primary, or alone has clearly changed
+	beside  []answer.Column
+	valueAt int
+}
+
+// These results are shown like metrics, but never compared.
+var (
+	failedRequests = metric.Metric{Name: "failed", Unit: metric.Count}
+	runCount       = metric.Metric{Name: "runs", Unit: metric.Count}
+	threadOutage   = metric.Metric{Name: "thread outage", Unit: metric.Nanoseconds, Scope: metric.Fault}
+	usualGap       = metric.Metric{Name: "usual gap", Unit: metric.Nanoseconds, Scope: metric.Fault}
+	timeLost       = metric.Metric{Name: "time lost", Unit: metric.Nanoseconds, Scope: metric.Fault}
+	doneAfter      = metric.Metric{Name: "done after", Unit: metric.Nanoseconds, Scope: metric.Fault}
+	leaderChanges  = metric.Metric{Name: "leader changes", Unit: metric.Count, Scope: metric.Fault}
+	faultCount     = metric.Metric{Name: "faults", Unit: metric.Count, Scope: metric.Fault}
+)
+
+// metricOf returns a metric's definition. Only the workload knows the unit of a plugin's own server metric.
+func (g *grid) metricOf(f workload.Figure) metric.Metric {
+	m := metric.Of(f)
+	m.Name = cmp.Or(m.Name, string(f))
+	for _, own := range slices.Concat(g.Metrics(), g.metrics) {
+		if own.Name == m.Name {
+			m.Unit = metric.Unit(own.Unit)
+		}
+	}
+	return m
+}
+
+// choose divides some metrics into those that have rows and those beside them. With one side, nothing is compared.
+func (g *grid) choose(all []answer.Column, compared []string) (choice metricChoice) {
+	seen := map[string]bool{}
+	for _, c := range all {
+		isJudged := slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Name })
+		if g.detailed || slices.Contains(compared, c.Name) {
+			c.Need = answer.Kept
+		}
+		switch {
+		case seen[c.Name]:
+		case c.Name == compared[0], isJudged && (g.detailed || slices.Contains(compared, c.Name)):
+			if len(choice.rows) == 0 {
+				choice.valueAt = len(choice.beside)
+			}
+			choice.rows = append(choice.rows, c.Metric)
+		case c.Need > answer.Spare || g.sides == nil:
+			choice.beside = append(choice.beside, c)
+		}
+		seen[c.Name] = true
+	}
+	for _, m := range g.metrics {
+		hasRows := slices.ContainsFunc(choice.rows, func(other metric.Metric) bool { return other.Name == m.Name })
+		if !hasRows && m.OfFaults() == (choice.rows[0].Scope == metric.Fault) {
+			choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
+		}
+	}
+	return choice
+}
+
+// operationMetrics chooses the metrics of the table of operations. The user has asked for the `named` ones.
+func (g *grid) operationMetrics(named []workload.Figure) metricChoice {
+	primary := workload.Figure(g.Primary().Name)
+	if primary.OfFaults() {
+		primary = workload.FigureThroughput
+	}
+	compared := []string{string(primary)}
+	if g.compares && !g.comparesProducts() {
+		compared = append(compared, string(workload.FigureThroughput), string(workload.FigureP99))
+	}
+	declared := without(g.Answers.Figures, func(f workload.Figure) bool { return metric.Of(f).AnswerOnly })
+	for _, f := range slices.Concat(named, without(declared, func(f workload.Figure) bool { return f.OfLatency() || metric.Of(f).Additive })) {
+		compared = append(compared, string(f))
+	}
+	var all []answer.Column
+	add := func(f workload.Figure, need answer.Need, wanted bool) {
+		if wanted && !f.OfFaults() {
+			all = append(all, answer.Column{Metric: g.metricOf(f), Need: need})
+		}
+	}
+	add(workload.FigureRate, answer.Kept, g.Answers.Has(workload.FigureRate))
+	rateIsKey := slices.Contains(slices.Concat(g.keys, g.namedBy), selection.ParamPrefix+"rate") && !g.Grouped()
+	add(workload.FigureOffered, answer.Usual, g.Answers.Has(workload.FigureOffered) && !rateIsKey)
+	add(workload.FigureThroughput, answer.Usual, true)
+	add(workload.FigurePerThread, answer.Kept, g.Answers.Has(workload.FigurePerThread) && g.Answers.Declared)
+	add(workload.FigurePerThread, answer.Spare, g.Answers.Has(workload.FigurePerThread) && g.sides == nil)
+	if g.failed() > 0 {
+		all = append(all, answer.Column{Metric: failedRequests, Need: answer.Kept})
+	}
+	wanted := slices.Concat(declared, named, []workload.Figure{primary, workload.FigureP50})
+	for _, m := range metric.All() {
+		f := workload.Figure(m.Name)
+		add(f, answer.Usual, f == workload.FigureP99)
+		add(f, answer.Spare, slices.Contains(wanted, f) || f == workload.FigureMax && len(g.Series) == 1 && len(g.Faults) == 0 && g.sides == nil)
+	}
+	for _, f := range wanted { // those of servers
+		add(f, answer.Spare, true)
+	}
+	return g.choose(all, compared)
+}
+
+// comparesProducts reports whether the sides get leads, and are not all versions of one store.
+func (g *grid) comparesProducts() bool {
+	other := func(s *comparison.Series) bool {
+		return storename.Driver(s.Store) != storename.Driver(g.Series[0].Store)
+	}
+	return g.asLeads && slices.ContainsFunc(g.Series, other)
+}
+
+// faultMetrics chooses the metrics of the table of faults.
+func (g *grid) faultMetrics() metricChoice {
+	var all []answer.Column
+	var compared []string
+	for _, m := range slices.Concat([]metric.Metric{metric.Of(workload.FigureOutage), metric.Of(workload.FigureRecovery)}, periodsShown(g.Workload)) {
+		all = append(all, answer.Column{Metric: m})
+		compared = append(compared, m.Name)
+	}
+	all = append(all, answer.Column{Metric: threadOutage, Need: answer.Usual})
+	if hasMaintenance(g.Workload) {
+		all = append(all, answer.Column{Metric: doneAfter, Need: answer.Kept})
+	}
+	for _, m := range []metric.Metric{usualGap, timeLost, leaderChanges, faultCount} {
+		if g.detailed {
+			all = append(all, answer.Column{Metric: m})
+		}
+	}
+	return g.choose(all, compared)
+}
+
+// periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
+func periodsShown(l *comparison.Workload) []metric.Metric {
+	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
+		leads := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
+		return !leads && !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l)) > 0 })
+	})
+}
+
+func hasMaintenance(l *comparison.Workload) bool {
+	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
+	})
+}
+
+// failed counts the failed requests of all measured operations, including those without a row.
+func (g *grid) failed() int64 { return countFailed(g.Rows) }
+
+func countFailed(rows []*comparison.Row) (n int64) {
+	for _, r := range rows {
+		n += r.Errors
+	}
+	return n
+}

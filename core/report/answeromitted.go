@@ -1,0 +1,161 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// This file accounts for the selected results that an answer does not show.
+
+// omitted names the runs, setups and workloads without a row, and whatever is wrong with them.
+func (b *builder) omitted(grids []*grid) (sentences []string) {
+	var parts, workloads, missing []string
+	found := doubts{}
+	var left, used []*comparison.Run
+	unshared := 0
+	for _, l := range b.selected.Workloads {
+		i := slices.IndexFunc(grids, func(g *grid) bool { return g.selected == l })
+		switch {
+		case i >= 0:
+			rest := grids[i].omittedRuns()
+			left = append(left, rest...)
+			used = append(used, grids[i].Runs...)
+			unshared += grids[i].unshared
+			found.add(l, rest, experimentsOf(grids[i].Runs))
+		case l.SearchVerdict() == nil || slices.Contains(b.scope.Hidden, l.Ref()):
+			workloads = append(workloads, l.Ref())
+			named := len(found[missedTarget])
+			found.add(l, l.Selected().Runs, nil)
+			missed := func(r comparison.TargetResult) bool {
+				return r.Workload == l.Ref() && r.Result == comparison.TargetFail
+			}
+			if len(found[missedTarget]) == named && slices.ContainsFunc(b.selected.Targets, missed) { // no verdict names the experiment
+				missing = append(missing, l.Ref())
+			}
+		}
+	}
+	if len(left) > 0 {
+		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
+		runs := finding.ExperimentRuns{Experiments: inOwnArchive(experimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(experimentsOf(used)))
+		parts = append(parts, runs+phrase.If(len(stores) > 0, ", including all of "+finding.List(namesOf(b.selected).Each(stores))))
+	}
+	if unshared > 0 {
+		parts = append(parts, format.Count(unshared, "setup")+" that only some sides have")
+	}
+	const mostNamed = 3
+	if len(workloads) > mostNamed {
+		workloads = []string{format.Count(len(workloads), "other workload")}
+	}
+	parts = without(append(parts, finding.List(workloads)), is(""))
+	if len(grids) > 0 {
+		found[violatedGuarantee] = without(b.scope.Violated, among(experimentsOf(used)))
+	}
+	if len(parts) > 0 {
+		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+phrase.If(!b.detailed(), " ("+b.More+")")+".")
+	}
+	if found.String() != "" {
+		sentences = append(sentences, "Of the omitted results, "+found.String()+".")
+	}
+	if len(missing) > 0 {
+		sentences = append(sentences, "A target was missed in "+finding.List(missing)+".")
+	}
+	if slices.ContainsFunc(grids, b.changedOverTime) {
+		sentences = append(sentences, "The results changed over time: see `benchctl history`.")
+	}
+	return append(sentences, finding.OmittedSearches(b.OmittedSearches)...)
+}
+
+func among[T comparable](all []T) func(T) bool {
+	return func(one T) bool { return slices.Contains(all, one) }
+}
+
+func inOwnArchive(ids []int64) []int64 {
+	return slices.Compact(slices.Sorted(slices.Values(document.Map(ids, func(id int64) int64 { return id % runchoice.BaselineOffset }))))
+}
+
+// omittedRuns returns the selected runs of the workload that the grid does not have.
+func (g *grid) omittedRuns() []*comparison.Run {
+	used := make(map[int64]bool, len(g.Runs))
+	for _, r := range g.Runs {
+		used[r.ID] = true
+	}
+	return without(g.selected.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })
+}
+
+// doubts holds the omitted experiments by what is wrong with them.
+type doubts map[string][]int64
+
+// The doubts, the most serious first.
+const (
+	violatedGuarantee = "violated a guarantee"
+	regressed         = "regressed"
+	hadInvalid        = "had invalid results"
+	missedTarget      = "missed a target"
+	wasNotJudged      = "got no clear verdict"
+	hadOtherLeader    = "ran later and had another leader"
+	hadFailures       = "had failed requests"
+)
+
+func (d doubts) String() string {
+	var clauses []string
+	for _, doubt := range []string{violatedGuarantee, regressed, hadInvalid, missedTarget, wasNotJudged, hadOtherLeader, hadFailures} {
+		if len(d[doubt]) > 0 {
+			clauses = append(clauses, finding.NameExperiments(inOwnArchive(d[doubt]))+" "+doubt)
+		}
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
+func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []int64) {
+	isOmitted := make(map[*comparison.Run]bool, len(omitted))
+	for _, r := range omitted {
+		isOmitted[r] = l.SearchVerdict() == nil // a search overloads stores on purpose
+	}
+	for _, r := range l.Selected().Rows {
+		switch {
+		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted[r.Run]:
+		case r.Value("invalid") == "true":
+			d[hadInvalid] = append(d[hadInvalid], r.Experiment)
+		case r.Errors > 0 && len(r.Faults) == 0:
+			d[hadFailures] = append(d[hadFailures], r.Experiment)
+		}
+	}
+	byStatus := map[comparison.Status]string{
+		comparison.StatusViolated:     violatedGuarantee,
+		comparison.StatusRegression:   regressed,
+		comparison.StatusTargetMissed: missedTarget,
+	}
+	s := l.Summarize()
+	for _, e := range s.Experiments {
+		switch {
+		case slices.Contains(shown, e.Experiment):
+		case e.Verdict != nil && e.Verdict.Status != comparison.StatusPass:
+			doubt := cmp.Or(byStatus[e.Verdict.Status], wasNotJudged)
+			d[doubt] = append(d[doubt], e.Experiment)
+		case len(shown) > 0 && e.Experiment > slices.Max(shown) && finding.Of(e).Reverses(finding.Of(s)):
+			d[hadOtherLeader] = append(d[hadOtherLeader], e.Experiment)
+		}
+	}
+}
+
+// changedOverTime reports whether a grid's workload has a change that the answer does not show.
+func (b *builder) changedOverTime(g *grid) bool {
+	marked := func(t *overtime.Table) bool { return t.Workload == g.selected.Ref() && t.Marked() }
+	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
+	splitsExperiments := len(g.Runs) == len(g.selected.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
+	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.selected)) > 0 {
+		return false
+	}
+	return len(g.summary.Changes) > 0 || slices.ContainsFunc(openingTables(b.Comparison), marked)
+}

@@ -1,0 +1,207 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// This file decides which rows a table has, and in which order.
+
+// tables returns the table of faults and that of operations, as far as they have rows.
+func (g *grid) tables(named []workload.Figure) (tables []answer.Table) {
+	if len(g.faults) > 0 {
+		tables = append(tables, g.table(g.faultMetrics()))
+	}
+	tables = append(tables, g.table(g.operationMetrics(named)))
+	return without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+}
+
+// table returns rows by title, metric and line, and then by the key with the most values.
+func (g *grid) table(choice metricChoice) answer.Table {
+	t := answer.Table{Subject: "op", Sides: g.names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
+	speaks := func(key string) bool { return key == "store" || strings.HasPrefix(key, selection.LabelPrefix) }
+	if len(g.namedBy) > 0 && !speaks(g.namedBy[0]) {
+		t.By = strings.Join(document.Map(g.namedBy, selection.Short), ", ")
+	}
+	lines := g.lines
+	metrics := slices.Concat(choice.rows, choice.further)
+	if metrics[0].Scope == metric.Fault {
+		t.Subject = "fault"
+		lines = g.faults
+	}
+	keys := g.shownKeys()
+	for _, key := range keys {
+		t.Keys = append(t.Keys, headingOfKey(key))
+	}
+	for _, setups := range g.byTitle(keys) {
+		for i, m := range metrics {
+			beside := choice.beside
+			if i > 0 {
+				beside = nil
+			}
+			for _, at := range positionsOf(lines) {
+				for _, setup := range setups {
+					at.setup = setup
+					if g.hasRow(at, m, i < len(choice.rows), choice.rows) {
+						t.Rows = g.appendRow(t.Rows, keys, at, m, beside)
+					}
+				}
+			}
+		}
+	}
+	return t
+}
+
+// position is a line of a setup.
+type position struct {
+	setup *gridSetup
+	comparison.Part
+	opensPhase, opensGroup bool // it has the metrics of the whole phase or client group
+}
+
+// meanLine has the one result that stands for operations that agree, which the finding quotes.
+var meanLine = comparison.Part{Name: "mean"}
+
+func positionsOf(lines []comparison.Part) (all []position) {
+	for i, line := range lines {
+		at := position{Part: line}
+		at.opensPhase = i == 0 || lines[i-1].Phase != line.Phase
+		at.opensGroup = i == 0 || totalOf(lines[i-1]) != totalOf(line)
+		all = append(all, at)
+	}
+	return append(all, position{Part: meanLine})
+}
+
+func headingOfKey(key string) string {
+	return phrase.If(slices.Contains(dimension.AxisKeys(), key), "emulated ") + selection.Short(key)
+}
+
+// shownKeys returns the keys that the heading cannot state. The one with the most values is last.
+func (g *grid) shownKeys() (keys []string) {
+	counts := map[string]int{}
+	for i, key := range g.keys {
+		var values []string
+		for _, setup := range g.setups {
+			values = append(values, setup.values[i])
+		}
+		counts[key] = countDistinct(values)
+		inHeading := g.selected != nil && (g.sides == nil || slices.Contains(finding.MatrixKeys[:], key))
+		if counts[key] > 1 || !inHeading && !slices.Contains(values, "") {
+			keys = append(keys, key)
+		}
+	}
+	if len(keys) == 0 {
+		return nil
+	}
+	last := keys[0]
+	for _, key := range keys {
+		if counts[key] > counts[last] || counts[key] == counts[last] && condition.IsAxis(key) {
+			last = key
+		}
+	}
+	return append(without(keys, is(last)), last)
+}
+
+func (g *grid) valuesOf(setup *gridSetup, keys []string) []string {
+	return document.Map(keys, func(key string) string { return setup.values[slices.Index(g.keys, key)] })
+}
+
+// byTitle sorts the setups, and groups them by all keys but the last.
+func (g *grid) byTitle(keys []string) (groups [][]*gridSetup) {
+	outer := keys[:max(0, len(keys)-1)]
+	order := func(a, b *gridSetup) int { return g.Order(keys, g.valuesOf(a, keys), g.valuesOf(b, keys)) }
+	for _, setup := range slices.SortedStableFunc(slices.Values(g.setups), order) {
+		if len(groups) == 0 || !slices.Equal(g.valuesOf(groups[len(groups)-1][0], outer), g.valuesOf(setup, outer)) {
+			groups = append(groups, nil)
+		}
+		groups[len(groups)-1] = append(groups[len(groups)-1], setup)
+	}
+	return groups
+}
+
+// hasRow reports whether a result is shown. A `main` metric has a row for each line that the workload asks about.
+func (g *grid) hasRow(at position, m metric.Metric, isMain bool, main []metric.Metric) bool {
+	row := at.setup.judged[keyOf(m, at.Part)].Row
+	switch {
+	case at.Part == meanLine:
+		return g.statesFinding() && g.ranked(at, m) != nil
+	case isMain && (g.detailed || m.Scope == metric.Fault || g.isAskedAbout(at)):
+		return true
+	case row == nil || m.Scope == metric.Phase && !at.opensPhase:
+		return false
+	case g.detailed || len(g.gated[row]) > 0:
+		return true
+	case len(main) == 0:
+		return false
+	}
+	for side, c := range row.Cells {
+		if c.Primary || c.Outcome == comparison.Differs && !g.comparesProducts() && !g.changesAlike(at.setup, side, c.Verdict, main) {
+			return true
+		}
+	}
+	if slices.ContainsFunc(row.Cells, func(c comparison.Cell) bool { return c.Verdict == comparison.Worse }) {
+		g.shown.alsoWorse = append(g.shown.alsoWorse, m.Name)
+	}
+	return false
+}
+
+// isAskedAbout reports whether the workload's primary metrics cover a line, or requests failed there.
+func (g *grid) isAskedAbout(at position) bool {
+	covers := func(p comparison.Part) bool { return totalOf(p) == totalOf(at.Part) && g.Answers.Of(p.Phase, p.Op) }
+	fails := func(s *comparison.Series) bool { return s.Operation(at.Part) != nil && s.Operation(at.Part).Errors > 0 }
+	if at.Op == "" {
+		return slices.ContainsFunc(g.Parts, covers)
+	}
+	return covers(at.Part) || slices.ContainsFunc(slices.Concat(at.setup.series...), fails)
+}
+
+// changesAlike reports whether one of a setup's main rows has a verdict.
+func (g *grid) changesAlike(setup *gridSetup, side int, verdict comparison.Verdict, main []metric.Metric) bool {
+	for _, m := range main {
+		for _, line := range g.lines {
+			row := setup.judged[keyOf(m, line)].Row
+			if row != nil && row.Cells[side].Verdict == verdict && g.isAskedAbout(position{setup: setup, Part: line}) {
+				return true
+			}
+		}
+	}
+	return false
+}
+
+// appendRow adds a row, unless no side has anything to show in it.
+func (g *grid) appendRow(rows []answer.Row, keys []string, at position, m metric.Metric, beside []answer.Column) []answer.Row {
+	values := g.stores.Values(keys, g.valuesOf(at.setup, keys))
+	row := answer.Row{Setup: document.Map(values, func(value string) string { return cmp.Or(value, "–") }), Op: at.Name, Metric: m}
+	if len(keys) > 1 {
+		row.Title = cmp.Or(condition.NameSetup(keys[:len(keys)-1], values), "default settings")
+	}
+	if m.Scope == metric.Phase && !slices.ContainsFunc(beside, func(c answer.Column) bool { return c.Scope != metric.Phase }) {
+		row.Op = phrase.If(len(g.Phases) > 1, at.Phase)
+	}
+	filled := false
+	for side := range g.names {
+		cell := answer.Cell{Value: g.value(at, side, m), Change: g.change(at, side, m), Marks: g.marks(at, side)}
+		cell.Ran = len(at.setup.series[side]) > 0 || cell.Value.N > 0
+		for _, column := range beside {
+			cell.Beside = append(cell.Beside, g.value(at, side, column.Metric))
+		}
+		filled = filled || cell.Value.IsFilled() || slices.ContainsFunc(cell.Beside, answer.Value.IsFilled)
+		row.Cells = append(row.Cells, cell)
+	}
+	if !filled {
+		return rows
+	}
+	return append(rows, row)
+}

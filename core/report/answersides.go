@@ -1,0 +1,233 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// This file decides which runs of a workload an answer shows, and how it divides them into sides.
+
+const setupKey = selection.LabelPrefix + selection.SetupLabel
+
+// subject holds the runs of one workload that a section shows, and everything that was judged about them.
+type subject struct {
+	*comparison.Workload
+	selected *comparison.Workload     // has the runs that are not shown, too
+	summary  *comparison.Summary      // of the selected runs
+	sides    *comparison.Differences  // nil if there is one side
+	asked    *comparison.Differences  // nil unless the user or a gate chose the sides
+	gate     *comparison.FinalVerdict // nil unless it has judged the sides
+}
+
+// subjectOf returns the runs behind a workload's conclusion, divided into the `asked` sides or else the default ones.
+func (b *builder) subjectOf(l *comparison.Workload, asked *comparison.Differences) subject {
+	s := subject{selected: l, asked: asked}
+	if asked == nil {
+		s.summary = l.Summarize()
+		s.asked = gatedSides(b.Verdict, l.Ref())
+	} else {
+		s.summary = summaryOf(asked)
+	}
+	used := s.summary.Differences
+	whole := slices.Contains(b.scope.Whole, l.Ref())
+	// Stores without a common setup are ranked together with their settings.
+	bySettings := used != nil && len(used.By) > 1 && used.By[0] == "store" && (asked == nil || !slices.Equal(used.By, asked.By))
+	switch {
+	case s.asked != nil && b.Verdict != nil && b.Verdict.Gate != nil && (b.Verdict.Experiment == 0 || s.asked != asked):
+		s.sides = s.asked
+		s.gate = b.Verdict
+	case asked != nil && (whole || len(asked.Explanations) > 0):
+		s.sides = asked
+	case whole:
+		s.Workload = l
+		s.sides = b.split(l, defaultSides(l), s.summary.Margin)
+	case bySettings:
+		s.Workload = used.Workload
+		s.sides = b.split(s.Workload, used.By, used.Margin)
+	case asked != nil && len(used.Workload.Runs) == len(l.Runs):
+		s.sides = asked
+	case asked != nil:
+		s.sides = used
+	default:
+		s.Workload = basisOf(l, s.summary)
+		s.sides = b.split(s.Workload, defaultSides(s.Workload), s.summary.Margin)
+	}
+	if s.sides != nil {
+		s.Workload = s.sides.Workload
+	}
+	return s
+}
+
+func basisOf(l *comparison.Workload, s *comparison.Summary) *comparison.Workload {
+	if s.Differences != nil {
+		return s.Differences.Workload
+	}
+	return l.Basis()
+}
+
+// summaryOf returns the summary of judged differences. It reuses the workload's summary if possible.
+func summaryOf(d *comparison.Differences) *comparison.Summary {
+	if s := d.Workload.Summary; s != nil && s.Differences == d {
+		return s
+	}
+	return d.Summarize()
+}
+
+// gatedSides returns the sides of a workload that a gate has judged, or nil. The verdict may be nil.
+func gatedSides(v *comparison.FinalVerdict, ref string) *comparison.Differences {
+	if v == nil || v.Gate == nil {
+		return nil
+	}
+	for _, r := range v.Gate.Results {
+		if r.Of.Ref == ref {
+			return r.Of
+		}
+	}
+	return nil
+}
+
+// defaultSides returns the store, or else the settings that were varied at most points of the axes. Runs
+// that lost a node are never compared.
+func defaultSides(l *comparison.Workload) []string {
+	var runs []*comparison.Run
+	for _, s := range l.Series {
+		runs = append(runs, s.Rows[0].Run)
+	}
+	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.LostNodes > 0 }) {
+		return nil
+	}
+	if selection.Varies(runs, "store") {
+		return []string{"store"}
+	}
+	axes := without(l.Keys, func(key string) bool { return !condition.IsAxis(key) })
+	points := selection.GroupBy(runs, axes...)
+	varied := without(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) == 1 })
+	if 2*len(varied) <= len(points) {
+		return nil
+	}
+	settings := without(l.Keys, condition.IsAxis)
+	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, without(settings, is(setupKey)))) {
+		fewer := without(settings, is(key))
+		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) { // the others imply it
+			settings = fewer
+		}
+	}
+	return settings
+}
+
+// split judges the sides that some keys define. It returns nil if there is only one.
+func (b *builder) split(l *comparison.Workload, keys []string, margin float64) *comparison.Differences {
+	if len(keys) == 0 {
+		return nil
+	}
+	first := slices.MinFunc(selection.GroupBy(l.Runs, keys...), func(x, y selection.Group[*comparison.Run]) int {
+		return slices.Compare(b.places(keys, x.Values), b.places(keys, y.Values))
+	})
+	baseline := strings.Join(document.Map(first.Values, func(value string) string { return cmp.Or(value, "none") }), ",")
+	for _, name := range []string{baseline, ""} { // a side whose name would be ambiguous has another
+		all, err := comparison.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, name)
+		if err == nil {
+			// Resource usage was not asked for, and may not have been read.
+			all[0].Caveats = without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
+			return all[0]
+		}
+	}
+	return nil
+}
+
+// places returns the place of each value in the user's order. The other values follow.
+func (b *builder) places(keys, values []string) (places []int) {
+	for i, key := range keys {
+		places = append(places, slices.Index(slices.Concat(b.scope.Order[key], values[i:i+1]), values[i]))
+	}
+	return places
+}
+
+// valuesOfSides returns each side's value of a key, or nil if a side has several.
+func valuesOfSides(d *comparison.Differences, key string) (values []string) {
+	for _, side := range d.Sides {
+		if len(side.Members()) == 0 || selection.Varies(side.Members(), key) {
+			return nil
+		}
+		values = append(values, side.Members()[0].Value(key))
+	}
+	return values
+}
+
+func countDistinct(values []string) int {
+	return len(slices.Compact(slices.Sorted(slices.Values(values))))
+}
+
+// nameSides names the sides by their stores, or else by the keys that select them. Sides that are experiments
+// take the values of a label or their versions, if those tell them apart. It also returns the keys that it used.
+func nameSides(d *comparison.Differences, differs []setupdiff.Row) (keys, names []string) {
+	const longest = 30
+	var asked []string
+	for _, key := range d.By {
+		if runchoice.IsSetting(key) && !slices.Contains(asked, key) && countDistinct(valuesOfSides(d, key)) > 1 {
+			asked = append(asked, key)
+		}
+	}
+	candidates := [][]string{{"store"}, asked}
+	for _, r := range slices.Backward(differs) {
+		if slices.Contains(d.By, "experiment") && (r.Kind == setupdiff.Label || r.Kind == setupdiff.Version) && !slices.Contains(r.Raw, "") {
+			candidates = append(candidates, []string{r.Key})
+		}
+	}
+	stores := storename.Of(d.Workload.Runs)
+	for _, keys := range candidates {
+		names = make([]string, len(d.Sides))
+		for _, key := range keys {
+			for side, value := range valuesOfSides(d, key) {
+				names[side] = phrase.JoinNames(names[side], nameValue(stores, d.Sides[side].Members()[0].Store, key, value, keys[0] == "store"))
+			}
+		}
+		tooLong := len(names) == 2 && max(len(names[0]), len(names[1])) > longest && keys[0] != "store"
+		if countDistinct(names) == len(names) && !tooLong {
+			return keys, names
+		}
+	}
+	if d.HasLongNames() {
+		return nil, []string{"baseline", "candidate"}
+	}
+	return nil, selectionsOf(d)
+}
+
+// nameValue words one value in the name of a side. After a store, a setting needs its key.
+func nameValue(stores storename.Names, store, key, value string, afterStore bool) string {
+	switch {
+	case key == "store":
+		return stores.Name(value)
+	case key == "store-version" && value != "":
+		return storename.Version(store, value)
+	case afterStore:
+		return selection.Name([]string{key}, []string{value})
+	}
+	return setupdiff.Value(key, value)
+}
+
+// selectionsOf names the sides as the user selected them.
+func selectionsOf(d *comparison.Differences) (names []string) {
+	for side := range d.Sides {
+		id, isExperiment := strings.CutPrefix(d.Label(side), "experiment:")
+		names = append(names, phrase.If(isExperiment, "experiment ")+id)
+	}
+	return names
+}
+
+func without[T any](all []T, omitted func(T) bool) []T {
+	return slices.DeleteFunc(slices.Clone(all), omitted)
+}
+
+func is(text string) func(string) bool { return func(other string) bool { return other == text } }

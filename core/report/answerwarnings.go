@@ -1,0 +1,195 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/answer"
+)
+
+// This file decides which warnings a section shows, and which cells they mark.
+
+// footnote is a warning that marks some cells.
+type footnote struct {
+	mark     string
+	worst    comparison.Caveat
+	bySeries map[string]comparison.Caveat // the part of the warning that names each series, or "" for none
+}
+
+func (f footnote) affects(series string, part comparison.Part) bool {
+	if part.Op == comparison.AnyFault {
+		part.Op = ""
+	}
+	return f.bySeries[series].SeverityFor("", series, part) == f.worst.Severity || f.bySeries[""].SeverityFor("", series, part) == f.worst.Severity
+}
+
+func (g *grid) marks(at position, side int) (marks string) {
+	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
+	for _, f := range g.notes {
+		hasWarning := func(r *comparison.Row) bool {
+			return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
+				return w.Code == f.worst.Code && warning.Weight(w.Severity) >= warning.Weight(f.worst.Severity)
+			})
+		}
+		affected := func(s *comparison.Series) bool {
+			onOtherSide := g.hasCells[s] > 1 && f.worst.Runs > 0 && judged.Row != nil && !slices.ContainsFunc(judged.RowsOf(side), hasWarning)
+			return f.affects(s.Name, at.Part) && !onOtherSide
+		}
+		marks += phrase.If(slices.ContainsFunc(at.setup.series[side], affected), f.mark)
+	}
+	return marks
+}
+
+// mark gives a warning the next mark. A mark on every cell would tell the reader nothing, unless they are invalid.
+func (g *grid) mark(n note, shown []*comparison.Series, invalid bool) string {
+	const mostMarks = 9
+	f := footnote{raised.Replace(strconv.Itoa(len(g.notes) + 1)), n.caveats[0], map[string]comparison.Caveat{}}
+	for _, caveat := range n.caveats {
+		for _, a := range caveat.Affects {
+			f.bySeries[a.Series] = comparison.Caveat{Affects: append(f.bySeries[a.Series].Affects, a)}
+		}
+	}
+	var affected, spared bool
+	parts := slices.Concat(g.Answering(), g.Faults)
+	for _, s := range shown {
+		for _, part := range parts {
+			affected = affected || f.affects(s.Name, part)
+			spared = spared || !f.affects(s.Name, part) || g.hasCells[s] > 1 && 0 < f.worst.Runs && f.worst.Runs < s.Runs
+		}
+	}
+	if !affected || !spared && !invalid || len(g.notes) == mostMarks {
+		return ""
+	}
+	g.notes = append(g.notes, f)
+	return f.mark
+}
+
+// caveats returns the warnings about the shown series, except those that the rest of a short section makes needless.
+func (g *grid) caveats(shown []*comparison.Series) []comparison.Caveat {
+	all := g.Caveats
+	if g.sides != nil {
+		all = g.sides.Caveats
+	}
+	isShown := map[string]bool{"": true}
+	for _, s := range shown {
+		isShown[s.Name] = true
+	}
+	onlyFaults := len(g.Faults) > 0 && finding.Of(g.summary).Concerns.Failures == nil
+	return without(all, func(c comparison.Caveat) bool {
+		kind := warning.KindOf(c.Warning)
+		elsewhere := len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return isShown[a.Series] })
+		needless := elsewhere || kind.Prominence == warning.Stated || kind.FollowsFaults && onlyFaults
+		return needless && c.Severity != record.SeverityInvalid && !g.detailed
+	})
+}
+
+// addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
+// warnings, which the option `more` shows, and returns those on sides that are not like for like.
+func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more string) (unlike []string) {
+	notes := merged(g.caveats(shown.Series))
+	main := g.mainCaveat(notes)
+	isAlert := func(n note) bool {
+		alert, _ := stateAlert(n, shown.Runs)
+		return alert != ""
+	}
+	notes = append(without(notes, func(n note) bool { return !isAlert(n) }), without(notes, isAlert)...) // in the order of their marks
+	var further []string
+	for _, n := range notes {
+		worst := n.caveats[0]
+		prominence := warning.KindOf(worst.Warning).Prominence
+		alert, invalid := stateAlert(n, shown.Runs)
+		switch {
+		case alert != "":
+			s.Alerts = append(s.Alerts, answer.Note{Mark: g.mark(n, shown.Series, invalid), Text: alert, Invalid: worst.Severity == record.SeverityInvalid})
+		case prominence == warning.Unlike:
+			unlike = append(unlike, worst.Text)
+		case g.detailed:
+		case prominence == warning.Essential || worst.Code == main:
+			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: n.line()})
+		case worst.Severity != record.SeverityNote:
+			further = append(further, worst.Code)
+		}
+		for i := 0; g.detailed && i < len(n.caveats); i++ {
+			s.Warnings = append(s.Warnings, answer.Note{Text: n.caveats[i].String()})
+		}
+	}
+	if len(further) > 0 {
+		count := format.Count(len(further), phrase.If(len(s.Warnings) > 0, "more ")+"warning")
+		s.Further = count + ": add " + more + " to see " + finding.List(slices.Compact(further))
+	}
+	return unlike
+}
+
+// stateUnlike says why the sides of the finished tables are not like for like, unless only omitted setups are.
+func (g *grid) stateUnlike(reasons []string) []answer.Note {
+	if g.isSummarized() && finding.Of(g.summary).Unlike != "" {
+		reasons = []string{finding.Of(g.summary).Unlike}
+	}
+	if g.shown.unlike && len(reasons) == 0 {
+		reasons = []string{"the guarantees or the transports differ, or are unknown"}
+	}
+	if len(reasons) == 0 || g.unshared > 0 && !g.shown.unlike {
+		return nil
+	}
+	return []answer.Note{{Mark: phrase.If(g.shown.unlike, answer.Unlike), Text: "Not like for like: " + strings.Join(reasons, "; ") + "."}}
+}
+
+// mainCaveat returns the code of the summary's main caveat. If the section states that anyway, or the summary is about
+// other runs, the first caution takes its place.
+func (g *grid) mainCaveat(notes []note) string {
+	main := g.summary.Caveat
+	if main == nil && g.isSummarized() {
+		return ""
+	}
+	first := ""
+	for _, n := range notes {
+		worst := n.caveats[0]
+		prominence := warning.KindOf(worst.Warning).Prominence
+		if main != nil && worst.Code == main.Code {
+			return main.Code
+		}
+		if first == "" && worst.Severity == record.SeverityCaution && (prominence == warning.Ordinary || prominence == warning.Essential) {
+			first = worst.Code
+		}
+	}
+	return first
+}
+
+// stateAlert returns the sentence of a warning that must precede the table, or "". It also reports whether values are invalid.
+func stateAlert(n note, runs []*comparison.Run) (text string, invalid bool) {
+	worst := n.caveats[0]
+	voided := 0
+	for _, r := range runs {
+		voids := func(w record.Warning) bool { return w.Code == worst.Code && w.Severity == record.SeverityInvalid }
+		if r.Setup.Paired && slices.ContainsFunc(r.WarningDetails, voids) {
+			voided++
+		}
+	}
+	switch {
+	case worst.Severity == record.SeverityInvalid:
+		return "Invalid result, for reference only: " + n.line() + "." + n.remedy(), true
+	case voided > 0:
+		const sentence = "The absolute values of %s are invalid, but ratios between paired runs still hold: %s [%s]."
+		return fmt.Sprintf(sentence, format.Count(voided, "run"), worst.Message, worst.Code), true
+	case warning.KindOf(worst.Warning).Prominence == warning.NotAsAsked:
+		return "Not measured as asked: " + n.line() + ".", false
+	}
+	return "", false
+}
+
+// line returns the short form of a warning, with its severity and its code.
+func (n note) line() string {
+	worst := n.caveats[0].Warning
+	worst.Text = shortened(n.text(false))
+	return warning.Line(worst)
+}

@@ -1,0 +1,106 @@
+package answer
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// The ranks of the blocks that a short terminal may cut: see [document.Optional].
+const (
+	RankHeadline = iota
+	RankFindings
+	RankMainTable
+	RankFurtherFindings
+	RankNextStep
+	RankTable
+	RankBackground
+)
+
+// Document returns the answer for a terminal or for Markdown. A short terminal reduces the later sections to their
+// headline and their alerts, and then cuts the tables.
+func (a Answer) Document() document.Document {
+	doc := document.Document{a.Verdict, alerts(a.Alerts)}
+	var last document.Block
+	for i, s := range a.Sections {
+		doc.Add(last)
+		last = s.document(func(b document.Block) document.Block {
+			return document.Optional{Rank: RankMainTable, Full: b, Cut: true}
+		})
+		if i > 0 {
+			whole := s.document(func(b document.Block) document.Block { return b })
+			last = document.Optional{Rank: RankTable, Full: whole, Short: document.Compact{document.Paragraph(s.Headline), alerts(s.Alerts)}}
+		}
+	}
+	ending := document.Compact{document.Document{last, a.Appendix}, document.Paragraph(strings.Join(a.Omitted, " "))}
+	for _, c := range a.Next {
+		ending = append(ending, c.block())
+	}
+	return append(doc, ending)
+}
+
+func (s Section) document(fit func(tables document.Block) document.Block) document.Block {
+	var tables document.Document
+	for _, t := range s.Tables {
+		tables.Add(t.Block())
+	}
+	var notes document.List
+	for _, n := range s.Warnings {
+		notes = append(notes, document.Warnings(n.String())...)
+	}
+	if s.Further != "" {
+		notes = append(notes, document.Facts(s.Further)...)
+	}
+	return document.Document{
+		document.Caption{Title: s.Heading},
+		s.differs(),
+		document.Compact{alerts(s.Alerts), document.Sentences(s.Finding)},
+		fit(append(tables, s.Appendix)),
+		document.Compact{notes, document.Paragraph(s.Footer)},
+	}
+}
+
+func (n Note) String() string { return strings.TrimSpace(n.Mark + " " + n.Text) }
+
+func alerts(notes []Note) (block document.Compact) {
+	for _, n := range notes {
+		block = append(block, document.Alert{Text: n.String()})
+	}
+	return block
+}
+
+func (c Command) block() document.Block {
+	const longestInline = 79
+	if c.Line != "" && len(c.Label+c.Line) < longestInline {
+		return document.InlineCommand{Label: c.Label, Command: c.Line}
+	}
+	return document.Compact{document.Paragraph(c.Label), document.Command(c.Line)}
+}
+
+// DiffersTable returns the table of [Section.Differs], with a column for each side.
+func (s Section) DiffersTable() document.Table {
+	t := document.Table{Keys: 1 + len(s.Sides), NoRule: true}
+	for _, name := range slices.Concat([]string{"differs"}, s.Sides) {
+		t.Columns = append(t.Columns, document.Column{Name: name})
+	}
+	for _, setting := range s.Differs {
+		t.Rows = append(t.Rows, append([]string{setting.Name}, setting.Values...))
+	}
+	return t
+}
+
+// differs gives each side a row if their columns are too wide, as the tables of results do.
+func (s Section) differs() document.Block {
+	if len(s.Differs) == 0 {
+		return nil
+	}
+	rows := document.Table{Columns: []document.Column{{Name: "differs"}, {}}, Titles: map[int]string{}, Keys: 2, NoRule: true}
+	for _, setting := range s.Differs {
+		rows.Titles[len(rows.Rows)] = setting.Name + ":"
+		for i, side := range s.Sides {
+			rows.Rows = append(rows.Rows, []string{side, setting.Values[i]})
+		}
+	}
+	return document.Layouts{s.DiffersTable(), rows}
+}

@@ -1,0 +1,252 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// layout is one arrangement of a table.
+type layout struct {
+	Table
+	flat    bool // every key has a column, and every row is complete in itself
+	stacked bool // each side has a row
+	terse   bool // a lead that has a verdict in words has no interval
+	wrapped bool // each row has a title, and its change is one text that can be wrapped
+	least   Need // of the columns that are shown
+	bars    int  // their width
+}
+
+// line is a printed row. Unless the sides are stacked, it has the change of the last side.
+type line struct {
+	*Row
+	side     int
+	previous *Row // that of the line above, or nil
+}
+
+// Flat returns the table for Markdown or a page.
+func (t Table) Flat() document.Table {
+	return layout{Table: t, flat: true, stacked: len(t.Sides) > 2}.columns().Flat()
+}
+
+// Block returns the table for a terminal or for Markdown. A narrow terminal loses the columns beside the value.
+// Then each side gets a row, and then each column that must be kept. At last, the names of the rows become titles.
+func (t Table) Block() document.Block {
+	const longBar, shortBar = 12, 5
+	var steps []layout
+	if t.Bars && len(t.Sides) == 1 && len(t.Keys) > 0 {
+		steps = []layout{{Table: t, bars: longBar}, {Table: t, bars: shortBar}}
+	}
+	for _, stacked := range slices.Compact([]bool{len(t.Sides) > 2, len(t.Sides) > 1}) {
+		for least := Spare; least <= Kept; least++ {
+			steps = append(steps, layout{Table: t, stacked: stacked, least: least})
+			if t.Leads {
+				steps = append(steps, layout{Table: t, stacked: stacked, least: least, terse: true})
+			}
+		}
+	}
+	var layouts document.Layouts
+	for _, y := range steps {
+		layouts = append(layouts, document.Lazy(y.text))
+	}
+	for _, y := range []layout{{stacked: len(t.Sides) > 2}, {stacked: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}} {
+		layouts = append(layouts, document.Lazy(func() document.Table {
+			y.Table = t.withKeptAsRows().withKeysAsTitles()
+			return y.text()
+		}))
+	}
+	return document.Alternative{Text: layouts, Markdown: document.Lazy(t.Flat)}
+}
+
+func (y layout) text() document.Table {
+	return y.columns().Text(func(l line) string { return phrase.JoinNames(l.Title, phrase.If(y.wrapped, l.result())) })
+}
+
+func (t Table) withKeysAsTitles() Table {
+	if len(t.Keys) == 0 {
+		return t
+	}
+	last := len(t.Keys) - 1
+	places := map[string]int{}
+	t.Rows = document.Map(t.Rows, func(r Row) Row {
+		r.Title = phrase.JoinNames(r.Title, words(t.Keys[last], r.Setup[last]))
+		places[r.Title] = cmp.Or(places[r.Title], len(places)+1)
+		return r
+	})
+	slices.SortStableFunc(t.Rows, func(a, b Row) int { return places[a.Title] - places[b.Title] })
+	t.Keys = nil
+	return t
+}
+
+func (t Table) withKeptAsRows() Table {
+	narrow := t
+	narrow.Beside = nil
+	narrow.ValueAt = 0
+	narrow.Rows = nil
+	add := func(r Row) {
+		if slices.ContainsFunc(r.Cells, func(c Cell) bool { return c.Value.Applies }) {
+			narrow.Rows = append(narrow.Rows, r)
+		}
+	}
+	for _, r := range t.Rows {
+		add(r)
+		for i, column := range t.Beside {
+			own := r
+			own.Metric = column.Metric
+			own.Cells = document.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i)} })
+			if column.Need == Kept {
+				add(own)
+			}
+		}
+	}
+	return narrow
+}
+
+func (c Cell) beside(i int) Value {
+	if i >= len(c.Beside) {
+		return Value{}
+	}
+	return c.Beside[i]
+}
+
+func (y layout) lines() (lines []line) {
+	var previous *Row
+	for i := range y.Rows {
+		r := &y.Rows[i]
+		for side, c := range r.Cells {
+			if y.stacked && c.Ran || !y.stacked && side == len(r.Cells)-1 {
+				lines = append(lines, line{r, side, previous})
+				previous = r
+			}
+		}
+	}
+	return lines
+}
+
+// soleMetric returns the heading of the metric that all rows have, or "".
+func (t Table) soleMetric() string {
+	if len(t.Rows) == 0 || slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Metric.Name != t.Rows[0].Metric.Name }) {
+		return ""
+	}
+	return Heading(t.Rows[0].Metric)
+}
+
+// shows reports whether a column beside the value is wanted, and any side has something in it.
+func (y layout) shows(column int) bool {
+	isFilled := func(c Cell) bool { return c.beside(column).IsFilled() }
+	return y.Beside[column].Need >= y.least && slices.ContainsFunc(y.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
+}
+
+func (y layout) columns() *document.Columns[line] {
+	t := document.ColumnsOf(y.lines())
+	if !y.wrapped {
+		y.addNames(t)
+	}
+	hasBeside := false
+	for i := range y.Beside {
+		hasBeside = hasBeside || y.shows(i)
+	}
+	heading := cmp.Or(y.soleMetric(), "value")
+	switch {
+	case y.stacked || len(y.Sides) == 1:
+		t.AddText(cmp.Or(y.By, phrase.If(y.Leads, "store"), "side"), func(l line) string { return phrase.If(y.stacked, y.Sides[l.side]) })
+		y.addValues(t, heading, func(l line) Cell { return l.Cells[l.side] })
+	case hasBeside || y.soleMetric() != "":
+		for side, name := range y.Sides {
+			t.Span(words(y.By, name), func() { y.addValues(t, heading, func(l line) Cell { return l.Cells[side] }) })
+		}
+	default:
+		t.Span(y.By, func() {
+			for side, name := range y.Sides {
+				y.addValues(t, name, func(l line) Cell { return l.Cells[side] })
+			}
+		})
+	}
+	y.addChanges(t)
+	return t
+}
+
+// addNames adds the columns that say what a row is about. A terminal omits a name that the line above has.
+func (y layout) addNames(t *document.Columns[line]) {
+	addKey := func(i int) {
+		add := t.AddNumbers
+		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
+			add = t.AddText
+		}
+		add(y.Keys[i], func(l line) string { return phrase.If(y.flat || l.previous != l.Row, l.Setup[i]) })
+	}
+	for i := 0; y.flat && i < len(y.Keys)-1; i++ {
+		addKey(i)
+	}
+	heading := phrase.If(y.flat, "result")
+	name := Row.result
+	if y.soleMetric() != "" {
+		heading = y.Subject
+		name = func(r Row) string { return r.Op }
+	}
+	t.AddText(heading, func(l line) string {
+		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.Row)
+		return phrase.If(y.flat || !repeats, name(*l.Row))
+	})
+	if len(y.Keys) > 0 {
+		addKey(len(y.Keys) - 1)
+	}
+}
+
+// addValues adds the value of one cell in each line, and the columns beside it.
+func (y layout) addValues(t *document.Columns[line], heading string, cellOf func(line) Cell) {
+	addBeside := func(from, to int) {
+		for i := from; i < to; i++ {
+			column := y.Beside[i]
+			if y.shows(i) {
+				t.AddValues(Heading(column.Metric), func(l line) (string, string) { return cellOf(l).beside(i).format(column.Unit, y.Intervals) })
+			}
+		}
+	}
+	highest := map[string]float64{}
+	for _, l := range t.Rows {
+		highest[l.Op] = max(highest[l.Op], cellOf(l).Value.Value)
+	}
+	addBeside(0, y.ValueAt)
+	t.AddValues(heading, func(l line) (string, string) {
+		c := cellOf(l)
+		value, suffix := c.Value.format(l.Metric.Unit, y.Intervals || len(y.Sides) == 1)
+		return value, words(bar(c.Value.Value/highest[l.Op], y.bars), suffix, phrase.If(value != "", c.Marks))
+	})
+	addBeside(y.ValueAt, len(y.Beside))
+}
+
+func (y layout) addChanges(t *document.Columns[line]) {
+	of := func(l line) Change { return l.Cells[l.side].Change }
+	tested := slices.ContainsFunc(t.Rows, func(l line) bool { return of(l).Tested })
+	heading := "change"
+	if y.Leads {
+		heading = "lead" + cmp.Or(phrase.If(len(y.Sides) > 2, " against "+y.Sides[0]), phrase.If(y.soleMetric() != "", " in "+y.soleMetric()))
+		heading += phrase.If(!tested, ",\nas measured")
+	}
+	inWords := func(l line) string {
+		c := of(l)
+		size := words(c.Effect, phrase.If(!y.terse || c.Verdict == "" || l.Metric.Unit == metric.Fraction, c.Interval))
+		return words(phrase.JoinNames(size, c.Verdict), phrase.If(c.Unlike, Unlike))
+	}
+	switch {
+	case y.wrapped:
+		t.AddText(heading, func(l line) string {
+			return phrase.JoinNames(inWords(l), phrase.If(of(l).Limit != "", "limit "+of(l).Limit), phrase.If(of(l).P != "", "p "+of(l).P))
+		})
+		return
+	case y.Leads:
+		t.AddText(heading, inWords)
+	default:
+		t.AddValues(heading, func(l line) (string, string) {
+			return of(l).Effect, words(of(l).Interval, phrase.If(of(l).Unlike, Unlike))
+		})
+		t.AddText(phrase.If(y.flat, "verdict"), func(l line) string { return of(l).Verdict })
+	}
+	t.AddNumbers("limit", func(l line) string { return of(l).Limit })
+	t.AddNumbers("p", func(l line) string { return of(l).P })
+}
