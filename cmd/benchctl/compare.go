@@ -40,18 +40,16 @@ The first name is the baseline. With --by, name the baseline with --vs. Otherwis
 gates and JSON start from the value that sorts first, and a gate exits with code 1
 if its outcome depends on that guess (see docs/reference/selections.md).
 
-Before against after, and every gate, shows what differs between the groups, and
-then one table: the value of each group, its change from the baseline (the first
-group) with a confidence interval, and a verdict. The table has the throughput
-and the p99, and another metric if you name it or if it alone clearly changed.
-Use --notes for all metrics, with p-values and the repeats needed.
-Stores from separate experiments get one table of ratios if their runs are too
-few for a test.
-The verdicts are:
+The answer shows what differs between the groups, and then a table: the value of
+each group, its change from the baseline with a confidence interval, and a
+verdict. Stores get a lead, such as "etcd 1.4×", instead of a signed change.
+With too few runs, there is no verdict. --notes adds every workload, metric and
+warning, and the p-values. The verdicts are:
 
-  better, worse    the interval excludes zero
-  equivalent       the interval lies within --margin
-  no clear change  neither; --notes and JSON call it inconclusive
+  better, worse  the interval excludes zero; a clear lead has no such word
+  equivalent     the interval lies within --margin
+  unclear        neither; JSON calls it inconclusive
+  may be chance  inconclusive only after the correction for many tests
 
 Within an experiment, each run is compared with the baseline's run of the same
 repeat, which cancels the machine's performance drift. Neither group is called

@@ -29,9 +29,9 @@ func (a *app) reportCommand() *cobra.Command {
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table that sets the stores side by side, from the newest execution of
 compare-stores and the newest sizing. If SELECT picks one experiment or lists
-others, print the results of each workload as a table, followed by the most
-severe warnings. For other runs, print the newest workload that has all named
-stores. --notes adds the other workloads and the changes over time.
+others, or there are no such suites, print the same answer as run and compare:
+a table for the leading workload and for those that you name or list, the main
+warnings, and what was omitted. --notes adds every workload, metric and warning.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 

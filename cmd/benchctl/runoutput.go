@@ -54,7 +54,7 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 
 // notesFlag adds the --notes flag.
 func (a *app) notesFlag(cmd *cobra.Command) {
-	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print all tables, warnings and other notes in full, instead of the main ones")
+	cmd.Flags().BoolVar(&a.allNotes, "notes", false, "print every workload, metric and warning, instead of the main ones")
 }
 
 // terminalFor returns the printer of the answer to a query.
