@@ -21,10 +21,10 @@ import (
 const hardwareWord = "hardware"
 
 // NormalName returns the name of a group of runs as the runs spell it. The name has a value for each
-// key, with commas between them.
+// key, with commas between them. An empty name stays empty, because it names no group.
 func NormalName(keys []string, name string) string {
 	values := strings.Split(name, ",")
-	if len(values) != len(keys) {
+	if name == "" || len(values) != len(keys) {
 		return name
 	}
 	for i, key := range keys {
