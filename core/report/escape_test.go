@@ -115,7 +115,7 @@ func TestCommandsKeepTheirArguments(t *testing.T) {
 
 func TestQueryCSV(t *testing.T) {
 	for name, c := range map[string]struct {
-		rows *answer
+		rows *queryResult
 		want string
 	}{
 		"a lone null is not an empty line": {rowsOf("a", []any{nil}, []any{"x"}), "a\n\"\"\nx\n"},

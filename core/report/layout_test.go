@@ -21,10 +21,9 @@ func TestVerdictTitleIsNotCutInsideASentence(t *testing.T) {
 func TestIntervalsAreKnownWithoutReadingCells(t *testing.T) {
 	for repeats, want := range map[int]bool{1: false, 6: true} {
 		l := comparisontest.Workload(t, measured(repeats, side{"get[0] ± 1", 1, driver.DurableFsync, []int{1}}))
-		table := answersTable(l)
-		text := table.describeAverages(l)
-		if (text != "") != want || want && !strings.Contains(text, l.Interval) || slices.Contains(table.Columns, intervalColumn) != want {
-			t.Errorf("the table of %d repeats is described as %q: %v", repeats, text, table.Table)
+		table := detailedGrid(subject{Workload: l}).resultsTable()
+		if strings.Contains(table.Name, l.Interval) != want {
+			t.Errorf("the table of %d repeats is described as %q: %v", repeats, table.Name, table.Table)
 		}
 	}
 }

@@ -28,7 +28,7 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			t.Fatal(err)
 		}
 		conclusion := conclusionOf(all[0].Summarize(), nil)
-		details := Verdict(all[0], primaryTable(all[0]))
+		details := Verdict(all[0], all[0].Tables[0])
 		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || (conclusion.Findings[0].Topic == "Stores") != (len(threads) > 1) ||
 			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), " 2.40× ") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)

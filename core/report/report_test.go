@@ -14,9 +14,11 @@ import (
 	"github.com/jedib0t/go-pretty/v6/text"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 func TestThroughput(t *testing.T) {
@@ -161,11 +163,11 @@ func TestWideIntervalIsPrintedAsBounds(t *testing.T) {
 		"":              {Value: 1, Low: math.Inf(-1), High: math.Inf(1), N: 2},
 		" ":             {},
 	} {
-		if got := spread(e, format.Number); got != strings.TrimSpace(want) {
+		if _, got := answer.Estimate(metric.Of(workload.FigureThroughput).Unit, e); got != strings.TrimSpace(want) {
 			t.Errorf("%+v: %s, want %s", e, got, want)
 		}
 	}
-	if got := spread(stats.Estimate{Value: 2e6, Low: 381695, High: 4206591, N: 6}, nanoseconds); got != "[382 µs, 4.21 ms]" {
+	if _, got := answer.Estimate(metric.Nanoseconds, stats.Estimate{Value: 2e6, Low: 381695, High: 4206591, N: 6}); got != "[382 µs, 4.21 ms]" {
 		t.Errorf("of a latency: %s", got)
 	}
 }

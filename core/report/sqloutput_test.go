@@ -17,26 +17,26 @@ import (
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
-// answer is a fake query result.
-type answer struct {
+// queryResult is a fake query result.
+type queryResult struct {
 	names []string
 	row   func(n int) []any // returns nil after the last row
 	at    int
 	err   error
 }
 
-func (a *answer) Columns() ([]string, error) { return a.names, nil }
-func (a *answer) Next() bool                 { a.at++; return a.row != nil && a.row(a.at-1) != nil }
-func (a *answer) Err() error                 { return a.err }
-func (a *answer) Scan(dest ...any) error {
+func (a *queryResult) Columns() ([]string, error) { return a.names, nil }
+func (a *queryResult) Next() bool                 { a.at++; return a.row != nil && a.row(a.at-1) != nil }
+func (a *queryResult) Err() error                 { return a.err }
+func (a *queryResult) Scan(dest ...any) error {
 	for i, v := range a.row(a.at - 1) {
 		*dest[i].(*any) = v
 	}
 	return nil
 }
 
-func rowsOf(names string, rows ...[]any) *answer {
-	return &answer{names: strings.Split(names, ","), row: func(n int) []any {
+func rowsOf(names string, rows ...[]any) *queryResult {
+	return &queryResult{names: strings.Split(names, ","), row: func(n int) []any {
 		if n < len(rows) {
 			return rows[n]
 		}
@@ -48,22 +48,24 @@ func TestRows(t *testing.T) {
 	long := bytes.Repeat([]byte{0x1c, 0xff}, 10)
 	cases := []struct {
 		name string
-		rows func() *answer
+		rows func() *queryResult
 		want map[string]string
 	}{
-		{"values", func() *answer { return rowsOf("name,n,x", []any{"a, \"b\"", int64(1), 0.5}, []any{nil, int64(2), nil}) }, map[string]string{
+		{"values", func() *queryResult {
+			return rowsOf("name,n,x", []any{"a, \"b\"", int64(1), 0.5}, []any{nil, int64(2), nil})
+		}, map[string]string{
 			"table":    "name    n    x\n────────────────\na, \"b\"  1  0.5\n        2\n",
 			"csv":      "name,n,x\n\"a, \"\"b\"\"\",1,0.5\n,2,\n",
 			"json":     "[\n  {\"name\": \"a, \\\"b\\\"\", \"n\": 1, \"x\": 0.5},\n  {\"name\": null, \"n\": 2, \"x\": null}\n]\n",
 			"markdown": "| name | n | x |\n| --- | ---:| ---:|\n| a, \"b\" | 1 | 0.5 |\n|  | 2 |  |\n",
 		}},
-		{"bytes", func() *answer { return rowsOf("hdr,text", []any{long, "a\xffb"}, []any{[]byte{}, "ok"}) }, map[string]string{
+		{"bytes", func() *queryResult { return rowsOf("hdr,text", []any{long, "a\xffb"}, []any{[]byte{}, "ok"}) }, map[string]string{
 			"table":    "hdr                              text\n────────────────────────────────────────────\nx'1cff1cff1cff1cff…' (20 bytes)  x'61ff62'\nx''                              ok\n",
 			"csv":      "hdr,text\nHP8c/xz/HP8c/xz/HP8c/xz/HP8=,Yf9i\n,ok\n",
 			"json":     "[\n  {\"hdr\": \"HP8c/xz/HP8c/xz/HP8c/xz/HP8=\", \"text\": \"Yf9i\"},\n  {\"hdr\": \"\", \"text\": \"ok\"}\n]\n",
 			"markdown": "| hdr | text |\n| --- | --- |\n| x'1cff1cff1cff1cff…' (20 bytes) | x'61ff62' |\n| x'' | ok |\n",
 		}},
-		{"numbers", func() *answer {
+		{"numbers", func() *queryResult {
 			return rowsOf("n,x,y", []any{int64(9007199254740993), math.Inf(1), math.Inf(-1)}, []any{int64(math.MinInt64), 1e300, 0.1})
 		}, map[string]string{
 			"table":    "                   n         x          y\n───────────────────────────────────────────\n    9007199254740993  Infinity  -Infinity\n-9223372036854775808    1e+300        0.1\n",
@@ -71,19 +73,19 @@ func TestRows(t *testing.T) {
 			"json":     "[\n  {\"n\": 9007199254740993, \"x\": \"Infinity\", \"y\": \"-Infinity\"},\n  {\"n\": -9223372036854775808, \"x\": 1e+300, \"y\": 0.1}\n]\n",
 			"markdown": "| n | x | y |\n| ---:| ---:| ---:|\n| 9007199254740993 | Infinity | -Infinity |\n| -9223372036854775808 | 1e+300 | 0.1 |\n",
 		}},
-		{"names that are alike", func() *answer { return rowsOf("a,a,a_2,a", []any{int64(1), int64(2), int64(3), int64(4)}) }, map[string]string{
+		{"names that are alike", func() *queryResult { return rowsOf("a,a,a_2,a", []any{int64(1), int64(2), int64(3), int64(4)}) }, map[string]string{
 			"table":    "a  a  a_2  a\n──────────────\n1  2    3  4\n",
 			"csv":      "a,a,a_2,a\n1,2,3,4\n",
 			"json":     "[\n  {\"a\": 1, \"a_3\": 2, \"a_2\": 3, \"a_4\": 4}\n]\n",
 			"markdown": "| a | a | a_2 | a |\n| ---:| ---:| ---:| ---:|\n| 1 | 2 | 3 | 4 |\n",
 		}},
-		{"no rows", func() *answer { return rowsOf("a,b") }, map[string]string{
+		{"no rows", func() *queryResult { return rowsOf("a,b") }, map[string]string{
 			"table":    "a  b\n──────\n",
 			"csv":      "a,b\n",
 			"json":     "[]\n",
 			"markdown": "| a | b |\n| --- | --- |\n",
 		}},
-		{"marks and lines", func() *answer { return rowsOf("a", []any{"p|q `x` <b>\n[l](u) a_b _c_"}, []any{"世界"}) }, map[string]string{
+		{"marks and lines", func() *queryResult { return rowsOf("a", []any{"p|q `x` <b>\n[l](u) a_b _c_"}, []any{"世界"}) }, map[string]string{
 			"table":    "a\n────────────────\np|q `x` <b>\n[l](u) a_b _c_\n世界\n",
 			"csv":      "a\n\"p|q `x` <b>\n[l](u) a_b _c_\"\n世界\n",
 			"json":     "[\n  {\"a\": \"p|q `x` \\u003cb\\u003e\\n[l](u) a_b _c_\"},\n  {\"a\": \"世界\"}\n]\n",
@@ -150,7 +152,7 @@ func TestRowsAreStreamed(t *testing.T) {
 			return m.HeapAlloc
 		}
 		before, most := heap(), uint64(0)
-		rows := &answer{names: []string{"n", "text"}, row: func(i int) []any {
+		rows := &queryResult{names: []string{"n", "text"}, row: func(i int) []any {
 			if i%50_000 == 49_999 {
 				most = max(most, heap())
 			}
@@ -174,7 +176,7 @@ func TestRowsAreStreamed(t *testing.T) {
 
 func TestColumnsOnlyGetWider(t *testing.T) {
 	wide := map[int]string{0: "a", pageRows: "abcdef", 2 * pageRows: strings.Repeat("l", 1000)}
-	rows := &answer{names: []string{"s", "n"}, row: func(i int) []any {
+	rows := &queryResult{names: []string{"s", "n"}, row: func(i int) []any {
 		if i > 3*pageRows {
 			return nil
 		}

@@ -35,7 +35,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 		}
 	}
 	notes := regexp.MustCompile(`(?m)^[!·] .*`).FindAllString(compare.String(), -1)
-	if len(notes) != mostNotes || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
+	if len(notes) != 5 || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
 		t.Errorf("notes:\n%s", &compare)
 	}
 	if !regexp.MustCompile(`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`).MatchString(report.String()) {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // laterBuild describes a build by its factors, relative to an earlier one.
@@ -58,7 +59,7 @@ func TestTableOfChanges(t *testing.T) {
 		"worse": {build: laterBuild{0.5, 2, 2}, unwanted: `p50|as fast`,
 			want: []string{`label build\W+old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
 		"better":               {build: laterBuild{2, 0.5, 0.5}, unwanted: `p50|worse`, want: []string{`set/s.*\+100 %.*better`, `set p99.*−50 %.*better`}},
-		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*no clear change`}},
+		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*unclear`}},
 		"named":                {build: laterBuild{0.5, 2, 2}, metric: "p50", unwanted: `Also`, want: []string{`set p50.*worse`}},
 		"alone":                {build: laterBuild{1, 2, 1}, unwanted: `Also`, want: []string{`set p50.*worse`}},
 		"against the main row": {build: laterBuild{2, 2, 1}, unwanted: `Also`, want: []string{`set p50.*worse`}},
@@ -108,9 +109,9 @@ func TestSignedChange(t *testing.T) {
 		"+1.2 % (−4.0 to +10)":    {Effect: 0.012, Low: -0.04, High: 0.0999},
 		"+1,670 %":                {Effect: 16.7, Low: math.Inf(-1), High: math.Inf(1)},
 		"+20 % (not enough data)": {Effect: 0.2, Low: -0.9, High: 9},
-		"–":                       {Effect: math.NaN()},
+		"":                        {Effect: math.NaN()},
 	} {
-		effect, interval := signedChange(comparison.Cell{Difference: &d})
+		effect, interval := finding.SignedChange(&d, nil)
 		if got := strings.TrimSpace(effect + " " + interval); got != want {
 			t.Errorf("%+v: %s, want %s", d, got, want)
 		}

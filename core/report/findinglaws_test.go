@@ -35,7 +35,11 @@ var (
 	mainSize      = plantedSize{3, 16}
 )
 
-const lawSeeds = 20
+const (
+	lawSeeds      = 20
+	screenColumns = 80
+	screenLines   = 40
+)
 
 // plantedMatrix describes an experiment with known speeds.
 type plantedMatrix struct {
