@@ -42,7 +42,7 @@ func nights() string {
 
 var (
 	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
-	ratioPattern  = regexp.MustCompile(`data-of="change">([-+][0-9.]+) %`)
+	ratioPattern  = regexp.MustCompile(`data-of="change">([−+]?[0-9.]+) %`)
 	changePattern = regexp.MustCompile(`(rose|fell) \d+ %`)
 	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
 )
@@ -99,7 +99,7 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 		e := c.Effects[0]
 		var percent float64
 		if first := ratioPattern.FindStringSubmatch(html.UnescapeString(compared)); first != nil {
-			percent, _ = strconv.ParseFloat(first[1], 64) // 0 fails below
+			percent, _ = strconv.ParseFloat(strings.Replace(first[1], "−", "-", 1), 64) // 0 fails below
 		}
 		if math.Abs((1+percent/100)/(e.After/e.Before)-1) > 0.02 {
 			t.Errorf("the comparison of %q starts with the change %v %%", c.Sentence, percent)

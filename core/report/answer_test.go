@@ -1,6 +1,7 @@
 package report
 
 import (
+	"fmt"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -62,7 +63,7 @@ func printPlain(t *testing.T, records []comparisontest.Record) string {
 	return out.String()
 }
 
-var contest = regexp.MustCompile(`(?i)too few r|inconclusive|runner-up|rank|as fast`)
+var contest = regexp.MustCompile(`(?i)inconclusive|runner-up|rank\b|as fast`)
 
 func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -70,12 +71,12 @@ func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 		lines int
 		want  string
 	}{
-		"one setup":      {plainPlan{1, 1, 1, 3, 1, false}, 9, `(?s)^etcd on 1 node: 1 thread,.*\nset +1,000 +1,000 +1.00 ms +8.00 ms +14.0 ms\n`},
-		"sweep":          {plainPlan{1, 1, 4, 2, 1, false}, 11, `\n +4 +4,000 +█{6} +8.00 ms +4,000 +█{6} +8.00 ms\n`},
-		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 11, `\n +4 +4,00\d █{6} ± `},
-		"two axes":       {plainPlan{1, 2, 4, 3, 1, false}, 15, `\n +3 +8 +8,000 `},
-		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 15, `÷ etcd\n +1 +create +1,000 .* 2,000 .* 2.00\n`},
-		"fault":          {plainPlan{1, 1, 1, 2, 1, true}, 14, `the leader:\n  no write was accepted for +1.60 s\n`},
+		"one setup":      {plainPlan{1, 1, 1, 3, 1, false}, 10, `(?s)^etcd on 1 node: .*\nset +1,000 +1,000 +1.00 ms +8.00 ms +14.0 ms\n`},
+		"sweep":          {plainPlan{1, 1, 4, 2, 1, false}, 16, `\n +4 +4,000 +█{6} .* 8.00 ms\n`},
+		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 16, `\n +4 +4,00\d █{6} +± `},
+		"two axes":       {plainPlan{1, 2, 4, 3, 1, false}, 34, `(?s)\n3 nodes:\n.* 8 +8,000 `},
+		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 17, `\ncreate +1 +1,000 .* 2,000 .* ZooKeeper 2.0×\n`},
+		"fault":          {plainPlan{1, 1, 1, 2, 1, true}, 15, `outage.*\nkill:leader +1.60 s`},
 	} {
 		screen := printPlain(t, c.plan.records())
 		if strings.Count(screen, "\n") > c.lines || contest.MatchString(screen) || !regexp.MustCompile(c.want).MatchString(screen) {
@@ -107,19 +108,18 @@ func TestLawAPlainAnswerHidesNoInvalidResultOrFailedRequest(t *testing.T) {
 			t.Fatalf("failures: %v\n%s", fails, screen)
 		}
 		above, _, _ := strings.Cut(text, "/s ")
-		if strings.Contains(above, "Invalid result: other processes") != invalid {
+		if strings.Contains(above, "Invalid result, for reference only: other processes") != invalid {
 			t.Fatalf("invalid: %v\n%s", invalid, screen)
 		}
 	})
 }
 
-func TestThePageOfASweepBeginsWithItsRange(t *testing.T) {
+func TestThePageOfASweepHasItsValuesAndNoContest(t *testing.T) {
 	for _, nodes := range []int{1, 2} {
 		c := comparisontest.Compare(t, plainPlan{1, nodes, 4, 2, 1, false}.records())
 		c.Summarize(nil, nil)
 		got := SummarySection(c).Conclusion
-		text := got.Findings[0].Text
-		if !regexp.MustCompile(`from 1,000/s .* to 8,000/s`).MatchString(text) || contest.MatchString(text) || got.Advice != "" {
+		if !strings.Contains(fmt.Sprint(got.Ranking.Rows), "8,000") || contest.MatchString(got.Findings[0].Text) || got.Advice != "" {
 			t.Errorf("%+v", got)
 		}
 	}
@@ -130,9 +130,9 @@ func TestThePageOfAPlainExperimentHasTheTerminalsValues(t *testing.T) {
 		records := plainPlan{stores, 1, 3, 2, 1, false}.records()
 		c := comparisontest.Compare(t, records)
 		c.Summarize(nil, nil)
-		table := SummarySection(c).Tables[0]
-		column := slices.IndexFunc(table.Columns, func(c Column) bool { return c.Name == "ops/s" })
-		if column < 0 || len(table.Rows) != len(records) || !strings.HasPrefix(table.Name, "One run each") {
+		table := SummarySection(c).Conclusion.Ranking
+		column := slices.IndexFunc(table.Columns, func(c Column) bool { return strings.HasSuffix(c.Name, "ops/s") })
+		if column < 0 || stores*len(table.Rows) != len(records) || !strings.Contains(table.Name, "One run each") {
 			t.Fatalf("%+v", table)
 		}
 		screen := printPlain(t, records)

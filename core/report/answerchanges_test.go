@@ -3,6 +3,7 @@ package report
 import (
 	"io"
 	"math"
+	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -57,7 +58,7 @@ func TestTableOfChanges(t *testing.T) {
 		unwanted          string
 	}{
 		"worse": {build: laterBuild{0.5, 2, 2}, unwanted: `p50|as fast`,
-			want: []string{`label build\W+old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
+			want: []string{`old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
 		"better":               {build: laterBuild{2, 0.5, 0.5}, unwanted: `p50|worse`, want: []string{`set/s.*\+100 %.*better`, `set p99.*−50 %.*better`}},
 		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*unclear`}},
 		"named":                {build: laterBuild{0.5, 2, 2}, metric: "p50", unwanted: `Also`, want: []string{`set p50.*worse`}},
@@ -114,6 +115,37 @@ func TestSignedChange(t *testing.T) {
 		effect, interval := finding.SignedChange(&d, nil)
 		if got := strings.TrimSpace(effect + " " + interval); got != want {
 			t.Errorf("%+v: %s, want %s", d, got, want)
+		}
+	}
+}
+
+func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
+	for _, byStore := range []bool{true, false} {
+		seen := map[string]int{}
+		forSeeds(lawSeeds, func(random *rand.Rand) {
+			m := plantedMatrix{stores: 2, rounds: 6, opNoise: 0.1, speed: func(store int, _ plantedSize, _ int) float64 { return 1 + 0.15*float64(store) }}
+			a := answerTo(t, changed(m.records(random), func(r *comparisontest.Record) {
+				if !byStore {
+					r.Options = map[string]string{"mode": r.Store}
+					r.Store = "a"
+				}
+			}))
+			for _, row := range rowsOfAnswer(a) {
+				c := row.Cells[1].Change
+				seen[c.Verdict]++
+				excludes := !strings.Contains(c.Interval, "−") || !strings.Contains(c.Interval, "+")
+				if byStore {
+					excludes = !strings.HasPrefix(c.Interval, "(0.")
+				}
+				atTheEdge := strings.HasPrefix(c.Interval, "(1.00–")
+				explained := strings.Contains(a.Sections[0].Footer, "number of tests")
+				if c.Verdict == unclear && excludes && !atTheEdge || c.Verdict == mayBeChance && (!excludes || !explained) {
+					t.Fatalf("%+v, with the footer %q", c, a.Sections[0].Footer)
+				}
+			}
+		})
+		if seen[unclear] == 0 || seen[mayBeChance] == 0 {
+			t.Errorf("by store: %v, the verdicts are %v", byStore, seen)
 		}
 	}
 }

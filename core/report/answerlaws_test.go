@@ -135,8 +135,8 @@ func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
 		}
 		expect(text, firstValueHeading.String(), true)
 		table := firstValueHeading.FindStringIndex(text)[0]
-		expect(text[:table], `(?i)violat`, c.main.flaw == violates)
-		expect(text[:table], `Invalid result`, c.main.flaw == isInvalid)
+		expect(text[:table], `Verification failed|(?i)^.{0,40}violat`, c.main.flaw == violates)
+		expect(text[:table], `Invalid result.*generator-limit`, c.main.flaw == isInvalid)
 		expect(text, fmt.Sprintf(`omit %d failed requests`, 2*c.main.repeats*len(c.main.nodes)), c.main.flaw == failsRequests)
 		if query == "gate" && c.main.repeats == 6 && c.main.flaw <= failsRequests {
 			expect(text[:table], `Regression`, true)
@@ -197,7 +197,8 @@ func (c lawCase) checkOnlyOmittedChanges(t *testing.T, query string, before repl
 		return
 	}
 	after := c.ask(t, c.queries[query])
-	if len(c.main.speeds) == 1 && after.result.Workloads[0].Name == "later" { // it has all named sides too, and is newer
+	mayLead := len(c.main.speeds) == 1 || c.main.key != "store" // it lacks no named store, and is newer
+	if mayLead && after.result.Workloads[0].Name == "later" {
 		return
 	}
 	if !strings.Contains(strings.Join(after.Omitted, " "), "later@1") {

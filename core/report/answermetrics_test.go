@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-func TestOneStoreHasTheThroughputPerThreadOnlyIfItsWorkloadListsIt(t *testing.T) {
+func TestANarrowTableHasTheThroughputPerThreadOnlyIfItsWorkloadListsIt(t *testing.T) {
 	for answers, want := range map[string]bool{"": false, "answers: {figures: [throughput-per-thread]},": true} {
 		var records []comparisontest.Record
 		for _, r := range measured(1, side{"a", 1, driver.DurableFsync, []int{1, 3}}) {
@@ -20,9 +20,9 @@ func TestOneStoreHasTheThroughputPerThreadOnlyIfItsWorkloadListsIt(t *testing.T)
 				records = append(records, r)
 			}
 		}
-		var out strings.Builder
+		out := fixedWidth{columns: 30}
 		err := Terminal{More: "--notes"}.Print(&out, comparisontest.Compare(t, records))
-		if err != nil || !strings.Contains(out.String(), "4,370") || strings.Contains(out.String(), " 437 ") != want {
+		if err != nil || !strings.Contains(out.String(), "4,370") || strings.Contains(out.String(), " 437") != want {
 			t.Errorf("%q: %v\n%s", answers, err, &out)
 		}
 	}

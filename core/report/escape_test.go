@@ -81,7 +81,7 @@ func TestNamesAreShownLiterally(t *testing.T) {
 					if tag := regexp.MustCompile(`<(img|b|em|del|blockquote)[ >]|<a href="b"`).FindString(page); tag != "" {
 						t.Errorf("%s: %q became the markup %s", file, name, tag)
 					}
-					if !strings.Contains(html.UnescapeString(strings.NewReplacer("<code>", "", "</code>", "").Replace(page)), format.Plain(name)+" is 1.2× as fast as base") {
+					if !strings.Contains(html.UnescapeString(strings.NewReplacer("<code>", "", "</code>", "").Replace(page)), format.Plain(name)+" 1.2×") {
 						t.Errorf("%s does not show %q:\n%s", file, name, page)
 					}
 				}

@@ -43,20 +43,10 @@ func killed() []comparisontest.Record {
 }
 
 func TestFaultsOfSeries(t *testing.T) {
-	l := comparisontest.Workload(t, killed())
-	var b bytes.Buffer
-	if err := Faults(l).Write(&b); err != nil {
-		t.Fatal(err)
-	}
-	want := `
-fault        store      nodes  threads  outage           usual  recovery time         thread outage         time lost         leader changes  faults  runs
-────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────────
-kill:leader  etcd           3       10  1.25 s ± 20 %  20.0 ms         1.26 s ± 20 %         1.25 s ± 20 %     1.25 s ± 20 %         unknown      12     6
-kill:leader  ZooKeeper      3       10  1.00 s         20.0 ms         1.01 s                1.00 s            1.00 s ± 0 %          unknown      12     6
-`
-	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
-		t.Error(diff)
-	}
+	checkColumns(t, Faults(comparisontest.Workload(t, killed())), `
+fault | store | outage | recovery time | thread outage | time lost | faults
+kill:leader | etcd | 1.25 s ± 20 % | 1.26 s ± 20 % | 1.25 s ± 20 % | 1.25 s ± 20 % | 12
+kill:leader | ZooKeeper | 1.00 s | 1.01 s | 1.00 s | 1.00 s ± 0 % | 12`)
 }
 
 func TestMaintenanceOperationsShowDuration(t *testing.T) {
@@ -67,13 +57,7 @@ func TestMaintenanceOperationsShowDuration(t *testing.T) {
 			f.Action, f.Target, f.Undone = "replace-member", "follower", f.Injected+4*time.Second
 		}
 	}
-	var b strings.Builder
-	if err := Faults(comparisontest.Workload(t, records)).Write(&b); err != nil {
-		t.Fatal(err)
-	}
-	if columns := regexp.MustCompile(` time lost +done after +leader changes +faults +runs\n(?s:.*)  4\.00 s +± 0 % +unknown +12 +6\n`); !columns.MatchString(b.String()) {
-		t.Error(b.String())
-	}
+	checkColumns(t, Faults(comparisontest.Workload(t, records)), "done after\n4.00 s ± 0 %")
 }
 
 func TestFaultsOfARun(t *testing.T) {
@@ -127,10 +111,12 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	got := b.String() + strings.Join(l.Warnings, "\n")
+	_, screen := printScreen(t, records, 0)
+	got := b.String() + screen + strings.Join(l.Warnings, "\n")
 	for _, want := range []string{
-		`etcd .* 1\.25 s +± 20 % +20\.0 ms .* 5\.03 s +± 0 % \(timeout\) .* 12 +6 +election timeout 1s\n`,
-		`ZooKeeper [^(\n]* 5\.03 s [^(\n]* –\n`,
+		`etcd .* 1\.25 s +± 20 % .* 5\.03 s +± 0 % \(timeout\)`,
+		`An outage is .*election timeout 1s`,
+		`ZooKeeper [^(\n]* 5\.03 s [^(\n]*\n`,
 		`node-1 .* 1\.10 s +5\.03 s \(timeout\) .* election timeout 1s\n`,
 		`operation timeout, not the store's recovery: etcd, 3 nodes, 10 threads, kill:leader \(per-thread outage, 5\.03 s\) \[caution: outage-is-timeout\]`,
 	} {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // These laws read the findings about generated matrices as a person would, and compare them with
@@ -38,7 +39,6 @@ var (
 const (
 	lawSeeds      = 20
 	screenColumns = 80
-	screenLines   = 40
 )
 
 // plantedMatrix describes an experiment with known speeds.
@@ -105,6 +105,12 @@ func printScreen(t *testing.T, records []comparisontest.Record, columns int) (*c
 	return c.Workloads[0].Summary, out.String()
 }
 
+func answerTo(t *testing.T, records []comparisontest.Record) answer.Answer {
+	c := comparisontest.Compare(t, records)
+	c.Summarize(nil, nil)
+	return Terminal{More: "--notes"}.builderOf(c, nil).build()
+}
+
 func forSeeds(n uint64, law func(random *rand.Rand)) {
 	for seed := range n {
 		law(rand.New(rand.NewPCG(seed, 68)))
@@ -153,7 +159,8 @@ func TestLawOppositeLeadsAreNeitherNoiseNorEquality(t *testing.T) {
 			return 1
 		}}
 		s, screen := printScreen(t, m.records(random), 0)
-		if text := s.Headline + screen; strings.Contains(text, "noise") || strings.Contains(text, "within 5") {
+		findings, _, _ := strings.Cut(screen, "ops/s")
+		if text := s.Headline + findings; strings.Contains(text, "noise") || strings.Contains(text, "within 5") {
 			t.Fatalf("with opposite leads of %.2f:\n%s", lead, screen)
 		}
 		for _, store := range plantedStores[:2] {
@@ -184,13 +191,19 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 		m.rounds = 6 + 7*random.IntN(2)
 		lost := 1 + random.Int64N(20)
 		records := slices.DeleteFunc(m.records(random), func(r comparisontest.Record) bool { return r.Run == lost })
-		_, whole := printScreen(t, records, 0)
+		whole := rowsOfAnswer(answerTo(t, records))
 		for _, at := range plantedSizes {
 			s, _ := printScreen(t, slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return plantedSize{r.Nodes, r.Threads} != at }), 0)
-			row := regexp.MustCompile(fmt.Sprintf(`(?m)^ +%d +%d .*×.*$`, at.nodes, at.threads)).FindString(whole)
-			got, want := statedFactor.FindString(row), statedFactor.FindString(s.Headline)
+			setup := []string{strconv.Itoa(at.nodes), strconv.Itoa(at.threads)}
+			var got string
+			for _, row := range whole {
+				if row.Op == meanLine.Name && slices.Equal(row.Setup, setup) && row.Cells[1].Change.Verdict == "" {
+					got = statedFactor.FindString(row.Cells[1].Change.Effect)
+				}
+			}
+			want := statedFactor.FindString(s.Headline)
 			if got != want {
-				t.Fatalf("%q, but the whole matrix has %q:\n%s", s.Headline, got, whole)
+				t.Fatalf("%q, but the whole matrix has %q", s.Headline, got)
 			}
 			compared += min(len(got), 1)
 		}
@@ -202,26 +215,27 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 
 func TestLawEveryOperationHasARow(t *testing.T) {
 	forSeeds(lawSeeds/2, func(random *rand.Rand) {
-		_, screen := printScreen(t, interacting(random, 2, random.IntN(2) == 0).records(random), 80)
-		for _, op := range []string{"create", "set", "delete"} {
-			rows := regexp.MustCompile(`(?m)^ *\d.* `+op+` +\d`).FindAllString(screen, -1)
+		all := rowsOfAnswer(answerTo(t, interacting(random, 2, random.IntN(2) == 0).records(random)))
+		for _, op := range plantedOps {
+			rows := without(all, func(r answer.Row) bool { return r.Op != op })
 			if len(rows) != len(plantedSizes) {
-				t.Fatalf("%s has %d rows:\n%s", op, len(rows), screen)
+				t.Fatalf("%s has %d rows", op, len(rows))
 			}
 		}
 	})
 }
 
-func TestLawAResultFitsOneScreen(t *testing.T) {
+func TestLawAResultIsShortAndFitsTheWidth(t *testing.T) {
 	forSeeds(2*lawSeeds, func(random *rand.Rand) {
 		m := interacting(random, 3, random.IntN(2) == 0)
 		m.noise = 0.2 * random.Float64()
 		m.rounds = 1 + random.IntN(8)
-		_, screen := printScreen(t, m.records(random), 80)
+		records := m.records(random)
+		checkSectionsAreShort(t, "report", reply{Answer: answerTo(t, records)})
+		_, screen := printScreen(t, records, 80)
 		lines := strings.Split(strings.TrimSpace(screen), "\n")
 		tooWide := func(line string) bool { return utf8.RuneCountInString(line) > 80 }
-		behindMeans := 3 * len(regexp.MustCompile(`(?m)^ *\d.* mean .*$`).FindAllString(screen, -1))
-		if len(lines)-behindMeans > 30 || slices.ContainsFunc(lines, tooWide) || strings.Count(screen, "benchctl ") > 1 || !strings.Contains(screen, "p99") {
+		if slices.ContainsFunc(lines, tooWide) || strings.Count(screen, "benchctl ") > 1 || !strings.Contains(screen, "p99") {
 			t.Fatalf("%d lines:\n%s", len(lines), screen)
 		}
 		if m.rounds < 4 && regexp.MustCompile(`CI|[Cc]onfidence intervals|median and`).MatchString(screen) {

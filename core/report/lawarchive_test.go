@@ -43,7 +43,7 @@ const (
 	groupedPhase = "{name: load, for: 9s, groups: [{name: writers, threads: 1, mix: {set: 1}}, {name: readers, threads: 1, mix: {get: 1}}]}"
 )
 
-// plantedExperiment has a run for each repeat, side and cluster size.
+// plantedExperiment has a run for each repeat, cluster size and side whose speed is not 0.
 type plantedExperiment struct {
 	workload, phase string
 	key             string // "store" or "option.mode"
@@ -139,7 +139,8 @@ func (a plantedArchive) addRun(t *testing.T, run record.Run, phase string, speed
 	}
 	if phase == faultyPhase {
 		at := perThread / 2 * latency
-		check(t, w.Fault(record.Fault{Phase: "load", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: at, Undone: at + 100*latency}))
+		over := at + 100*latency
+		check(t, w.Fault(record.Fault{Phase: "load", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: at, Lifted: over, Undone: over}))
 	}
 	check(t, w.PhaseEnded(0, time.Duration(end), 3*perThread, 0))
 	if f == isInvalid {

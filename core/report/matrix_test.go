@@ -2,7 +2,6 @@ package report
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 	"testing"
 
@@ -27,10 +26,11 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		conclusion := conclusionOf(all[0].Summarize(), nil)
+		c.Summarize(nil, nil)
+		conclusion := SummarySection(c).Conclusion
 		details := Verdict(all[0], all[0].Tables[0])
 		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || (conclusion.Findings[0].Topic == "Stores") != (len(threads) > 1) ||
-			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), " 2.40× ") || !slices.Contains(details.Rows[0], "fast is 2.40× as fast") {
+			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), " 2.40× ") || !strings.Contains(fmt.Sprint(details.Rows[0]), "fast 2.40×") {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)
 		}
 		for baseline, gate := range map[string]*comparison.Gate{"fast": nil, "slow": nil, "": {}} {
@@ -44,8 +44,8 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			if err := PrintDifferences(&out, all, c); err != nil {
 				t.Fatal(err)
 			}
-			_, text, _ := strings.Cut(out.String(), "\nthroughput:")
-			if strings.Contains(text, "fast is 2.40× as fast  ") != (gate == nil) || strings.Contains(text, "-58.3 %") != (gate != nil) {
+			text := out.String()
+			if strings.Contains(text, "fast 2.40×") != (gate == nil) || strings.Contains(text, "−58 %") != (gate != nil) {
 				t.Errorf("%s, against %q:\n%s", name, baseline, text)
 			}
 		}

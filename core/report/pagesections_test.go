@@ -91,20 +91,20 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		want    []string // in this order
 	}{
 		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
-			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b is 1.99× as fast (1.9"}},
+			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b 1.99× (1.9"}},
 		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
-			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:** other processes used 1.74 of 2 cores (87 %) (in the worst run; 20 runs were affected). Stop the other processes", "| b | "}},
+			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:**", "other processes used 1.74 of 2 cores", "Stop the other processes", "| 1,991 ¹ |"}},
 		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
-			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "Differences may be chance", "| b | ", "| 1.94 |"}},
+			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "Too few runs for a verdict", "| b 1.9× |"}},
 		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
 		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
-		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "not like for like"}},
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "† Not like for like", "† |"}},
 		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
-			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "not like for like", "| b | ", "b is 1.99× as fast"}},
+			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "† Not like for like", "| b 1.99×", "† |"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
 		rest := got
@@ -172,8 +172,8 @@ func TestReportDoesNotRepeatItself(t *testing.T) {
 		"| a, 1 node, 10 threads | set | 5 | 800,005 | 0.000625 % |",
 		"\n```sh\nbenchctl report -o review\n",
 		"- 3 series, each run 8 times.",
-		"| 8 blocks | unequal guarantees |",
-		"| b | 1 | 10 | set | 1.00 ms ± 2 % | 1.00 MiB ± 0 % | – |",
+		"| b 2.00× (1.95–2.06) † |",
+		"| 1.00 ms ± 2 % | 1.00 MiB ± 0 % |",
 	} {
 		if !strings.Contains(page, want) {
 			t.Errorf("no %q in\n%s", want, page)

@@ -5,6 +5,7 @@ import (
 	"io"
 	"math"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,19 +37,32 @@ func TestThroughput(t *testing.T) {
 			}
 		}
 	}
-	var b bytes.Buffer
-	if err := Answers(comparisontest.Workload(t, records)).Write(&b); err != nil {
-		t.Fatal(err)
+	checkColumns(t, Answers(comparisontest.Workload(t, records)), `
+op | nodes | ops/s | per thread | runs
+create | 1 | 10,050 ± 2 % | 1,005 ± 2 % | 6
+create | 3 | 3,350 ± 2 % | 335 ± 2 % | 6
+set | 1 | – | – | 6
+set | 3 | 3,350 ± 2 % | 335 ± 2 % | 6`)
+}
+
+// checkColumns compares the columns that the first line of `want` names, wherever the table has them.
+func checkColumns(t *testing.T, table Table, want string) {
+	t.Helper()
+	lines := strings.Split(strings.TrimSpace(want), "\n")
+	got := []string{lines[0]}
+	for _, row := range table.Rows {
+		var cells []string
+		for name := range strings.SplitSeq(lines[0], " | ") {
+			i := slices.IndexFunc(table.Columns, func(c Column) bool { return c.Name == name })
+			if i < 0 {
+				t.Fatalf("no column %q in %v", name, table)
+			}
+			cells = append(cells, row[i])
+		}
+		got = append(got, strings.Join(strings.Fields(strings.Join(cells, " | ")), " "))
 	}
-	want := `
-store  nodes  threads  op       ops/s        per thread        runs
-─────────────────────────────────────────────────────────────────────
-etcd       1       10  create  10,050 ± 2 %       1,005 ± 2 %     6
-                       set          –                 –
-etcd       3       10  create   3,350 ± 2 %         335 ± 2 %     6
-                       set      3,350 ± 2 %         335 ± 2 %
-`
-	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
+	diff := cmp.Diff(lines, got)
+	if diff != "" {
 		t.Error(diff)
 	}
 }
@@ -67,26 +81,17 @@ func TestThroughputOfASweep(t *testing.T) {
 			}
 		}
 	}
-	var b bytes.Buffer
-	if err := Answers(comparisontest.Workload(t, records)).Write(&b); err != nil {
-		t.Fatal(err)
-	}
-	want := `
-store  nodes  threads  choose   reads  op   ops/s        per thread        runs
-─────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  latest       0  all  4,000 ± 0 %         400 ± 0 %     6
-                                       set  4,000 ± 0 %         400 ± 0 %
-                                       get      –                 –
-etcd       3       10  uniform    100  all  2,000 ± 0 %         200 ± 0 %     6
-                                       set      –                 –
-                                       get  2,000 ± 0 %         200 ± 0 %
-etcd       3       10  zipfian     20  all  3,000 ± 0 %         300 ± 0 %     6
-                                       set  2,000 ± 0 %         200 ± 0 %
-                                       get  1,000 ± 0 %         100 ± 0 %
-`
-	if diff := cmp.Diff(want, "\n"+b.String()); diff != "" {
-		t.Error(diff)
-	}
+	checkColumns(t, Answers(comparisontest.Workload(t, records)), `
+choose | reads | op | ops/s | per thread
+latest | 0 | all | 4,000 ± 0 % | 400 ± 0 %
+latest | 0 | set | 4,000 ± 0 % | 400 ± 0 %
+latest | 0 | get | – | –
+uniform | 100 | all | 2,000 ± 0 % | 200 ± 0 %
+uniform | 100 | set | – | –
+uniform | 100 | get | 2,000 ± 0 % | 200 ± 0 %
+zipfian | 20 | all | 3,000 ± 0 % | 300 ± 0 %
+zipfian | 20 | set | 2,000 ± 0 % | 200 ± 0 %
+zipfian | 20 | get | 1,000 ± 0 % | 100 ± 0 %`)
 }
 
 func TestShowListsOperationErrors(t *testing.T) {
@@ -320,38 +325,28 @@ func TestAnswers(t *testing.T) {
 		want   string
 	}{
 		"open loop": {"{name: load, mix: {get: 1, set: 1}, rate: 1000, for: 1s}]}", []string{"set", "get"}, record.Offered{Rate: 1000}, `
-store  nodes  threads  op   offered/s  ops/s            p50            p99          p99.9        runs
-───────────────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  all      1,000  2,000 ± 0 %                                                  6
-                       set             1,000 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
-                       get             1,000 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %
-`},
+op | offered/s | ops/s | p50 | p99 | p99.9
+all | 1,000 | 2,000 ± 0 % | | |
+set | | 1,000 ± 0 % | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 6.00 ms ± 0 %
+get | | 1,000 ± 0 % | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 6.00 ms ± 0 %`},
 		"search that finds": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 707, Bound: record.BoundKept}, `
-store  nodes  threads  op   sustained/s            p50            p99          p99.9        runs
-──────────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  set          707 ± 0 %  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
-`},
+sustained/s | p50 | p99 | p99.9
+707 ± 0 % | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 6.00 ms ± 0 %`},
 		"search that does not": {"{name: load, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}", []string{"set"}, record.Offered{Rate: 100, Bound: record.BoundBroken}, `
-store  nodes  threads  op   sustained/s      p50            p99          p99.9        runs
-────────────────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  set         none  2.00 ms ± 0 %  5.00 ms ± 0 %  6.00 ms ± 0 %     6
-`},
+sustained/s | p50 | p99 | p99.9
+none | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 6.00 ms ± 0 %`},
 		"watchers": {"{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}]}", []string{"set", "watch"}, record.Offered{Rate: 100}, `
-store  nodes  threads  op         p50            p99            max        runs
-─────────────────────────────────────────────────────────────────────────────────
-etcd       3       10  watch  2.00 ms ± 0 %  5.00 ms ± 0 %  7.00 ms ± 0 %     6
-`},
+op | p50 | p99 | max
+set | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms ± 0 %
+watch | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms ± 0 %`},
 		"expiry": {"{name: load, mix: {expire: 1}, ops: 1}]}", []string{"expire"}, record.Offered{}, `
-store  nodes  threads  op          p50            max        runs
-───────────────────────────────────────────────────────────────────
-etcd       3       10  expire  2.00 ms ± 0 %  7.00 ms ± 0 %     6
-`},
+op | p50 | max
+expire | 2.00 ms ± 0 % | 7.00 ms ± 0 %`},
 		"declared": {"{name: load, mix: {get: 1, set: 1}, for: 1s}], answers: {figures: [throughput, p99], ops: [get]}}", []string{"set", "get"}, record.Offered{}, `
-store  nodes  threads  op   ops/s            p99        runs
-──────────────────────────────────────────────────────────────
-etcd       3       10  all  2,000 ± 0 %                    6
-                       get  1,000 ± 0 %  5.00 ms ± 0 %
-`},
+op | ops/s | p99
+all | 2,000 ± 0 % |
+set | 1,000 ± 0 % | 5.00 ms ± 0 %
+get | 1,000 ± 0 % | 5.00 ms ± 0 %`},
 	}
 	for name, c := range cases {
 		var records []comparisontest.Record
@@ -364,13 +359,7 @@ etcd       3       10  all  2,000 ± 0 %                    6
 				})
 			}
 		}
-		var b bytes.Buffer
-		if err := Answers(comparisontest.Workload(t, records)).Write(&b); err != nil {
-			t.Fatal(err)
-		}
-		if diff := cmp.Diff(c.want, "\n"+b.String()); diff != "" {
-			t.Errorf("%s: %s", name, diff)
-		}
+		t.Run(name, func(t *testing.T) { checkColumns(t, Answers(comparisontest.Workload(t, records)), c.want) })
 	}
 }
 

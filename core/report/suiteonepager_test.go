@@ -33,7 +33,7 @@ func TestGateListsResultsThatAreWorseButNearTheThreshold(t *testing.T) {
 		if err := (report.OnePager{Gate: gate}).WriteText(&text); err != nil {
 			t.Fatal(err)
 		}
-		if got := text.String(); strings.Contains(got, heading) != want || !strings.Contains(got, "1,000/s") {
+		if got := text.String(); strings.Contains(got, heading) != want || !strings.Contains(got, " 1,000 ") {
 			t.Errorf("factor %v:\n%s", factor, got)
 		}
 	}

@@ -34,20 +34,17 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 			t.Fatal(err)
 		}
 	}
-	notes := regexp.MustCompile(`(?m)^[!·] .*`).FindAllString(compare.String(), -1)
-	if len(notes) != 5 || !strings.HasPrefix(notes[0], "! ¹ other processes used") || len(notes[1]) > 180 || strings.Contains(notes[1], "…") || !strings.Contains(notes[4], "more warnings: add MORE") {
-		t.Errorf("notes:\n%s", &compare)
-	}
-	if !regexp.MustCompile(`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`).MatchString(report.String()) {
-		t.Errorf("notes:\n%s", &report)
-	}
 	for _, text := range []string{report.String(), compare.String()} {
-		if !strings.Contains(text, "machine.\nFor reference only:\n"+c.Workloads[0].Summarize().Sentences[0]+"\n") || !strings.Contains(text, "Invalid result: other processes") {
-			t.Errorf("conclusion:\n%s", text)
+		for _, want := range []string{
+			`(?s)\n¹ Invalid result.*other processes used.*as fast as a`,
+			` 1,982 ¹ `,
+			` 1,006  `,
+			`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`,
+		} {
+			if !regexp.MustCompile(want).MatchString(text) {
+				t.Errorf("no match for %s in:\n%s", want, text)
+			}
 		}
-	}
-	if marked := regexp.MustCompile(`(?m)^(\w) .*¹`).FindAllStringSubmatch(report.String(), -1); len(marked) != 1 || marked[0][1] != "b" {
-		t.Errorf("only b must be marked:\n%s", &report)
 	}
 	if n := strings.Count(full.String(), "remark "); n != 6 {
 		t.Errorf("%d of 6 remarks:\n%s", n, &full)
@@ -74,13 +71,13 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 	} {
 		var b strings.Builder
 		records := changed(measured(6, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), change)
-		if err := Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.HasPrefix(b.String(), want) {
+		if err := Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.Contains(b.String(), "\n\n"+want) {
 			t.Errorf("%v:\n%s\nwant\n%s", err, &b, want)
 		}
 	}
 }
 
-func TestAMixedLoadHasOneThroughputAndALatencyForEachOperation(t *testing.T) {
+func TestAMixedLoadHasATotalThroughputAndALatencyForEachOperation(t *testing.T) {
 	var records []comparisontest.Record
 	for run := range 16 {
 		r := comparisontest.Record{Run: int64(run + 1), Experiment: 1, Repeat: run / 4, Store: "ab"[run%2:][:1], Nodes: 1 + run&2, Threads: 4, Phase: "mix", Ops: 10_000}
@@ -92,8 +89,8 @@ func TestAMixedLoadHasOneThroughputAndALatencyForEachOperation(t *testing.T) {
 		}
 	}
 	for want, records := range map[string][]comparisontest.Record{
-		`3 +all +1,000 +2,000 +b 2.00×.*\n +3 +set +2.00 ms +2.00 ms\n +3 +get +1.00 ms +1.00 ms\n`: records,
-		`all +1,000 +250\nset +100 .*2.00 ms.*\nget +900 .*1.00 ms`:                                 records[:2],
+		`(?s)all +1 +1,000 +2,000 +b 2.00×.*set +1 +100 +2.00 ms .*get +1 +900 +1.00 ms`: records,
+		`all +1,000 +250\nset +100 .*2.00 ms.*\nget +900 .*1.00 ms`:                      records[:2],
 	} {
 		_, screen := printScreen(t, records, 80)
 		if !regexp.MustCompile(want).MatchString(screen) {

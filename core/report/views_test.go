@@ -66,8 +66,9 @@ func (g gatedRuns) judge(t *testing.T) ([]*comparison.Differences, *comparison.C
 }
 
 var (
-	htmlTag     = regexp.MustCompile(`<[^>]*>`)
-	severityTag = regexp.MustCompile(`\[(?:invalid|caution|note): [a-z-]+\]`)
+	htmlTag      = regexp.MustCompile(`<[^>]*>`)
+	regressedRow = regexp.MustCompile(`\)[\s†]*regression`)
+	severityTag  = regexp.MustCompile(`\[(?:invalid|caution|note): [a-z-]+\]`)
 )
 
 // viewsOf returns the text that a reader sees in each view.
@@ -99,9 +100,8 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 			Workloads []struct {
 				Pipelining string
 				Summary    struct {
-					Sentences  []string
-					Guarantees string
-					Invalid    []record.Warning
+					Sentences []string
+					Invalid   []record.Warning
 				}
 			}
 		}
@@ -114,10 +114,12 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 	if v.Headline == "" || len(l.Summary.Sentences) == 0 || g.Pipelined != (l.Pipelining != "") {
 		return []string{"JSON is incomplete: " + encoded}
 	}
-	statements := slices.Concat([]string{v.Headline, v.Summary, l.Pipelining, l.Summary.Guarantees},
-		v.Obstacles, v.Regressions, v.Suspects, v.Failures, v.Notes, l.Summary.Sentences)
+	statements := slices.Concat([]string{v.Headline, v.Summary, l.Pipelining, "after fsync on a majority"}, v.Obstacles, v.Failures, v.Notes)
 	var severities []string
 	for _, w := range doc.Differences[0].Caveats {
+		if w.Code == warning.UsageUnknown.Code { // a report compares resource usage only on request
+			continue
+		}
 		statements, severities = append(statements, w.Message), append(severities, fmt.Sprintf("[%s: %s]", w.Severity, w.Code))
 		cited := strings.Contains(strings.Join(v.Obstacles, "\n"), "invalid: "+w.Message)
 		if cited && (w.Severity != record.SeverityInvalid || len(l.Summary.Invalid) == 0) {
@@ -127,7 +129,10 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 	set := func(items []string) []string { return slices.Compact(slices.Sorted(slices.Values(items))) }
 	unquote := strings.NewReplacer("`", "").Replace
 	for name, text := range viewsOf(t, all, c) {
-		text = unquote(text)
+		text = strings.ReplaceAll(unquote(text), "[note: "+warning.UsageUnknown.Code+"]", "")
+		if len(v.Regressions) > 0 && !regressedRow.MatchString(text) || len(v.Suspects) > 0 && !strings.Contains(text, "inconclusive, ") {
+			found = append(found, name+" lacks the row of a result that got worse")
+		}
 		for _, s := range statements {
 			if !strings.Contains(text, unquote(s)) {
 				found = append(found, fmt.Sprintf("%s lacks %q", name, s))
@@ -163,7 +168,7 @@ func TestLawEveryViewSaysTheSame(t *testing.T) {
 func TestEveryViewMentionsPipelining(t *testing.T) {
 	all, c := gatedRuns{Repeats: 4, Speed: 1, Pipelined: true}.judge(t)
 	views := viewsOf(t, all, c)
-	views["web UI"] = strings.Join(DifferenceSections(all, c, "")[0].Text, "\n")
+	views["web UI"] = DifferenceSections(all, c, "")[0].Tables[0].Name
 	for name, text := range views {
 		if !strings.Contains(text, "5 requests in flight") {
 			t.Errorf("%s:\n%s", name, text)

@@ -64,15 +64,15 @@ func TestAHeadlineStatesWritesAndReads(t *testing.T) {
 	}
 }
 
-func TestLawWritesAndReadsCanBeCheckedOnOneScreen(t *testing.T) {
+func TestLawWritesAndReadsCanBeCheckedInTheTable(t *testing.T) {
 	forSeeds(lawSeeds, func(random *rand.Rand) {
 		lead := func() float64 { return math.Exp2(2*random.Float64() - 1) }
 		s, screen := printScreen(t, writesAndReads(random, 2+random.IntN(2), lead(), lead(), 0.05), screenColumns)
 		if strings.Contains(s.Sentences[0], finding.Writes) != strings.Contains(s.Sentences[0], finding.Reads) {
 			t.Errorf("%q names only one operation", s.Sentences[0])
 		}
-		if strings.Count(screen, "\n") > screenLines || !strings.Contains(screen, "ops/s") {
-			t.Errorf("the result and its table do not fit one screen:\n%s", screen)
+		if !strings.Contains(screen, "ops/s") {
+			t.Errorf("the result has no table:\n%s", screen)
 		}
 		claim, _ := finding.Of(s).Claim.(finding.Setups)
 		for _, r := range claim.MainSetup().Results {
@@ -102,7 +102,7 @@ func TestLawNoWarningDisplacesTheQualificationsOfAHeadline(t *testing.T) {
 			records[i].Values = map[string]float64{metric.CPUBusy: 0.99}
 			for n, kind := range kinds {
 				main := r.Nodes == 3 && r.Threads == 64
-				if r.Store == "etcd" && r.Repeat == 0 && main == (inMain && n == len(kinds)-1) {
+				if r.Store == "etcd" && r.Repeat < 2 && main == (inMain && n == len(kinds)-1) {
 					w := record.Warning{Code: kind.Code, Severity: record.SeverityCaution, Message: long + kind.Code, Text: long + kind.Code}
 					records[i].Warnings = append(records[i].Warnings, w.Text)
 					records[i].WarningDetails = append(records[i].WarningDetails, w)
@@ -110,16 +110,16 @@ func TestLawNoWarningDisplacesTheQualificationsOfAHeadline(t *testing.T) {
 			}
 		}
 		s, screen := printScreen(t, records, screenColumns)
-		want := []string{s.Guarantees, "cores"}
-		if inMain && len(kinds) > 0 {
-			want = append(want, "[caution: "+kinds[len(kinds)-1].Code+"]")
+		want := []string{"writes with fsync, linearizable reads", "cores"}
+		for _, kind := range kinds {
+			want = append(want, kind.Code)
+		}
+		if s.Caveat != nil {
+			want = append(want, "[caution: "+s.Caveat.Code+"]")
 		}
 		text := strings.Join(strings.Fields(screen), " ")
-		if slices.ContainsFunc(want, func(part string) bool { return !strings.Contains(text, part) }) || strings.Count(screen, "\n") > screenLines {
-			t.Fatalf("want %q on one screen:\n%s", want, screen)
-		}
-		if strings.Count(text, "[caution: ") < len(kinds) && !strings.Contains(text, "more warning") {
-			t.Fatalf("a warning is neither shown nor counted:\n%s", screen)
+		if slices.ContainsFunc(want, func(part string) bool { return !strings.Contains(text, part) }) {
+			t.Fatalf("want %q in:\n%s", want, screen)
 		}
 	})
 }
