@@ -3,7 +3,6 @@ package report
 import (
 	"io"
 	"math"
-	"math/rand/v2"
 	"regexp"
 	"strings"
 	"testing"
@@ -11,8 +10,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // laterBuild describes a build by its factors, relative to an earlier one.
@@ -120,32 +121,30 @@ func TestSignedChange(t *testing.T) {
 }
 
 func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
-	for _, byStore := range []bool{true, false} {
-		seen := map[string]int{}
-		forSeeds(lawSeeds, func(random *rand.Rand) {
-			m := plantedMatrix{stores: 2, rounds: 6, opNoise: 0.1, speed: func(store int, _ plantedSize, _ int) float64 { return 1 + 0.15*float64(store) }}
-			a := answerTo(t, changed(m.records(random), func(r *comparisontest.Record) {
-				if !byStore {
-					r.Options = map[string]string{"mode": r.Store}
+	for _, key := range []string{"store", "label.build"} {
+		for want, speed := range map[string]float64{mayBeChance: 1.35, unclear: 1} {
+			records := measured(6, side{"a", 1, driver.DurableFsync, []int{1}}, side{"b", speed, driver.DurableFsync, []int{1}})
+			c := comparisontest.Compare(t, changed(records, func(r *comparisontest.Record) {
+				r.P50 = time.Duration(1e9 / r.Throughput)
+				if key != "store" {
+					r.Labels = map[string]string{"build": r.Store}
 					r.Store = "a"
 				}
 			}))
-			for _, row := range rowsOfAnswer(a) {
-				c := row.Cells[1].Change
-				seen[c.Verdict]++
-				excludes := !strings.Contains(c.Interval, "−") || !strings.Contains(c.Interval, "+")
-				if byStore {
-					excludes = !strings.HasPrefix(c.Interval, "(0.")
-				}
-				atTheEdge := strings.HasPrefix(c.Interval, "(1.00–")
-				explained := strings.Contains(a.Sections[0].Footer, "number of tests")
-				if c.Verdict == unclear && excludes && !atTheEdge || c.Verdict == mayBeChance && (!excludes || !explained) {
-					t.Fatalf("%+v, with the footer %q", c, a.Sections[0].Footer)
+			all, err := c.By([]string{key}, "a")
+			check(t, err)
+			c.Summarize(all, nil)
+			for _, cell := range all[0].Compared() {
+				if cell.Table.Name == "p50" { // as if the correction for many tests had withheld the verdict
+					cell.Outcome = comparison.Inconclusive
+					cell.Verdict = comparison.Same
 				}
 			}
-		})
-		if seen[unclear] == 0 || seen[mayBeChance] == 0 {
-			t.Errorf("by store: %v, the verdicts are %v", byStore, seen)
+			a := Terminal{More: "--notes", Metrics: "p50"}.builderOf(c, all).build()
+			got := without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
+			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (want == mayBeChance) {
+				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
+			}
 		}
 	}
 }

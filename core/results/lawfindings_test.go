@@ -267,7 +267,11 @@ func checkViews(c *comparison.Comparison) error {
 	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")
 	for name, view := range map[string]string{"text": text.String(), "Markdown": markdown.String(), "HTML": web.String(), "JSON": document.String()} {
 		view = unescape.Replace(html.UnescapeString(view))
-		for _, sentence := range s.Sentences {
+		sentences := s.Sentences
+		if name == "text" {
+			sentences = sentencesOfTheAnswer(finding.Of(s))
+		}
+		for _, sentence := range sentences {
 			if !strings.Contains(view, sentence) {
 				return fmt.Errorf("%s lacks %q", name, sentence)
 			}
@@ -284,6 +288,19 @@ func checkViews(c *comparison.Comparison) error {
 		}
 	}
 	return nil
+}
+
+// sentencesOfTheAnswer returns the findings that decide between the stores or state an anomaly. The table has the rest.
+func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
+	if s.Metric.Aggregation == metric.Worst {
+		return s.Sentences()[:1]
+	}
+	for _, st := range s.Statements() {
+		if s.Decided() && st.Topic != finding.Threads.Topic() {
+			sentences = append(sentences, st.Text)
+		}
+	}
+	return sentences
 }
 
 var titledCharts = []string{"answers", "verdict"}

@@ -87,9 +87,10 @@ func checkClaims(text string, ratios []tableRatio, table string) (claims int, er
 		}
 	}
 	shown := func(factor string) func(tableRatio) bool {
-		// A ratio that is within the margin has a row without its factor.
+		// The table compares each store only with the baseline.
 		return func(r tableRatio) bool {
-			return r.factor == factor && (strings.Contains(table, factor) || !r.significant)
+			hasRow := r.ahead == storeNames[0] || r.behind == storeNames[0]
+			return r.factor == factor && (strings.Contains(table, factor) || !r.significant || !hasRow)
 		}
 	}
 	measured := strings.Contains(text, "As measured")
@@ -100,7 +101,7 @@ func checkClaims(text string, ratios []tableRatio, table string) (claims int, er
 	}
 	// The finding on threads gives the range of the measured ratios, significant or not.
 	for _, m := range statedGain.FindAllStringSubmatch(text, -1) {
-		expect("2 threads", "1 thread", false, shown(m[1]))
+		expect("2 threads", "1 thread", false, func(r tableRatio) bool { return r.factor == m[1] })
 	}
 	for _, m := range statedFraction.FindAllStringSubmatch(text, -1) {
 		percent, _ := strconv.ParseFloat(m[1], 64) // a malformed number is 0, which no ratio supports

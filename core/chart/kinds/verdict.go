@@ -169,8 +169,6 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 		leads = append(leads, lead)
 	}
 	name := storename.Label(d.Label(leader))
-	slices.SortFunc(leads, func(a, b comparison.Ratio) int { return cmp.Compare(a.Value, b.Value) })
-	factors := slices.Compact([]string{leads[0].Factor(), leads[len(leads)-1].Factor()})
 	title := name + " leads in " + nounOf(table.Name)
 	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
 		return []string{phrase.Capitalize(nounOf(table.Name)) + " is better with " + name}
@@ -178,7 +176,17 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	if cells[0].Absolute != nil { // the test is in percentage points, so it supports no factor
 		return []string{title}
 	}
-	return []string{title + ", by " + strings.Join(factors, " to "), title}
+	return []string{title + ", by " + formatLeadRange(leads), title}
+}
+
+// formatLeadRange gives both ends the precision of the lower, so that rounding cannot reverse them.
+func formatLeadRange(leads []comparison.Ratio) string {
+	least := slices.MinFunc(leads, func(a, b comparison.Ratio) int { return cmp.Compare(a.Value, b.Value) })
+	most := least
+	for _, lead := range leads {
+		most.Value = max(most.Value, lead.Value)
+	}
+	return strings.Join(slices.Compact([]string{least.Factor(), most.Factor()}), " to ")
 }
 
 // differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.

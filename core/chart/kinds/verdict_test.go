@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -85,5 +86,15 @@ func TestAStoreThatNeverLeadsIsNotMissing(t *testing.T) {
 	f := o.drawWith("verdict", "runs", Options{Brief: true})
 	if len(f.Missing) > 0 || len(f.Estimates()) == 0 {
 		t.Errorf("missing: %q, drawn: %v", f.Missing, f.Estimates())
+	}
+}
+
+func TestRoundingDoesNotReverseTheRangeOfLeads(t *testing.T) {
+	vague := comparison.Ratio{Value: 2.66, Low: 2, High: 3}
+	for value, want := range map[float64]string{2.68: "2.7×", 2.81: "2.7× to 2.8×"} {
+		got := formatLeadRange([]comparison.Ratio{{Value: value, Low: value, High: value}, vague})
+		if got != want {
+			t.Errorf("2.66 to %v is %q, want %q", value, got, want)
+		}
 	}
 }

@@ -1,6 +1,9 @@
 package finding
 
 import (
+	"math/rand/v2"
+	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -34,6 +37,32 @@ func TestAScalingNamesItsOperations(t *testing.T) {
 		got := s.Title(&Summary{Metric: metric.Of("throughput")})
 		if !strings.HasSuffix(got, c.want) {
 			t.Errorf("%s: %q does not end in %q", name, got, c.want)
+		}
+	}
+}
+
+func TestLawRoundingNeverReversesARange(t *testing.T) {
+	random := rand.New(rand.NewPCG(1, 2))
+	number := regexp.MustCompile(`[0-9.]+`)
+	w := (&Summary{Metric: metric.Of("throughput")}).writer()
+	for range 2000 {
+		s := Scaling{Dimension: Nodes, Fewer: "1", More: "3"}
+		near := 0.05 + 11*random.Float64()*random.Float64()
+		for _, store := range []string{"a", "b"} {
+			gain := near + 0.05*random.Float64()
+			width := 1 + 0.1*random.Float64() // the interval sets the number of decimals
+			ratio := Ratio{Value: gain, Low: gain / width, High: gain * width, Outcome: Differs}
+			s.Pairs = append(s.Pairs, Pair{Ahead: "3", Behind: "1", At: Position{Stores: store}, Ratio: ratio})
+		}
+		for _, text := range []string{s.formatRange(w), s.formatShortRange(w, s.Pairs), formatFactors(ratiosOfPairs(s.Pairs)...), s.Pairs[0].Ratio.Interval()} {
+			previous := 0.0
+			for _, end := range number.FindAllString(text, -1) {
+				value, err := strconv.ParseFloat(end, 64)
+				if err != nil || value < previous {
+					t.Fatalf("%q for %+v", text, s.Pairs)
+				}
+				previous = value
+			}
 		}
 	}
 }

@@ -234,8 +234,7 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	if got := r.Differences[0].Sides[0].Name; got != "before" {
 		t.Errorf("the baseline is %q, want before", got)
 	}
-	workloadchoice.OmitUnused(r)
-	if got := len(r.Differences[0].Workload.Runs); got != 4 {
+	if got := len(workloadchoice.Basis(r.Differences[0].Workload).Runs); got != 4 {
 		t.Errorf("the tables have %d runs, want the 4 with one thread", got)
 	}
 }
