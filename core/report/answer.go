@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -127,7 +128,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	s.Finding = b.finding(g)
 	var facts []string
 	if !g.statesFinding() { // which has the anomalies
-		facts = finding.Of(g.summary).StateAnomalies()
+		facts = stateAnomalies(g.summary)
 	}
 	facts = append(facts, phrase.If(g.sides != nil && !g.compares, "The sides have no setup in common, so nothing is compared."))
 	for _, text := range without(append(facts, condition.StateFailover(shown.Runs)), is("")) {
@@ -156,6 +157,14 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	s.Footer = b.rename.Note(s.Footer)
 	s.Headline = b.rename.Text(s.Headline)
 	return s
+}
+
+// stateAnomalies also returns the summary's claim if the primary metric is itself an anomaly.
+func stateAnomalies(s *comparison.Summary) (sentences []string) {
+	if finding.Of(s).Metric.Aggregation == metric.Worst && len(s.Sentences) > 0 {
+		sentences = []string{s.Sentences[0]}
+	}
+	return append(sentences, finding.Of(s).StateAnomalies()...)
 }
 
 func (t Terminal) namedMetrics() (figures []workload.Figure) {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -90,9 +91,15 @@ func gatedSides(v *comparison.FinalVerdict, ref string) *comparison.Differences 
 		return nil
 	}
 	for _, r := range v.Gate.Results {
-		if r.Of.Ref == ref {
-			return r.Of
+		if r.Of.Ref != ref {
+			continue
 		}
+		sides := *r.Of
+		if len(sides.Tables) == 1 && sides.Tables[0].Name == metric.ErrorRate && sides.Caveats == nil {
+			sides.Caveats = sides.Workload.Caveats // the gate's own table of error rates has no warnings
+			return &sides
+		}
+		return r.Of
 	}
 	return nil
 }

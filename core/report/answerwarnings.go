@@ -116,6 +116,7 @@ func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more s
 		case g.detailed:
 		case prominence == warning.Essential || worst.Code == main:
 			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: n.line()})
+			main = phrase.If(worst.Code != main, main) // unrelated warnings can share a code
 		case worst.Severity != record.SeverityNote:
 			further = append(further, worst.Code)
 		}

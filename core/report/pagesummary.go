@@ -216,7 +216,7 @@ func (s Section) withAnswer(c *comparison.Comparison, l *comparison.Workload, sa
 	}
 	g := b.gridOf(b.subjectOf(l, nil))
 	own := b.section(g)
-	stated := append(finding.Of(summary).StateAnomalies(), withFailover("", summary))
+	stated := append(stateAnomalies(summary), withFailover("", summary))
 	for _, n := range slices.Concat(b.alerts([]*grid{g}), own.Alerts, own.Warnings) {
 		if !slices.Contains(b.rename.Each(stated), n.Text) {
 			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})
