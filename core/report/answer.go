@@ -143,6 +143,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	overTime := b.tablesOverTime(g.selected)
 	if len(overTime) > 0 {
 		s = answer.Section{Alerts: s.Alerts, Warnings: s.Warnings, Further: s.Further, Headline: s.Headline}
+		s.Heading = phrase.If(len(b.Workloads) > 1, g.Ref())
 		s.Appendix = b.rename.Document(overTimeDocument(overTime, false, oldAndNew.block))
 		s.Footer = paragraph(g.describeChecks(), "add "+b.More+" to compare the single runs too")
 	}
@@ -226,7 +227,7 @@ func (b *builder) tablesOverTime(l *comparison.Workload) []*overtime.Table {
 			covered = append(covered, row.Experiment)
 		}
 		lacksSome := len(without(experimentsOf(l.Selected().Runs), among(covered))) > 0
-		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(t.Rows) <= 2
+		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(experimentsOf(l.Selected().Runs)) <= 2
 	})
 }
 
