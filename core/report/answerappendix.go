@@ -27,6 +27,14 @@ func (b *builder) otherTables(g *grid) (doc document.Document) {
 	doc.Add(tablesDocument(slices.Concat(replicationTable(g.summary), waitsTables(g.summary))))
 	if len(g.selected.Runs) > len(g.Runs) {
 		doc.Add(document.Paragraph("All current results of "+g.Ref()+":"), resultsBlock(g.selected))
+		stated := g.caveats(g.Series)
+		var further []string
+		for _, c := range g.selected.Caveats {
+			if !slices.ContainsFunc(stated, func(other comparison.Caveat) bool { return other.Text == c.Text }) {
+				further = append(further, c.String())
+			}
+		}
+		doc.Add(document.Warnings(further...))
 	}
 	return append(doc, document.Sentences(without(append([]string{g.summary.Basis}, g.summary.Notes...), is(""))))
 }

@@ -130,8 +130,10 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 	var metrics []metric.Metric
 	hasMean := false
 	for _, t := range tables {
-		for _, c := range t.Beside {
-			metrics = append(metrics, c.Metric)
+		for i, c := range t.Beside {
+			if t.IsFilled(i) {
+				metrics = append(metrics, c.Metric)
+			}
 		}
 		for _, row := range t.Rows {
 			hasMean = hasMean || row.Op == meanLine.Name

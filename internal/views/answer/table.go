@@ -135,11 +135,13 @@ func (t Table) soleMetric() string {
 	return Heading(t.Rows[0].Metric)
 }
 
-// shows reports whether a column beside the value is wanted, and any side has something in it.
-func (y layout) shows(column int) bool {
+// IsFilled reports whether any side has something in a column beside the value.
+func (t Table) IsFilled(column int) bool {
 	isFilled := func(c Cell) bool { return c.beside(column).IsFilled() }
-	return y.Beside[column].Need >= y.least && slices.ContainsFunc(y.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
+	return slices.ContainsFunc(t.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
 }
+
+func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.least && y.IsFilled(column) }
 
 func (y layout) columns() *document.Columns[line] {
 	t := document.ColumnsOf(y.lines())
@@ -225,7 +227,9 @@ func (y layout) addChanges(t *document.Columns[line]) {
 	tested := slices.ContainsFunc(t.Rows, func(l line) bool { return of(l).Tested })
 	heading := "change"
 	if y.Leads {
-		heading = "lead" + cmp.Or(phrase.If(len(y.Sides) > 2, " against "+y.Sides[0]), phrase.If(y.soleMetric() != "", " in "+y.soleMetric()))
+		against := phrase.If(len(y.Sides) > 2, "against "+y.Sides[0])
+		namesMetric := y.soleMetric() != "" && (against == "" || y.ValueAt > 0) // a reader assumes the first column
+		heading = words("lead", phrase.If(namesMetric, "in "+y.soleMetric()), against)
 		heading += phrase.If(!tested, ",\nas measured")
 	}
 	inWords := func(l line) string {
