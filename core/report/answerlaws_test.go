@@ -63,9 +63,32 @@ func newLawCase(t *testing.T, seed int) lawCase {
 	}
 	c.queries = queriesAbout(t, c.main)
 	for name, q := range c.queries {
-		c.replies[name] = c.ask(t, q)
+		r := c.ask(t, q)
+		if r.result.Workloads[0].Name == "main" {
+			c.replies[name] = r
+		} else {
+			c.checkDisplaced(t, r)
+		}
 	}
 	return c
+}
+
+// checkDisplaced checks an answer in which another workload leads, which it may only if it lacks no named store.
+func (c lawCase) checkDisplaced(t *testing.T, r reply) {
+	want := `Not shown: .*main@1`
+	switch {
+	case len(c.main.speeds) > 1 && c.main.key == "store":
+		t.Fatalf("the leading workload lacks a store %s", r.views[2])
+	case len(c.main.speeds) > 1:
+		want = `: main@1, .* beta `
+	case c.main.flaw >= isInvalid:
+		want += `.* 3 (and 4 )?` + doubtOf[c.main.flaw]
+	}
+	for _, v := range r.views {
+		if !regexp.MustCompile(want).MatchString(v.prose()) {
+			t.Fatalf("no match for %s %s", want, v)
+		}
+	}
 }
 
 func queriesAbout(t *testing.T, e plantedExperiment) map[string]results.Query {
@@ -123,6 +146,8 @@ func checkLawsOfTheAnswer(t *testing.T, firstSeed, endSeed int) {
 	}
 }
 
+var doubtOf = map[flaw]string{failsRequests: hadFailures, isInvalid: hadInvalid, violates: violatedGuarantee}
+
 var firstValueHeading = regexp.MustCompile(`(ops|set|get|all)/s|kill:leader`)
 
 func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
@@ -149,7 +174,7 @@ func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
 		expect(text, `Not shown: .*other@1`, true)
 		hasTryOut := slices.ContainsFunc(rowsOfAnswer(r.Answer), func(row answer.Row) bool { return nodesOf(row) == "7" })
 		expect(text, `Not shown: (1 run of experiment 1|1 setup)`, !hasTryOut)
-		for f, doubt := range map[flaw]string{failsRequests: hadFailures, isInvalid: hadInvalid, violates: violatedGuarantee} {
+		for f, doubt := range doubtOf {
 			expect(text, "experiment 2 "+doubt, c.other.flaw == f)
 		}
 	}
@@ -197,8 +222,8 @@ func (c lawCase) checkOnlyOmittedChanges(t *testing.T, query string, before repl
 		return
 	}
 	after := c.ask(t, c.queries[query])
-	mayLead := len(c.main.speeds) == 1 || c.main.key != "store" // it lacks no named store, and is newer
-	if mayLead && after.result.Workloads[0].Name == "later" {
+	if after.result.Workloads[0].Name == "later" {
+		c.checkDisplaced(t, after)
 		return
 	}
 	if !strings.Contains(strings.Join(after.Omitted, " "), "later@1") {
@@ -244,13 +269,14 @@ func checkRowsArePrinted(t *testing.T, rows []answer.Row, views []view) {
 }
 
 func checkSectionsAreShort(t *testing.T, query string, r reply) {
-	const mostLines = 16
+	const mostLines = 16 // of text
 	for _, s := range r.Sections {
 		s.Tables = nil
 		s.Differs = nil
 		s.Alerts = nil
 		for _, v := range viewsOfAnswer(t, answer.Answer{Sections: []answer.Section{s}}) {
-			if v.columns >= screenColumns && strings.Count(v.text, "\n") > mostLines {
+			lines := without(strings.Split(v.text, "\n"), is(""))
+			if v.columns >= screenColumns && len(lines) > mostLines {
 				t.Fatalf("%s has more than %d lines %s", query, mostLines, v)
 			}
 		}

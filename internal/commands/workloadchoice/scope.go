@@ -8,11 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // Scope says what the answer to a query shows, after [Lead]. That is the leading workload, the others of its
-// experiments, and any that the user named or listed. A name without a version means one version. A gate shows all.
+// experiments, and any that the user named or listed, or that adds a named value. A name without a version means one
+// version. A gate shows all.
 func Scope(ctx context.Context, from *archive.Archive, query results.Query, r *results.Result) (s answer.Scope, _ error) {
 	if query.Baseline != nil || len(r.Workloads) == 0 {
 		return s, nil
@@ -35,7 +38,7 @@ func Scope(ctx context.Context, from *archive.Archive, query results.Query, r *r
 	}
 	var shown []*comparison.Run
 	for _, l := range r.Workloads {
-		addsNamed := len(q.named) > 0 && len(q.lacking(slices.Concat(shown, l.Runs))) < len(q.lacking(shown))
+		addsNamed := slices.ContainsFunc(q.request.Named, func(key string) bool { return addsValue(key, shown, l.Runs) })
 		sameName := func(run *comparison.Run) bool { return run.Workload == l.Name }
 		isNamed := slices.Contains(q.request.Named, "workload") && !slices.ContainsFunc(shown, sameName)
 		if !showsAll && !addsNamed && !isNamed && !slices.ContainsFunc(l.Runs, func(run *comparison.Run) bool { return leading[run.Experiment] }) {
@@ -49,6 +52,15 @@ func Scope(ctx context.Context, from *archive.Archive, query results.Query, r *r
 		}
 	}
 	return s, nil
+}
+
+// addsValue reports whether some runs have a value of a setting that no shown run has.
+func addsValue(key string, shown, runs []*comparison.Run) bool {
+	if !runchoice.IsSetting(key) {
+		return false
+	}
+	has := append(selection.ValuesOf(shown, key), "")
+	return slices.ContainsFunc(selection.ValuesOf(runs, key), func(value string) bool { return !slices.Contains(has, value) })
 }
 
 // Basis returns the part of a workload that its conclusion rests on.
