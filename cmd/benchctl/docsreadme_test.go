@@ -80,7 +80,7 @@ func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
 		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
 	}
 	markdown := read("report.md")
-	for _, want := range []string{"Put to etcd and setData to ZooKeeper", "once its headline is decided", "**Main caveat:** All nodes shared 2 cores"} {
+	for _, want := range []string{"Put to etcd and setData to ZooKeeper", "once its headline is decided", "**Caveat:** All nodes shared 2 cores"} {
 		if !strings.Contains(markdown, want) {
 			t.Errorf("the report lacks %q", want)
 		}
