@@ -150,3 +150,19 @@ func TestTheSetupThatIsListedFirstIsTheBaseline(t *testing.T) {
 		}
 	}
 }
+
+func TestComparingByAnOptionNeedsNoRunWithItsDefault(t *testing.T) {
+	t.Parallel()
+	b := newGatedBuilds(t)
+	b.measure(b.archive, healthyRate, 6, columns{})
+	b.measure(b.archive, slowRate, 6, columns{})
+	changeArchive(t, b.archive, "update runs set setup = json_set(setup, '$.options.connections', format('%d', 2 * experiment))")
+	compare := func(flags string, code int) string {
+		return expectExit(t, code, b.archive, strings.Fields("compare --by option.connections "+flags)...)
+	}
+	expectMentions(t, compare("", exitDone), "connections", "change")
+	expectBaselines(t, compare("--json", exitDone), "2")
+	expectBaselines(t, compare("--json --vs 4", exitDone), "4")
+	b.expectGate("--by option.connections", exitThreshold)
+	expectMentions(t, compare("--vs 0", exitFailed), "available values: 2, 4")
+}

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
-func TestCompareAsksForOneNumberOfRepeatsAndSetsMarksApart(t *testing.T) {
+func TestCompareMentionsFewRunsOnceAndSetsMarksApart(t *testing.T) {
 	t.Parallel()
 	once := twoStores()
 	once.repeats = 1
@@ -16,9 +16,9 @@ func TestCompareAsksForOneNumberOfRepeatsAndSetsMarksApart(t *testing.T) {
 	once.warnings = []record.Warning{{Code: "clock-jumped", Severity: record.SeverityInvalid, Message: "clock jumped"}}
 	s := shellAfter(t, once)
 	text := s.unwrapped(t, "compare etcd redis")
-	expectMentions(t, text, "too few repeats: 1 of ", " ¹")
+	expectMentions(t, text, "Too few runs for a verdict", " ¹")
 	if strings.Contains(text, "few-repeats") || regexp.MustCompile(`\S¹`).MatchString(text) {
-		t.Errorf("want one number of repeats, and a space before each mark: %s", text)
+		t.Errorf("want one mention of the few runs, and a space before each mark: %s", text)
 	}
 	expectMentions(t, s.unwrapped(t, "compare etcd redis --notes"), "few-repeats")
 }

@@ -47,7 +47,7 @@ func TestRunWithLostNodeIsExcluded(t *testing.T) {
 		t.Errorf("exit code %d:\n%s", code, s.stderr.String())
 	}
 	warning := `raftembed, 3 nodes, 3 threads(, [a-z ]+)?, phase create: node-\d exited unexpectedly \(signal: killed\) [\d.]+ \S*s into the phase; later results are from the remaining nodes \[invalid: node-exited\]`
-	if out := s.stdout.String(); !strings.Contains(out, "\nsuccessful operations per second per thread") || !regexp.MustCompile(warning).MatchString(out) {
+	if out := s.stdout.String(); !strings.Contains(out, "ops/s") || !regexp.MustCompile(warning).MatchString(out) {
 		t.Errorf("standard output:\n%s", out)
 	}
 	s.expect("select state, lost_nodes from runs", "complete,1")

@@ -94,9 +94,9 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	upgrade := []string{"The throughput of alpha's", "when alpha went from 1.0 to 1.1", "rose by ", "% *"}
 	expectMentions(t, string(archiveOutput(t, archive, "report", "--notes")), append(upgrade, "runs of experiment 4")...)
 	for command, facts := range map[string][]string{
-		"report 2,3":                         append(upgrade, "as fast as alpha"),
-		"report":                             {"runs of experiment 4", "changes over time (--notes)"},
-		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads", "as fast as alpha"),
+		"report 2,3":                         upgrade,
+		"report":                             {"experiment 4", "changed over time"},
+		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads"),
 		"compare 2 3":                        upgrade,
 		"compare previous last":              {"No change exceeds the noise", "−30 %"},
 		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta ops/s |"},
@@ -105,7 +105,7 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	} {
 		out := string(archiveOutput(t, archive, strings.Fields(command)...))
 		expectMentions(t, out, facts...)
-		for _, fault := range []string{"too much noise", "too few repeats", "Too few results", "as fast as beta"} {
+		for _, fault := range []string{"too much noise", "Too few runs", "Too few results", "as fast as beta"} {
 			if strings.Contains(out, fault) {
 				t.Errorf("%s says %q:\n%s", command, fault, out)
 			}

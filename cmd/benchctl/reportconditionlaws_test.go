@@ -73,7 +73,7 @@ func TestADeckNamesTheProductAndItsObservers(t *testing.T) {
 	changeArchive(t, file, `update runs set store_version = 'ClickHouse Keeper 25.3.1.1' where store = 'zookeeper';
 		update runs set guarantees = json_set(guarantees, '$.notes', json_array('the cluster reports 5 members: a, b, c, d, e')) where store = 'zookeeper' and nodes = 3`)
 	views := deckOf(t, t.TempDir(), file)
-	views["terminal"] = []string{string(archiveOutput(t, file, "report", "1"))}
+	views["terminal"] = strings.Fields(string(archiveOutput(t, file, "report", "1")))
 	for name, texts := range views {
 		text := strings.Join(texts, " ")
 		expectMentions(t, text, "ClickHouse Keeper")

@@ -2,6 +2,7 @@ package main
 
 import (
 	"bytes"
+	"encoding/json"
 	"regexp"
 	"strings"
 	"testing"
@@ -10,10 +11,11 @@ import (
 )
 
 var (
-	endOfSentence = regexp.MustCompile(`\.\s`)
-	versionNumber = regexp.MustCompile(`\d+(\.\d+){2,}`)
-	plainNumber   = regexp.MustCompile(`\b\d+([.,]\d+)*`)
-	driversWords  = regexp.MustCompile(`zookeeper|\bnats\b|clear leader|members|unknown limited`)
+	endOfSentence  = regexp.MustCompile(`\.\s`)
+	versionNumber  = regexp.MustCompile(`\d+(\.\d+){2,}`)
+	plainNumber    = regexp.MustCompile(`\b\d+([.,]\d+)*`)
+	conditionsLine = regexp.MustCompile(`: [\w-]+@\d+(,|$)`)
+	driversWords   = regexp.MustCompile(`zookeeper|\bnats\b|clear leader|members|unknown limited`)
 )
 
 // expectShortAnswer checks the first sentence of an experiment's own answer, and reports whether it has one.
@@ -28,17 +30,15 @@ func expectShortAnswer(t *testing.T, archive, experiment string) bool {
 		return stdout.String()
 	}
 	answer := report()
-	if strings.Contains(answer, "Archived as experiment") { // a plain answer begins with its conditions instead
-		answer = report("--notes")
-	}
-	_, reference, invalid := strings.Cut(answer, "For reference only:\n")
-	if invalid {
-		answer = reference
-	}
 	firstLine, rest, _ := strings.Cut(answer, "\n")
-	if strings.HasPrefix(rest, "==") || strings.HasPrefix(rest, "--") { // a heading names a verdict or a workload
+	if strings.HasPrefix(rest, "==") || strings.HasPrefix(rest, "--") { // a heading names a verdict
 		_, answer, _ = strings.Cut(rest, "\n\n")
 		firstLine, _, _ = strings.Cut(answer, "\n")
+	}
+	if conditionsLine.MatchString(firstLine) { // the finding follows, and pages begin with it
+		var document concluded
+		orFatal(t, json.Unmarshal([]byte(report("--json")), &document))
+		firstLine = strings.Join(document.Workloads[0].Summary.Sentences, " ")
 	}
 	first := endOfSentence.Split(firstLine, 2)[0]
 	numbers := plainNumber.FindAllString(versionNumber.ReplaceAllString(first, ""), -1)

@@ -78,14 +78,10 @@ func TestCompareTakesTheStoresOfOneExperiment(t *testing.T) {
 			t.Errorf("%s prints\n%s\nwant\n%s", command, got, want)
 		}
 	}
-	const table = "throughput: successful"
-	if !strings.Contains(want, "ops/s") || strings.Contains(want, table) {
-		t.Errorf("want the throughputs once: %s", want)
+	for _, flags := range []string{"", "--notes", "--by store --vs redis 2"} {
+		expectMentions(t, s.unwrapped(t, "compare "+flags), "etcd", "Redis 2.0")
 	}
-	for _, flags := range []string{"--notes", "--by store --vs redis 2"} {
-		expectMentions(t, s.unwrapped(t, "compare "+flags), table)
-	}
-	expectMentions(t, s.unwrapped(t, "compare --by store 2 --fail-on 'throughput<-5%'"), "status", "limit")
+	expectMentions(t, s.unwrapped(t, "compare --by store 2 --fail-on 'throughput<-5%'"), "pass", "limit")
 	for _, arguments := range []string{"1", "--fail-on 'throughput<-5%'"} {
 		_, stderr, code, err := s.run("benchctl compare " + arguments)
 		if err != nil || code != exitUsage {

@@ -46,7 +46,7 @@ func TestThreeNodesOrFive(t *testing.T) {
 	}
 	slide := answer.read(t, filepath.Join("slides", "replication.svg"))
 	expectMentions(t, slide, "More nodes spread the work of reads, but not of writes")
-	for _, view := range []string{slide, screenOf(t, answer.archive, "report", "1")} {
+	for _, view := range []string{slide, string(archiveOutput(t, answer.archive, "report", "1", "--notes"))} {
 		expectMentions(t, view, "240 µs", "110 µs", "predicts no", "one thread")
 	}
 

@@ -244,14 +244,16 @@ func TestUsedArchive(t *testing.T) {
 			t.Errorf("%s finds no leader", source)
 		}
 	}
+	source := fmt.Sprint("Archived as experiment ", matrix[1])
 	for _, line := range []string{
 		"benchctl report",
 		"benchctl report workload:create-set-delete",
 		"benchctl compare --by store workload:create-set-delete",
 		"benchctl compare --by store --vs etcd workload:create-set-delete --format markdown",
-		"benchctl report -o review && cat review/index.html",
-		"cat review/report.md",
 	} {
+		wants(line, s.must(t, line), headline, source)
+	}
+	for _, line := range []string{"benchctl report -o review && cat review/index.html", "cat review/report.md"} {
 		wants(line, s.must(t, line), headline, basis)
 	}
 	const leader = "raftembed leads"
@@ -272,7 +274,7 @@ func TestUsedArchive(t *testing.T) {
 		t.Errorf("two of the stores give %q", pair)
 	}
 	for _, arguments := range []string{"store:etcd store:nats", "store:nats store:etcd", "etcd nats", "--by store store:etcd,nats"} {
-		wants("compare "+arguments, s.must(t, "benchctl compare "+arguments), pair, "40 runs of experiment")
+		wants("compare "+arguments, s.must(t, "benchctl compare "+arguments), pair, source)
 	}
 
 	address := strings.TrimSuffix(served(t, filepath.Join(s.dir, "benchctl.db")), "/")

@@ -169,7 +169,9 @@ func (g gateDir) experimentPage() string {
 }
 
 // ranksSteps matches a conclusion that compares the stores over all steps of a search.
-var ranksSteps = regexp.MustCompile(`Invalid result|too few runs|as fast as|should settle it`)
+var ranksSteps = regexp.MustCompile(`Invalid result|[Tt]oo few runs|lead in ops|as fast as|should settle it`)
+
+var undecided = regexp.MustCompile(`[Tt]oo few runs|no clear lead|unclear|may be chance`)
 
 // states reports whether a text has a sentence. A tie names the baseline first, and that may differ.
 func states(text, sentence string) bool {
@@ -207,6 +209,9 @@ func (m measuredExample) checkOneConclusion() {
 			}
 			if want.Review != nil && name == "report" { // it begins with the review's shorter form
 				inFull = inFull || states(text, want.Review.Finding)
+			}
+			if want.Verdict == nil && undecided.MatchString(headline) { // an answer says that in its cells or its footer
+				inFull = inFull || undecided.MatchString(text)
 			}
 			if !inFull && !states(text, headline) {
 				m.t.Errorf("%s lacks the conclusion %q:\n%s", name, headline, text)

@@ -137,11 +137,11 @@ func TestBinaryImprovedInPlace(t *testing.T) {
 	if c := l.Summary.Changes; len(c) != 1 || c[0].Before != 3 || c[0].After != 4 || math.Abs(c[0].Ratio-3) > 0.1 {
 		t.Errorf("the changes are %+v", c)
 	}
-	for _, line := range []string{"report", "compare --by store", "compare etcd redis", "plot cdf -o cdf.svg 2>&1"} {
-		if out := s.must(t, "benchctl "+line); !strings.Contains(strings.Join(strings.Fields(out), " "), l.Summary.Basis) {
-			t.Errorf("%s does not say what changed:\n%s", line, out)
-		}
+	for _, line := range []string{"report", "compare --by store", "compare etcd redis"} {
+		expectMentions(t, s.unwrapped(t, line), "experiment 4", "changed over time", "benchctl history")
+		expectMentions(t, s.unwrapped(t, line+" --notes"), l.Summary.Basis)
 	}
+	expectMentions(t, s.unwrapped(t, "plot cdf -o cdf.svg 2>&1"), l.Summary.Basis)
 	s.expectDrawn(t, "throughput", 16)
 	s.expectDrawn(t, "history", 64)
 	s.expectDrawn(t, "verdict --by experiment", 64)
@@ -171,7 +171,8 @@ func TestTryOutAfterTheDemo(t *testing.T) {
 	if own := summary.Experiments; len(own) != 1 || own[0].Experiment != 2 || own[0].Verdict == nil || own[0].Verdict.Status != alone.Verdict.Status {
 		t.Errorf("the other findings are %+v", own)
 	}
-	for _, line := range []string{"benchctl report", "benchctl report -o review && cat review/index.html", "cat review/report.md"} {
+	expectMentions(t, s.unwrapped(t, "report"), "experiment 2 missed a target")
+	for _, line := range []string{"benchctl report --notes", "benchctl report -o review && cat review/index.html", "cat review/report.md"} {
 		before, after, _ := strings.Cut(strings.Join(strings.Fields(s.must(t, line)), " "), "Experiment 2 ")
 		if missed, _, _ := strings.Cut(alone.Verdict.Headline, ":"); strings.Contains(before, missed) || !strings.Contains(after, missed) {
 			t.Errorf("%s does not keep %q with the try-out's finding", line, missed)

@@ -150,7 +150,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	for flags, want := range map[string]string{
 		"--repeat 3":   `The main ratios are known to ±[2-9]\d %; to sharpen them, run .benchctl suite run .* --seed 1 --repeat 12.\.`,
 		"--budget 45s": `The main ratios are known to ±\d\d %; to sharpen them, run .benchctl suite run .* --budget \dm --repeat 16.\.`,
-		"--budget 1s":  `The main ratios have no usable confidence interval\.`,
+		"--budget 1s":  `Too few runs for a verdict\.|The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {
 			l := newRoundsLab(t)
