@@ -83,7 +83,7 @@ func TestNodeCPUOfModelledStores(t *testing.T) {
 		select distinct format('%d %s %.0f', nodes, s.phase, value / 1000) as line from summaries s join runs on id = s.run_id
 		left join phase_values v on v.run_id = s.run_id and v.phase = s.phase and name = 'node-cpu' where not warmup order by 1)`)
 	expectMentions(t, string(got), "1 reads 60; 1 writes 100; 3 reads 25; 3 writes 150")
-	expectMentions(t, answer.read(t, "index.html"), "CPU time per op</th>", "busiest node")
+	expectMentions(t, answer.read(t, "index.html"), ">CPU/op</th>", "busiest node")
 
 	s := &started{t: t, bin: installed(t), archive: answer.archive}
 	s.says(`Targets met`, exitDone, "report", "--require", "node-cpu<160us")
