@@ -96,12 +96,9 @@ type sampled struct {
 
 // SeriesOf returns the names of the series that have runs in one cell of a row.
 func (d *Differences) SeriesOf(row *Cells, side int) []string {
-	if side >= len(row.samples) { // the caller built the row
-		return nil
-	}
 	var names []string
 	seen := map[int]bool{}
-	for _, r := range row.samples[side].rows {
+	for _, r := range (Compared{Row: row}).RowsOf(side) {
 		if !seen[r.group] {
 			seen[r.group], names = true, append(names, d.Workload.Series[r.group].Name)
 		}

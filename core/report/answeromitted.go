@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 	"strings"
+	"sync"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -118,13 +119,16 @@ func (d doubts) String() string {
 
 // add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
 func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []int64) {
-	isOmitted := make(map[*comparison.Run]bool, len(omitted))
-	for _, r := range omitted {
-		isOmitted[r] = l.SearchVerdict() == nil // a search overloads stores on purpose
-	}
+	isOmitted := sync.OnceValue(func() map[*comparison.Run]bool {
+		all := make(map[*comparison.Run]bool, len(omitted))
+		for _, r := range omitted {
+			all[r] = l.SearchVerdict() == nil // a search overloads stores on purpose
+		}
+		return all
+	})
 	for _, r := range l.Selected().Rows {
 		switch {
-		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted[r.Run]:
+		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
 		case r.Value("invalid") == "true":
 			d[hadInvalid] = append(d[hadInvalid], r.Experiment)
 		case r.Errors > 0 && len(r.Faults) == 0:

@@ -31,8 +31,8 @@ func (g *grid) tables(named []workload.Figure) (tables []answer.Table) {
 // table returns rows by title, metric and line, and then by the key with the most values.
 func (g *grid) table(choice metricChoice) answer.Table {
 	t := answer.Table{Subject: "op", Sides: g.names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
-	speaks := func(key string) bool { return key == "store" || strings.HasPrefix(key, selection.LabelPrefix) }
-	if len(g.namedBy) > 0 && !speaks(g.namedBy[0]) {
+	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
+	if len(g.namedBy) > 0 && g.namedBy[0] != "store" && (!strings.HasPrefix(g.namedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.names, needsKey)) {
 		t.By = strings.Join(document.Map(g.namedBy, selection.Short), ", ")
 	}
 	lines := g.lines

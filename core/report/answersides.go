@@ -164,10 +164,11 @@ func (b *builder) places(keys, values []string) (places []int) {
 // valuesOfSides returns each side's value of a key, or nil if a side has several.
 func valuesOfSides(d *comparison.Differences, key string) (values []string) {
 	for _, side := range d.Sides {
-		if len(side.Members()) == 0 || selection.Varies(side.Members(), key) {
+		runs := side.Members()
+		if len(runs) == 0 || selection.Varies(runs, key) {
 			return nil
 		}
-		values = append(values, side.Members()[0].Value(key))
+		values = append(values, runs[0].Value(key))
 	}
 	return values
 }

@@ -34,7 +34,7 @@ func (t Table) Flat() document.Table {
 }
 
 // Block returns the table for a terminal or for Markdown. A narrow terminal loses the columns beside the value.
-// Then each side gets a row, and then each column that must be kept. At last, the names of the rows become titles.
+// Then each side gets a row, then all keys become titles, and at last each column that must be kept gets a row.
 func (t Table) Block() document.Block {
 	const longBar, shortBar = 12, 5
 	var steps []layout
@@ -53,12 +53,16 @@ func (t Table) Block() document.Block {
 	for _, y := range steps {
 		layouts = append(layouts, document.Lazy(y.text))
 	}
-	for _, y := range []layout{{stacked: len(t.Sides) > 2}, {stacked: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}} {
+	for _, y := range []layout{{least: Usual}, {least: Kept}, {least: Kept, terse: true}} {
 		layouts = append(layouts, document.Lazy(func() document.Table {
-			y.Table = t.withKeptAsRows().withKeysAsTitles()
+			y.Table = t.withKeysAsTitles()
+			y.stacked = len(t.Sides) > 2
 			return y.text()
 		}))
 	}
+	layouts = append(layouts, document.Lazy(func() document.Table {
+		return layout{Table: t.withKeptAsRows().withKeysAsTitles(), stacked: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}.text()
+	}))
 	return document.Alternative{Text: layouts, Markdown: document.Lazy(t.Flat)}
 }
 
@@ -179,7 +183,7 @@ func (y layout) addNames(t *document.Columns[line]) {
 		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
 			add = t.AddText
 		}
-		add(y.Keys[i], func(l line) string { return phrase.If(y.flat || l.previous != l.Row, l.Setup[i]) })
+		add(strings.Replace(y.Keys[i], " ", "\n", 1), func(l line) string { return phrase.If(y.flat || l.previous != l.Row, l.Setup[i]) })
 	}
 	for i := 0; y.flat && i < len(y.Keys)-1; i++ {
 		addKey(i)
