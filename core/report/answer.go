@@ -135,6 +135,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 		s.Alerts = append(s.Alerts, answer.Note{Text: text})
 	}
 	for i := range s.Tables {
+		s.Tables[i] = b.inUserOrder(g, s.Tables[i])
 		s.Tables[i].Bars = b.Bars
 	}
 	s.Footer = g.footer(s.Tables, shown)
@@ -211,6 +212,10 @@ func (b *builder) finding(g *grid) (sentences []string) {
 		if g.statesFinding() && !isScaling {
 			sentences = append(sentences, st.Text)
 		}
+	}
+	rising := setupsOf(g.summary).StateRising()
+	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
+		sentences = append(sentences, rising+".")
 	}
 	return append(sentences, (&comparison.Summary{Experiments: judged}).OtherFindings()...)
 }

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -114,7 +115,11 @@ func defaultSides(l *comparison.Workload) []string {
 	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.LostNodes > 0 }) {
 		return nil
 	}
-	if selection.Varies(runs, "store") {
+	stores := len(selection.GroupBy(runs, "store"))
+	if stores > 1 && len(selection.GroupBy(runs, "store", "store-version")) > stores { // no other store has these versions
+		return []string{"store", "store-version"}
+	}
+	if stores > 1 {
 		return []string{"store"}
 	}
 	axes := without(l.Keys, func(key string) bool { return !condition.IsAxis(key) })
@@ -198,7 +203,12 @@ func nameSides(d *comparison.Differences, differs []setupdiff.Row) (keys, names 
 		names = make([]string, len(d.Sides))
 		for _, key := range keys {
 			for side, value := range valuesOfSides(d, key) {
-				names[side] = phrase.JoinNames(names[side], nameValue(stores, d.Sides[side].Members()[0].Store, key, value, keys[0] == "store"))
+				word := nameValue(stores, d.Sides[side].Members()[0].Store, key, value, keys[0] == "store")
+				if key == "store-version" {
+					names[side] = strings.TrimSpace(names[side] + " " + word)
+				} else {
+					names[side] = phrase.JoinNames(names[side], word)
+				}
 			}
 		}
 		tooLong := len(names) == 2 && max(len(names[0]), len(names[1])) > longest && keys[0] != "store"
@@ -239,3 +249,32 @@ func without[T any](all []T, omitted func(T) bool) []T {
 }
 
 func is(text string) func(string) bool { return func(other string) bool { return other == text } }
+
+// inUserOrder returns a table whose sides after the baseline are in the order in which the user named them.
+func (b *builder) inUserOrder(g *grid, t answer.Table) answer.Table {
+	order := make([]int, len(t.Sides))
+	values := make([][]string, len(t.Sides))
+	for _, key := range g.namedBy {
+		for side, value := range valuesOfSides(g.sides, key) {
+			values[side] = append(values[side], value)
+		}
+	}
+	for side := range order {
+		order[side] = side
+	}
+	slices.SortStableFunc(order[1:], func(x, y int) int {
+		return slices.Compare(b.places(g.namedBy, values[x]), b.places(g.namedBy, values[y]))
+	})
+	t.Sides = permuted(t.Sides, order)
+	for i, row := range t.Rows {
+		t.Rows[i].Cells = permuted(row.Cells, order)
+	}
+	return t
+}
+
+func permuted[T any](all []T, order []int) (sorted []T) {
+	for _, i := range order {
+		sorted = append(sorted, all[i])
+	}
+	return sorted
+}
