@@ -67,6 +67,17 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 	}
 }
 
+func TestPoolOfADriftHasOnlyTheNewestResults(t *testing.T) {
+	var plans []plan
+	for week := range 30 {
+		plans = append(plans, simplePlan("ab", 1).withSpeedOfA(1-0.002*float64(week)))
+	}
+	got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis())
+	if !slices.Equal(got, []int64{27, 28, 29, 30}) {
+		t.Errorf("the conclusion rests on the experiments %v", got)
+	}
+}
+
 func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 	const archives, experiments, repeats = 100, 4, 3 // too few repeats to stand alone
 	for name, c := range map[string]struct {
@@ -89,7 +100,7 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 				r.Throughput *= math.Exp(round + c.runNoise*random.NormFloat64())
 			})
 			l := comparisontest.Workload(t, inOrder(slices.Repeat([]plan{p}, experiments)...))
-			if l.Basis() != l {
+			if !slices.Equal(experimentsIn(l.Basis()), []int64{experiments - 1, experiments}) {
 				found++
 			}
 		}

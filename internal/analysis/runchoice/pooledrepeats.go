@@ -44,14 +44,18 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 }
 
 // addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest
-// experiment with enough gets a pool too. All others are superseded.
+// experiment with enough gets a pool too. All others are superseded. A pool stops growing once it has enough,
+// because a slow drift contradicts no neighbouring experiment, and would be averaged away.
 func (c *Candidates) addPools(experiments []*Experiment) {
+	if c.request.Listed && !c.request.Pooled {
+		experiments = newestSessions(experiments)
+	}
 	p := poolOf(experiments[:1])
 	c.repeats = append(c.repeats, p)
 	for len(p.experiments) < len(experiments) {
 		older := experiments[len(p.experiments):]
 		change, changed := p.changeSince(older)
-		wanted := c.request.Pooled || !experiments[0].standsAlone() && !older[0].standsAlone()
+		wanted := c.request.Pooled || c.request.Listed || !p.weight.repeated && !older[0].standsAlone()
 		if changed {
 			change.EndsPool = wanted
 			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
@@ -66,6 +70,18 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 	if i >= 0 && !p.weight.repeated {
 		c.repeats = append(c.repeats, poolOf(experiments[i:i+1]))
 	}
+}
+
+// newestSessions keeps only as many sessions of each import as give enough repeats.
+func newestSessions(experiments []*Experiment) (kept []*Experiment) {
+	repeats := map[int64]int{}
+	for _, e := range experiments {
+		if repeats[e.ID] < e.FewestRepeats {
+			kept = append(kept, e)
+		}
+		repeats[e.ID] += e.repeats()
+	}
+	return kept
 }
 
 // standsAlone reports whether the experiment has enough repeats for a verdict.

@@ -45,7 +45,7 @@ type Cell struct {
 // Request says what a selection asks for.
 type Request struct {
 	Listed bool     // it names its experiments, so a conclusion uses all that it can
-	Pooled bool     // repeats of an experiment are pooled even if each has enough runs
+	Pooled bool     // all repeats that agree are pooled, including every session of an import
 	Named  []string // the keys of which every selected value must be included
 	// SinceUpgrade exempts the listed comparisons that were repeated after a store's version or options changed.
 	SinceUpgrade bool
@@ -58,10 +58,8 @@ func (r *Request) Add(e *selection.Expression) {
 			continue
 		}
 		for _, key := range term.Keys() {
-			if key == "experiment" || key == "run" {
-				r.Listed = true
-				r.Pooled = true
-			}
+			r.Listed = r.Listed || key == "experiment" || key == "run"
+			r.Pooled = r.Pooled || key == "run"
 			r.Named = append(r.Named, key)
 		}
 	}
