@@ -20,7 +20,7 @@ func expectBaselines(t *testing.T, output string, want ...string) {
 	var document struct {
 		Differences []struct{ Sides []comparison.Side }
 	}
-	orFatal(t, json.NewDecoder(strings.NewReader(output[strings.Index(output, "{"):])).Decode(&document))
+	orFatal(t, json.NewDecoder(strings.NewReader(output[max(0, strings.Index(output, "{")):])).Decode(&document))
 	var got []string
 	for _, d := range document.Differences {
 		got = append(got, d.Sides[0].Name)

@@ -1,11 +1,9 @@
 package main
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -17,8 +15,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
-	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -64,18 +60,10 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.
 	if err != nil || q.Baseline != nil {
 		return t, err
 	}
-	var shown []*comparison.Workload
-	for _, l := range r.Workloads {
-		if slices.Contains(scope.Whole, l.Ref()) {
-			shown = append(shown, l)
-		} else if a.allNotes || !slices.Contains(scope.Hidden, l.Ref()) {
-			shown = append(shown, workloadchoice.Basis(l))
-		}
+	if a.allNotes {
+		scope.Hidden = nil
 	}
-	scope.Order, err = baselinechoice.Order(ctx, from, shown, a.named)
-	for _, l := range shown {
-		err = cmp.Or(err, condition.Read(ctx, from, l))
-	}
+	err = workloadchoice.ReadShown(ctx, from, r, &scope, a.named)
 	if err != nil { // an unreadable plan must not cost the runs their answer
 		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
 	}

@@ -123,7 +123,8 @@ func (g *Gate) selectedOf(l *Workload, current map[int64]*Run, unpaired func() *
 				}
 				if !listed[s] {
 					listed[s] = true
-					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d", cmp.Or(part.Label(), part.Phase), l.Name, r.series, r.Experiment%runchoice.BaselineOffset)
+					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d",
+						cmp.Or(part.Label(), part.Phase), l.Name, r.series, r.Experiment%runchoice.BaselineOffset)
 					all = append(all, s)
 				}
 			}

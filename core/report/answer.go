@@ -30,7 +30,7 @@ type builder struct {
 }
 
 func (t Terminal) builderOf(c *comparison.Comparison, asked []*comparison.Differences) *builder {
-	b := &builder{Terminal: t, selected: c, asked: asked, scope: answer.ScopeOf(&t), rename: renamerOf(c)}
+	b := &builder{Terminal: t, selected: c, asked: asked, scope: answer.ScopeOf(&t.scopeCarrier), rename: renamerOf(c)}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}

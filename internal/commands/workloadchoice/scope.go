@@ -1,6 +1,7 @@
 package workloadchoice
 
 import (
+	"cmp"
 	"context"
 	"maps"
 	"slices"
@@ -9,7 +10,9 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
@@ -61,6 +64,24 @@ func addsValue(key string, shown, runs []*comparison.Run) bool {
 	}
 	has := append(selection.ValuesOf(shown, key), "")
 	return slices.ContainsFunc(selection.ValuesOf(runs, key), func(value string) bool { return !slices.Contains(has, value) })
+}
+
+// ReadShown reads the conditions of the runs that a scope shows, and sets the order of their sides. See
+// [selection.Expansion.Named].
+func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s *answer.Scope, named map[string][]string) (err error) {
+	var shown []*comparison.Workload
+	for _, l := range r.Workloads {
+		if slices.Contains(s.Whole, l.Ref()) {
+			shown = append(shown, l)
+		} else if !slices.Contains(s.Hidden, l.Ref()) {
+			shown = append(shown, Basis(l))
+		}
+	}
+	s.Order, err = baselinechoice.Order(ctx, from, shown, named)
+	for _, l := range shown {
+		err = cmp.Or(err, condition.Read(ctx, from, l))
+	}
+	return err
 }
 
 // Basis returns the part of a workload that its conclusion rests on.

@@ -17,8 +17,9 @@ var (
 		Prominence: NotAsAsked,
 		Template:   "the setup declares that {required} hold each write, but {detail} received none of at least {writes}, so its replication is not known",
 		Meaning:    "The servers' metrics show that too few nodes logged or applied the acknowledged writes. The nodes may not form one cluster.",
-		Effect:     "Writes may be faster than replicated ones. Comparisons treat the run's replication guarantee as unknown, so they call neither side better.",
-		Remedy:     "Check the servers' binary, flags and cluster membership.",
+		Effect: "Writes may be faster than replicated ones. Comparisons treat the run's replication guarantee " +
+			"as unknown, so they call neither side better.",
+		Remedy: "Check the servers' binary, flags and cluster membership.",
 	})
 	ActionContradicted = define(Kind{
 		Code: "action-contradicted", Scope: phase, Severity: invalid,
