@@ -209,6 +209,7 @@ func (r *removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 	if err != nil {
 		return err
 	}
+	criteria.Nightly = true // the levels are those that the gate accepted
 	h, err := results.HistoryOf(ctx, from, everything, criteria)
 	if err != nil {
 		return fmt.Errorf("read the accepted levels: %w", err)

@@ -8,6 +8,8 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 func (a *app) historyCommand() *cobra.Command {
@@ -17,22 +19,19 @@ func (a *app) historyCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "history [SELECT]",
 		Short: "Say when results changed, by how much, and what else changed then",
-		Long: `Say what changed between the selected experiments. From the second experiment on,
-a table sets each store's old results against its new ones, and marks the changes
-that exceed the noise. One line sums up its other rows. Sizings get a table of
-their verdicts.
+		Long: `List the changes of the selected results, with lasting regressions first. Each has
+its date, its size, the movement of the other stores, and what else changed then.
+The first change gets a table. Without a clear change, the table compares the
+first and the newest results. Sizings get a table of their verdicts.
 
-A longer history is also searched for changes in each store's own metrics, and
-lists those that no table states, the most important first. Each entry has its
-date, its size with a confidence interval, what else changed at that point, and a
-command that compares before and after. --notes prints every row and the whole
-list. --metric and --fail-on print only the list.
+--notes adds the other tables, the confidence intervals, a command that compares
+before and after each change, and a line for each experiment.
 
 A result is the value of a series in one experiment, as in its report; --fail-on
 always takes the median. A level is the value at which consecutive results stay
-between two changes. To find a change, benchctl needs 8 results of the series,
-and 4 of them must be at the new level. If nothing changed, the chance that the
-command lists any change is below 5 %.
+between two changes. Two experiments with repeats can show a change. A change
+that all stores share needs 8 results, and so does --fail-on. If nothing changed,
+the chance that the command lists any change is below 5 %.
 
 --fail-on exits with code 6 while results are significantly beyond a threshold,
 relative to a reference level. The reference is the best level that lasted for
@@ -108,6 +107,7 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 		c.Command += a.archiveFlag()
 	}
 	terminal := report.Terminal{More: "--notes"}
+	terminal.Plot = "benchctl plot history" + phrase.If(h.Selection != "", " "+escape.Shell(h.Selection)) + a.archiveFlag()
 	if a.allNotes {
 		terminal.More = ""
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -64,6 +65,7 @@ type Measured struct {
 	leaderChanges map[int64]record.ServerReadings
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
 	unaggregated bool
+	overTime     overtime.Answer // proposes dates to a history
 	requested    runchoice.Request
 	gated        bool // the thresholds of a query apply
 	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob

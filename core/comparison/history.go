@@ -153,7 +153,7 @@ type HistoryChange struct {
 	Time time.Time `json:"time"` // of the first result at the new level
 	// Sentence gives the date, the most important effect and the cause.
 	Sentence string `json:"sentence"`
-	// Cause is the last clause of the sentence, such as "when etcd went from 3.5.15 to 3.5.16".
+	// Cause is a clause on the events, such as "when etcd went from 3.5.15 to 3.5.16".
 	Cause  string         `json:"cause"`
 	Events []HistoryEvent `json:"events"` // empty if nothing recorded changed
 	// Conditions is set if the machine or the workload changed. The change then says nothing about
@@ -182,7 +182,7 @@ type HistoryEffect struct {
 	Part Part `json:"part"`
 	// Before, After, Effect, Low and High are those of the typical shift. The last three are
 	// fractions of the earlier level, and are omitted if that is zero. For the error rate they are
-	// absolute differences.
+	// absolute differences. Low and High are omitted if a level has fewer than four results.
 	Before float64  `json:"before"`
 	After  float64  `json:"after"`
 	Effect *float64 `json:"effect,omitempty"`

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -18,7 +19,7 @@ import (
 // exported types.
 func (h *History) analyze(loads []*Workload, margin float64) {
 	h.Margin, h.Changes, h.Series = cmp.Or(margin, stats.DefaultMargin), []*HistoryChange{}, []*HistorySeries{}
-	h.analysis = history.History{Selection: h.Selection, From: h.From, Until: h.Until, Margin: h.Margin}
+	h.analysis = history.History{Selection: h.Selection, From: h.From, Until: h.Until, Margin: h.Margin, Marks: overtime.MarksOf(h.OverTime)}
 	for _, r := range h.selected {
 		if r.workload == nil {
 			h.analysis.Omitted++
@@ -36,6 +37,7 @@ func (h *History) analyze(loads []*Workload, margin float64) {
 	h.seriesCarrier = h.analysis.Carrier()
 	h.copyFindings()
 	h.placeAcceptances()
+	h.OverTime = overtime.WithHistory(h.OverTime, h)
 }
 
 // addSeries adds the series of one workload's versions.
@@ -63,6 +65,7 @@ func (h *History) addSeries(loads []*Workload) {
 					AbsoluteMargin: defaultErrorRate.share,
 				},
 				Values:     l.Values,
+				Measured:   l.Values,
 				Current:    len(l.rows[len(l.rows)-1]) > 0,
 				WhyInvalid: l.whyInvalid,
 			}

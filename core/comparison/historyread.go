@@ -1,13 +1,16 @@
 package comparison
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -27,6 +30,9 @@ func (k Criteria) History(ctx context.Context, from Source, e *selection.Express
 	}
 	if err := m.checkDeclared(ctx, from); err != nil {
 		return nil, nil, err
+	}
+	if source, ok := from.(interface{ OverTime() overtime.Answer }); ok {
+		m.overTime = source.OverTime()
 	}
 	omitted := 0
 	if k.Nightly || len(k.Thresholds) > 0 {
@@ -90,7 +96,8 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 		l.thresholds = k.Thresholds
 		l.inHistoryGate = k.Nightly || len(k.Thresholds) > 0
 	}
-	h := c.History(k.Margin)
+	c.OverTime = m.overTime
+	h := k.markedHistory(c)
 	if len(c.selected) > 0 {
 		h.Notes = append(h.Notes, messages(c.selected[0].servers.caveats())...)
 	}
@@ -115,13 +122,27 @@ func (k Criteria) HistoryOf(m Measured, selected string) (*History, error) {
 // HistoryIn returns the history that [Criteria.History] would, without a verdict, for a comparison
 // that was read with the criteria's Needs. A chart needs the comparison's caveats too.
 func (k Criteria) HistoryIn(c *Comparison) *History {
-	h := c.History(k.Margin)
-	h.OverTime = c.OverTime
+	h, carried := overtime.HistoryOf(c.OverTime).(*History)
+	if carried && h.Margin == cmp.Or(k.Margin, stats.DefaultMargin) {
+		return h
+	}
+	h = k.markedHistory(c)
 	h.Notes = append(h.Notes, finding.OmittedSearches(c.OmittedSearches)...)
 	for _, caveat := range c.Caveats {
 		if caveat.Code == warning.RunCorrupt.Code {
 			h.Notes = append(h.Notes, caveat.Message)
 		}
 	}
+	return h
+}
+
+// markedHistory searches all selected runs, and adds the changes that the tables over time propose.
+func (k Criteria) markedHistory(c *Comparison) *History {
+	var loads []*Workload
+	for _, l := range c.Workloads {
+		loads = append(loads, l.Selected())
+	}
+	h := &History{Selection: c.Selection, From: c.From, Until: c.Until, OverTime: c.OverTime, selected: c.selected}
+	h.analyze(loads, k.Margin)
 	return h
 }

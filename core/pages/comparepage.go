@@ -163,7 +163,7 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 				k.Options.By, k.Options.Versus, k.Options.Margin, k.Options.Metric = c.by, c.base, c.margin, c.metric
 			}
 			if k.Name == "history" {
-				k.Options.By = bySeries
+				k.Options.By = "series"
 			}
 			selected := c.ofWorkload(l)
 			if l.AboutSizing() && len(c.SelectedOf()) > 1 && !strings.Contains(selected, selection.Last+":") { // the review's need not be the newest

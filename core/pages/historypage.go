@@ -1,7 +1,6 @@
 package pages
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"net/http"
@@ -16,22 +15,14 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 const historyPath = "/charts/history"
 
-// bySeries asks for the history chart of the series, instead of that of the experiments' table.
-const bySeries = "series"
-
 // historyList is the data of the template "changes".
 type historyList struct {
 	*comparison.History
-	// Unlike the history's own fields, these two do not deny the tables above the list.
-	Headline    string
-	Unconfirmed []string
-	Entries     []historyEntry
+	Entries []historyEntry
 }
 
 // historyEntry is a change with the URLs of its chart and its comparison.
@@ -79,42 +70,21 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	workloads := workloadChoice(c, text, o)
-	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true, LinkSlide: linksOfSlide}
-	var answered bool
-	if o.Metric == "" { // the tables have only the primary metric
-		var tables overtime.Answer
-		tables, answered = report.NewHistory(h).Tables()
-		sections, err := d.OverTime(r.Context(), s.Archive, c, tables)
-		if err == nil {
-			err = execute(w, "sections", sections)
-		}
-		if err != nil {
-			return err
-		}
-	}
-	hasLead := slices.ContainsFunc(overtime.TablesOf(h.OverTime), func(t *overtime.Table) bool { return t.Reference != "" })
-	asked := o.By+o.Over != "" || o.Change != 0
-	if len(workloads.Links) > 1 && o.By == "" && o.Change == 0 && len(h.Changes) > 0 {
-		o.Change = 1 // a chart shows one workload
-	}
-	if !answered {
+	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true}
+	tables, onlySizings := report.NewHistory(h).Tables()
+	if !onlySizings {
 		if err := execute(w, "changes", listOf(h, text, o)); err != nil {
 			return err
 		}
 	}
-	if (len(workloads.Links) < 2 || o.Change != 0 || o.By != "") && (asked || !answered || !hasLead) {
-		if hasLead && !asked { // the page already has the slide
-			o.By = bySeries
-		}
-		figure, err := historyFigure(c, h, o)
-		sections, err := sectionsOf(d, figure, err, c.Workloads[0], "history", o, text)
-		if err != nil {
-			return err
-		}
-		sections[0].ID = "chart"
-		if err := execute(w, "sections", sections); err != nil {
-			return err
-		}
+	figure, err := historyFigure(c, h, o)
+	sections, err := sectionsOf(d, figure, err, c.Workloads[0], "history", o, text)
+	if err != nil {
+		return err
+	}
+	sections[0].ID = "chart"
+	if err := execute(w, "sections", append(sections, report.OverTimeSections(tables)...)); err != nil {
+		return err
 	}
 	choices := []choice{otherKinds("history", text, false)}
 	if len(workloads.Links) > 1 {
@@ -198,13 +168,6 @@ func (s *Server) historyFile(r *http.Request, e *selection.Expression) (chart.Fi
 // a narrower one could have other changes.
 func listOf(h *comparison.History, selected string, o kinds.Options) historyList {
 	list, drawn := historyList{History: h}, o.Change
-	list.Headline = h.Headline
-	list.Unconfirmed = h.Unconfirmed
-	if o.Metric == "" {
-		digest := overtime.DigestOf(overtime.TablesOf(h.OverTime), history.FindingsIn(h))
-		list.Headline = cmp.Or(digest.Unabridged().Headline(h.Headline), "Results so far")
-		list.Unconfirmed = overtime.Without(h.Unconfirmed, digest.StatedRecent)
-	}
 	for i, c := range h.Changes {
 		o.Change = i + 1
 		entry := historyEntry{HistoryChange: c, Number: o.Change, Drawn: o.Change == drawn, Chart: address(historyPath, query(selected, o)) + "#chart"}

@@ -145,7 +145,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	if len(overTime) > 0 {
 		s = answer.Section{Alerts: s.Alerts, Warnings: s.Warnings, Further: s.Further, Headline: s.Headline}
 		s.Heading = phrase.If(len(b.Workloads) > 1, g.Ref())
-		s.Appendix = b.rename.Document(overTimeDocument(overTime, false, oldAndNew.block))
+		s.Appendix = b.rename.Document(changesDocument(b.Comparison, overTime))
 		s.Footer = paragraph(g.describeChecks(), "add "+b.More+" to compare the single runs too")
 	}
 	renameNote := func(n answer.Note) answer.Note {

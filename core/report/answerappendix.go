@@ -63,7 +63,7 @@ func (b *builder) appendix(grids []*grid) (doc document.Document) {
 	}
 	facts := slices.Concat([]string{phrase.If(compared != nil, Judged(compared))}, guaranteesOf(b.Comparison), b.Verified, b.Machines)
 	overTime := without(openingTables(b.Comparison), (*overtime.Table).OfSizings)
-	return append(doc, overTimeDocument(overTime, false, oldAndNew.block), document.Notes(without(facts, is("")), warnings))
+	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, is("")), warnings))
 }
 
 func (b *builder) warningsOfNoSection() []string {

@@ -155,11 +155,11 @@ func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []i
 
 // changedOverTime reports whether a grid's workload has a change that the answer does not show.
 func (b *builder) changedOverTime(g *grid) bool {
-	marked := func(t *overtime.Table) bool { return t.Workload == g.selected.Ref() && t.Marked() }
+	changed := func(t *overtime.Table) bool { return t.Workload == g.selected.Ref() && t.Changed() }
 	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
 	splitsExperiments := len(g.Runs) == len(g.selected.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.selected)) > 0 {
 		return false
 	}
-	return len(g.summary.Changes) > 0 || slices.ContainsFunc(openingTables(b.Comparison), marked)
+	return len(g.summary.Changes) > 0 || slices.ContainsFunc(openingTables(b.Comparison), changed)
 }

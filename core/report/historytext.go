@@ -23,17 +23,17 @@ func NewHistory(h *comparison.History) History { return History{DocumentVersion,
 
 // WriteText prints the history for a terminal.
 func (h History) WriteText(w io.Writer) error {
-	return h.renamer().Document(h.document(shortList, "")).Write(w, document.Text)
+	return h.renamer().Document(h.document(shortList, Terminal{})).Write(w, document.Text)
 }
 
 // PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
-// without a height gets every item of each list. If More is set, each change is stated once, and unchanged rows are folded.
+// without a height gets every item of each list. If More is set, only the first change gets a table.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
 	limit := shortList
 	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
 		limit = slices.Clone
 	}
-	return writeText(w, h.renamer().Document(h.document(limit, t.More)), t.shortenedNotice())
+	return writeText(w, h.renamer().Document(h.document(limit, t)), t.shortenedNotice())
 }
 
 // WriteMarkdown prints the history as Markdown.
@@ -41,15 +41,15 @@ func (h History) WriteMarkdown(w io.Writer) error { return Terminal{}.MarkdownHi
 
 // MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
 func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
-	doc := h.renamer().Document(h.document(shortList, t.More))
+	doc := h.renamer().Document(h.document(shortList, t))
 	if len(h.Series) > 0 { // a job's summary is read in other time zones
 		doc.Add(document.Paragraph("Dates are in " + calendar.Zones(h.From, h.Until) + "."))
 	}
 	return doc.Write(w, document.Markdown)
 }
 
-// document returns the history. `limit` chooses the items of a list that may be long. `more` is [Terminal.More].
-func (h History) document(limit func([]string) []string, more string) (doc document.Document) {
+// document returns the history. `limit` chooses the items of a list that may be long.
+func (h History) document(limit func([]string) []string, t Terminal) (doc document.Document) {
 	if h.Verdict != nil {
 		v := *h.Verdict
 		v.Regressions = limit(v.Regressions)
@@ -63,69 +63,43 @@ func (h History) document(limit func([]string) []string, more string) (doc docum
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
-	digest := h.digest()
-	if more == "" {
-		digest = digest.Unabridged()
+	tables := overtime.TablesOf(h.OverTime)
+	if _, onlySizings := h.Tables(); onlySizings {
+		return append(doc, sizingsDocument(tables), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
-	doc.Add(overTimeDocument(overtime.TablesOf(h.OverTime), true, func(y oldAndNew) document.Block { return h.confirmed(y, digest, limit, more) }))
-	if digest.IsComplete() {
-		return append(doc, optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
+	list := changeList{history.FindingsIn(h.History).List(nil), h.History}
+	doc.Add(document.Paragraph(h.Headline+"."), list.document(t.detailed()))
+	for _, c := range h.Changes[min(len(list.Entries), len(h.Changes)):] { // those that were read from JSON have no lines
+		doc.Add(document.Paragraph(c.Sentence+"."), detailsOfChange(c))
 	}
-	if headline := digest.Headline(h.Headline); headline != "" {
-		doc.Add(document.Heading(2, headline))
-	}
-	for _, c := range overtime.Without(h.Changes, digest.StatedChanges) {
-		title := document.Heading(3, c.Sentence)
-		full := document.Compact{title, document.Bullets("  ·", detailsOfChange(c, nil, limit)...), document.Command(c.Command)}
-		doc.Add(document.Optional{Rank: answer.RankMainTable, Full: full, Short: optional(answer.RankHeadline, title)})
-	}
-	values := h.Values
-	if len(h.Changes) > 0 || h.Verdict != nil {
-		values = limit(values)
+	if len(h.Changes) > 0 && !t.detailed() {
+		doc.Add(optional(answer.RankNextStep, document.Command(h.Changes[0].Command)))
 	}
 	first := h.firstResults()
 	if len(first) > 0 && h.Verdict == nil {
 		doc.Add(first)
-	} else {
-		doc.Add(optionalList(answer.RankTable, "Results so far:", values))
+	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
+		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
+	}
+	measured := without(tables, (*overtime.Table).OfSizings)
+	for i := 0; t.detailed() && i < len(measured); i++ {
+		doc.Add(columnsBlock(timeline(measured[i])), document.Paragraph(overTimeCaption(measured[i])+"."))
 	}
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
-		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(overtime.Without(h.Unconfirmed, digest.StatedRecent))),
-		optionalList(answer.RankFurtherFindings, "Notes:", h.Notes),
+		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
+		optionalList(answer.RankFindings, "", append(list.notes(measured...), h.Notes...)),
+		document.Paragraph(list.footer()),
+		sizingsDocument(tables),
 	)
+	if t.Plot != "" && list.Period != "" && h.Verdict == nil {
+		doc.Add(optional(answer.RankNextStep, suggestionsDocument([]comparison.Suggestion{{Text: "To draw it:", Command: t.Plot}})))
+	}
 	return doc
-}
-
-func (h History) digest() overtime.Digest {
-	return overtime.DigestOf(overtime.TablesOf(h.OverTime), history.FindingsIn(h.History))
-}
-
-// confirmed returns the changed rows of a comparison, and what the search in each series adds to them.
-func (h History) confirmed(y oldAndNew, digest overtime.Digest, limit func([]string) []string, more string) document.Block {
-	folded, others := digest.Fold(y.OldAndNew, more)
-	blocks := document.Compact{oldAndNew{folded, y.of}.block()}
-	if others != "" {
-		blocks = append(blocks, document.Paragraph(others))
-	}
-	for _, confirmation := range digest.Confirmed[y.OldAndNew] {
-		c := h.Changes[confirmation.Change]
-		blocks = append(blocks, document.Bullets("  ·", detailsOfChange(c, confirmation.Stated, limit)...), document.Command(c.Command))
-	}
-	return blocks
 }
 
 // optionalList returns a list that a page can reduce to its first items.
 func optionalList(rank int, title string, items []string) document.Block {
 	first := optional(rank, document.Facts(shortList(items)...).Titled(title))
 	return document.Optional{Rank: rank, Full: document.Facts(items...).Titled(title), Short: first}
-}
-
-// detailsOfChange lists the most important effects of a change that are not yet stated, and its notes.
-func detailsOfChange(c *comparison.HistoryChange, stated []int, limit func([]string) []string) []string {
-	effects := make([]string, len(c.Effects))
-	for i, e := range c.Effects {
-		effects[i] = e.Text
-	}
-	return append(limit(overtime.Without(effects, stated)), c.Notes...)
 }

@@ -15,34 +15,41 @@ import (
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
 // sentences, the table and the notes, but no slide.
 func OverTimeSections(a overtime.Answer) (sections []Section) {
-	const mostInFull, mostRows, mostComparisons = 2, 24, 3
+	const mostInFull, mostRows = 2, 24
 	tables := overtime.TablesOf(a)
 	for i, t := range tables {
 		s := Section{
 			ID:         overTimeID(i),
 			Title:      "What changed" + phrase.If(len(tables) > 1, " in "+t.Title()),
-			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Sentences[0]}}},
+			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Headline + "."}}},
 		}
+		list := changesIn(a, t)
 		if t.OfSizings() {
 			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
+			s.Tables = []Named{{Name: overTimeCaption(t), Table: sizingsOverTime(t), Folds: true}}
+		} else {
+			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t).Flat()), Folds: true})
 		}
-		for n, o := range t.Comparisons[:min(len(t.Comparisons), mostComparisons)] {
-			table := oldAndNew{o, t}.named()
-			table.Name = phrase.If(n > 0, o.Sentence+" ") + table.Name
-			s.Tables = append(s.Tables, table)
+		if notes := without(append(list.notes(t), list.footer()), is("")); len(notes) > 0 {
+			s.Groups = []Group{{Notes: notes}}
 		}
-		if hasTimeline(t) {
-			s.Tables = append(s.Tables, namedOverTime(t, t.AllRows()))
-		}
-		if len(t.Limits) > 0 {
-			s.Groups = []Group{{Notes: t.Limits}}
-		}
-		if len(t.Rows) > mostRows || i >= mostInFull && !t.Marked() {
+		if len(t.Rows) > mostRows || i >= mostInFull && !t.Changed() {
 			s.Collapsed = "Show " + format.Count(len(t.Rows), "experiment")
 		}
 		sections = append(sections, s)
 	}
 	return sections
+}
+
+// named returns the tables of a list for a page.
+func (y changeList) named() (tables []Named) {
+	if all := y.overview(); len(all.Rows) > 0 {
+		tables = append(tables, Named{Name: "All changes", Table: flatTable(all.Flat()), Folds: true})
+	}
+	for _, t := range y.tables(0) {
+		tables = append(tables, Named{Name: y.Title, Table: flatTable(t.Flat()), Folds: true})
+	}
+	return tables
 }
 
 func overTimeID(table int) string {
@@ -66,9 +73,10 @@ func (r Review) addChanges(page *Page) {
 	}
 }
 
-// Tables returns the tables that precede the history's list of changes, and reports whether they replace it.
+// Tables returns the history's tables of experiments. They replace its list of changes if all are about sizings.
 func (h History) Tables() (_ overtime.Answer, replaceList bool) {
-	return h.OverTime, h.digest().IsComplete()
+	tables := overtime.TablesOf(h.OverTime)
+	return h.OverTime, len(h.Changes) == 0 && len(tables) > 0 && len(without(tables, (*overtime.Table).OfSizings)) == 0
 }
 
 // SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".

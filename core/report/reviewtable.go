@@ -158,7 +158,7 @@ func (t Terminal) review(c *comparison.Comparison) document.Block {
 		doc = append(renamerOf(c).Document(verdictWithNotes(c.Verdict)), doc...)
 	}
 	for _, table := range openingTables(c) {
-		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(phrase.If(table.Marked() && endsInReview(table, r), table.Sentences[0]))))
+		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(phrase.If(table.Changed() && endsInReview(table, r), table.Headline+"."))))
 	}
 	var commands []string
 	for _, id := range r.Experiments {

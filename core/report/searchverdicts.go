@@ -42,7 +42,7 @@ func divide(c *comparison.Comparison) (d division) {
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *builder) setSearchesAside() (doc document.Document) {
 	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(overTimeDocument(without(openingTables(b.Comparison), ofOthers), false, oldAndNew.block))
+	doc.Add(sizingsDocument(without(openingTables(b.Comparison), ofOthers)))
 	d := divide(b.Comparison)
 	if b.asked == nil && len(d.sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.sized, d.unsized))

@@ -68,7 +68,6 @@ type Listed struct {
 	names    storename.Names
 	faults   []string
 	settings listedSettings
-	marked   []ListedFinding // the changes within an import, in the words of its tables over time
 }
 
 const (

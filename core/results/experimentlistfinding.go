@@ -113,9 +113,8 @@ type ListedFinding struct {
 	Headline string `json:"headline"`
 	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
 
-	brief    string // replaces the headline in a list for people
-	failed   int    // requests
-	repeated bool   // a marked change states it
+	brief  string // replaces the headline in a list for people
+	failed int    // requests
 }
 
 // mostJudgedRuns keeps a list quick, even if one import holds years of runs.

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // This file finds what a list says about an import. An import can hold months of results, and a summary would
@@ -73,21 +72,12 @@ func hasSeveralSessions(runs []record.Run) bool {
 
 // addImportedFindings adds the changes of a history, and the summary of each workload that has none.
 func (e *Listed) addImportedFindings(h *comparison.History, workloads []*comparison.Workload) {
-	tables := overtime.TablesOf(h.OverTime)
-	for _, t := range tables {
-		for _, o := range t.Comparisons {
-			if o.Marked() {
-				e.marked = append(e.marked, ListedFinding{Workload: t.Workload, Headline: o.Sentence})
-			}
-		}
-	}
 	searched := history.FindingsIn(h)
-	digest := overtime.DigestOf(tables, searched)
 	changed := map[string]bool{}
-	for i, c := range searched.Changes {
+	for _, c := range searched.Changes {
 		lead := c.Effects[0].Typical
 		changed[lead.Line.Series.Workload] = true
-		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(lead), Headline: c.Sentence, repeated: slices.Contains(digest.StatedChanges, i)})
+		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(lead), Headline: c.Sentence})
 	}
 	only := ""
 	if len(workloads) == 1 { // otherwise the text names its workload
@@ -98,7 +88,7 @@ func (e *Listed) addImportedFindings(h *comparison.History, workloads []*compari
 	}
 	for i, effect := range searched.Recent {
 		text := "Too recent to tell from an outlier: " + h.Unconfirmed[i]
-		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(effect.Typical), Headline: text, repeated: slices.Contains(digest.StatedRecent, i)})
+		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(effect.Typical), Headline: text})
 	}
 	for _, l := range workloads {
 		summary := findingOf(l)

@@ -3,7 +3,6 @@ package results
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -19,9 +18,8 @@ func (e *Listed) Headlines() (lines []string) {
 	if len(e.Findings) == 0 && e.Complete > 0 && e.Error == "" {
 		return []string{"see " + details}
 	}
-	findings := slices.DeleteFunc(slices.Concat(e.marked, e.Findings), func(f ListedFinding) bool { return f.repeated })
-	for i, f := range findings {
-		if i >= most && len(findings) > most+1 && f.Invalid == "" && f.failed == 0 {
+	for i, f := range e.Findings {
+		if i >= most && len(e.Findings) > most+1 && f.Invalid == "" && f.failed == 0 {
 			continue
 		}
 		text := cmp.Or(f.brief, f.Headline)
@@ -33,7 +31,7 @@ func (e *Listed) Headlines() (lines []string) {
 		}
 		lines = append(lines, text)
 	}
-	if more := len(findings) - len(lines); more > 0 {
+	if more := len(e.Findings) - len(lines); more > 0 {
 		lines = append(lines, details+" has "+format.Count(more, "more finding"))
 	}
 	return lines

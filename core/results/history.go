@@ -29,27 +29,23 @@ type History struct {
 func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expression, k comparison.Criteria) (*History, error) {
 	gated := k.Nightly || len(k.Thresholds) > 0 // a gate omits searches itself, together with bisections
 	source := &withoutSearches{Archive: from, hide: !gated && !namesRuns(e.Keys())}
+	if !gated {
+		ids, _, err := comparison.Find(ctx, from, e)
+		if err != nil {
+			return nil, err
+		}
+		tables, err := tablesOverTime(ctx, from, ids, e)
+		if err != nil {
+			return nil, err
+		}
+		source.overTime = overtime.NewAnswer(tables)
+	}
 	h, missing, err := k.History(ctx, source, e)
-	if err != nil {
-		return nil, err
-	}
-	if !gated && len(k.Metrics) == 0 { // the tables have only the primary metric
-		h.OverTime, err = overTimeOf(ctx, from, e)
-	}
 	if err != nil {
 		return nil, err
 	}
 	h.Notes = append(h.Notes, finding.OmittedSearches(source.omitted)...)
 	return &History{History: h, Missing: missing, acceptsInconclusive: !k.FailOnInconclusive, omitsSearches: len(source.omitted) > 0}, nil
-}
-
-func overTimeOf(ctx context.Context, from *archive.Archive, e *selection.Expression) (overtime.Answer, error) {
-	ids, _, err := comparison.Find(ctx, from, e)
-	if err != nil {
-		return overtime.Answer{}, err
-	}
-	tables, err := tablesOverTime(ctx, from, ids, e)
-	return overtime.NewAnswer(tables), err
 }
 
 // Err is like [Result.Err].

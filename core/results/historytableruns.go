@@ -133,13 +133,13 @@ func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion,
 	return tables, nil
 }
 
-// earlierExecutions returns the tables of a suite's executions that end with one experiment. It returns
-// nil if that experiment is no suite, or its first execution.
-func earlierExecutions(ctx context.Context, from *archive.Archive, id int64) ([]*overtime.Table, error) {
+// addExecutions sets OverTime to the history of a suite's executions that end with one experiment. It does
+// nothing if that experiment is no suite, or its first execution.
+func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id int64) error {
 	invocations, err := from.Invocations(ctx)
 	at := slices.IndexFunc(invocations, func(v record.Invocation) bool { return v.Experiment == id })
 	if err != nil || at <= 0 || invocations[at].Suite == "" {
-		return nil, err
+		return err
 	}
 	suiteOf := func(v record.Invocation) string { return strings.Split(v.Suite, "@")[0] }
 	executions := map[int64]bool{}
@@ -148,17 +148,44 @@ func earlierExecutions(ctx context.Context, from *archive.Archive, id int64) ([]
 	}
 	occasions, err := occasionsOf(ctx, from, nil)
 	if err != nil {
-		return nil, err
+		return err
 	}
-	tables, err := tablesOf(ctx, from, slices.DeleteFunc(occasions, func(o *occasion) bool { return !executions[o.experiment] }), nil)
-	return slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id }), err
+	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !executions[o.experiment] })
+	var ids []int64
+	for _, o := range occasions {
+		ids = append(ids, slices.Concat(slices.Collect(maps.Values(o.runs))...)...)
+	}
+	tables, err := tablesOf(ctx, from, occasions, nil)
+	if err != nil {
+		return err
+	}
+	r.OverTime = overtime.AnswerOfSuite(slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id }))
+	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, comparison.Criteria{})
+}
+
+// addHistory computes the list of changes that OverTime carries. It reads the runs again only if the result has others.
+func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, k comparison.Criteria) error {
+	if !slices.ContainsFunc(overtime.TablesOf(r.OverTime), func(t *overtime.Table) bool { return !t.OfSizings() }) {
+		return nil
+	}
+	c := r.Comparison
+	selected := r.SelectedOf()
+	searches, err := from.CapacitySearches(ctx)
+	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
+		e = newResultReader(from, e).selection
+		c, err = comparison.Again(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, comparison.Needs{Latency: true})
+	}
+	if err != nil {
+		return err
+	}
+	c.OverTime = r.OverTime
+	r.OverTime = k.HistoryIn(c).OverTime
+	return nil
 }
 
 // AddEarlierExecutions sets OverTime if the result is that of a suite that has run before.
 func (r *Result) AddEarlierExecutions(ctx context.Context, from *archive.Archive) error {
-	tables, err := earlierExecutions(ctx, from, r.Experiment)
-	r.OverTime = overtime.AnswerOfSuite(tables)
-	return err
+	return r.addExecutions(ctx, from, r.Experiment)
 }
 
 // addOverTime sets OverTime for a query. Two selections get it only if each is one experiment.
@@ -185,11 +212,12 @@ func (r *Result) addOverTime(ctx context.Context, from *archive.Archive, q Query
 		filter = nil
 	}
 	tables, err := tablesOverTime(ctx, from, ids, filter)
-	r.OverTime = overtime.NewAnswer(tables)
-	if err != nil || len(tables) > 0 || len(experiments) != 1 || slices.ContainsFunc(q.Selection.Keys(), func(key string) bool { return key != "experiment" }) {
+	if err != nil {
 		return err
 	}
-	tables, err = earlierExecutions(ctx, from, experiments[0])
-	r.OverTime = overtime.AnswerOfSuite(tables)
-	return err
+	r.OverTime = overtime.NewAnswer(tables)
+	if len(tables) > 0 || len(experiments) != 1 || slices.ContainsFunc(q.Selection.Keys(), func(key string) bool { return key != "experiment" }) {
+		return r.addHistory(ctx, from, slices.Compact(ids), filter, q.Criteria)
+	}
+	return r.addExecutions(ctx, from, experiments[0])
 }

@@ -24,7 +24,11 @@ type withoutSearches struct {
 	omitted []int64 // the experiments whose runs were hidden
 
 	oneImport bool // it has no command to compare with others
+	overTime  overtime.Answer
 }
+
+// OverTime returns the tables whose marks a history of the runs gets.
+func (a *withoutSearches) OverTime() overtime.Answer { return a.overTime }
 
 // Invocations is like [archive.Archive.Invocations].
 func (a *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {

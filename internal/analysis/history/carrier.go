@@ -1,25 +1,23 @@
 package history
 
-// Findings holds the typed results of an analysis.
-type Findings struct {
-	Series  []*Series
-	Changes []*Change
-	Recent  []Effect // one for each of History.Unconfirmed
-}
+import (
+	"cmp"
+)
 
-// Carrier lets a public type carry its findings to a view. Embedded under an unexported name, it adds
+// Carrier lets a public type carry its analysis to a view. Embedded under an unexported name, it adds
 // nothing to the public API.
-type Carrier struct{ findings Findings }
+type Carrier struct{ history *History }
 
-// Carrier returns the carrier of a history's findings.
-func (h *History) Carrier() Carrier {
-	return Carrier{Findings{h.Series, h.Changes, h.recent}}
-}
+// Holder is a value that embeds a [Carrier].
+type Holder interface{ carried() *History }
 
-func (c Carrier) carried() Findings { return c.findings }
+// Carrier returns the carrier of a history.
+func (h *History) Carrier() Carrier { return Carrier{h} }
 
-// FindingsIn returns the findings of a value that embeds a [Carrier].
-func FindingsIn(value interface{ carried() Findings }) Findings { return value.carried() }
+func (c Carrier) carried() *History { return c.history }
 
-// SeriesIn returns the series of a value that embeds a [Carrier].
-func SeriesIn(value interface{ carried() Findings }) []*Series { return value.carried().Series }
+// FindingsIn returns the analysis of a holder. It is empty if the source was read from JSON.
+func FindingsIn(s Holder) *History { return cmp.Or(s.carried(), &History{}) }
+
+// SeriesIn returns the series of a holder.
+func SeriesIn(s Holder) []*Series { return FindingsIn(s).Series }

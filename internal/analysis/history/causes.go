@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Event is a recorded difference between a point and the one before it.
@@ -54,6 +55,9 @@ const (
 // upgraded, and a nightly job must keep its series then, so it is not a selection key.
 const PlacementKey = "client-placement"
 
+// endpointsKey has a value only for a running cluster.
+const endpointsKey = "endpoints"
+
 // eventKinds lists the kinds of event in the order in which a sentence names them.
 var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSetup, EventKernel, EventLabel, EventPlugin}
 
@@ -67,7 +71,7 @@ func KindOf(key string) EventKind {
 		return EventMachine
 	case "store-version":
 		return EventVersion
-	case "durability", "held-by", "promised", "endpoints", PlacementKey:
+	case "durability", "held-by", "promised", endpointsKey, PlacementKey:
 		return EventSetup
 	case KernelKey:
 		return EventKernel
@@ -172,6 +176,9 @@ func (e Event) withText(store string) Event {
 	switch e.Key {
 	case "store-version":
 		subject, unset = store, "an unknown version"
+	case endpointsKey:
+		subject, unset = store, "a cluster that benchctl deployed"
+		from, to = phrase.If(from != "", "the running cluster at "+from), phrase.If(to != "", "the running cluster at "+to)
 	case WorkloadKey:
 		subject = "the workload"
 	case HardwareKey:
@@ -202,6 +209,28 @@ func (e Event) withText(store string) Event {
 		e.Text = fmt.Sprintf("%s changed and returned to %s", subject, cmp.Or(to, unset))
 	}
 	return e
+}
+
+// Label names the new value for a table or a chart, as in "etcd 3.6.4".
+func (e Event) Label(store string) string {
+	store = storename.Label(store)
+	switch {
+	case e.Key == "store-version":
+		return store + " " + cmp.Or(storename.Version(strings.ToLower(store), e.To), "of unknown version")
+	case e.Key == MachineKey:
+		return "other machine"
+	case e.Key == "plugin":
+		return "rebuilt plugin"
+	case e.Key == "promised":
+		return store + " " + e.To + " reads"
+	case e.Key == endpointsKey && e.From == "":
+		return store + " on a running cluster"
+	case e.Key == endpointsKey && e.To == "":
+		return store + " deployed by benchctl"
+	case e.Key == endpointsKey:
+		return store + " on other endpoints"
+	}
+	return phrase.If(KindOf(e.Key) == EventSetup || KindOf(e.Key) == EventPlugin, store+" ") + selection.Short(e.Key) + " " + cmp.Or(e.To, "unset")
 }
 
 // classifyEvents marks the routine events, and sets the breaks.

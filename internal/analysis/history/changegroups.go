@@ -62,6 +62,14 @@ func (h *History) group(shifts []*Shift) {
 	slices.SortStableFunc(h.Changes, func(a, b *Change) int {
 		return cmp.Or(cmp.Compare(a.rank(), b.rank()), cmp.Compare(b.Effects[0].weight(), a.Effects[0].weight()), b.Time.Compare(a.Time))
 	})
+	for _, c := range slices.Clone(h.Changes) { // a recovery follows its regression
+		c.Effects = throughputFirst(c.Effects)
+		undone := c.Effects[0].Typical.Recovers
+		if undone != nil && undone.Change != c {
+			h.Changes = slices.DeleteFunc(h.Changes, func(other *Change) bool { return other == c })
+			h.Changes = slices.Insert(h.Changes, slices.Index(h.Changes, undone.Change)+1, c)
+		}
+	}
 }
 
 func (g *shiftGroup) add(s *Shift) {
@@ -223,6 +231,9 @@ func effectsOf(shifts []*Shift) (effects []Effect) {
 // percentage point of a fraction counts as a doubling.
 func (s *Shift) size() float64 {
 	const largest = 5
+	if s.leftOthers() {
+		return math.Abs(s.mark.Size)
+	}
 	if s.Line.Metric.Unit == metric.Fraction {
 		return math.Log1p(100 * math.Abs(s.Effect))
 	}

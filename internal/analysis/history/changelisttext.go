@@ -34,15 +34,20 @@ func (h *History) Date(t time.Time) string {
 	return calendar.Local(t).Format(layout) + phrase.If(layout != calendar.DayLayout, " "+calendar.Zone(t))
 }
 
+// ShortDate is like [History.Date], without the zone, and without a year that all results share.
+func (h *History) ShortDate(t time.Time) string {
+	sameYear := calendar.Local(h.From).Year() == calendar.Local(h.Until).Year()
+	return calendar.Local(t).Format(strings.Replace(dateLayout(h.From, h.Until), phrase.If(sameYear, " 2006"), "", 1))
+}
+
 // describe writes the sentences of a history.
 func (h *History) describe() {
 	for _, c := range h.Changes {
 		h.describeChange(c)
 	}
 	var recent []*Shift
-	searched, unsearched, longest := 0, 0, 0
+	searched, unsearched := 0, 0
 	for _, s := range h.Series {
-		longest = max(longest, len(s.Points))
 		if slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Searched }) {
 			searched++
 		} else {
@@ -58,27 +63,13 @@ func (h *History) describe() {
 			}
 		}
 	}
-	h.recent = effectsOf(recent)
-	for _, e := range h.recent {
+	h.Recent = effectsOf(recent)
+	for _, e := range h.Recent {
 		h.Unconfirmed = append(h.Unconfirmed, h.describeRecent(e))
 	}
-	span := fmt.Sprintf("from %s to %s", h.Date(h.From), h.Date(h.Until))
-	switch {
-	case len(h.Changes) > 0:
-		h.Headline = fmt.Sprintf("%s in %s, %s", format.Count(len(h.Changes), "change"), countSeries(len(h.Series)), span)
-	case len(h.Series) == 0:
+	h.Headline = h.List(nil).Headline
+	if len(h.Series) == 0 {
 		h.Headline = "No selected run has a result"
-	case searched == 0:
-		h.Headline = fmt.Sprintf("Too few results to find a change: "+
-			"a series needs %d experiments on one machine and workload version, and the longest has %d in all",
-			stats.FewestForChanges, longest)
-	default:
-		h.Headline = fmt.Sprintf("No change%s was detected in %s, %s", phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more"), countSeries(searched), span)
-		if len(recent) > 0 {
-			h.Headline = fmt.Sprintf("The newest results differ, but are too few for a new level, in a history of %s, %s", countSeries(searched), span)
-		} else if len(h.Recurring) > 0 {
-			h.Headline = fmt.Sprintf("Bad results recur, but no level changed in %s, %s", countSeries(searched), span)
-		}
 	}
 	if h.Small > 0 {
 		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
@@ -134,26 +125,19 @@ func (h *History) describeChange(c *Change) {
 	}
 	lead := c.Effects[0].Typical
 	points := lead.Line.Series.Points
+	if i := slices.IndexFunc(c.Events, func(e Event) bool { return e.Key == endpointsKey && !e.Routine }); i > 0 && !c.Conditions {
+		c.Events[0], c.Events[i] = c.Events[i], c.Events[0] // another cluster brings its own version and options
+	}
 	named := c.Events
 	if i := slices.IndexFunc(named, func(e Event) bool { return e.Routine && !e.Breaks() }); i > 0 {
 		named, c.Notes = named[:i], append(c.Notes, joinEvents(named[i:])+" too, but such a change happens in most experiments")
 	}
 	c.Cause = CauseOf(named)
-	date := h.Date(c.Time)
 	if lead.End > 0 {
-		c.Cause, date = "a drift of "+lead.rate(), h.period(c.Time, points[lead.End].Time)
+		c.Cause = "a drift of " + lead.rate()
 	}
-	where := countSeries(len(c.Effects[0].Shifts))
-	if len(c.Effects[0].Shifts) == 1 {
-		where = "[" + lead.Line.Series.Name + "]"
-	}
-	pause := ", "
-	if len(c.Events) == 0 {
-		pause = "; "
-	}
-	before, after := lead.Line.Format(lead.Before), lead.Line.Format(lead.After)
-	c.Sentence = fmt.Sprintf("%s: %s %s (%s to %s)%s%s%s", date, h.Subject(lead.Line), lead.Movement(), before, after,
-		phrase.If(len(h.Series) > 1, " in "+where), pause, c.Cause)
+	c.Time = points[lead.At].Time
+	c.Sentence = h.claimsOf(c.Shifts)[0].Sentence
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
 		if slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind == EventVersion }) {
@@ -214,8 +198,11 @@ func (e Effect) seriesNames() string {
 
 // Subject names a line's metric and part, and its workload if there are several.
 func (h *History) Subject(l *Line) string {
-	severalWorkloads := h.Series[0].Workload != h.Series[len(h.Series)-1].Workload
-	return l.Subject + phrase.If(l.Relative, " relative to the baseline") + phrase.If(severalWorkloads, " ("+l.Series.Workload+")")
+	return l.Subject + phrase.If(l.Relative, " relative to the baseline") + h.workloadOf(l)
+}
+
+func (h *History) workloadOf(l *Line) string {
+	return phrase.If(h.Series[0].Workload != h.Series[len(h.Series)-1].Workload, " ("+l.Series.Workload+")")
 }
 
 // Movement gives the direction and the size of a shift, as in "rose 60 %".
@@ -250,6 +237,8 @@ func formatSize(unit metric.Unit, effect float64) string {
 // Confidence formats the interval of a shift, which has the given confidence level.
 func (s *Shift) Confidence(level float64) string {
 	switch {
+	case math.IsNaN(s.Low) && !math.IsInf(s.Effect, 0):
+		return "too few results for an interval"
 	case s.Line.Metric.Unit == metric.Fraction:
 		return format.Confidence(level) + " CI " + format.Points(s.Low) + " to " + format.Points(s.High)
 	case math.IsInf(s.Effect, 0):
@@ -312,6 +301,10 @@ func (h *History) noteConditions() {
 		for _, e := range s.Events {
 			if e.Breaks() && !seen[e.Text] {
 				seen[e.Text], marks = true, append(marks, h.Date(s.Points[e.At].Time)+": "+e.Text)
+			}
+			if e.Key == endpointsKey && !e.Routine && !seen[e.Text] {
+				seen[e.Text] = true
+				h.Notes = append(h.Notes, "on "+h.Date(s.Points[e.At].Time)+", "+e.Text)
 			}
 		}
 	}

@@ -25,24 +25,26 @@ type History struct {
 	Margin      float64   // the smallest relative change that is listed
 	Omitted     int       // number of selected runs without a result
 	Series      []*Series // those of a workload are adjacent
+	Marks       []*Mark   // a gate has none
 
 	// Analyze sets the remaining fields.
 	Headline    string
 	Changes     []*Change // the most important first
 	Small       int       // number of changes below the margin
 	Unconfirmed []string  // the newest results that left their level, but are too few for a new one
+	Recent      []Effect  // one for each of Unconfirmed
 	Recurring   []string  // the lines whose bad results keep coming back
 	Values      []string  // the results of the series that are too short to search
 	Notes       []string
 
-	recent []Effect // those of Unconfirmed
-	level  float64  // significance level for one test of each line, at a given position
+	level float64 // significance level for one test of each line, at a given position
 }
 
 // Analyze finds and describes the changes. If nothing changed, fewer than 5 % of histories list a
 // change, however many series and metrics they have.
 func (h *History) Analyze() {
-	h.group(h.detect())
+	found := h.detect()
+	h.group(append(found, h.addMarks()...))
 	h.describe()
 }
 
@@ -58,6 +60,7 @@ func (h *History) lines() (all []*Line) {
 // machines, unless these were measured side by side.
 type Series struct {
 	Name, Workload, Store string
+	Side, Setup           string  // for people: the store or its named setup, and the rest of the name
 	Points                []Point // in time order
 	Events                []Event // in time order
 	Lines                 []*Line
@@ -95,6 +98,7 @@ type Line struct {
 	Primary  bool      // one of the workload's primary metrics
 	Named    bool      // the user asked for the metric
 	Values   []float64 // by point; NaN if unknown
+	Measured []float64 // the same, but never relative
 	Current  bool      // the newest point has the part, even if its value is unknown
 	Relative bool      // the values are ratios to the series' baseline, times its median
 	Unpaired []float64 // if Relative, the values at the points before the baseline was first measured
@@ -107,8 +111,9 @@ type Line struct {
 	Shifts   []*Shift // in time order, including those below the margin
 	Segments stats.Segments
 
-	recent *Shift // see History.Unconfirmed
-	drifts []*Shift
+	recent   *Shift // see History.Unconfirmed
+	drifts   []*Shift
+	outliers []*Shift
 }
 
 // Change is a set of shifts that have the same cause, or that happened together without a recorded
@@ -116,7 +121,7 @@ type Line struct {
 type Change struct {
 	Time       time.Time // of the first result at the new level
 	Sentence   string
-	Cause      string // the last clause of the sentence
+	Cause      string // a clause on the events
 	Events     []Event
 	Conditions bool // the machine or the workload changed
 	Regression bool

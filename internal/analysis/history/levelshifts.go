@@ -3,6 +3,7 @@ package history
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -20,13 +21,16 @@ type Shift struct {
 	Worse             bool
 	// A drift moves from Before to After at the points from At to End, by the fraction Rate at each
 	// result. End is 0 for a step.
-	End    int
-	Rate   float64
-	Undone int     // the point from which the line is back at the old level, or 0
-	Change *Change // nil if the shift is below the margin
+	End      int
+	Rate     float64
+	Undone   int     // the point from which the line is back at the old level, or 0
+	Change   *Change // nil if the shift is below the margin
+	Recovers *Shift  // the listed regression that this shift undoes, or nil
 
 	earliest, latest int // the points at which the new level may have begun
 	Step             stats.Step
+	mark             *Mark       // nil if the search found the shift
+	skipped          []time.Time // see Mark.Disturbed
 }
 
 // FewestInLevel is the number of results that make a level.
@@ -135,8 +139,25 @@ func (s *Shift) measure() { s.compare(s.Line.around(s.At)) }
 
 func (s *Shift) compare(from, until int) {
 	s.From, s.Until, s.Step = from, until, s.Line.Segments.Step(from, s.At, until)
-	s.Before, s.After, s.Effect = s.Step.Before, s.Step.After, s.Step.Effect()
-	if s.Line.Metric.Unit == metric.Fraction {
+	s.setLevels(s.Step.Before, s.Step.After)
+	if s.Line.Metric.Unit != metric.Fraction {
+		s.Effect = s.Step.Effect()
+	}
+	if s.skipped != nil {
+		before, after := s.Line.typical(from, s.At, s.skipped), s.Line.typical(s.At, until, s.skipped)
+		if !math.IsNaN(before + after) {
+			s.setLevels(before, after)
+		}
+	}
+	if s.leftOthers() {
+		s.Worse = s.mark.Worse
+	}
+}
+
+func (s *Shift) setLevels(before, after float64) {
+	s.Before, s.After = before, after
+	s.Effect = after/before - 1
+	if s.Line.Metric.Unit == metric.Fraction || before == after {
 		s.Effect = s.After - s.Before
 	}
 	s.Worse = s.Line.Metric.Better == metric.Higher && s.After < s.Before || s.Line.Metric.Better == metric.Lower && s.After > s.Before
@@ -155,7 +176,7 @@ func (s *Shift) Exceeds(margin float64) bool {
 	if s.Line.Metric.Unit == metric.Fraction {
 		margin = s.Line.Metric.AbsoluteMargin
 	}
-	return math.Abs(s.Effect) >= margin
+	return math.Abs(s.Effect) >= margin || s.leftOthers() && math.Abs(math.Expm1(s.mark.Size)) >= margin
 }
 
 // canMoveTo reports whether both levels would keep a value if the shift were at another point.
@@ -191,8 +212,11 @@ func (l *Line) finish(level, margin float64) {
 	for _, s := range l.Shifts {
 		s.measure()
 		s.Low, s.High = s.Interval(1 - stats.Confidence)
+		if s.skipped != nil || min(l.Segments.Known(s.From, s.At), l.Segments.Known(s.At, s.Until)) < FewestInLevel {
+			s.Low, s.High = math.NaN(), math.NaN()
+		}
 	}
-	if !l.Fixed {
+	if !l.Fixed && l.Searched {
 		l.recent = l.Departure(level, margin)
 	}
 	if l.recent != nil && l.driftsAt(l.recent.At) && math.Abs(l.recent.After/l.drifts[len(l.drifts)-1].After-1) < 2*margin {
@@ -206,6 +230,9 @@ func (l *Line) finish(level, margin float64) {
 			}
 			if s.undoneBy(next, margin) {
 				s.Undone = max(next.At, next.End)
+				if s.Worse && s.Exceeds(margin) && next.Recovers == nil {
+					next.Recovers = s
+				}
 				break
 			}
 		}
@@ -237,7 +264,7 @@ func (s *Shift) undoneBy(next *Shift, margin float64) bool {
 	if !s.rose() {
 		left = -left
 	}
-	return next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
+	return !s.leftOthers() && next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
 }
 
 // Departure returns the shift to the newest one to three results, if they all lie significantly

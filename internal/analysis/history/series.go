@@ -10,6 +10,8 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
 // Setup is the runs of one occasion that agree in every key. A history works on setups,
@@ -43,6 +45,7 @@ func (s *Setup) sameOccasion(other *Setup) bool {
 // time order. `grouped` says whether the workload has client groups.
 func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 	fixed, changing := classifyKeys(setups, grouped)
+	settings := slices.DeleteFunc(varying(setups, fixed), func(key string) bool { return key == "store" || key == "nodes" || key == "threads" })
 	for _, group := range configurationsOf(setups, fixed) {
 		keys := slices.Concat(changing, varying(group, fixed))
 		for _, lane := range separate(setupLane{setups: group}, keys) {
@@ -55,11 +58,28 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
 				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys, Lanes: lane.names,
 			}
+			s.nameSide(newest, settings)
 			s.addPoints(lane.setups, varying(lane.setups, keys))
 			all = append(all, s)
 		}
 	}
 	return all
+}
+
+// nameSide sets Side and Setup. `settings` are the further keys that tell the workload's series apart.
+func (s *Series) nameSide(newest *Setup, settings []string) {
+	s.Side = storename.Label(s.Store)
+	s.Setup = cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
+	for _, key := range settings {
+		s.Setup = phrase.JoinNames(s.Setup, selection.Name([]string{key}, []string{newest.Value(key)}))
+	}
+	for i, key := range s.Concurrent {
+		if key == setupLabel {
+			s.Side = strings.TrimSpace(s.Side + " " + newest.Value(key))
+		} else if key != transport.SharingKey || newest.Value(key) != transport.NoSharing {
+			s.Setup = phrase.JoinNames(s.Setup, s.Lanes[i])
+		}
+	}
 }
 
 // classifyKeys returns the keys that always separate series, and the other keys that vary. A change

@@ -20,10 +20,7 @@ func (h *History) setCommand(c *Change) {
 	s := c.Effects[0].Typical
 	l := s.Line
 	var sides [2][]Point
-	before, after := s.At, s.At // the end of the first side, and the start of the second
-	if s.End > 0 {
-		before, after = max(s.At, s.From+FewestInLevel), min(s.End, s.Until-FewestInLevel)
-	}
+	before, after := s.sides()
 	for at := max(s.From, before-MostCompared); at < min(s.Until, after+MostCompared); at++ {
 		if at >= before && at < after || l.Segments.Known(at, at+1) == 0 { // one missing value would hide the metric
 			continue

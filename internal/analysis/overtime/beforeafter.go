@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
-// OldAndNew compares one side before and after a step. It is the table that says what changed.
+// OldAndNew compares one side before and after a step. Only JSON shows it, and its marks propose dates to the list of changes.
 type OldAndNew struct {
 	Side string `json:"side"`
 	// Controls are the sides whose change shows what the machine and chance did.
@@ -22,6 +22,7 @@ type OldAndNew struct {
 	Sentence string   `json:"sentence"`
 	Lines    []Line   `json:"rows"`
 
+	marks  []*history.Mark
 	tested bool // some cell has enough runs to tell a change from noise
 }
 

@@ -2,7 +2,10 @@ package overtime
 
 import (
 	"encoding/json"
+	"math"
 	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // Answer carries tables in a public type without making them a part of the public API. Other programs
@@ -10,6 +13,7 @@ import (
 type Answer struct {
 	tables  []*Table
 	ofSuite bool
+	history history.Holder
 	decoded json.RawMessage // set instead of the tables if the answer was read from JSON
 }
 
@@ -19,8 +23,40 @@ func NewAnswer(tables []*Table) Answer { return Answer{tables: tables} }
 // AnswerOfSuite returns the answer about one execution of a suite. Its tables end with that execution.
 func AnswerOfSuite(tables []*Table) Answer { return Answer{tables: tables, ofSuite: true} }
 
-// TablesOf returns the tables of an answer.
-func TablesOf(a Answer) []*Table { return a.tables }
+// MarksOf returns the dates that the tables propose.
+func MarksOf(a Answer) (marks []*history.Mark) {
+	for _, t := range a.tables {
+		for _, o := range slices.Backward(t.Comparisons) {
+			marks = append(marks, o.marks...)
+		}
+	}
+	return marks
+}
+
+// WithHistory returns an answer that carries the history which was given its marks, and words the tables.
+func WithHistory(a Answer, h history.Holder) Answer {
+	a.history = h
+	for _, t := range a.tables {
+		if !t.OfSizings() {
+			t.describe(history.FindingsIn(h))
+		}
+	}
+	return a
+}
+
+// HistoryOf returns the *comparison.History that an answer carries, or nil.
+func HistoryOf(a Answer) history.Holder { return a.history }
+
+// TablesOf returns the tables of an answer in the order of their first changes.
+func TablesOf(a Answer) []*Table {
+	first := func(t *Table) int {
+		if !t.Changed() {
+			return math.MaxInt
+		}
+		return t.List.Entries[0].Number
+	}
+	return slices.SortedStableFunc(slices.Values(a.tables), func(x, y *Table) int { return first(x) - first(y) })
+}
 
 // IsOfSuite reports whether the user asked about one experiment, which the tables only put into context.
 func IsOfSuite(a Answer) bool { return a.ofSuite }

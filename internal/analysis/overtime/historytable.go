@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -21,13 +22,14 @@ import (
 type Table struct {
 	Workload string `json:"workload"`           // name@version
 	Settings string `json:"settings,omitempty"` // tell it from the workload's other tables
-	// Headline is the first of the Sentences without its full stop. Each comparison has one.
+	// Headline is the first of the Sentences without its full stop. Each change has one.
 	Headline  string   `json:"headline"`
 	Sentences []string `json:"sentences"`
 	// SincePrevious ends the answer of the newest experiment.
-	SincePrevious string   `json:"since_previous"`
-	Notes         []string `json:"notes,omitempty"`
-	Limits        []string `json:"-"` // the notes that views print
+	SincePrevious string        `json:"since_previous"`
+	Notes         []string      `json:"notes,omitempty"`
+	Limits        []string      `json:"-"` // the notes that views print
+	List          *history.List `json:"-"` // the changes of its series; nil for sizings
 
 	Metric     metric.Metric `json:"-"`
 	MetricName string        `json:"metric,omitempty"`
@@ -154,7 +156,7 @@ func newTable(results []*Result) *Table {
 	t.chooseReference()
 	t.findMoves()
 	t.findComparisons()
-	t.describe()
+	t.addNotes()
 	return t
 }
 
@@ -166,6 +168,9 @@ func (t *Table) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
 
 // Marked reports whether some change exceeds the noise.
 func (t *Table) Marked() bool { return len(t.Comparisons) > 0 && t.Comparisons[0].Marked() }
+
+// Changed reports whether the list has a change of the table's series.
+func (t *Table) Changed() bool { return t.List != nil && len(t.List.Entries) > 0 }
 
 // Newest returns the last row.
 func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }
@@ -295,28 +300,6 @@ func (t *Table) AllRows() []int {
 	rows := make([]int, len(t.Rows))
 	for i := range rows {
 		rows[i] = i
-	}
-	return rows
-}
-
-// NotableRows returns all rows of a short table. Of a long one, it returns the first, the newest, and
-// those of the newest comparisons.
-func (t *Table) NotableRows() []int {
-	const (
-		most   = 12
-		newest = 4
-	)
-	all := t.AllRows()
-	if len(all) <= most {
-		return all
-	}
-	rows := append([]int{0}, all[len(all)-newest:]...)
-	for _, o := range t.Comparisons {
-		if len(rows)+2 <= most {
-			rows = append(rows, o.Before, o.After)
-			slices.Sort(rows)
-			rows = slices.Compact(rows)
-		}
 	}
 	return rows
 }

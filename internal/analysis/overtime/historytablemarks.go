@@ -5,6 +5,7 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -86,8 +87,30 @@ func (t *Table) markLevels(o *OldAndNew, before, after []int) {
 				cell.loss = (cell.shift() > 0) == (measure.Better == metric.Lower)
 			}
 			line.Cells[m] = cell
+			if cell.Marked {
+				o.marks = append(o.marks, t.markOf(o, line, cell, slices.Concat(before, after)))
+			}
 		}
 	}
+}
+
+// markOf converts a marked cell. `rows` are those between the adjacent steps.
+func (t *Table) markOf(o *OldAndNew, line Line, cell Cell, rows []int) *history.Mark {
+	runIn := func(row int) int64 {
+		own := Result{Cases: []Case{t.Rows[row].Case(line.Setup, line.Operation)}}
+		return own.Subject(o.Side).RunID
+	}
+	m := &history.Mark{
+		Earlier: runIn(o.Before), Run: runIn(o.After), Metric: cell.Metric, Part: history.Part(line.Operation),
+		Size: cell.shift(), Worse: cell.loss, Relative: cell.relative,
+	}
+	for row := rows[0]; row < len(t.Rows); row++ {
+		averaged := slices.Contains(o.OldLevel, row) || slices.Contains(o.NewLevel, row)
+		if t.Rows[row].Invalid != "" || !averaged && slices.Contains(rows, row) {
+			m.Disturbed = append(m.Disturbed, runIn(row))
+		}
+	}
+	return m
 }
 
 // shift returns the logarithm of the change that a mark stands for.

@@ -1,7 +1,6 @@
 package overtime
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -21,7 +20,7 @@ func (t *Table) addNotes() {
 			incomplete = append(incomplete, id)
 		}
 		if row.Failures != "" {
-			failing = append(failing, id)
+			failing = append(failing, id+" ("+row.Failures+")")
 		}
 		otherGuarantees = otherGuarantees || slices.ContainsFunc(row.Changed, func(c Change) bool { return history.IsGuarantee(c.Key) })
 		for _, c := range row.Cases {
@@ -48,33 +47,4 @@ func (t *Table) addNotes() {
 
 func nameExperiments(ids []string) string {
 	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + phrase.JoinFew(ids, ", ")
-}
-
-// Fold returns a comparison with only the lines in which either analysis found a change, or that lack a value, and a
-// sentence on the others. `more` is the option that shows those; without one, nothing is folded. A comparison
-// without a mark keeps all lines too, because they are its only result.
-func (d Digest) Fold(o *OldAndNew, more string) (folded *OldAndNew, others string) {
-	const fewest = 3 // to be worth a sentence
-	var shown []Line
-	var changes []float64
-	for i, line := range o.Lines {
-		notable := slices.ContainsFunc(line.Cells, func(c Cell) bool { return c.Marked || c.Change == nil && (c.Before != nil || c.After != nil) })
-		if notable || slices.ContainsFunc(d.Confirmed[o], func(c Confirmation) bool { return slices.Contains(c.lines, i) }) {
-			shown = append(shown, line)
-			continue
-		}
-		for _, c := range line.Cells {
-			if c.Change != nil {
-				changes = append(changes, *c.Change)
-			}
-		}
-	}
-	omitted := len(o.Lines) - len(shown)
-	if more == "" || !o.Marked() || omitted < fewest || changes == nil {
-		return o, ""
-	}
-	short := *o
-	short.Lines = shown
-	low, high := slices.Min(changes), slices.Max(changes)
-	return &short, fmt.Sprintf("The other %d rows have no mark, and changed by %s to %s (%s).", omitted, FormatChange(&low), FormatChange(&high), more)
 }

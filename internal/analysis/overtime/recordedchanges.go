@@ -1,12 +1,10 @@
 package overtime
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
@@ -134,26 +132,16 @@ func changesBetween(before, now Subject) (changes []Change) {
 func newChange(of Subject, key, from, to string) Change {
 	c := Change{Key: key, From: from, To: to}
 	c.Text = history.DescribeEvent(key, of.Store, from, to)
-	c.Label = selection.Short(key) + " " + cmp.Or(to, "unset")
+	c.Label = history.Event{Key: key, From: from, To: to}.Label(of.Store)
 	switch history.KindOf(key) {
 	case history.EventVersion, history.EventSetup, history.EventPlugin:
 		c.Store = of.Store
 		c.side = of.Side
 	}
-	switch {
-	case key == VersionKey:
-		c.Label = of.Store + " " + cmp.Or(to, "of unknown version")
-	case key == history.MachineKey:
-		c.Label = "other machine"
-	case key == "plugin":
+	if key == "plugin" {
 		c.Text = "the plugin of " + of.Store + " was rebuilt"
-		c.Label = "rebuilt plugin"
-	case key == "promised":
+	} else if c.Store != "" && !strings.HasPrefix(c.Text, of.Store+" ") {
 		c.Text += " for " + of.Store
-		c.Label = of.Store + " " + to + " reads"
-	case c.Store != "":
-		c.Text += " for " + of.Store
-		c.Label = of.Store + " " + c.Label
 	}
 	if c.Store != "" && !strings.HasPrefix(of.Side, of.Store) { // a named setup
 		c.Text += " in " + of.Side

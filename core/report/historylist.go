@@ -1,0 +1,177 @@
+package report
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/views/answer"
+	"github.com/benchctl/benchctl/internal/views/document"
+)
+
+// changeList prints the list of changes, as far as it concerns some lines of a history.
+type changeList struct {
+	*history.List
+	of *comparison.History
+}
+
+// changesIn returns the list for some tables of an answer.
+func changesIn(a overtime.Answer, tables ...*overtime.Table) changeList {
+	h, _ := overtime.HistoryOf(a).(*comparison.History)
+	h = cmp.Or(h, &comparison.History{})
+	inTables := func(l *history.Line) bool {
+		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
+	}
+	return changeList{history.FindingsIn(h).List(inTables), h}
+}
+
+// document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
+func (y changeList) document(detailed bool) (doc document.Document) {
+	doc.Add(optionalTable(answer.RankFindings, columnsBlock(y.overview())))
+	for _, t := range y.tables(0) {
+		doc.Add(optionalTable(answer.RankMainTable, columnsBlock(t)))
+	}
+	for i := 0; detailed && i < len(y.Entries); i++ {
+		if i > 0 {
+			doc.Add(document.Paragraph(y.Entries[i].Claims[0].Sentence+"."), columnsBlock(y.tables(i)[0]))
+		}
+		doc.Add(detailsOfChange(y.of.Changes[y.Entries[i].Number-1]))
+	}
+	return doc
+}
+
+// detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
+func detailsOfChange(c *comparison.HistoryChange) document.Block {
+	var effects []string
+	for _, e := range c.Effects {
+		effects = append(effects, e.Text)
+	}
+	return document.Compact{document.Bullets("  ·", effects...), document.Command(c.Command)}
+}
+
+func columnsBlock[R any](t *document.Columns[R]) document.Block {
+	if len(t.Rows) == 0 {
+		return nil
+	}
+	text := t.Text(func(R) string { return "" })
+	text.Keys = 1
+	return document.Alternative{Text: text, Markdown: t.Flat()}
+}
+
+// numberedClaim is a row of the overview. Only the first claim of a change has its number, date and suspect.
+type numberedClaim struct {
+	history.Claim
+	number, since, recorded string
+}
+
+// overview has a row for each claim, unless the headline is the only one.
+func (y changeList) overview() *document.Columns[numberedClaim] {
+	var rows []numberedClaim
+	for _, e := range y.Entries {
+		s := e.Claims[0].Typical
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: history.FindingsIn(y.of).ShortDate(s.Line.Series.Points[s.At].Time)}
+		if len(e.Events) > 0 {
+			first.recorded = e.Events[0].Label(s.Line.Series.Store)
+		}
+		rows = append(rows, first)
+		for _, c := range e.Claims[1:] {
+			rows = append(rows, numberedClaim{Claim: c})
+		}
+	}
+	if len(rows) == 1 {
+		rows = nil
+	}
+	t := document.ColumnsOf(rows)
+	t.AddNumbers("#", func(c numberedClaim) string { return c.number })
+	t.AddNumbers("since", func(c numberedClaim) string { return c.since })
+	t.AddText("what", func(c numberedClaim) string { return c.What })
+	t.AddNumbers("setups", func(c numberedClaim) string { return strconv.Itoa(c.Setups) })
+	t.AddNumbers("change", func(c numberedClaim) string { return phrase.If(c.Typical.Recovers == nil, c.Typical.Signed()) })
+	t.AddNumbers("others", func(c numberedClaim) string { return c.Others })
+	t.AddText("recorded", func(c numberedClaim) string { return c.recorded })
+	return t
+}
+
+// tables returns the table of an entry. Without entries, it compares the first and newest results of each workload and metric.
+func (y changeList) tables(entry int) (tables []*document.Columns[*history.Shift]) {
+	if len(y.Entries) > 0 {
+		e := y.Entries[entry]
+		return append(tables, y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after"))
+	}
+	for rest := y.Ends; len(rest) > 0; {
+		l := rest[0].Line
+		own := without(rest, func(s *history.Shift) bool {
+			return s.Line.Series.Workload != l.Series.Workload || s.Line.Metric != l.Metric
+		})
+		tables = append(tables, y.levels(own, l.Series.Workload, "first", "newest"))
+		rest = without(rest, among(own))
+	}
+	return tables
+}
+
+// levels has a row for each of some shifts of one metric, with the measured values on both sides.
+func (y changeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[*history.Shift] {
+	t := document.ColumnsOf(slices.SortedFunc(slices.Values(shifts), func(a, b *history.Shift) int {
+		return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line)
+	}))
+	m := shifts[0].Line.Metric
+	sides := history.SidesOf(shifts)
+	heading := answer.Heading(metric.Of(m.Name))
+	t.AddText(title+"\nnodes × threads", func(s *history.Shift) string { return s.Line.Series.Setup })
+	t.AddText("store", func(s *history.Shift) string { return phrase.If(len(sides) > 1, s.Line.Series.Side) })
+	t.AddText("op", func(s *history.Shift) string { return s.Line.Operation() })
+	t.Span(phrase.If(len(sides) == 1, sides[0]+" ")+heading, func() {
+		t.AddNumbers(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
+		t.AddNumbers(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
+		t.AddNumbers("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
+	})
+	t.AddNumbers("p99", func(s *history.Shift) string {
+		p99 := s.Along(s.Line.Series, "p99")
+		return phrase.If(m.Name != "p99" && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
+	})
+	var controls []*history.Shift
+	cells := map[*history.Shift]map[string]*history.Shift{}
+	for _, s := range shifts {
+		cells[s] = map[string]*history.Shift{}
+		for _, moved := range history.FindingsIn(y.of).Controls(s) {
+			controls = append(controls, moved)
+			cells[s][moved.Line.Series.Side] = moved
+		}
+	}
+	for _, side := range without(history.SidesOf(controls), among(sides)) {
+		t.AddNumbers(side+"\n"+heading, func(s *history.Shift) string { return cells[s][side].Signed() })
+	}
+	t.AddNumbers("relative", func(s *history.Shift) string { return phrase.If(s.Line.Relative && s.Change != nil, s.Signed()) })
+	return t
+}
+
+// notes returns the doubts about the changes, the outliers, and the limits of some tables.
+func (y changeList) notes(tables ...*overtime.Table) (notes []string) {
+	for i, e := range y.Entries {
+		own := without(append([]string{phrase.If(i > 0, e.Claims[0].Typical.Doubt())}, y.of.Changes[e.Number-1].Notes...), is(""))
+		notes = append(notes, phrase.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
+	}
+	notes = append(notes, phrase.If(y.Unusual != "", y.Unusual+"."))
+	if len(y.Entries) > 0 && len(history.FindingsIn(y.of).Controls(y.Entries[0].Claims[0].Typical)) == 0 {
+		notes = append(notes, "No other store is a control, so a change may be the machine's.")
+	}
+	for _, t := range tables {
+		notes = append(notes, without(t.Limits, among(notes))...)
+	}
+	return without(notes, is(""))
+}
+
+func (y changeList) footer() string {
+	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
+	return phrase.If(len(y.Entries) > 0, y.Period+" ("+calendar.Zones(y.of.From, y.of.Until)+"). The size of a change is that of its median setup.") +
+		phrase.If(recorded, " What was recorded is a suspect, and not a proven cause.")
+}

@@ -1,0 +1,151 @@
+package history
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// List is the list of changes, as far as it concerns some lines.
+type List struct {
+	Lines    []*Line
+	Entries  []Entry
+	Title    string
+	Detail   string // the rest of the headline
+	Headline string // without a full stop
+	Period   string // such as "52 results from 5 Jan to 28 Dec 2026"
+	Outliers []*Shift
+	Unusual  string // describes the outliers
+	// Ends compares the first and the newest result of the main lines. It is set only if there is no entry.
+	Ends []*Shift
+}
+
+// Entry is a change with its number in the whole list, from 1.
+type Entry struct {
+	*Change
+	Number int
+	Claims []Claim // the most important first
+}
+
+// List words the changes of the lines that meet a condition, or of all lines if it is nil. It searches nothing.
+func (h *History) List(keep func(*Line) bool) *List {
+	omits := func(l *Line) bool { return keep != nil && !keep(l) }
+	list := &List{Lines: slices.DeleteFunc(h.lines(), omits), Title: "Too few results to find a change"}
+	for i, c := range h.Changes {
+		claims := h.claimsOf(slices.DeleteFunc(slices.Clone(c.Shifts), func(s *Shift) bool { return omits(s.Line) }))
+		if claims != nil {
+			list.Entries = append(list.Entries, Entry{c, i + 1, claims})
+		}
+	}
+	var times []time.Time
+	results := 0
+	for _, l := range list.Lines {
+		list.Outliers = append(list.Outliers, l.outliers...)
+		if points := l.Series.Points; len(points) > 1 {
+			times = append(times, points[0].Time, points[len(points)-1].Time)
+			results = max(results, len(points))
+		}
+	}
+	list.Headline = list.Title
+	if results == 0 {
+		return list
+	}
+	list.Unusual = h.describeOutliers(list.Outliers)
+	dates := " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
+	list.Period = format.Count(results, "result") + dates
+	if list.Entries != nil {
+		first := list.Entries[0].Claims[0]
+		list.Title, list.Detail = first.Title, first.Detail
+		list.Headline = first.Sentence
+		return list
+	}
+	list.Ends = endsOf(list.Lines)
+	if list.Ends != nil {
+		list.Title = "No clear change" + phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + format.Count(results, "result")
+		list.Detail = h.describeEnds(list.Ends)
+		list.Headline = list.Title + "," + dates + ". " + list.Detail
+	}
+	return list
+}
+
+// endsOf returns the differences in each series' first metric, and in those that the user named.
+func endsOf(lines []*Line) (ends []*Shift) {
+	main := map[*Series]string{}
+	anyListed := slices.ContainsFunc(lines, (*Line).Listed)
+	for _, l := range lines {
+		first := slices.IndexFunc(l.Measured, func(v float64) bool { return !math.IsNaN(v) })
+		last := len(l.Measured) - 1
+		for last > first && math.IsNaN(l.Measured[last]) {
+			last--
+		}
+		if anyListed && !l.Listed() || first == last {
+			continue
+		}
+		main[l.Series] = cmp.Or(main[l.Series], l.Metric.Name)
+		if l.Named || l.Metric.Name == main[l.Series] {
+			s := &Shift{Line: l, From: first, At: first + 1, End: last, Until: last + 1}
+			s.setLevels(l.Measured[first], l.Measured[last])
+			ends = append(ends, s)
+		}
+	}
+	return ends
+}
+
+func (h *History) describeEnds(ends []*Shift) string {
+	var ranges []string
+	var events []Event
+	noun := func(s *Shift) string { return metric.Of(s.Line.Metric.Name).Phrasing().Noun }
+	for _, name := range distinct(ends, noun) {
+		ranges = append(ranges, formatRange(slices.DeleteFunc(slices.Clone(ends), func(s *Shift) bool { return noun(s) != name }))+" in "+name)
+	}
+	alike := len(SidesOf(ends)) > 1
+	invalid := false
+	for _, s := range ends {
+		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
+		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
+		events = append(events, slices.DeleteFunc(slices.Clone(s.Line.Series.Events), func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
+	}
+	return "The newest differ from the first by " + finding.List(ranges) + phrase.If(alike, ", in all stores alike, "+mayBeTheMachine) +
+		phrase.If(invalid, ", but some of them are invalid") + phrase.If(len(events) > 0, ". In between, "+nameEvents(events))
+}
+
+// nameEvents lists the first few events. It omits routine events that follow a rare one.
+func nameEvents(events []Event) string {
+	const most = 2
+	var texts []string
+	for _, e := range events {
+		text := storename.Label(e.Text)
+		if (!e.Routine || e.Breaks() || events[0].Routine) && !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	if len(texts) > most {
+		texts = append(texts[:most], "more changed")
+	}
+	return finding.List(texts)
+}
+
+// describeOutliers counts the unusual results, and describes the largest.
+func (h *History) describeOutliers(all []*Shift) string {
+	if len(all) == 0 {
+		return ""
+	}
+	date := func(s *Shift) string { return h.Date(s.Line.Series.Points[s.At].Time) }
+	worst := date(slices.MaxFunc(all, func(a, b *Shift) int { return cmp.Compare(a.size(), b.size()) }))
+	e := throughputFirst(effectsOf(slices.DeleteFunc(slices.Clone(all), func(s *Shift) bool { return date(s) != worst })))[0]
+	count := "One unusual result"
+	if n := len(distinct(all, date)); n > 1 {
+		count = "The largest of " + format.Count(n, "unusual result")
+	}
+	s := e.Typical
+	return fmt.Sprintf("%s: on %s, %s lay %s %s the usual level%s", count, worst, h.subjectOf(e),
+		formatSize(s.Line.Metric.Unit, s.Effect), direction(s.Before, s.After), h.scopeOf(e))
+}
