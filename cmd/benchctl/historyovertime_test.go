@@ -122,7 +122,7 @@ func TestOneStoresSlideHasTheTablesFinding(t *testing.T) {
 	archiveOutput(t, importUpgrade(t, true), "plot", "history", "alpha", "1..3", "--by", "store", "-o", file)
 	svg, err := os.ReadFile(file)
 	orFatal(t, err)
-	expectMentions(t, string(svg), "rose by", "Get/s", "Put/s")
+	expectMentions(t, string(svg), "rose by", "Reads per second", "Writes per second")
 }
 
 func TestFailedRequestsQualifyAChange(t *testing.T) {

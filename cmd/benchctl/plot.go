@@ -92,12 +92,12 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 	cmd.Flags().StringVar(&f.options.By, "by", "",
 		"for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key "+
 			"that varies); for history, draw every setup, the stores in one setup, a line for each number of threads, "+
-			"or the series that changed (setup, store, threads or series; default: setup)")
+			"or the lines that changed (setup, store, threads or series; default: setup)")
 	cmd.Flags().StringVar(&f.options.Versus, "vs", "",
 		"for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
 	marginFlag(cmd, &f.options.Margin)
 	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
-	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history --notes lists")
+	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history lists")
 	metricFlag(cmd, &f.metrics, "draw")
 	cmd.Flags().StringArrayVar(&f.require, "require", nil,
 		"draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' "+

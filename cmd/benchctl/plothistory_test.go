@@ -7,15 +7,13 @@ import (
 	"html"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func TestHistoryChartHasTheMarksOfTheTables(t *testing.T) {
+func TestHistoryChartHasTheListedChanges(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archive := unpackArchive(t, "archives/invented-weeks.db.gz")
@@ -30,36 +28,14 @@ func TestHistoryChartHasTheMarksOfTheTables(t *testing.T) {
 		t.Error("--from draws another chart")
 	}
 	var answer struct {
-		Tables []struct {
-			Comparisons []struct {
-				Side string
-				Rows []struct {
-					Nodes, Threads int
-					Cells          []struct {
-						Change float64
-						Marked bool
-					}
-				}
-			}
-		} `json:"over_time"`
+		Changes []struct{ Effects []struct{ Effect float64 } }
 	}
 	orFatal(t, json.Unmarshal(archiveOutput(t, archive, "history", "--json"), &answer))
-	lines := strings.Split(html.UnescapeString(string(svg)), "\n")
-	marks := 0
-	for _, o := range answer.Tables[0].Comparisons {
-		for _, row := range o.Rows {
-			if !row.Cells[0].Marked {
-				continue
-			}
-			marks++
-			panel := format.Count(row.Nodes, "node") + ", " + format.Count(row.Threads, "thread") + ": "
-			label := o.Side + " " + strings.Replace(fmt.Sprintf("%+.0f %%", 100*row.Cells[0].Change), "-", "−", 1)
-			if !slices.ContainsFunc(lines, func(line string) bool { return strings.Contains(line, panel) && strings.Contains(line, label) }) {
-				t.Errorf("the chart lacks %s%s", panel, label)
-			}
-		}
+	for _, change := range answer.Changes {
+		label := strings.Replace(fmt.Sprintf("%+.0f %%", 100*change.Effects[0].Effect), "-", "−", 1)
+		expectMentions(t, html.UnescapeString(string(svg)), label)
 	}
-	if marks == 0 {
-		t.Error("the history marks no change")
+	if len(answer.Changes) == 0 {
+		t.Error("the history lists no change")
 	}
 }

@@ -119,5 +119,5 @@ func moveFiles(files []string, from, to string) error {
 	return nil
 }
 
-// isOverTime reports whether a chart may show a table of experiments. Such a chart records its form.
+// isOverTime reports whether a chart may be the slide on what changed. Such a chart records its form.
 func isOverTime(p chart.Provenance) bool { return p.Kind == "history" && p.Options["by"] != "" }

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -24,7 +25,7 @@ func (f Figure) description() string {
 		add("", t.Title)
 		add("", t.Subtitle)
 		for _, note := range t.Key {
-			add(note.Letter+": ", note.Text)
+			add(cmp.Or(note.Letter, "Shaded")+": ", note.Text)
 		}
 	}
 	for _, p := range f.Panels {

@@ -82,17 +82,19 @@ func (p *placer) place(size, wanted vg.Point, allowed func(centre vg.Point) bool
 // placeAt is like place, for a label that must stay at an x coordinate. It may leave the plot area by half its
 // height, and hide vertical rules. If that is not enough, it moves to the left, and at last hides lines too.
 func (p *placer) placeAt(x vg.Length, size, wanted vg.Point) (box vg.Rectangle, found bool) {
-	isRule := func(s segment) bool { return s.from.X == s.to.X && s.from.Y != s.to.Y }
 	isAtX := func(centre vg.Point) bool { return max(centre.X-x, x-centre.X) <= size.X/2 }
 	wanted.X = x + size.X/2 - markerRadius
 	wider := *p
 	wider.Min = p.Min.Sub(vg.Point{X: labelGap, Y: size.Y * 0.75})
 	wider.Max.X += labelGap / 2
-	wider.lines = slices.DeleteFunc(slices.Clone(p.lines), isRule)
+	wider.lines = slices.DeleteFunc(slices.Clone(p.lines), segment.isVertical)
 	box, found = wider.place(size, wanted, isAtX)
 	anywhere := func(vg.Point) bool { return true }
 	if !found {
-		box, found = wider.place(size, vg.Point{X: x - size.X, Y: wanted.Y}, anywhere)
+		box, found = wider.place(size, wanted, func(centre vg.Point) bool { return centre.X > x })
+	}
+	for lower := vg.Length(0); !found && lower <= 2*size.Y; lower += 2 * size.Y {
+		box, found = wider.place(size, vg.Point{X: x - size.X, Y: wanted.Y - lower}, anywhere)
 	}
 	if !found {
 		wider.lines = nil
@@ -143,3 +145,5 @@ func (p *placer) isFree(box vg.Rectangle, lines []segment) bool {
 	return !slices.ContainsFunc(p.labels, func(other vg.Rectangle) bool { return overlap(box, other) }) &&
 		!slices.ContainsFunc(lines, func(s segment) bool { return s.crosses(box) })
 }
+
+func (s segment) isVertical() bool { return s.from.X == s.to.X && s.from.Y != s.to.Y }

@@ -19,7 +19,7 @@ type Trellis struct {
 	Key             []Footnote
 }
 
-// Footnote explains a letter in a [Trellis].
+// Footnote explains a letter in a [Trellis]. One without a letter explains the shaded [Spans].
 type Footnote struct{ Letter, Text string }
 
 const (
@@ -175,6 +175,10 @@ func (l trellisLayout) draw(c draw.Canvas) {
 	top = c.Max.Y - l.size.Y + l.key - labelGap
 	letter := bold(l.theme.Value, l.theme)
 	for _, note := range l.notes {
+		if note.letter == "" {
+			corner := vg.Point{X: c.Min.X + note.left, Y: top - note.top - pitch(letter)}
+			fill(c, vg.Rectangle{Min: corner, Max: corner.Add(vg.Point{X: footnoteIndent - labelGap/2, Y: pitch(letter)})}, l.theme.palette.shade)
+		}
 		writeLines(c, letter, c.Min.X+note.left, top-note.top, draw.XLeft, note.letter)
 		writeLines(c, l.theme.Value, c.Min.X+note.left+footnoteIndent, top-note.top, draw.XLeft, note.lines...)
 	}
@@ -218,14 +222,14 @@ func (t tile) exists() bool { return t.Marks != nil }
 // drawHeading names a column.
 func (l trellisLayout) drawHeading(plot draw.Canvas, first, column int) {
 	var p Panel
-	for _, row := range l.rows[first : first+len(l.Rows)] {
+	for _, row := range slices.Backward(l.rows[first : first+len(l.Rows)]) {
 		if row.tiles[column].exists() {
 			p = row.tiles[column].Panel
 		}
 	}
 	heading := l.rows[first].columns[column]
 	style := l.theme.Panel
-	if p.Y.Log {
+	if p.Y.Log && !p.hasParity() {
 		heading = said(heading)
 	}
 	if widest(style, heading) > plot.Size().X {
@@ -254,13 +258,14 @@ func (p Panel) drawLetters(plot draw.Canvas, theme Theme) {
 func (t tile) drawInTrellis(c draw.Canvas, theme Theme) area {
 	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, crowded: true}
 	a.y = t.scale(trellisTicks)
-	if n := len(a.y.ticks); c.Size().Y < comfortablePlot && n > 2 {
+	if n := len(a.y.ticks); c.Size().Y < comfortablePlot && n > 2 && !t.hasParity() {
 		a.y.ticks = []float64{a.y.ticks[0], a.y.ticks[n-1]}
 	}
 	t.X.attach(&a)
 	if !t.bare {
 		t.X.drawTicks(a, c.Min.X-labelGap, c.Max.X+2*labelGap)
 	}
+	t.marks(a, backdrop)
 	t.drawGrid(a)
 	t.marks(a, standing)
 	t.marks(a, over)

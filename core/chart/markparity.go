@@ -31,6 +31,9 @@ func (p Parity) drawLabels(a area) {
 	}
 	y := a.height(1)
 	free := a.placer()
+	if a.crowded { // it is better to cross a rule than a line
+		free.lines = slices.DeleteFunc(free.lines, segment.isVertical)
+	}
 	line := a.theme.Value.Font.Size * 1.1
 	if y+line <= a.Max.Y {
 		labelSide(a, free, p.Above, y, 1)

@@ -38,11 +38,12 @@ type Drawing struct {
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
-	onlyDeck   bool               // see [Drawing.Deck]
-	glyphs     map[string]bool    // glyphs already defined in the page
-	review     *comparison.Review // of the page, or nil
-	stores     []string           // of the page, so that each has one colour in all charts
-	values     []chart.Values     // of the previous chart
+	onlyDeck   bool                   // see [Drawing.Deck]
+	glyphs     map[string]bool        // glyphs already defined in the page
+	compared   *comparison.Comparison // of the page
+	review     *comparison.Review     // of the page, or nil
+	stores     []string               // of the page, so that each has one colour in all charts
+	values     []chart.Values         // of the previous chart
 	files      []*namedFile
 	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
 	background *errgroup.Group
@@ -89,7 +90,6 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 		if chosen.Name == "verdict" {
 			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
 		}
-		chosen.Options.Selection = d.Selection
 		figure, err := d.makeChart(l, chosen)
 		if errors.Is(err, kinds.ErrBy) || errors.Is(err, comparison.ErrSides) {
 			continue // there is only one group, or the groups have no setup in common
@@ -123,6 +123,9 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
 func (d *Drawing) makeChart(l *comparison.Workload, chosen kinds.Chosen) (chart.Figure, error) {
+	if chosen.Name == "history" && d.compared != nil {
+		return kinds.History(withWorkload(d.compared, l.Name), comparison.Criteria{}.HistoryIn(d.compared), chosen.Options)
+	}
 	if l.SearchVerdict() == nil && reviewfacts.Judges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
 		l = l.WithoutTargets()
 	}

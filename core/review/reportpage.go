@@ -57,6 +57,7 @@ func (d *Drawing) page(
 	if err := comparison.Explain(ctx, differences, from, nil); err != nil {
 		return report.Page{}, err
 	}
+	d.compared = c
 	d.review = c.Review
 	d.stores = c.Stores()
 	first, err := d.drawReview(ctx, c)

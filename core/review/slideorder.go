@@ -67,11 +67,7 @@ func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, sour
 	selected := d.Selection
 	defer func() { d.Selection = selected }()
 	if len(c.SelectedOf()) > 1 { // a slide's provenance must select its own runs
-		narrowed, err := selectExperiments(selected, []string{strconv.FormatInt(source.Experiment, 10)})
-		if err != nil {
-			return err
-		}
-		d.Selection = narrowed.String()
+		d.Selection = narrow(selected, "experiment:"+strconv.FormatInt(source.Experiment, 10))
 	}
 	among := c
 	if !source.Sizing {

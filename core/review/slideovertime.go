@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -30,12 +31,13 @@ func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *compar
 func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, answer overtime.Answer) ([]report.Section, error) {
 	sections := report.OverTimeSections(answer)
 	ofSuite := overtime.IsOfSuite(answer)
+	h, _ := overtime.HistoryOf(answer).(*comparison.History)
 	drawn := 0
 	for i, t := range overtime.TablesOf(answer) {
-		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !ofSuite && !t.Marked() {
+		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !ofSuite && !t.Changed() {
 			continue
 		}
-		figure, err := d.figureOverTime(ctx, from, c, t, ofSuite)
+		figure, err := d.figureOverTime(ctx, from, c, h, t)
 		if err == nil {
 			err = d.addSlide(&sections[i], figure, nameOverTime(drawn))
 		}
@@ -55,48 +57,80 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 
 func nameOverTime(n int) string { return "over-time" + phrase.If(n > 0, "-"+strconv.Itoa(n+1)) }
 
-// figureOverTime builds the slide of a table. It reads the table's runs again, unless `c` has exactly these.
-func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, t *overtime.Table, ofSuite bool) (chart.Figure, error) {
-	var ids []int64
-	var experiments []string
-	for _, row := range t.Rows {
-		ids = append(ids, row.Runs...)
-		experiments = append(experiments, strconv.FormatInt(row.Experiment, 10))
+// figureOverTime builds the slide of a table from the history h. It reads the runs of the table's series again only
+// if they are not exactly one workload of `c`, as with the earlier executions of a suite.
+func (d *Drawing) figureOverTime(
+	ctx context.Context, from *archive.Archive, c *comparison.Comparison, h *comparison.History, t *overtime.Table,
+) (figure chart.Figure, err error) {
+	ids, experiments := runsOf(t.List)
+	if len(ids) == 0 {
+		return figure, chart.ErrEmpty
 	}
-	slices.Sort(ids)
-	kind, _ := kinds.Find("history")
+	name := t.List.Lines[0].Series.Workload
+	own := withWorkload(c, name)
 	selected := d.Selection
-	if ofSuite || c.Compared != len(ids) {
-		e, err := selectExperiments(phrase.If(!ofSuite, selected), experiments)
-		if err == nil {
-			c, err = comparison.Again(ctx, from, ids, e, kinds.NeedsOf(kind))
-		}
-		if err != nil {
-			return chart.Figure{}, err
-		}
-		selected = e.String()
+	if len(own.Workloads) < len(c.Workloads) {
+		selected = narrow(selected, "workload:"+name)
 	}
-	for _, l := range c.Workloads {
-		err := kind.Read(ctx, from, l)
+	runs := 0
+	for _, l := range own.Workloads {
+		runs += len(l.Selected().Runs)
+	}
+	kind, _ := kinds.Find("history")
+	if runs != len(ids) {
+		selected = narrow(phrase.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
+		own, err = comparison.Again(ctx, from, ids, nil, kinds.NeedsOf(kind))
 		if err != nil {
-			return chart.Figure{}, err
+			return figure, err
 		}
 	}
-	h := &comparison.History{OverTime: overtime.NewAnswer([]*overtime.Table{t})}
-	figure, err := kinds.History(c, h, kinds.Options{By: "store", Brief: d.WithSlides})
+	for _, l := range own.Workloads {
+		err = kind.Read(ctx, from, l)
+		if err != nil {
+			return figure, err
+		}
+	}
+	figure, err = kinds.History(own, h, kinds.Options{By: "store", Brief: d.WithSlides})
 	figure = d.stampSlide(figure)
 	figure.Provenance.Selection = selected
 	return figure, err
 }
 
-// selectExperiments narrows a selection to some experiments. One that cannot be narrowed stays as it is.
-func selectExperiments(selected string, experiments []string) (*selection.Expression, error) {
-	term := "experiment:" + strings.Join(slices.Compact(experiments), ",")
+// runsOf returns the runs and the experiments of a list's series.
+func runsOf(list *history.List) (ids []int64, experiments []string) {
+	seen := map[int64]bool{}
+	for i, l := range list.Lines {
+		if i > 0 && l.Series == list.Lines[i-1].Series {
+			continue
+		}
+		for _, p := range l.Series.Points {
+			for _, r := range p.Runs {
+				ids = append(ids, r.ID)
+				if !seen[r.Experiment] {
+					experiments = append(experiments, strconv.FormatInt(r.Experiment, 10))
+				}
+				seen[r.Experiment] = true
+			}
+		}
+	}
+	slices.Sort(ids)
+	return ids, experiments
+}
+
+// withWorkload narrows a comparison to the versions of one workload.
+func withWorkload(c *comparison.Comparison, name string) *comparison.Comparison {
+	own := *c
+	own.Workloads = slices.DeleteFunc(slices.Clone(c.Workloads), func(l *comparison.Workload) bool { return l.Name != name })
+	return &own
+}
+
+// narrow adds a term to a selection. One that cannot be narrowed stays as it is.
+func narrow(selected, term string) string {
 	e, err := selection.Parse(phrase.If(selected != "", "("+selected+") ") + term)
 	if err != nil { // `last:N` cannot be in parentheses
-		return selection.Parse(selected)
+		return selected
 	}
-	return e, nil
+	return e.String()
 }
 
 // addChart makes a slide the chart of a section.

@@ -130,78 +130,38 @@ func drawnHistory(t *testing.T, records []record, o Options) (*comparison.Histor
 	return h, f
 }
 
-// historyMarksOf returns the labels of a figure's changes, its rings, lines and labelled events.
-func historyMarksOf(f chart.Figure) (labels []string, rings, lines int, events []string) {
-	for _, p := range f.Panels {
-		for _, level := range slices.Concat(p.Marks[0].(chart.Levels)...) {
-			if level.Label != "" {
-				labels = append(labels, level.Label)
-			}
-			if level.Worse {
-				rings++
-			}
-		}
-		for _, values := range p.Marks[1].(chart.Trends).Estimates {
-			if anyOf(chart.Estimates{values}) {
-				lines++
-			}
-		}
-		for _, rule := range p.Marks[2].(chart.Rules).X {
-			events = append(events, rule.Label)
-		}
-	}
-	return slices.Sorted(slices.Values(labels)), rings, lines, slices.Compact(slices.Sorted(slices.Values(events)))
-}
+// keyOf returns the key of a figure's first part.
+func keyOf(f chart.Figure) string { return fmt.Sprint(f.Trellises[0].Key) }
 
 func TestHistoryChartShowsTheHistory(t *testing.T) {
-	want := map[string]struct {
-		panels, lines, rings int
-		events               []string
-		calendar             bool
+	for name, want := range map[string]struct {
+		panels, letters int
+		event           string
+		toScale         bool
 	}{
-		"upgrade":          {1, 1, 1, []string{"etcd 3.5.16"}, true},
-		"six-of-eighteen":  {3, 6, 6, []string{"etcd 3.5.16"}, true},
-		"none-of-eighteen": {3, 18, 0, nil, true},
-		"all-of-eighteen":  {3, 18, 18, nil, true},
-		"builds":           {1, 1, 1, []string{"build b1100", "etcd 3.6.0"}, true},
-		"machine":          {3, 3, 0, []string{"new machine"}, true},
-		"workload":         {3, 3, 0, []string{"new workload version"}, true},
-		"hour":             {1, 1, 1, []string{"etcd 3.5.16"}, true},
-		"years":            {1, 1, 1, []string{"etcd 3.5.4"}, true},
-		"bursts":           {1, 1, 1, []string{"etcd 3.5.16"}, false},
-		"one-experiment":   {3, 18, 0, nil, false},
-	}
-	for name, p := range historyCases() {
+		"upgrade":          {2, 1, "3.5.16", true},
+		"six-of-eighteen":  {6, 1, "3.5.16", true},
+		"none-of-eighteen": {6, 0, "", true},
+		"all-of-eighteen":  {6, 1, "", true},
+		"builds":           {2, 2, "b1100", true},
+		"machine":          {1, 1, "EPYC", true},
+		"workload":         {1, 1, "the workload", true},
+		"hour":             {2, 1, "3.5.16", true},
+		"years":            {2, 1, "3.5.4", true},
+		"bursts":           {2, 1, "3.5.16", false},
+		"one-experiment":   {6, 0, "", false},
+	} {
 		t.Run(name, func(t *testing.T) {
-			h, f := drawnHistory(t, p.records(), Options{})
+			_, f := drawnHistory(t, historyCases()[name].records(), Options{})
 			keepPictures(t, "history-"+name, f)
-			labels, rings, lines, events := historyMarksOf(f)
-			if w := want[name]; len(f.Panels) != w.panels || lines != w.lines || rings != w.rings || !slices.Equal(events, w.events) || (f.Panels[0].X.Unit == chart.Date) != w.calendar {
-				t.Errorf("%d panels, %d lines, %d rings, the events %q and the unit %d; want %+v", len(f.Panels), lines, rings, events, f.Panels[0].X.Unit, w)
-			}
-			if len(f.Series) > 6 || len(f.Pictures()) != 1 {
-				t.Errorf("%d lines in a panel, %d pictures", len(f.Series), len(f.Pictures()))
-			}
-			title := h.Headline
-			if name == "one-experiment" {
-				title = "too few results"
-			}
-			var listed []string
-			for i, c := range h.Changes {
-				if i == 0 {
-					title, _, _ = strings.Cut(c.Cause, "…")
-				}
-				for _, s := range c.Shifts {
-					if slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return p.Set == s.Line.Subject() }) {
-						listed = append(listed, s.Label())
-					}
-				}
-			}
-			slices.Sort(listed)
-			if !strings.Contains(f.Subtitle, title) || (f.Title == historyQuestion) != (len(h.Changes) == 0) || !slices.Equal(labels, listed) {
-				t.Errorf("the chart %q marks %q, but the history %q lists %q", f.Title, labels, title, listed)
-			}
 			checkFrame(t, f)
+			panels := f.Pictures()[0].Panels
+			if len(panels) != want.panels || (panels[0].X.Low > 1) != want.toScale {
+				t.Errorf("%d panels begin at %v, want %+v", len(panels), panels[0].X.Low, want)
+			}
+			if len(f.Trellises[0].Key) != want.letters || !strings.Contains(keyOf(f), want.event) {
+				t.Errorf("the key is %s, want %+v", keyOf(f), want)
+			}
 		})
 	}
 }
@@ -214,20 +174,8 @@ func TestHistoryChartHasTheValuesOfTheHistory(t *testing.T) {
 			t.Errorf("point %d is %v at %.0f, want %v at %v", i, e.Value, p.X.Places[i], line.Values[i], line.Series.Points[i].Time)
 		}
 	}
-	if table := f.Values()[0]; len(table.Rows) != 24 || table.Rows[14][0] != "15 Nov 2026" {
+	if table := f.Values()[0]; len(table.Rows) != 24 || table.Rows[14][0] != "15 Nov" {
 		t.Errorf("the table is %+v", table)
-	}
-}
-
-func TestHistoryChartCountsUnchangedSeries(t *testing.T) {
-	_, f := drawnHistory(t, historyCases()["six-of-eighteen"].records(), Options{})
-	var titles []string
-	for _, p := range f.Panels {
-		titles = append(titles, p.Title)
-	}
-	other := func(s chart.Series) bool { return s.Store != "etcd" }
-	if !strings.Contains(f.Subtitle, "12 of 18") || !slices.Equal(titles, []string{"1 node", "3 nodes", "5 nodes"}) || slices.ContainsFunc(f.Series, other) {
-		t.Errorf("%q has the panels %q and the series %v", f.Subtitle, titles, f.Series)
 	}
 }
 
@@ -236,15 +184,21 @@ func TestHistoryChartNeverHasMoreThanSixLines(t *testing.T) {
 	for i := range 9 {
 		records = append(records, planted{points: 10, edit: func(_ int, r *record) { r.Store, r.Run = fmt.Sprint("store", i), r.Run+int64(1000*i) }}.records()...)
 	}
-	if _, f := drawnHistory(t, records, Options{}); len(f.Series) != 6 || !strings.Contains(f.Subtitle, "6 of 9") {
-		t.Errorf("%q has %d series", f.Subtitle, len(f.Series))
+	_, f := drawnHistory(t, records, Options{})
+	var lines []int
+	for _, part := range f.Pictures() {
+		part, _ = part.WithoutEmpty()
+		lines = append(lines, len(part.Series))
+	}
+	if !slices.Equal(lines, []int{6, 3}) {
+		t.Errorf("the parts have %v lines", lines)
 	}
 }
 
 func TestHistoryChartOfOneChange(t *testing.T) {
 	records := historyCases()["builds"].records()
 	h, f := drawnHistory(t, records, Options{Change: 2})
-	if !strings.Contains(f.Subtitle, h.Changes[1].Cause) || OptionsOf(f.Provenance).Change != 2 {
+	if !strings.Contains(h.Changes[1].Sentence, f.Title) || OptionsOf(f.Provenance).Change != 2 {
 		t.Errorf("%q, %v", f.Title, f.Provenance.Options)
 	}
 	for _, number := range []int{-1, 3} {
@@ -258,7 +212,7 @@ func TestHistoryChartHonoursMarginAndMetric(t *testing.T) {
 	records := historyCases()["upgrade"].records()
 	for name, o := range map[string]Options{"a wide margin": {Margin: "70%"}, "another metric": {Metric: "p50"}} {
 		f := mustMake(t, "history", records, o)
-		if labels, _, _, events := historyMarksOf(f); len(labels) > 0 || strings.Contains(f.Title, "p99") || len(events) != 1 {
+		if labels, events := gridLabels(f), f.Trellises[0].Key; len(labels) > 0 || strings.Contains(f.Title, "p99") || len(events) != 1 {
 			t.Errorf("%s: %q has the changes %q and the events %q", name, f.Title, labels, events)
 		}
 	}
@@ -291,7 +245,7 @@ func TestHistoryChartNamesMissingValues(t *testing.T) {
 			if point >= from {
 				r.Ops = 50 // too few for a p99
 			}
-		}}.records(), Options{})
+		}}.records(), Options{Metric: "throughput,p99"})
 		if !strings.Contains(strings.Join(f.Missing, "\n"), "p99 of set") {
 			t.Errorf("%s: missing %q", name, f.Missing)
 		}
@@ -302,7 +256,7 @@ func TestBriefHistoryOnlyNarrows(t *testing.T) {
 	records := historyCases()["six-of-eighteen"].records()
 	_, whole := drawnHistory(t, records, Options{})
 	_, brief := drawnHistory(t, records, Options{Brief: true})
-	if brief.Title != whole.Title || len(brief.Panels) != 1 || !slices.Equal(brief.Warnings, whole.Warnings) {
+	if brief.Title != whole.Title || len(brief.Panels) != 2 || !slices.Equal(brief.Warnings, whole.Warnings) {
 		t.Errorf("%q has %d panels and the warnings %q; the whole chart is %q", brief.Title, len(brief.Panels), brief.Warnings, whole.Title)
 	}
 }

@@ -1,118 +1,53 @@
 package kinds
 
 import (
+	"cmp"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// This file chooses the form of a history chart, and its table of experiments.
+// This file turns the options of a history chart into its lines and their places.
 
 // The forms of a history chart, as values of [Options.By].
 const (
 	bySetup   = "setup"   // a panel for each setup, and a line for each store
-	byStore   = "store"   // the leads in the main setup, above the stores' own values
-	byThreads = "threads" // a panel for each node count, and a line for each thread count
-	bySeries  = "series"  // the series that changed, in any metric
+	byStore   = "store"   // only the setup of the first change, or else the main one
+	byThreads = "threads" // a column for each store, and a line for each thread count
+	bySeries  = "series"  // only the lines that changed, in any metric
 )
 
-// historyForm returns the form that the options ask for, or "".
-func historyForm(o Options) (string, error) {
-	switch o.By {
-	case "", bySetup, byStore, byThreads, bySeries:
-		return o.By, nil
-	case "nodes", "nodes,threads", "threads,nodes":
-		return byThreads, nil
-	}
-	return "", errkind.Errorf(ErrHistory, "cannot draw a history by %s: want %s, %s, %s or %s", o.By, bySetup, byStore, byThreads, bySeries)
+func isByThreads(by string) bool {
+	return slices.Contains([]string{byThreads, "nodes", "nodes,threads", "threads,nodes"}, by)
 }
 
-// namesStores reports whether a selection picks runs by their store.
-func namesStores(text string) bool {
-	e, err := selection.Parse(text)
-	return err == nil && slices.Contains(e.Keys(), "store")
+// historyFilter checks the options, and returns the filter that they stand for.
+func historyFilter(l *comparison.Workload, h *comparison.History, o Options) (f trend.Filter, err error) {
+	if o.Change < 0 || o.Change > len(h.Changes) {
+		return f, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s", o.Change, format.Count(len(h.Changes), "change"))
+	}
+	if !isByThreads(o.By) && !slices.Contains([]string{"", bySetup, byStore, bySeries}, o.By) {
+		return f, errkind.Errorf(ErrHistory, "cannot draw a history by %s: want %s, %s, %s or %s", o.By, bySetup, byStore, byThreads, bySeries)
+	}
+	f = trend.Filter{Change: o.Change, Changed: o.By == bySeries, OneSetup: o.Brief || o.By == byStore}
+	f.Metrics, err = comparison.ParseMetrics(o.Metric)
+	if err == nil && o.Over != "" {
+		f.Over, err = historyKey(l.Runs, o.Over)
+	}
+	return f, err
 }
 
-// hasAcceptances reports whether a user has accepted a change. Only the chart of the series marks that.
-func hasAcceptances(h *comparison.History) bool {
-	return slices.ContainsFunc(h.Series, func(s *comparison.HistorySeries) bool { return len(s.Acceptances) > 0 })
-}
-
-// tableToDraw returns the newest table that suits the options, or nil if they need the series instead.
-// A table chooses its metric itself, and is in time order.
-func tableToDraw(c *comparison.Comparison, h *comparison.History, o Options) *overtime.Table {
-	hasTargets := func(l *comparison.Workload) bool { return l.GivenTargets() != nil }
-	judged := slices.ContainsFunc(c.Workloads, hasTargets) || hasAcceptances(h)
-	if o.By == bySeries || o.Metric+o.Over+o.Margin != "" || o.Change != 0 || o.By == "" && judged {
-		return nil
-	}
-	tables := slices.DeleteFunc(slices.Clone(overtime.TablesOf(h.OverTime)), func(t *overtime.Table) bool {
-		return t.OfSizings() || workloadOfTable(c, t) == nil
-	})
-	i := slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.Reference != "" })
-	if o.By != "" && len(tables) > 0 {
-		return tables[max(i, 0)]
-	}
-	if i < 0 && len(tables) == 1 && tables[0].Tested() && len(storesOutside(c, tables[0])) == 0 {
-		return tables[0]
-	}
-	if i < 0 || len(h.Changes) > 0 && !tables[i].Tested() || namesStores(o.Selection) && len(storesOutside(c, tables[i])) > 0 {
-		return nil
-	}
-	return tables[i]
-}
-
-// storesOutside returns the selected stores that a table lacks.
-func storesOutside(c *comparison.Comparison, t *overtime.Table) []string {
-	outside := slices.Clone(c.Stores())
-	for _, store := range t.StoresOfSides() {
-		outside = slices.DeleteFunc(outside, func(s string) bool { return s == store })
-	}
-	return outside
-}
-
-// workloadOfTable returns a workload with only the runs of a table, or nil if the comparison has none.
-func workloadOfTable(c *comparison.Comparison, t *overtime.Table) *comparison.Workload {
-	inTable := map[int64]bool{}
-	for _, row := range t.Rows {
-		for _, id := range row.Runs {
-			inTable[id] = true
-		}
-	}
-	var parts []*comparison.Workload
-	for _, whole := range c.Workloads {
-		l := *whole.Selected()
-		l.Details = whole.Details
-		l.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !inTable[r.ID] })
-		l.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
-			return !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inTable[r.ID] })
-		})
-		l.Compared = len(l.Runs)
-		l.From, l.Until = t.Rows[0].Started, t.Newest().Started
-		if len(l.Runs) > 0 {
-			parts = append(parts, &l)
-		}
-	}
-	if len(parts) == 0 {
-		return nil
-	}
-	return joinVersions(parts)
-}
-
-// historyKey returns the key for a history's x axis, or "" for the points of its series. If no
-// series has two points, the key is the run.
-func historyKey(runs []*comparison.Run, series []*comparison.HistorySeries, over string) (string, error) {
-	if over == "" {
-		if trend.HasHistory(series) {
-			return "", nil
-		}
-		return "run", nil
-	}
+// historyKey returns the selection key for a history's x axis.
+func historyKey(runs []*comparison.Run, over string) (string, error) {
 	for _, name := range []string{over, selection.LabelPrefix + over} {
 		key, known := selection.Lookup(name)
 		if !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
@@ -126,3 +61,83 @@ func historyKey(runs []*comparison.Run, series []*comparison.HistorySeries, over
 	}
 	return "", hint.With(hint.LabelRuns, errkind.Errorf(ErrHistory, "cannot plot over %s: no selected run has such a label or key", over))
 }
+
+// gridCell is the place of a line.
+type gridCell struct {
+	shows       string // the lines of a part have this in common
+	row, column string
+	series      chart.Series
+}
+
+// arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
+// cluster size. A single setup has a column for each operation and metric instead.
+func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []trend.Group) {
+	b.oneSetup = len(lines.BySetup()) == 1
+	b.cells = map[*trend.Line]gridCell{}
+	for _, l := range lines {
+		cell := gridCell{shows: phrase.JoinNames(b.measureOf(l), l.Settings), row: nameCount(l.Nodes, "node"), column: nameCount(l.Threads, "thread")}
+		cell.series = chart.Series{Words: []string{l.Series.Store, l.Variant}, Store: l.Series.Store}
+		switch {
+		case b.oneSetup:
+			cell.shows = phrase.If(l.Setup.String() != "", "the chart shows the results "+l.Setup.String())
+			cell.row = ""
+			cell.column = phrase.Capitalize(b.measureOf(l))
+		case isByThreads(by) && over != "threads":
+			cell.column = b.rename(storename.Label(cell.series.Name()))
+			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
+			cell.series.Store = cell.series.Words[0] // each thread count has a colour
+		}
+		b.cells[l] = cell
+		b.entry(cell.series)
+	}
+	if b.oneSetup {
+		b.entry(chart.Series{Words: []string{ratioRow, ""}, Store: lines[0].Series.Store, Hue: chart.Grey})
+	}
+	for _, group := range trend.Split(lines, func(l *trend.Line) string { return b.cells[l].shows }) {
+		parts = append(parts, b.divide(group)...)
+	}
+	slices.SortStableFunc(parts, b.trends.MostImportantFirst)
+	return parts
+}
+
+// divide keeps each part within the limits of a grid.
+func (b *historyChart) divide(lines trend.Group) []trend.Group {
+	rows, columns := b.headings(lines)
+	width := min(len(columns), mostGridPanels/min(len(rows), gridSide))
+	if b.oneSetup {
+		width = gridSide
+	}
+	height := min(mostGridPanels/width, mostGridRows)
+	var names []string
+	return trend.Split(lines, func(l *trend.Line) [3]int {
+		cell := b.cells[l]
+		name := cell.series.Name()
+		names = appendOnce(names, name)
+		return [3]int{slices.Index(rows, cell.row) / height, slices.Index(columns, cell.column) / width, slices.Index(names, name) / mostHistoryLines}
+	})
+}
+
+// headings returns the rows and columns of some lines, by ascending nodes and threads.
+func (b *historyChart) headings(lines trend.Group) (rows, columns []string) {
+	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *trend.Line) int { return a.Nodes - b.Nodes }) {
+		rows = appendOnce(rows, b.cells[l].row)
+	}
+	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *trend.Line) int { return a.Threads - b.Threads }) {
+		columns = appendOnce(columns, b.cells[l].column)
+	}
+	return rows, columns
+}
+
+// measureOf names the values of a line, as in "writes per second".
+func (b *historyChart) measureOf(l *trend.Line) string {
+	switch {
+	case l.Ratios != nil:
+		return l.Analysis.Noun() + " ÷ baseline"
+	case l.Metric.Name == string(workload.FigureThroughput):
+		return l.Analysis.Operation() + " per second"
+	}
+	return label(b.load, workload.Figure(l.Metric.Name)) + " of " + l.Analysis.Operation()
+}
+
+// nameCount is like [format.Count], but returns "" for an unknown number, which is 0.
+func nameCount(n int, noun string) string { return phrase.If(n > 0, format.Count(n, noun)) }

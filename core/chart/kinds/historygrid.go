@@ -1,18 +1,14 @@
 package kinds
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
-	"github.com/benchctl/benchctl/internal/values/calendar"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/timeseries"
@@ -20,191 +16,112 @@ import (
 
 // The limits of one part of a grid.
 const (
-	mostGridPanels = 9
-	mostGridRows   = 5
-	mostLettered   = 8 // events
+	mostGridPanels   = 9
+	mostGridRows     = 5
+	gridSide         = 3 // of the largest square
+	mostHistoryLines = 6 // in a panel
 )
 
-// gridView gives each cluster size a row, each thread count a column, and each store a line.
-type gridView struct {
-	*historyChart
-	history *comparison.History
-	trends  *trend.Trends
+// historyChart builds every chart over time. The options only choose its lines and their cells.
+type historyChart struct {
+	chart.Figure
+	load   *comparison.Workload
+	trends *trend.Trends
+	axis   *timeseries.Axis
+	rename func(string) string
+
+	cells    map[*trend.Line]gridCell
+	oneSetup bool
+
+	hollow  bool
+	notched []string // the keys of the events without a letter
 }
 
-// drawGrid draws all setups of the workload l.
+// drawGrid draws the history of the workload l.
 func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.Figure, error) {
-	metrics, err := comparison.ParseMetrics(o.Metric)
+	filter, err := historyFilter(l, h, o)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	trends := trend.Of(l, h, metrics, o.Margin != "")
-	if len(trends.Groups) == 0 {
-		return drawSeries(l, h, o) // which says why there is no value
+	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: trend.Of(l, h, filter)}
+	rename := storename.Of(l.Runs).ProseRenamer()
+	b.rename = func(text string) string { return strings.ReplaceAll(rename(text), "…)", ")") } // a hash would look like a cut text
+	lines := slices.Concat(b.trends.Groups...)
+	if len(lines) == 0 {
+		b.Missing = b.omissions(h, lines)
+		return b.Figure, nil
 	}
-	axis := timeseries.AxisOf(h, "", trends.Series)
-	axis.NameShortly()
-	day := axis.OmitSharedDay()
-	v := &gridView{newHistoryChart(l, axis, severalStores(trends.Series)), h, trends}
-	for _, group := range trends.Groups {
-		for _, line := range group {
-			v.entry(timeseries.SeriesOfTrend(line))
-		}
+	b.axis = timeseries.AxisOf(h, filter.Over, lines)
+	parts := b.arrange(lines, o.By, filter.Over)
+	if o.Brief {
+		parts = parts[:1]
 	}
-	for _, group := range trends.Groups {
-		for _, part := range divideGroup(group) {
-			v.addPart(part)
-		}
+	for _, part := range parts {
+		b.addPart(part)
 	}
-	claim, advice := stateNoHistory(l, trends.Series)
-	v.Trellises[0].Title = cmp.Or(claim, v.Trellises[0].Title)
-	v.Title = v.Trellises[0].Title
-	v.Subtitle = advice
-	v.explainMarks(
-		phrase.If(day != "", "All results are from "+day+"."),
-		phrase.If(trends.Changed(), "A percentage compares a line with its own earlier level."),
-		phrase.If(!axis.Calendar && len(axis.Places) > 1, "Results are evenly spaced in time order."),
-	)
-	v.SlideFooter = []string{v.statePoints(), "Times are in " + calendar.Zones(l.From, l.Until) + "."}
-	v.Missing = historyDoubts(doubtsOf(h, trends), trends.Valueless)
-	useBriefFooter(&v.Figure, v.load)
-	return v.Figure, nil
-}
-
-// doubtsOf returns a history with the caveats of one workload. A table's mark may confirm the newest results.
-func doubtsOf(h *comparison.History, trends *trend.Trends) *comparison.History {
-	own := *h
-	if len(trends.Series) < len(h.Series) { // its sentences may be about other workloads
-		return &comparison.History{}
+	b.Figure, _ = b.WithoutEmpty()
+	if !lines.HasHistory() && filter.Over == "" {
+		b.Trellises[0].Title, b.Subtitle = stateNoHistory(l)
 	}
-	if trends.MarksNewestLevel() {
-		own.Unconfirmed = nil
-	}
-	return &own
-}
-
-// divideGroup divides lines among parts, of which those with the largest changes come first.
-func divideGroup(group trend.Group) (parts []trend.Group) {
-	const square = 3
-	nodes, threads := group.Nodes(), group.Threads()
-	columns := min(len(threads), mostGridPanels/min(len(nodes), square))
-	rows := min(mostGridPanels/columns, mostGridRows)
-	var names []string
-	numbers := map[[3]int]int{}
-	for _, line := range group {
-		name := timeseries.SeriesOfTrend(line).Name()
-		names = appendOnce(names, name)
-		key := [3]int{slices.Index(nodes, line.Nodes) / rows, slices.Index(threads, line.Threads) / columns, slices.Index(names, name) / mostHistoryLines}
-		if _, known := numbers[key]; !known {
-			numbers[key] = len(parts)
-			parts = append(parts, nil)
-		}
-		parts[numbers[key]] = append(parts[numbers[key]], line)
-	}
-	slices.SortStableFunc(parts, trend.MostImportantFirst)
-	return parts
+	b.Title = b.Trellises[0].Title
+	b.describe(h, slices.Concat(parts...))
+	return b.Figure, nil
 }
 
 // addPart adds the panels of some lines. Those of a column share their scale.
-func (v *gridView) addPart(part trend.Group) {
-	first := part[0]
-	shows := label(v.load, workload.Figure(first.Metric.Name)) + " of " + first.Operation.Name
-	if metric.Of(first.Metric.Name).Group == metric.Throughput {
-		shows = first.Operation.Name + " per second"
-	}
-	shows = phrase.JoinNames(shows, first.Settings)
-	t := chart.Trellis{Set: format.Integer(len(v.Trellises))}
-	var tracks []*timeseries.Track
-	for _, line := range part {
-		tracks = append(tracks, timeseries.OfTrend(v.axis, line, v.trends.Doubtful))
-	}
+func (b *historyChart) addPart(part trend.Group) {
+	t := chart.Trellis{Set: format.Integer(len(b.Trellises))}
+	t.Rows, t.Columns = b.headings(part)
+	claims := b.trends.Claims(part)
 	var marks []chart.Mark
-	marks, t.Key = v.letter(tracks)
-	for _, nodes := range part.Nodes() {
-		t.Rows = append(t.Rows, nameCount(nodes, "node"))
-	}
-	for _, threads := range part.Threads() {
-		var column []chart.Panel
-		for _, nodes := range part.Nodes() {
-			p, drawn := v.gridPanel(part, tracks, overtime.Setup{Nodes: nodes, Threads: threads, Settings: first.Settings})
-			if drawn {
-				p.Title = phrase.JoinNames(shows, p.Row, p.Column)
-				p.Set = t.Set
-				p.Marks = append(p.Marks, marks...)
-				column = append(column, p)
+	marks, t.Key = b.letter(part, claims)
+	var values, ratios []chart.Panel
+	for _, column := range t.Columns {
+		first := len(values)
+		for _, row := range t.Rows {
+			lines := part.Where(func(l *trend.Line) bool { return b.cells[l].row == row && b.cells[l].column == column })
+			if len(lines) > 0 {
+				panels := b.panelsOf(lines)
+				values = append(values, panels[0])
+				ratios = append(ratios, panels[1:]...)
 			}
 		}
-		chart.Match(column)
-		v.Panels = append(v.Panels, column...)
-		t.Columns = append(t.Columns, nameCount(threads, "thread"))
+		chart.Match(values[first:])
 	}
-	titles, remark := v.trends.Describe(part, len(v.Trellises) == 0)
-	t.Title = slideTitle(v.load, append(titles, phrase.If(len(v.Trellises) > 0, phrase.Capitalize(first.Subject())+" over time"), historyQuestion)...)
-	t.Subtitle = joinSentences(shows, phrase.If(len(t.Columns) > 1, "each column has its own scale"), remark)
-	v.Trellises = append(v.Trellises, t)
+	chart.Align(ratios)
+	for _, p := range slices.Concat(values, ratios) {
+		p.Set = t.Set
+		p.Marks = append(p.Marks, marks...)
+		b.Panels = append(b.Panels, p)
+		t.Rows = appendOnce(t.Rows, p.Row)
+	}
+	var detail string
+	t.Title, detail = b.stateFinding(part, claims)
+	shows := joinSentences(b.cells[part[0]].shows, phrase.If(len(t.Columns) > 1 && !b.oneSetup, "each column has its own scale"))
+	t.Subtitle = strings.TrimSpace(detail + " " + shows)
+	b.Trellises = append(b.Trellises, t)
 }
 
-// gridPanel draws those of a part's lines that have a setup, and reports whether there are any.
-func (v *gridView) gridPanel(part trend.Group, tracks []*timeseries.Track, setup overtime.Setup) (chart.Panel, bool) {
-	var own []*timeseries.Track
-	var findings []string
-	for i, line := range part {
-		if line.Setup != setup {
-			continue
+// stateFinding returns the title of some lines and its details, in the words of the list.
+func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (title, detail string) {
+	list := b.trends.List(part)
+	topic := phrase.Capitalize(part[0].Analysis.Noun()) + " over time"
+	switch {
+	case len(claims) > 0:
+		c := claims[0]
+		title = slideTitle(b.load, c.Title, c.Clause, c.What, historyQuestion)
+		detail = phrase.If(c.Typical.End == 0, "That was ") + phrase.If(c.Typical.End > 0, "That happened ") + c.Detail
+		if title != b.rename(c.Title) || c.Typical.Undone > 0 { // the date must not pass for that of the recovery
+			detail = c.Sentence
 		}
-		own = append(own, tracks[i])
-		for _, s := range line.Steps {
-			findings = append(findings, storename.Label(line.Name())+" "+s.Label+" on "+v.history.Date(line.Series.Points[s.At].Time))
-		}
+	case len(list.Lines) == 0 || !part.HasHistory():
+		return slideTitle(b.load, topic, historyQuestion), ""
+	case len(b.Trellises) > 0:
+		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title), topic, historyQuestion)
+		detail = list.Detail
+	default:
+		title = slideTitle(b.load, list.Title, historyQuestion)
+		detail = list.Detail
 	}
-	p, lines, levels := v.panel(own, v.axis.All(), metric.Unit(part[0].Metric.Unit))
-	p.Row, p.Column = nameCount(setup.Nodes, "node"), nameCount(setup.Threads, "thread")
-	p.Findings = findings
-	p.Marks = []chart.Mark{levels, chart.Trends{Estimates: lines.Estimates, Hollow: lines.Unjudged}}
-	op := part[0].Operation
-	addTargets(&p, v.load, workload.Figure(part[0].Metric.Name), comparison.Part{Phase: op.Phase, Group: op.Group, Op: op.Op})
-	return p, own != nil
-}
-
-// letter returns the marks of some tracks' events, and their key. Each event is named once, on the first date at which a
-// track has it, and the events of a date share a letter.
-func (v *gridView) letter(tracks []*timeseries.Track) (marks []chart.Mark, key []chart.Footnote) {
-	const mostNames = 3
-	events := v.eventsOf(tracks)
-	slices.SortStableFunc(events, func(a, b timeseries.Event) int { return a.Place - b.Place })
-	firstOfDate := map[string]int{}
-	named := map[timeseries.Event]int{}
-	for i, e := range events {
-		date := v.history.Date(v.axis.Places[e.Place].First)
-		if _, known := firstOfDate[date]; !known {
-			firstOfDate[date] = e.Place
-		}
-		events[i].Place = firstOfDate[date]
-		if e.Occurrence == 0 {
-			continue
-		}
-		same := timeseries.Event{Text: e.Text, Occurrence: e.Occurrence}
-		if _, known := named[same]; !known {
-			named[same] = events[i].Place
-		}
-		events[i].Place = named[same]
-	}
-	rename := storename.Of(v.load.Runs).ProseRenamer()
-	marked, notches := v.markers(events, mostLettered)
-	var rules chart.Rules
-	for i, m := range marked {
-		if slices.ContainsFunc(m.events, func(e timeseries.Event) bool { return e.Key == timeseries.NoteKey }) {
-			m.events = slices.DeleteFunc(m.events, func(e timeseries.Event) bool { return e.Key == timeseries.UnexplainedKey })
-		}
-		names := m.names(mostNames, func(e timeseries.Event) string {
-			if e.Key == timeseries.NoteKey {
-				return e.Text
-			}
-			return rename(e.Text)
-		})
-		text := v.history.Date(v.axis.Places[m.place].First) + ": " + cmp.Or(strings.Join(names, "; "), "the first result at a new level") + "."
-		key = append(key, chart.Footnote{Letter: string(rune('A' + i)), Text: text})
-		rules.X = append(rules.X, chart.Rule{At: (v.axis.X(max(m.place-1, 0)) + v.axis.X(m.place)) / 2, Label: key[i].Letter})
-	}
-	return []chart.Mark{rules, notches}, key
+	return title, b.rename(strings.TrimSpace(phrase.If(detail != "", detail+". ") + asSentence(list.Unusual)))
 }

@@ -2,13 +2,18 @@ package kinds
 
 import (
 	"bytes"
+	"errors"
 	"fmt"
+	"math"
+	"math/rand/v2"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // gridLabels returns the labels of a figure's changes, with their lines and panels.
@@ -86,7 +91,7 @@ func TestGridHasEveryResultOnceAndJoinsNoUnlikeSettings(t *testing.T) {
 }
 
 func TestGridClaimsOnlyWhatWasTested(t *testing.T) {
-	for points, want := range map[int]string{1: "One experiment is no history", 3: historyQuestion, 24: "No change of the"} {
+	for points, want := range map[int]string{1: "One experiment is no history", 3: "No clear change in 3", 24: "No clear change in 24"} {
 		_, f := drawnHistory(t, planted{points: points, matrix: true}.records(), Options{By: bySetup})
 		if !strings.HasPrefix(f.Title, want) || len(f.Panels) != 6 {
 			t.Errorf("%d points give %d panels and the title %q", points, len(f.Panels), f.Title)
@@ -94,39 +99,160 @@ func TestGridClaimsOnlyWhatWasTested(t *testing.T) {
 	}
 }
 
-func TestOneSetupHasNoGrid(t *testing.T) {
-	_, f := drawnHistory(t, historyCases()["upgrade"].records(), Options{By: bySetup})
-	if f.Trellises != nil || OptionsOf(f.Provenance).By != "" {
-		t.Errorf("the chart has the trellises %v and the options %v", f.Trellises, f.Provenance.Options)
-	}
-}
+var historyForms = []Options{{}, {Brief: true}, {By: byStore}, {By: byThreads}, {By: bySeries}, {Change: 1}, {Over: "experiment"}}
 
 func TestEveryFormOfAHistoryShowsANote(t *testing.T) {
 	c := comparisontest.Compare(t, historyCases()["six-of-eighteen"].records())
 	c.Workloads[0].Details.Notes = map[int64]string{5: "another rack"}
-	f, err := History(c, c.History(0), Options{By: bySetup})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if key := f.Trellises[0].Key; len(key) != 2 || key[0] != (chart.Footnote{Letter: "A", Text: "5 Nov 2026: note “another rack”."}) {
-		t.Errorf("the key is %v", key)
-	}
-	series, _ := History(c, c.History(0), Options{By: bySeries})
-	c, h := weekly(t, 6, reversedIn(3))
-	c.Workloads[0].Details.Notes = map[int64]string{5: "another rack"}
-	table, _ := History(c, h, Options{By: byStore})
-	for _, f := range []chart.Figure{series, table} {
-		p := f.Panels[0]
-		if !slices.Contains(p.Marks[2].(chart.Rules).X, chart.Rule{At: p.X.Places[4], Label: "“another rack”"}) {
-			t.Errorf("%q has the rules %v", f.Title, p.Marks[2])
+	h := c.History(0)
+	for _, o := range historyForms {
+		f, err := History(c, h, o)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if key := f.Trellises[0].Key; len(key) != 2 || key[0] != (chart.Footnote{Letter: "A", Text: "5 Nov 2026: note “another rack”."}) {
+			t.Errorf("%+v: the key is %v", o, key)
 		}
 	}
 }
 
 func TestBriefHistoryCountsOtherChangedSetups(t *testing.T) {
-	_, series := drawnHistory(t, historyCases()["six-of-eighteen"].records(), Options{Brief: true})
-	table := drawnWeeks(t, 6, Options{Brief: true}, reversedIn(3))
-	if !strings.Contains(series.Subtitle, "five other setups") || !strings.Contains(table.Subtitle, "two other setups") {
-		t.Errorf("the subtitles are %q and %q", series.Subtitle, table.Subtitle)
+	_, f := drawnHistory(t, historyCases()["six-of-eighteen"].records(), Options{Brief: true})
+	if !strings.Contains(f.Subtitle, "5 other setups") {
+		t.Errorf("the subtitle is %q", f.Subtitle)
+	}
+}
+
+func TestLawHistoryChartBeginsWithTheFirstChangeAndLabelsOnlyListedShifts(t *testing.T) {
+	for seed := range uint64(8) {
+		random := rand.New(rand.NewPCG(seed, 1))
+		at := 5 + random.IntN(10)
+		size := 1.3 + random.Float64()
+		c := comparisontest.Compare(t, planted{points: 30, matrix: seed < 4, edit: func(point int, r *record) {
+			hit := r.Store == "etcd" && r.Nodes > 1 && point >= at
+			switch shape := seed % 4; {
+			case shape == 0 && hit, shape == 1 && hit && point < at+8, shape == 2 && point >= at:
+				slower(r, size)
+			case shape == 3 && hit:
+				slower(r, math.Pow(size, float64(point-at)/20))
+			}
+		}}.records())
+		h := c.History(0)
+		first := history.FindingsIn(h).List(nil).Entries[0].Claims[0]
+		listed := map[string]int{}
+		for _, change := range history.FindingsIn(h).Changes {
+			for _, s := range change.Shifts {
+				listed[placedLabel(s)]++
+			}
+		}
+		for _, o := range historyForms {
+			f, err := History(c, h, o)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if !strings.HasPrefix(f.Title, first.What) && !strings.HasPrefix(f.Title, first.Clause) || countLabels(f.Pictures()[0])[placedLabel(first.Typical)] == 0 {
+				t.Errorf("seed %d, %+v: %q with %q does not show %q", seed, o, f.Title, gridLabels(f), first.Title)
+			}
+			for label, n := range countLabels(f) {
+				if n > listed[label] {
+					t.Errorf("seed %d, %+v: %q is drawn %d times, but listed %d times", seed, o, label, n, listed[label])
+				}
+			}
+		}
+	}
+}
+
+func placedLabel(s *history.Shift) string {
+	if s.End > 0 {
+		return fmt.Sprintf("drift %s at %d", s.Label(), (s.At+s.End)/2)
+	}
+	return fmt.Sprintf("%s at %d", s.Label(), s.At)
+}
+
+func countLabels(f chart.Figure) map[string]int {
+	counts := map[string]int{}
+	for _, text := range gridLabels(f) {
+		_, label, _ := strings.Cut(text, ": ")
+		counts[label]++
+	}
+	return counts
+}
+
+func TestDriftIsASpanWithoutALetter(t *testing.T) {
+	_, f := drawnHistory(t, planted{points: 40, edit: func(point int, r *record) { slower(r, 1+0.01*float64(point)) }}.records(), Options{})
+	p := f.Panels[0]
+	if len(marksOfType[chart.Spans](p)) != 1 || len(marksOfType[chart.Rules](p)[0].X) != 0 || len(gridLabels(f)) != 1 {
+		t.Errorf("the key is %s, and the labels are %q", keyOf(f), gridLabels(f))
+	}
+}
+
+func TestOneSetupOfTwoStoresHasTheirRatio(t *testing.T) {
+	records := slices.DeleteFunc(planted{points: 6, matrix: true}.records(), func(r record) bool {
+		return r.Store == "raftembed" || r.Store == "etcd" && r.Experiment == 3
+	})
+	_, f := drawnHistory(t, records, Options{By: byStore})
+	values := f.Panels[0].Marks[1].(chart.Trends).Estimates
+	for i, e := range f.Panels[1].Marks[1].(chart.Trends).Estimates[2] {
+		if e.Value != values[0][i].Value/values[1][i].Value || (e.N == 0) != (i == 2) {
+			t.Errorf("result %d has the ratio %v of %v and %v", i, e, values[0][i], values[1][i])
+		}
+	}
+}
+
+func TestHistoryWithABaselineDrawsTheRatios(t *testing.T) {
+	var records []record
+	for _, r := range (planted{points: 16}).records() {
+		slower(&r, 1+float64(r.Experiment%3)) // the machine
+		for _, setup := range []string{"baseline", "nightly"} {
+			r.Run = int64(len(records) + 1)
+			r.Labels = map[string]string{"setup": setup}
+			if setup == "nightly" && r.Experiment > 8 {
+				slower(&r, 2)
+			}
+			records = append(records, r)
+		}
+	}
+	_, f := drawnHistory(t, records, Options{})
+	keepPictures(t, "history-baseline", f)
+	ratios := f.Panels[0].Marks[1].(chart.Trends).Estimates[0]
+	if math.Abs(ratios[7].Value-1) > 1e-6 || math.Abs(ratios[8].Value-0.5) > 1e-6 || len(gridLabels(f)) != 1 {
+		t.Errorf("the ratios %v have the labels %q", ratios, gridLabels(f))
+	}
+}
+
+func TestHistoryByThreads(t *testing.T) {
+	records := planted{points: 3, matrix: true}.records()
+	_, f := drawnHistory(t, records, Options{By: "nodes,threads"})
+	if len(f.Panels) != 9 || len(f.Series) != 2 || !slices.Equal(f.Trellises[0].Columns, []string{"etcd", "raftembed", "ZooKeeper"}) {
+		t.Errorf("%d panels in the columns %q have the series %v", len(f.Panels), f.Trellises[0].Columns, f.Series)
+	}
+	_, err := made(t, "history", records, Options{By: "colour"})
+	if !errors.Is(err, ErrHistory) {
+		t.Errorf("an unknown form: %v", err)
+	}
+}
+
+func TestSingleResultsGetNoPart(t *testing.T) {
+	records := planted{points: 6, edit: func(point int, r *record) { r.Params = map[string]string{"size": fmt.Sprint(min(point, 3))} }}.records()
+	_, f := drawnHistory(t, records, Options{})
+	if len(f.Pictures()) != 1 || !strings.Contains(strings.Join(f.Missing, " "), "3 lines") {
+		t.Errorf("%d parts omit %q", len(f.Pictures()), f.Missing)
+	}
+}
+
+func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
+	c := comparisontest.Compare(t, planted{points: 4}.records())
+	h := c.History(0)
+	h.OverTime = overtime.NewAnswer([]*overtime.Table{{Rows: []overtime.Row{
+		{Result: &overtime.Result{Runs: []int64{4, 5, 6}, Invalid: "operations-failed"}},
+		{Result: &overtime.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
+	}}})
+	f, err := History(c, h, Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	hollow := f.Panels[0].Marks[1].(chart.Trends).Hollow[0]
+	if !slices.Equal(hollow, []bool{false, true, false, true}) || !strings.Contains(f.Subtitle, "37 %") {
+		t.Errorf("the hollow points are %v, and the subtitle is %q", hollow, f.Subtitle)
 	}
 }

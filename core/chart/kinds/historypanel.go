@@ -1,56 +1,51 @@
 package kinds
 
 import (
-	"cmp"
-	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
-	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
-// historyChart builds every chart over time. A form only decides which tracks share a panel, and writes the titles.
-type historyChart struct {
-	chart.Figure // its Series must be complete before the first panel is drawn
-	load         *comparison.Workload
-	axis         *timeseries.Axis
+// ratioRow names the row with the ratio of two stores.
+const ratioRow = "ratio"
 
-	hollow, levels, rings bool     // which marks were drawn
-	notched               []string // the keys of unlabelled events
+// panelsOf draws the lines of one cell. A single setup of two stores gets a second panel with their ratio,
+// which stays steady on a noisy machine.
+func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
+	var tracks []*timeseries.Track
+	for _, pooled := range trend.Split(lines, func(l *trend.Line) string { return b.cells[l].series.Name() }) {
+		tracks = append(tracks, timeseries.OfLines(b.axis, b.cells[pooled[0]].series, pooled, b.trends.Doubtful))
+	}
+	first := lines[0]
+	cell := b.cells[first]
+	p := b.panel(cell, metric.Unit(first.Metric.Unit), tracks...)
+	if first.Ratios != nil {
+		return []chart.Panel{asRatios(p, chart.Parity{Above: "above the baseline", Below: "below the baseline"})}
+	}
+	addTargets(&p, b.load, workload.Figure(first.Metric.Name), first.Part)
+	if !b.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {
+		return []chart.Panel{p}
+	}
+	ratio := timeseries.RatioOf(b.Series[len(b.Series)-1], tracks[0], tracks[1])
+	if ratio == nil {
+		return []chart.Panel{p}
+	}
+	cell.row = ratioRow
+	parity := chart.Parity{Above: storename.Label(tracks[0].Series.Store) + " higher", Below: storename.Label(tracks[1].Series.Store) + " higher"}
+	return []chart.Panel{p, asRatios(b.panel(cell, metric.Unit(first.Metric.Unit), ratio), parity)}
 }
 
-// The codes of caveats about comparing series with each other, which a history does not do.
-var (
-	ofPooledRuns = []string{
-		warning.FewRepeats.Code, warning.FewClusters.Code, warning.MixedExperiments.Code, warning.Drift.Code, warning.Confounded.Code,
-		warning.NotInterleaved.Code, warning.StoppedEarly.Code, warning.WorkloadVersion.Code,
-		warning.Imported.Code, // each imported file has one, and the subtitle stands for them all
-	}
-	// A reader may still compare the lines of different stores.
-	ofUnequalStores = []string{
-		warning.UnequalGuarantees.Code, warning.DifferentTransports.Code, warning.MixedTLS.Code, warning.UnequalEffects.Code,
-		warning.SyncedReads.Code, warning.NativeLock.Code,
-	}
-)
-
-// newHistoryChart keeps only the workload's caveats that apply to its history.
-func newHistoryChart(l *comparison.Workload, axis *timeseries.Axis, severalStores bool) *historyChart {
-	kept := *l
-	kept.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
-		return slices.Contains(ofPooledRuns, c.Code) || !severalStores && slices.Contains(ofUnequalStores, c.Code)
-	})
-	b := &historyChart{Figure: figure("", "", l), load: &kept, axis: axis}
-	b.XLabel = axis.Label()
-	return b
+func asRatios(p chart.Panel, parity chart.Parity) chart.Panel {
+	p.Y = chart.Scale{Unit: chart.Ratio, Log: true}
+	p.Marks = append(p.Marks, parity)
+	return p
 }
 
 // entry returns the index of a series in the legend, and adds it if it is new.
@@ -63,36 +58,32 @@ func (b *historyChart) entry(s chart.Series) int {
 	return i
 }
 
-// panel returns a panel without marks, and the values of some tracks at some places of the axis.
-func (b *historyChart) panel(tracks []*timeseries.Track, places []int, unit metric.Unit) (chart.Panel, chart.Lines, chart.Levels) {
-	var lines chart.Lines
-	for range b.Series {
-		lines.Estimates = append(lines.Estimates, make([]stats.Estimate, len(places)))
-		lines.Unjudged = append(lines.Unjudged, make([]bool, len(places)))
-		lines.Flags = append(lines.Flags, make([]bool, len(places)))
-	}
-	position := func(place int) int {
-		j, _ := slices.BinarySearch(places, place)
-		return min(j, len(places)-1)
-	}
+// panel draws some tracks, with their labels and drifts.
+func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeseries.Track) chart.Panel {
 	levels := make(chart.Levels, len(b.Series))
+	lines := chart.Trends{
+		Estimates: slices.Repeat(chart.Estimates{make([]stats.Estimate, len(b.axis.Places))}, len(b.Series)),
+		Hollow:    slices.Repeat(chart.Flags{make([]bool, len(b.axis.Places))}, len(b.Series)),
+	}
+	p := chart.Panel{Row: cell.row, Column: cell.column, X: b.axis.Drawn, Marks: []chart.Mark{levels, lines}}
+	p.Title = phrase.JoinNames(phrase.If(!b.oneSetup, cell.shows), cell.row, cell.column)
 	for _, t := range tracks {
 		i := b.entry(t.Series)
-		for place, p := range t.Points {
-			j := position(place)
-			lines.Estimates[i][j] = p.Estimate
-			lines.Unjudged[i][j] = p.Doubtful
-			lines.Flags[i][j] = p.Incomplete
-			b.hollow = b.hollow || p.Doubtful || p.Incomplete
+		levels[i] = t.Levels
+		lines.Estimates[i] = t.Values
+		lines.Hollow[i] = t.Doubtful
+		b.hollow = b.hollow || slices.Contains(t.Doubtful, true)
+		for _, drift := range t.Drifts {
+			p.Marks = append(p.Marks, chart.Spans{drift})
 		}
 		for _, level := range t.Levels {
-			level.From, level.To = position(level.From), position(level.To)
-			levels[i] = append(levels[i], level)
-			b.levels = b.levels || level.From != level.To
-			b.rings = b.rings || level.Worse
+			if level.Label != "" {
+				p.Findings = append(p.Findings, b.rename(storename.Label(t.Series.Name()))+" "+level.Label+" ("+b.axis.FullName(level.From)+")")
+			}
 		}
 	}
-	return chart.Panel{X: b.axis.Restricted(places), Y: scaleFor(unit, lines.Estimates)}, lines, levels
+	p.Y = scaleFor(unit, lines.Estimates)
+	return p
 }
 
 // scaleFor returns a linear axis, unless the values span too wide a range.
@@ -104,120 +95,4 @@ func scaleFor(unit metric.Unit, values chart.Estimates) chart.Scale {
 		}
 	}
 	return chart.Scale{Unit: scaleOf(unit).Unit, Log: spansWidely(known)}
-}
-
-// eventsOf returns the events of some tracks, and the notes of their experiments.
-func (b *historyChart) eventsOf(tracks []*timeseries.Track) (events []timeseries.Event) {
-	first := map[int64]int{}
-	for _, t := range tracks {
-		events = append(events, t.Events...)
-		for place, p := range t.Points {
-			earlier, seen := first[p.Experiment]
-			if b.load.Details.Notes[p.Experiment] != "" && (!seen || place < earlier) {
-				first[p.Experiment] = place
-			}
-		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(first)) {
-		e := timeseries.EventOfNote(first[id], b.load.Details.Notes[id])
-		events = append(events, e)
-		b.Caption = appendOnce(b.Caption, b.axis.Places[e.Place].Name+": "+e.Text)
-	}
-	return events
-}
-
-// marker is the events at one place.
-type marker struct {
-	place, rank int
-	events      []timeseries.Event
-}
-
-// markers returns the most important places of some events in time order, and notches for the others.
-// Routine events are marked only if they coincide with a change.
-func (b *historyChart) markers(events []timeseries.Event, most int) (marked []marker, notches chart.Notches) {
-	byPlace := map[int]marker{}
-	for _, e := range events {
-		m, seen := byPlace[e.Place]
-		if !seen || e.Rank < m.rank {
-			m.rank = e.Rank
-		}
-		byPlace[e.Place] = marker{e.Place, m.rank, append(m.events, e)}
-	}
-	// Of equally important events, the newest are labelled.
-	ranked := slices.SortedFunc(maps.Values(byPlace), func(a, b marker) int { return cmp.Or(cmp.Compare(a.rank, b.rank), b.place-a.place) })
-	unlabelled := timeseries.RankRoutine
-	if len(ranked) > most && ranked[most].rank < timeseries.RankRoutine { // an arbitrary few would look important
-		unlabelled = timeseries.RankRare
-	}
-	for i, m := range ranked {
-		if i < most && m.rank < unlabelled {
-			marked = append(marked, m)
-			continue
-		}
-		notches = append(notches, b.axis.X(m.place))
-		for _, e := range m.events {
-			b.notched = appendOnce(b.notched, strings.ReplaceAll(selection.Short(e.Key), "-", " "))
-		}
-	}
-	slices.SortFunc(marked, func(a, b marker) int { return a.place - b.place })
-	slices.Sort(notches)
-	return marked, notches
-}
-
-// names words the rare events of a marker or, if there are none, its routine events. It never omits a note.
-func (m marker) names(most int, word func(timeseries.Event) string) []string {
-	rare := slices.ContainsFunc(m.events, func(e timeseries.Event) bool { return !e.Routine && e.Key != timeseries.NoteKey && word(e) != "" })
-	var texts, notes []string
-	for _, e := range m.events {
-		if e.Key == timeseries.NoteKey {
-			notes = append(notes, word(e))
-		} else if e.Routine != rare && word(e) != "" {
-			texts = appendOnce(texts, word(e))
-		}
-	}
-	if len(texts) > most {
-		texts = append(texts[:most], "and more")
-	}
-	return append(texts, notes...)
-}
-
-// mostLabelled is the number of events that are named above a panel.
-const mostLabelled = 4
-
-// labelledRules returns the marks of some events, for a panel that names them itself.
-func (b *historyChart) labelledRules(events []timeseries.Event) (rules chart.Rules, notches chart.Notches) {
-	const mostNames = 3
-	marked, notches := b.markers(events, mostLabelled)
-	for _, m := range marked {
-		names := m.names(mostNames, func(e timeseries.Event) string { return e.Label })
-		rules.X = append(rules.X, chart.Rule{At: b.axis.X(m.place), Label: strings.Join(names, ", ")})
-	}
-	return rules, notches
-}
-
-// explainMarks adds the workload's caveats, and notes on the marks that were drawn.
-func (b *historyChart) explainMarks(first ...string) {
-	Kind{}.footerOf(&b.Figure, b.load, describesValues)
-	b.Notes = slices.Concat(first, []string{
-		phrase.If(b.hollow, "A hollow point is invalid or incomplete."),
-		phrase.If(b.Intervals(), "Whiskers or bands are confidence intervals."),
-		phrase.If(b.levels, "Dotted lines are levels"+phrase.If(b.rings, ", and a ring marks a regression")+"."),
-		phrase.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
-	})
-}
-
-// statePoints says what a point of the chart is.
-func (b *historyChart) statePoints() string {
-	if b.Single() {
-		return "Each point is one run."
-	}
-	return "Each point is " + b.axis.Meaning(average.KindsOf(b.Estimates()...)) + "."
-}
-
-// stateOtherSetups counts the setups that changed, but are not drawn.
-func stateOtherSetups(n int) string {
-	if n <= 0 {
-		return ""
-	}
-	return "Results also changed in " + trend.CountSetups(n, "other") + "."
 }

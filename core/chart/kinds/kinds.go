@@ -187,7 +187,7 @@ var All = withBriefFlag([]Kind{
 		Needs:     []Input{Latency, Costs},
 		ofAnswers: true,
 		described: true,
-		make:      history,
+		make:      historyOfWorkload,
 	},
 	{
 		Name:      "latency",

@@ -5,7 +5,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -32,17 +31,6 @@ func label(l *comparison.Workload, of workload.Figure) string {
 		return "highest sustainable requests/s"
 	}
 	return definitionOf(l, of).Label
-}
-
-// topicOf lists the metrics' groups, as in "throughput and latency".
-func topicOf(figures []workload.Figure) string {
-	var all []string
-	for _, figure := range figures {
-		if groupOf(figure) != metric.Arrivals || len(figures) == 1 {
-			all = appendOnce(all, string(groupOf(figure)))
-		}
-	}
-	return finding.List(all)
 }
 
 // quantityOf names a metric in a title.

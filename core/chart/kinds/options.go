@@ -32,7 +32,7 @@ type Options struct {
 	Change int
 	// Basis repeats [chart.Provenance.Basis] in a chart that is redrawn from its own runs.
 	Basis string
-	// Selection is the text that selected the runs. A history omits no store if it names stores.
+	// Selection is the text that selected the runs. It has no effect.
 	Selection string
 
 	servers *servers             // set by Read

@@ -376,12 +376,15 @@ func (o sqlOracle) checkHistory(f chart.Figure) {
 			") on id = run_id where place between ? and ? and id in "+o.named(series), first, last)
 	}
 	var titled []float64
-	for _, p := range f.Panels {
+	for _, p := range f.Panels[:1] { // the others have the throughput and the ratios
 		o.checkValues(f, p, func(series string, place int) []float64 { return between(series, place, place) })
 		for i, levels := range marksOfType[chart.Levels](p)[0] {
 			var before float64
 			for _, level := range levels {
-				nights := between(f.Series[i].Name(), level.From, level.To)
+				nights := between(f.Series[i].Name(), 0, level.From-1)
+				if level.Label != "" {
+					nights = between(f.Series[i].Name(), level.From, len(p.X.Places))
+				}
 				after := 1.0 // without outliers, a level is the geometric mean
 				for _, p99 := range nights {
 					after *= math.Pow(p99, 1/float64(len(nights)))

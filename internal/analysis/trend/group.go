@@ -2,130 +2,84 @@ package trend
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
-// Group is lines of one metric and operation, with the same settings.
+// Group is some lines. Those of [Trends.Groups] have one metric and operation, and the same settings.
 type Group []*Line
 
-// group keeps the groups of some metrics, or else those of the first primary metric that has values. In
-// that case it adds the groups that have a change which no other shows.
-func (t *Trends) group(l *comparison.Workload, metrics []string) {
-	var all []Group
-	for _, line := range t.lines {
-		i := slices.IndexFunc(all, func(g Group) bool {
-			return g[0].Metric.Name == line.Metric.Name && g[0].Operation.Is(line.Operation) && g[0].Settings == line.Settings
-		})
-		if i < 0 {
-			all = append(all, Group{line})
-		} else {
-			all[i] = append(all[i], line)
-		}
-	}
-	wanted := metrics
-	for _, of := range slices.Concat([]workload.Figure{workload.Figure(l.Primary().Name)}, l.Answers.Figures, []workload.Figure{workload.FigureP99}) {
-		if len(wanted) == 0 && slices.ContainsFunc(t.lines, func(line *Line) bool { return line.Metric.Name == string(of) && line.results() > 0 }) {
-			wanted = []string{string(of)}
-		}
-	}
-	for _, name := range slices.Concat(wanted, []string{string(workload.FigureP99), ""}) {
-		all = slices.DeleteFunc(all, func(g Group) bool {
-			isWanted := slices.Contains(wanted, name) && (g[0].listed != nil || g.largestChange() > 0)
-			taken := (name == "" || name == g[0].Metric.Name) && (isWanted || len(metrics) == 0 && t.lacksChangeOf(g))
-			if taken {
-				t.add(g)
-			}
-			return taken
-		})
-	}
-	slices.SortStableFunc(t.Groups, MostImportantFirst)
+// Where returns the lines that meet a condition.
+func (g Group) Where(keep func(*Line) bool) Group {
+	return slices.DeleteFunc(slices.Clone(g), func(l *Line) bool { return !keep(l) })
 }
 
-func (t *Trends) add(g Group) {
-	var valued Group
+// Split divides lines by a key, in the order in which its values first appear.
+func Split[K comparable](g Group, key func(*Line) K) (groups []Group) {
+	index := map[K]int{}
 	for _, line := range g {
-		if line.results() > 0 {
-			valued = append(valued, line)
-		} else {
-			t.Valueless = append(t.Valueless, line.Subject()+" in ["+line.Series.Name+"]")
+		value := key(line)
+		if _, seen := index[value]; !seen {
+			index[value] = len(groups)
+			groups = append(groups, nil)
 		}
+		groups[index[value]] = append(groups[index[value]], line)
 	}
-	if valued != nil {
-		t.Groups = append(t.Groups, valued)
-	}
+	return groups
 }
 
-// lacksChangeOf reports whether a line has a step that no metric of its operation shows so far.
-func (t *Trends) lacksChangeOf(g Group) bool {
-	shown := slices.Concat(t.Groups...)
-	for _, line := range g {
-		for _, s := range line.Steps {
-			showsStep := func(other *Line) bool {
-				return other.Series == line.Series && overlap(other.Operation, line.Operation) && slices.ContainsFunc(other.Steps, s.isNear)
+// BySetup divides lines by their nodes, threads and settings.
+func (g Group) BySetup() []Group { return Split(g, func(l *Line) overtime.Setup { return l.Setup }) }
+
+// subject is the same for lines that can share a scale.
+type subject struct {
+	metric, settings string
+	part             comparison.Part
+	ratios           bool
+}
+
+func (l *Line) subject() subject { return subject{l.Metric.Name, l.Settings, l.Part, l.Ratios != nil} }
+
+// LineOf returns the line that has a shift, or nil.
+func (g Group) LineOf(s *history.Shift) *Line {
+	i := slices.IndexFunc(g, func(l *Line) bool { return slices.Contains(l.Listed, s) })
+	if i < 0 {
+		return nil
+	}
+	return g[i]
+}
+
+// MostImportantFirst orders groups by the first change that they show, and then by the length of their history.
+func (t *Trends) MostImportantFirst(a, b Group) int {
+	return cmp.Or(cmp.Compare(t.rank(a), t.rank(b)), b.laterResults()-a.laterResults(), len(b)-len(a))
+}
+
+const unclaimed = math.MaxInt
+
+// rank is lowest for the lines with the stated shift of the first claim, followed by those with its other shifts.
+func (t *Trends) rank(g Group) (rank int) {
+	for _, e := range t.entries {
+		for _, c := range e.Claims {
+			if g.LineOf(c.Typical) != nil {
+				return rank
 			}
-			if !slices.ContainsFunc(shown, showsStep) {
-				return true
+			if slices.ContainsFunc(c.Shifts, func(s *history.Shift) bool { return g.LineOf(s) != nil }) {
+				return rank + 1
 			}
+			rank += 2
 		}
 	}
-	return false
-}
-
-func overlap(a, b overtime.Operation) bool {
-	return a.Is(b) || a.Phase == b.Phase && (a.Op == "" || b.Op == "")
-}
-
-// nameOperations calls an operation "writes" or "reads" if it is the only one of its kind.
-func (t *Trends) nameOperations() {
-	ofAccess := map[string]map[overtime.Operation]bool{finding.Writes: {}, finding.Reads: {}, "": {}}
-	for _, line := range t.lines {
-		ofAccess[finding.AccessOf(line.Operation.Op)][line.Operation] = true
-	}
-	for _, line := range t.lines {
-		access := finding.AccessOf(line.Operation.Op)
-		if access != "" && len(ofAccess[access]) == 1 {
-			line.Operation.Name = access
-		}
-	}
-}
-
-// MostImportantFirst orders groups by their largest change, and then by the length of their history.
-func MostImportantFirst(a, b Group) int {
-	return cmp.Or(cmp.Compare(b.largestChange(), a.largestChange()), b.laterResults()-a.laterResults(), len(b)-len(a))
-}
-
-func (g Group) largestChange() (size float64) {
-	for _, line := range g {
-		for _, s := range line.Steps {
-			size = max(size, s.size())
-		}
-	}
-	return size
+	return unclaimed
 }
 
 // laterResults counts the results after the first of each line.
 func (g Group) laterResults() (n int) {
 	for _, line := range g {
-		n += line.results() - 1
+		n += max(line.results-1, 0)
 	}
 	return n
-}
-
-// Nodes returns the distinct cluster sizes in ascending order.
-func (g Group) Nodes() []int { return g.distinct(func(l *Line) int { return l.Nodes }) }
-
-// Threads returns the distinct thread counts in ascending order.
-func (g Group) Threads() []int { return g.distinct(func(l *Line) int { return l.Threads }) }
-
-func (g Group) distinct(value func(*Line) int) (values []int) {
-	for _, line := range g {
-		values = append(values, value(line))
-	}
-	slices.Sort(values)
-	return slices.Compact(values)
 }

@@ -17,16 +17,13 @@ type Identity struct {
 	Variant string // the version, option or label that was measured side by side with another
 }
 
-// SeriesOf returns the series of a workload.
-func SeriesOf(h *comparison.History, workload string) []*comparison.HistorySeries {
-	return slices.DeleteFunc(slices.Clone(h.Series), func(s *comparison.HistorySeries) bool { return s.Workload != workload })
-}
-
-// Identify returns the identities of a workload's series. Their words omit one key, and the settings that all share.
-func Identify(h *comparison.History, workload, omitted string) map[*comparison.HistorySeries]Identity {
+// identify returns the identities of a workload's series. Their words omit one key, and the settings that all share.
+func identify(h *comparison.History, workload, omitted string) map[*comparison.HistorySeries]Identity {
 	var newest []*comparison.Run
-	for _, s := range SeriesOf(h, workload) {
-		newest = append(newest, newestRun(s))
+	for _, s := range h.Series {
+		if s.Workload == workload {
+			newest = append(newest, newestRun(s))
+		}
 	}
 	identities := map[*comparison.HistorySeries]Identity{}
 	var settings []string
@@ -50,8 +47,10 @@ func Identify(h *comparison.History, workload, omitted string) map[*comparison.H
 			}
 		}
 		id := Identity{Variant: phrase.JoinNames(variants...)}
-		id.Nodes = s.Nodes
-		if slices.Contains(analyzed.Keys, "threads") { // otherwise they follow from the parameters
+		if omitted != "nodes" {
+			id.Nodes = s.Nodes
+		}
+		if omitted != "threads" && slices.Contains(analyzed.Keys, "threads") { // otherwise they follow from the parameters
 			id.Threads = s.Threads
 		}
 		id.Settings = phrase.JoinNames(selection.Name(settings, values), phrase.If(omitted != transport.SharingKey, describeSharing(s)))
@@ -67,13 +66,4 @@ func describeSharing(s *comparison.HistorySeries) string {
 	connections := newestRun(s).Value(transport.SharingKey)
 	changed := slices.ContainsFunc(s.Events, func(e comparison.HistoryEvent) bool { return e.Key == transport.SharingKey })
 	return phrase.If(connections != "" && connections != transport.NoSharing && !changed, transport.DescribeSharing(connections))
-}
-
-// HasSeveralSetups reports whether a workload's series differ in their nodes, threads or settings.
-func HasSeveralSetups(h *comparison.History, workload string) bool {
-	setups := map[overtime.Setup]bool{}
-	for _, id := range Identify(h, workload, "") {
-		setups[id.Setup] = true
-	}
-	return len(setups) > 1
 }

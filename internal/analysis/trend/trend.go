@@ -1,13 +1,10 @@
-// Package trend joins the two analyses over time, for views that show every setup. Its lines are those of package
-// history, which has all results. Its changes are those that the tables of package overtime mark, and those that
-// only the list of package history has. It finds no change itself.
+// Package trend chooses and groups the lines of a history for a chart. It neither finds nor words a change.
 package trend
 
 import (
 	"cmp"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
@@ -15,141 +12,121 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
-// Trends is the lines of one workload.
+// Trends is the lines of one workload that a chart shows.
 type Trends struct {
-	Series    []*comparison.HistorySeries
 	Groups    []Group        // the most important first
 	Doubtful  map[int64]bool // by ID, the runs of invalid and incomplete results
+	Failures  string         // the failed requests of the newest experiment, as a clause
 	Valueless []string       // names the lines that belong to a group, but have no value
+	Lone      int            // counts the lines that are omitted because they have a single result
+	// OtherSetups counts the setups that changed, but that [Filter.OneSetup] omits.
+	OtherSetups int
 
-	history *comparison.History
-	lines   []*Line
+	history *history.History
+	entries []history.Entry
+}
+
+// Filter chooses lines. Its zero value keeps the primary metric, and the other metrics that lead a change.
+type Filter struct {
+	Metrics  []string
+	Over     string // the key on the x axis, which does not separate lines
+	Change   int    // keep the lines of the change with this number
+	Changed  bool   // keep the lines that changed, if there are any
+	OneSetup bool   // keep the setup of the first change, or else the main one
 }
 
 // Line is one metric of one operation of a series.
 type Line struct {
+	*comparison.HistoryLine
 	Identity
-	Series    *comparison.HistorySeries
-	Metric    comparison.Metric
-	Operation overtime.Operation
-	Steps     []Step // in time order
-	Tested    bool   // it has enough results to find a change
+	Analysis *history.Line
+	Listed   []*history.Shift // in time order
+	Ratios   []float64        // by point, if the line shows the ratios to its baseline
 
-	listed *comparison.HistoryLine // nil if only a table has the operation, such as the sum of a mix
-	tabled map[int]stats.Estimate  // by point
+	results int // the points that have a value
 }
 
-// Step is a change of a line.
-type Step struct {
-	At            int // the series' first point at the new level
-	Before, After float64
-	Label         string // such as "+48 %"
-	Gradual       bool   // it began at At
-	Unexplained   bool   // nothing recorded changed with it
-
-	kind stepKind
-}
-
-type stepKind int
-
-const (
-	rose stepKind = iota
-	fell
-	movedRelatively // it did not follow the other stores
-	followedConditions
-)
-
-// Of returns the trends of some metrics or, if there are none, of the primary metric and of the others that alone have
-// a change. The tables know no margin, so `strict` says whether that of the history applies to their changes too.
-func Of(l *comparison.Workload, h *comparison.History, metrics []string, strict bool) *Trends {
-	t := &Trends{Series: SeriesOf(h, l.Name), Doubtful: map[int64]bool{}, history: h}
-	identities := Identify(h, l.Name, "")
-	for _, s := range t.Series {
-		for _, listed := range s.Lines {
-			line := &Line{Identity: identities[s], Series: s, Metric: listed.Metric, Tested: listed.Searched, listed: listed}
-			line.Operation = overtime.Operation{Phase: listed.Part.Phase, Group: listed.Part.Group, Op: listed.Part.Op, Name: listed.Part.Name}
-			t.lines = append(t.lines, line)
+// Of returns the trends of those series of a history that have runs of the workload l.
+func Of(l *comparison.Workload, h *comparison.History, f Filter) *Trends {
+	t := &Trends{Doubtful: map[int64]bool{}, history: history.FindingsIn(h)}
+	selected := make(map[int64]bool, len(l.Runs))
+	for _, r := range l.Runs {
+		selected[r.ID] = true
+	}
+	t.addDoubts(overtime.TablesOf(h.OverTime), selected)
+	var lines Group
+	identities := identify(h, l.Name, f.Over)
+	for i, s := range h.Series {
+		if !slices.ContainsFunc(s.Points, func(p comparison.HistoryPoint) bool { return selected[p.Runs[0].ID] }) {
+			continue
+		}
+		for j, line := range s.Lines {
+			lines = append(lines, linesOf(line, t.history.Series[i].Lines[j], identities[s])...)
 		}
 	}
-	t.nameOperations()
-	join := t.newJoin(len(metrics) == 0, strict)
-	for _, table := range overtime.TablesOf(h.OverTime) {
-		join.add(table)
-	}
-	for _, line := range t.lines {
-		line.addListedSteps()
-	}
-	t.group(l, metrics)
+	t.choose(l, lines, f)
 	return t
 }
 
-// Changed reports whether any line of a group has a step.
-func (t *Trends) Changed() bool { return len(t.Groups) > 0 && t.Groups[0].largestChange() > 0 }
-
-// MarksNewestLevel reports whether a step has too few results after it to be on the history's list.
-func (t *Trends) MarksNewestLevel() bool {
-	return slices.ContainsFunc(t.lines, func(l *Line) bool {
-		return slices.ContainsFunc(l.Steps, func(s Step) bool { return len(l.Series.Points)-s.At < history.FewestInLevel })
-	})
-}
-
-// Name names the store and its variant.
-func (l *Line) Name() string { return strings.TrimSuffix(l.Series.Store+", "+l.Variant, ", ") }
-
-// Values returns an estimate for each point of the series. Its N is 0 if the point has no value.
-func (l *Line) Values() []stats.Estimate {
-	values := make([]stats.Estimate, len(l.Series.Points))
-	for i := range values {
-		values[i] = l.tabled[i]
-		if l.listed != nil {
-			values[i] = l.Metric.Estimate(l.listed.Rows(i))
+func (t *Trends) addDoubts(tables []*overtime.Table, selected map[int64]bool) {
+	for _, table := range tables {
+		if slices.ContainsFunc(table.Newest().Runs, func(id int64) bool { return selected[id] }) {
+			t.Failures = cmp.Or(t.Failures, table.Newest().Failures)
+		}
+		for _, row := range table.Rows {
+			for _, id := range row.Runs {
+				t.Doubtful[id] = row.Invalid != "" || row.Incomplete
+			}
 		}
 	}
-	return values
 }
 
-// results counts the points that have a value.
-func (l *Line) results() int {
-	if l.listed == nil {
-		return len(l.tabled)
+// linesOf returns the measured line. If its ratios to a baseline were searched, these come first and have the shifts.
+func linesOf(measured *comparison.HistoryLine, analysis *history.Line, id Identity) []*Line {
+	line := Line{HistoryLine: measured, Identity: id, Analysis: analysis, results: len(known(measured.Values))}
+	searched := line
+	searched.Listed = slices.DeleteFunc(slices.Clone(analysis.Shifts), func(s *history.Shift) bool { return s.Change == nil })
+	if !analysis.Relative {
+		return []*Line{&searched}
 	}
-	return len(slices.DeleteFunc(slices.Clone(l.listed.Values), math.IsNaN))
-}
-
-// addListedSteps adds the listed shifts for which no table has a mark.
-func (l *Line) addListedSteps() {
-	if l.listed == nil {
-		return
+	baselines := analysis.Series.Baseline.Lines
+	i := slices.IndexFunc(baselines, func(b *history.Line) bool { return b.Metric == analysis.Metric && b.Part == analysis.Part })
+	median := stats.Summarize(known(baselines[i].Measured)).Value
+	for _, value := range analysis.Values {
+		searched.Ratios = append(searched.Ratios, value/median)
 	}
-	marked := l.Steps
-	for _, s := range l.listed.Shifts {
-		step := Step{At: s.At, Before: s.Before, After: s.After, Label: strings.Replace(s.Label(), "-", "−", 1)}
-		if s.After < s.Before {
-			step.kind = fell
+	return []*Line{&searched, &line}
+}
+
+func known(values []float64) []float64 { return slices.DeleteFunc(slices.Clone(values), math.IsNaN) }
+
+// List returns the history's list, as far as it concerns some lines.
+func (t *Trends) List(g Group) *history.List {
+	shown := map[*history.Line]bool{}
+	for _, line := range g {
+		if line.Ratios != nil || !line.Analysis.Relative && !line.Analysis.Fixed {
+			shown[line.Analysis] = true
 		}
-		isSame := func(other Step) bool {
-			return step.isNear(other) && (other.After < other.Before) == (s.After < s.Before)
-		}
-		if s.Change == nil || slices.ContainsFunc(marked, isSame) {
-			continue
-		}
-		if s.Change.Conditions {
-			step.kind = followedConditions
-		}
-		step.Gradual = s.End > 0
-		step.Unexplained = len(s.Change.Events) == 0
-		l.Steps = append(l.Steps, step)
 	}
-	slices.SortStableFunc(l.Steps, func(a, b Step) int { return cmp.Compare(a.At, b.At) })
+	return t.history.List(func(l *history.Line) bool { return shown[l] })
 }
 
-// isNear reports whether two steps of a series are too close to have a level between them.
-func (s Step) isNear(other Step) bool {
-	return max(s.At-other.At, other.At-s.At) < history.FewestInLevel
+// Claims returns the changes that some lines show, in the order of the list. A change keeps the words of the whole
+// list if its stated size is among the lines.
+func (t *Trends) Claims(g Group) (claims []history.Claim) {
+	own := t.List(g).Entries
+	for _, e := range t.entries {
+		stated := slices.DeleteFunc(slices.Clone(e.Claims), func(c history.Claim) bool { return g.LineOf(c.Typical) == nil })
+		i := slices.IndexFunc(own, func(other history.Entry) bool { return other.Change == e.Change })
+		if len(stated) == 0 && i >= 0 {
+			stated = own[i].Claims
+		}
+		claims = append(claims, stated...)
+	}
+	return claims
 }
 
-// size makes a halving as large as a doubling. It is positive, and finite for a step from zero.
-func (s Step) size() float64 {
-	const least = 1e-9
-	return math.Abs(math.Log(max(s.After, least)/max(s.Before, least))) + least
+// HasHistory reports whether any line's series has a second result.
+func (g Group) HasHistory() bool {
+	return slices.ContainsFunc(g, func(l *Line) bool { return len(l.Series.Points) > 1 })
 }

@@ -15,10 +15,10 @@ import (
 
 // history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
 func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.Figure, choice string, err error) {
-	if r.File == "" { // a file without a form is redrawn as it was
+	if r.File == "" { // a file keeps the options that it recorded
 		chosen.Options.By = cmp.Or(chosen.Options.By, "setup")
 	}
-	c, err := r.readHistory(ctx, chosen.Options)
+	c, err := results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
 	err = r.accept(c, err)
 	if err != nil {
 		return figure, "", err
@@ -32,13 +32,6 @@ func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.F
 		figure, reason = r.historyOfCandidate(ctx, chosen)
 	}
 	return figure, fmt.Sprintf("drew the experiments of %s: add workload:NAME for others", figure.Provenance.Workload), reason
-}
-
-func (r *Runs) readHistory(ctx context.Context, o kinds.Options) (*comparison.Comparison, error) {
-	if r.File != "" && o.By == "" { // a chart of a table of experiments records its form
-		return comparison.Again(ctx, r.From, r.IDs, r.Expression, r.Needs)
-	}
-	return results.ForHistory(ctx, r.From, r.IDs, r.Expression, r.Needs)
 }
 
 // historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.

@@ -1,121 +1,141 @@
 package timeseries
 
 import (
+	"cmp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Axis is the x axis that the panels of a history share.
 type Axis struct {
+	Places []Place
+	Drawn  *chart.Axis
+
+	history    *comparison.History
 	key        string // of the runs, or "" for the points of the series
-	Places     []Place
 	placeOfRun map[int64]int
-	imported   bool // some runs are not of experiments
-	Calendar   bool // the places are drawn at their times, instead of evenly spaced
-	named      bool // the ticks are at the places, instead of at round dates
+	imported   bool   // some runs are not of experiments
+	toScale    bool   // the places are drawn at their times, instead of evenly spaced
+	day        string // set if several places are all on one day
 }
 
 // Place is one x position: a point in time, or a value of the key.
 type Place struct {
-	value, Name string
-	First       time.Time
-	runs        []int64
+	value string
+	First time.Time
 }
 
-// AxisOf orders the values of a key by when they were first measured.
-func AxisOf(h *comparison.History, key string, series []*comparison.HistorySeries) *Axis {
-	a := &Axis{key: key, placeOfRun: map[int64]int{}}
-	index := map[string]int{}
-	for _, s := range series {
-		for _, p := range s.Points {
-			for _, r := range p.Runs {
-				a.imported = a.imported || r.Origin != nil
-				value, at := strconv.FormatInt(p.Time.UnixMicro(), 10), p.Time
-				if key != "" {
-					value, at = r.Value(key), r.StartedAt
-				}
-				if _, known := index[value]; !known {
-					index[value] = len(a.Places)
-					a.Places = append(a.Places, Place{value: value, First: at})
-				}
-				place := &a.Places[index[value]]
-				place.runs = append(place.runs, r.ID)
-				if at.Before(place.First) {
-					place.First = at
-				}
-			}
+// result is a point of a series.
+type result struct {
+	comparison.HistoryPoint
+	series *comparison.HistorySeries
+}
+
+// AxisOf has a place for each time at which some lines have a result or, if there is a key, for each of its values.
+func AxisOf(h *comparison.History, key string, lines trend.Group) *Axis {
+	const mostNamed = 16 // more places get ticks at round dates
+	a := &Axis{history: h, key: key, placeOfRun: map[int64]int{}}
+	var results []result
+	for _, own := range trend.Split(lines, func(l *trend.Line) *comparison.HistorySeries { return l.Series }) {
+		for _, p := range own[0].Series.Points {
+			results = append(results, result{p, own[0].Series})
 		}
 	}
-	slices.SortStableFunc(a.Places, func(p, q Place) int { return p.First.Compare(q.First) })
-	_, unset := index[""]
+	if key == "" {
+		a.addTimes(results)
+	} else {
+		a.addValues(results)
+	}
+	few := len(a.Places) <= mostNamed
+	a.toScale = a.timed() && a.spreadOut() && (!few || !a.hidesPoints())
+	a.Drawn = &chart.Axis{Low: a.X(0), High: a.X(len(a.Places) - 1)}
+	if a.toScale && !few {
+		a.Drawn.Unit = chart.Date
+	}
 	for i := range a.Places {
-		p := &a.Places[i]
-		for _, id := range p.runs {
-			a.placeOfRun[id] = i
-		}
-		switch {
-		case a.key == "run" && a.length() < 24*time.Hour && !calendar.IsDate(calendar.Local(p.First)):
-			p.Name = calendar.Local(p.First).Format(time.TimeOnly)
-		case a.timed():
-			p.Name = strings.TrimSuffix(h.Date(p.First), " "+calendar.Zone(p.First))
-		case p.value == "":
-			p.Name = "none"
-		case p.value == "none" && unset:
-			p.Name = `"none"`
-		default:
-			p.Name = p.value
-		}
+		a.Drawn.Places = append(a.Drawn.Places, a.X(i))
 	}
-	a.Calendar = a.timed() && a.spreadOut()
+	a.nameTicks()
 	return a
 }
 
-// AxisOfTable has a place for each row.
-func AxisOfTable(t *overtime.Table) *Axis {
-	a := &Axis{}
-	for _, row := range t.Rows {
-		a.Places = append(a.Places, Place{First: row.Started})
+// addTimes gives one place to the results of an experiment, and to those of different series in a session of an import.
+func (a *Axis) addTimes(results []result) {
+	slices.SortFunc(results, func(p, q result) int { return cmp.Or(p.Time.Compare(q.Time), cmp.Compare(p.Runs[0].ID, q.Runs[0].ID)) })
+	placed := map[*comparison.HistorySeries]bool{} // at the newest place
+	for i, r := range results {
+		imported := r.Runs[0].Origin != nil
+		a.imported = a.imported || imported
+		previous := results[max(i-1, 0)].Time
+		inSession := imported && !placed[r.series] && !history.StartsSession(previous, r.Time)
+		if i == 0 || !r.Time.Equal(previous) && !inSession {
+			a.Places = append(a.Places, Place{First: r.Time})
+			clear(placed)
+		}
+		placed[r.series] = true
+		for _, run := range r.Runs {
+			a.placeOfRun[run.ID] = len(a.Places) - 1
+		}
 	}
-	a.Calendar = a.spreadOut() && !a.hidesPoints()
-	a.NameShortly()
-	return a
 }
 
-// NameShortly names the places by their dates, without a year that all share. If there are few, each has a tick.
-func (a *Axis) NameShortly() {
-	const mostNamed = 16
+// addValues orders the values of the key by when they were first measured.
+func (a *Axis) addValues(results []result) {
+	var runs []*comparison.Run
+	for _, r := range results {
+		runs = append(runs, r.Runs...)
+	}
+	slices.SortStableFunc(runs, func(p, q *comparison.Run) int { return p.StartedAt.Compare(q.StartedAt) })
+	index := map[string]int{}
+	for _, r := range runs {
+		value := r.Value(a.key)
+		if _, known := index[value]; !known {
+			index[value] = len(a.Places)
+			a.Places = append(a.Places, Place{value, r.StartedAt})
+		}
+		a.placeOfRun[r.ID] = index[value]
+	}
+}
+
+// nameTicks names the places by their values, or by their times without a year or a day that all share.
+func (a *Axis) nameTicks() {
 	var times []time.Time
 	for _, p := range a.Places {
 		times = append(times, p.First)
 	}
-	for i, name := range calendar.ShortDates(times) {
-		a.Places[i].Name = name
+	a.Drawn.Names = calendar.ShortDates(times)
+	day := calendar.Local(times[0]).Format(calendar.DayLayout)
+	if a.length() > 0 && day == calendar.Local(times[len(times)-1]).Format(calendar.DayLayout) {
+		a.day = day
 	}
-	a.named = len(a.Places) <= mostNamed
-	if a.Calendar && a.named && a.hidesPoints() {
-		a.Calendar = false
+	for i, p := range a.Places {
+		switch {
+		case !a.timed():
+			a.Drawn.Names[i] = cmp.Or(p.value, "(none)")
+		case a.day != "" && a.length() < 2*time.Minute*time.Duration(len(times)):
+			a.Drawn.Names[i] = calendar.Local(p.First).Format(time.TimeOnly)
+		case a.day != "":
+			a.Drawn.Names[i] = calendar.Local(p.First).Format("15:04")
+		}
 	}
 }
 
-// OmitSharedDay names several places by their time of day if all are on one day. It returns that day, or "".
-func (a *Axis) OmitSharedDay() string {
-	day := calendar.Local(a.Places[0].First).Format(calendar.DayLayout)
-	if len(a.Places) == 1 || day != calendar.Local(a.Places[len(a.Places)-1].First).Format(calendar.DayLayout) {
-		return ""
+// FullName returns the date of a place as the list writes it, or else the key and its value.
+func (a *Axis) FullName(place int) string {
+	if !a.timed() {
+		return selection.Short(a.key) + " " + a.Drawn.Names[place]
 	}
-	for i, p := range a.Places {
-		a.Places[i].Name = calendar.Local(p.First).Format("15:04")
-	}
-	return day
+	return a.history.Date(a.Places[place].First)
 }
 
 // hidesPoints reports whether two places would nearly coincide on a time scale.
@@ -160,17 +180,9 @@ func (a *Axis) placeOf(s *comparison.HistorySeries, point int) int {
 	return a.placeOfRun[s.Points[point].Runs[0].ID]
 }
 
-// All returns every place.
-func (a *Axis) All() (places []int) {
-	for i := range a.Places {
-		places = append(places, i)
-	}
-	return places
-}
-
 // X returns the coordinate of a place.
 func (a *Axis) X(place int) float64 {
-	if !a.Calendar {
+	if !a.toScale {
 		return float64(place + 1)
 	}
 	at := calendar.Local(a.Places[place].First)
@@ -183,41 +195,13 @@ func (a *Axis) X(place int) float64 {
 	return unixSeconds(at)
 }
 
-// Restricted returns the axis of a panel that has values at only some places, in ascending order.
-func (a *Axis) Restricted(places []int) *chart.Axis {
-	axis := &chart.Axis{Low: a.X(0), High: a.X(len(a.Places) - 1)}
-	if a.Calendar && !a.named {
-		axis.Unit = chart.Date
-	}
-	for _, i := range places {
-		axis.Places, axis.Names = append(axis.Places, a.X(i)), append(axis.Names, a.Places[i].Name)
-	}
-	return axis
-}
-
-// Label names the axis. For a calendar, it gives the date or the year that the ticks omit.
-func (a *Axis) Label() string {
+// Describe returns the sentences that a reader needs in addition to the ticks, or "".
+func (a *Axis) Describe() string {
 	if !a.timed() {
-		return selection.Short(a.key) + ", in order of first measurement"
+		return "The x axis shows each " + selection.Short(a.key) + ", in order of first measurement."
 	}
-	first := calendar.Local(a.Places[0].First)
-	last := calendar.Local(a.Places[len(a.Places)-1].First)
-	zone := " (" + calendar.Zones(first, last) + ")"
-	switch {
-	case !a.Calendar && a.key == "run":
-		return "runs in time order" + zone
-	case !a.Calendar:
-		return "results in time order, evenly spaced" + zone
-	}
-	layout := "2006"
-	if a.length() < 7*24*time.Hour {
-		layout = calendar.DayLayout
-	}
-	from, until := first.Format(layout), last.Format(layout)
-	if from != until {
-		from += " to " + until
-	}
-	return from + zone
+	day := phrase.If(a.day != "", "All results are from "+a.day+". ")
+	return strings.TrimSpace(day + phrase.If(!a.toScale && len(a.Places) > 1, "Results are evenly spaced in time order."))
 }
 
 // Meaning says what a point of the chart is.

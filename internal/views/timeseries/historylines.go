@@ -1,275 +1,107 @@
-// Package timeseries turns the results of the analyses over time into lines and events on a common axis. They
+// Package timeseries turns the lines of a history into tracks and events on a common axis. They
 // are all that the builder of history charts draws.
 package timeseries
 
 import (
-	"cmp"
-	"maps"
 	"math"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Track is one line of a chart over time.
 type Track struct {
-	Series chart.Series
-	Points map[int]Point // by place
-	Levels []chart.Level // From and To are places
-	Events []Event
+	Series   chart.Series
+	Values   []stats.Estimate // by place; N is 0 if there is no value
+	Doubtful []bool           // by place; the result is invalid or incomplete
+	Levels   []chart.Level    // they place the labels; From and To are places
+	Drifts   []chart.Span
 }
 
-// Point is the value of a track at one place.
-type Point struct {
-	stats.Estimate // N is 0 if the runs have no value
-	Experiment     int64
-	Doubtful       bool // it is invalid, or a lead without an interval
-	Incomplete     bool
+func newTrack(series chart.Series, places int) *Track {
+	return &Track{Series: series, Values: make([]stats.Estimate, places), Doubtful: make([]bool, places)}
 }
 
-// Event is something that happened at a place.
-type Event struct {
-	Place   int
-	Key     string
-	Label   string // a few words
-	Text    string // a clause
-	Rank    int    // the lowest are labelled
-	Routine bool
-	// Occurrence counts the same event within its series, from 1. It tells a repetition from the same event in another series.
-	Occurrence int
+// set leaves it to the scatter of the points to show the noise, which includes the machine's drift.
+func (t *Track) set(place int, e stats.Estimate) {
+	if e.N > 0 && !math.IsInf(e.Value, 0) {
+		e.Low, e.High = math.Inf(-1), math.Inf(1)
+		t.Values[place] = e
+	}
 }
 
-// The ranks of events. One that coincides with a change has the index of that change.
-const (
-	RankNote = 1<<20 + iota
-	RankMajor
-	RankRare
-	RankRoutine
-)
-
-// The keys of events that no run records.
-const (
-	NoteKey        = "note" // of an experiment
-	UnexplainedKey = "unexplained change"
-)
-
-// EventOfNote returns the event of an experiment's note.
-func EventOfNote(place int, note string) Event {
-	const longest = 28 // characters of a label
-	return Event{Place: place, Key: NoteKey, Rank: RankNote, Label: "“" + shortened(note, longest, longest) + "”", Text: "note “" + note + "”"}
-}
-
-// WithoutInterval leaves it to the scatter of the points to show the noise, which includes the machine's drift.
-func WithoutInterval(e stats.Estimate) stats.Estimate {
-	e.Low, e.High = math.Inf(-1), math.Inf(1)
-	return e
-}
-
-// OfLines pools the runs of some lines at each place. `changes` orders the events that coincide with one.
-func OfLines(axis *Axis, series chart.Series, changes []*comparison.HistoryChange, lines ...*comparison.HistoryLine) *Track {
-	t := &Track{Series: series, Points: map[int]Point{}}
-	rows := map[int][]*comparison.Row{}
+// OfLines pools the runs of some lines at each place. It labels their listed shifts or, if the axis has one place, the value.
+func OfLines(axis *Axis, series chart.Series, lines trend.Group, doubtful map[int64]bool) *Track {
+	t := newTrack(series, len(axis.Places))
+	rows := make([][]*comparison.Row, len(axis.Places))
+	ratios := map[int][]float64{}
 	for _, l := range lines {
 		for i := range l.Series.Points {
+			invalid := l.Analysis.WhyInvalid(i) != ""
 			for _, r := range l.Rows(i) {
 				place := axis.placeOfRun[r.ID]
-				rows[place] = append(rows[place], r)
+				t.Doubtful[place] = t.Doubtful[place] || invalid || doubtful[r.ID]
+				if l.Ratios == nil {
+					rows[place] = append(rows[place], r)
+				} else if l.Ratios[i] > 0 {
+					ratios[place] = append(ratios[place], l.Ratios[i])
+				}
 			}
 		}
-		t.addEvents(axis, l.Series, l.Metric.Name, l.Shifts, changes)
+		for _, s := range l.Listed {
+			t.addShift(axis, l, s)
+		}
 	}
 	for place, pooled := range rows {
-		p := Point{Experiment: pooled[0].Experiment}
-		e := lines[0].Metric.Estimate(pooled)
-		if e.N > 0 && !math.IsInf(e.Value, 0) {
-			p.Estimate = WithoutInterval(e)
-		}
-		t.Points[place] = p
-	}
-	for _, l := range lines {
-		t.addLevels(axis, l)
-	}
-	return t
-}
-
-// addEvents adds the events of a series, and the acceptances of one of its metrics.
-func (t *Track) addEvents(
-	axis *Axis, series *comparison.HistorySeries, name string, shifts []*comparison.HistoryShift, changes []*comparison.HistoryChange,
-) {
-	for _, a := range series.Acceptances {
-		if a.Metric == name {
-			t.Events = append(t.Events, Event{Place: axis.placeOf(series, a.At), Key: "acceptance", Label: "accepted", Text: "the change was accepted"})
+		if pooled != nil {
+			t.set(place, lines[0].Metric.Estimate(pooled))
 		}
 	}
-	occurrences := map[string]int{}
-	for _, e := range series.Events {
-		rank := RankRare
-		i := slices.IndexFunc(shifts, func(s *comparison.HistoryShift) bool { return s.At == e.At && s.End == 0 && s.Change != nil })
-		switch {
-		case e.Key == axis.key:
-			continue
-		case i >= 0:
-			rank = slices.Index(changes, shifts[i].Change)
-		case e.Routine:
-			rank = RankRoutine
-		case e.Breaks():
-			rank = RankMajor
-		}
-		if e.Key == "plugin" { // its values are hashes
-			e.Text = "the plugin of " + series.Store + " was rebuilt"
-		} else if e.Kind == comparison.EventSetup || e.Kind == comparison.EventPlugin {
-			e.Text += " for " + series.Store
-		}
-		occurrences[e.Text]++
-		t.Events = append(t.Events, Event{axis.placeOf(series, e.At), e.Key, eventLabel(e, series.Store), e.Text, rank, e.Routine, occurrences[e.Text]})
+	for place, pooled := range ratios {
+		t.set(place, stats.Summarize(pooled))
 	}
-}
-
-// addLevels adds the levels around the listed shifts of a line.
-func (t *Track) addLevels(axis *Axis, l *comparison.HistoryLine) {
-	until := -1 // the end of the last level
-	for _, s := range l.Shifts {
-		if s.Change == nil {
-			continue
-		}
-		if until != s.At {
-			t.Levels = append(t.Levels, chart.Level{From: axis.placeOf(l.Series, s.From), To: axis.placeOf(l.Series, s.At-1), Value: s.Before})
-		}
-		level := chart.Level{Value: s.After, Label: s.Label(), Worse: s.Worse && !s.Change.Conditions}
-		level.From, level.To = axis.placeOf(l.Series, max(s.At, s.End)), axis.placeOf(l.Series, s.Until-1)
-		level.First = cmp.Or(t.Points[level.From].Value, s.After)
-		if s.Line.Metric.Unit != comparison.Fraction {
-			level.Interval = format.Changes(s.Low, s.High)
-		}
-		t.Levels = append(t.Levels, level)
-		until = s.Until
-	}
-}
-
-// eventLabel names the state after an event in a few words.
-func eventLabel(e comparison.HistoryEvent, store string) string {
-	const longest = 24 // characters of a value
-	name := selection.Short(e.Key)
-	switch e.Kind {
-	case comparison.EventWorkload:
-		if e.Key == "baseline" || e.Key == "suite" {
-			return "new " + e.Key
-		}
-		return "new workload version"
-	case comparison.EventPlugin:
-		return "new plugin"
-	case comparison.EventVersion:
-		name = store
-	case comparison.EventMachine, comparison.EventKernel:
-		return "new " + name
-	}
-	if e.To == "" && e.Kind != comparison.EventVersion {
-		return name + " unset"
-	}
-	return name + " " + shortened(cmp.Or(e.To, "unknown"), longest, longest/2)
-}
-
-// shortened cuts a text that has more than `longest` characters.
-func shortened(text string, longest, kept int) string {
-	if runes := []rune(text); len(runes) > longest {
-		return strings.TrimSpace(string(runes[:kept])) + "…"
-	}
-	return text
-}
-
-// OfRows has a point for each row of a table in which `estimate` finds a value.
-func OfRows(series chart.Series, rows []overtime.Row, estimate func(overtime.Row) stats.Estimate) *Track {
-	t := &Track{Series: series, Points: map[int]Point{}}
-	for place, row := range rows {
-		if e := estimate(row); e.N > 0 {
-			t.Points[place] = Point{e, row.Experiment, row.Invalid != "", row.Incomplete}
-		}
+	if e := t.Values[0]; len(rows) == 1 && rows[0] != nil && e.N > 0 {
+		t.Levels = []chart.Level{{Value: e.Value, Label: metric.Unit(lines[0].Metric.Unit).Format(e.Value)}}
 	}
 	return t
 }
 
-// EventsOfTable returns what was recorded in each row of a table, whose places are its rows.
-func EventsOfTable(t *overtime.Table) (events []Event) {
-	const mostRare = 4 // changes of a key
-	rowsOfKey := map[string][]int{}
-	for i, row := range t.Rows {
-		for _, c := range row.Changed {
-			rowsOfKey[c.Key] = slices.Compact(append(rowsOfKey[c.Key], i))
-		}
+// addShift labels a step at its first result, and a drift in its middle.
+func (t *Track) addShift(axis *Axis, l *trend.Line, s *history.Shift) {
+	label := chart.Level{From: axis.placeOf(l.Series, s.At), Value: s.After, Label: s.Label()}
+	if s.End > 0 {
+		t.Drifts = append(t.Drifts, chart.Span{From: axis.X(label.From), To: axis.X(axis.placeOf(l.Series, s.End))})
+		label = chart.Level{From: axis.placeOf(l.Series, (s.At+s.End)/2), Value: (s.Before + s.After) / 2, Label: "drift " + s.Label()}
 	}
-	for i, row := range t.Rows {
-		moved := t.Marked() && slices.ContainsFunc(t.Comparisons, func(o *overtime.OldAndNew) bool { return o.After == i })
-		add := func(key, label string) {
-			e := Event{Place: i, Key: key, Label: label, Rank: RankRare}
-			e.Routine = len(rowsOfKey[key]) > mostRare && key != overtime.VersionKey
-			switch {
-			case moved:
-				e.Rank = 0
-			case e.Routine:
-				e.Rank = RankRoutine
-			case key == overtime.VersionKey:
-				e.Rank = RankMajor
-			}
-			events = append(events, e)
-		}
-		for _, s := range row.Joined {
-			if i > 0 && s.Version != "" {
-				add(overtime.VersionKey, s.Store+" "+s.Version)
-			}
-		}
-		for _, c := range row.Changed {
-			add(c.Key, c.Label)
-		}
+	label.To = label.From
+	before := chart.Level{From: label.From, To: label.From, Value: s.Before}
+	if i := slices.IndexFunc(l.Ratios, func(ratio float64) bool { return ratio > 0 }); i >= 0 {
+		scale := l.Ratios[i] / l.Analysis.Values[i]
+		before.Value *= scale
+		label.Value *= scale
 	}
-	return events
+	t.Levels = append(t.Levels, before, label)
 }
 
-// OfTrend labels a line's changes or, if no line has a second result, its value.
-func OfTrend(axis *Axis, line *trend.Line, doubtful map[int64]bool) *Track {
-	t := &Track{Series: SeriesOfTrend(line), Points: map[int]Point{}}
-	for i, e := range line.Values() {
-		if e.N == 0 || math.IsInf(e.Value, 0) {
-			continue
-		}
-		run := line.Series.Points[i].Runs[0]
-		place := axis.placeOfRun[run.ID]
-		t.Points[place] = Point{Estimate: WithoutInterval(e), Experiment: run.Experiment, Doubtful: doubtful[run.ID]}
-		if len(axis.Places) == 1 {
-			t.Levels = append(t.Levels, chart.Level{Value: e.Value, Label: metric.Unit(line.Metric.Unit).Format(e.Value)})
+// RatioOf divides one track by another. It returns nil unless both have values at several places.
+func RatioOf(series chart.Series, a, b *Track) *Track {
+	t := newTrack(series, len(a.Values))
+	shared := 0
+	for place, e := range a.Values {
+		if other := b.Values[place]; e.Value > 0 && other.Value > 0 && !e.AtLeast && !other.AtLeast {
+			e.Value /= other.Value
+			t.set(place, e)
+			t.Doubtful[place] = a.Doubtful[place] || b.Doubtful[place]
+			shared++
 		}
 	}
-	t.addEvents(axis, line.Series, line.Metric.Name, nil, nil)
-	for _, s := range line.Steps {
-		place := axis.placeOf(line.Series, s.At)
-		t.Levels = append(t.Levels, chart.Level{From: place, To: place, Value: s.Before}, chart.Level{From: place, To: place, Value: s.After, Label: s.Label})
-		e := Event{Place: place, Key: "change", Text: phrase.If(s.Gradual, "a gradual change began")}
-		if s.Unexplained && !s.Gradual {
-			e = Event{Place: place, Key: UnexplainedKey, Text: "nothing recorded changed", Routine: true}
-		}
-		t.Events = append(t.Events, e)
+	if shared < 2 {
+		return nil
 	}
 	return t
-}
-
-// SeriesOfTrend returns the legend entry of a line.
-func SeriesOfTrend(line *trend.Line) chart.Series {
-	return chart.Series{Words: []string{line.Series.Store, line.Variant}, Store: line.Series.Store}
-}
-
-// PlacesOf returns the places at which some tracks have runs, in ascending order.
-func PlacesOf(tracks []*Track) (places []int) {
-	for _, t := range tracks {
-		places = slices.AppendSeq(places, maps.Keys(t.Points))
-	}
-	slices.Sort(places)
-	return slices.Compact(places)
 }

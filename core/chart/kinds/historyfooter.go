@@ -1,0 +1,131 @@
+package kinds
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
+	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/trend"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/average"
+	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// The codes of caveats about comparing series with each other, which a history does not do.
+var (
+	ofPooledRuns = []string{
+		warning.FewRepeats.Code, warning.FewClusters.Code, warning.MixedExperiments.Code, warning.Drift.Code, warning.Confounded.Code,
+		warning.NotInterleaved.Code, warning.StoppedEarly.Code, warning.WorkloadVersion.Code,
+		warning.Imported.Code, // each imported file has one, and the subtitle stands for them all
+	}
+	// A reader may still compare the lines of different stores.
+	ofUnequalStores = []string{
+		warning.UnequalGuarantees.Code, warning.DifferentTransports.Code, warning.MixedTLS.Code, warning.UnequalEffects.Code,
+		warning.SyncedReads.Code, warning.NativeLock.Code,
+	}
+)
+
+// describe adds the texts that hold for all parts.
+func (b *historyChart) describe(h *comparison.History, drawn trend.Group) {
+	l := caveatsOfLines(b.load, drawn)
+	others := phrase.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
+	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
+	Kind{}.footerOf(&b.Figure, l, describesValues)
+	b.Notes = []string{
+		b.axis.Describe(),
+		phrase.If(slices.ContainsFunc(drawn, func(l *trend.Line) bool { return len(l.Listed) > 0 }), "A percentage compares a line with its own earlier level."),
+		phrase.If(b.hollow, "A hollow point is invalid or incomplete."),
+		phrase.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
+	}
+	point := "one run"
+	if !b.Single() {
+		point = b.axis.Meaning(average.KindsOf(b.Estimates()...))
+	}
+	b.SlideFooter = []string{"Each point is " + point + ".", "Times are in " + calendar.Zones(l.From, l.Until) + "."}
+	b.Missing = b.omissions(h, drawn)
+	useBriefFooter(&b.Figure, l)
+	if !slices.ContainsFunc(h.Series, func(s *comparison.HistorySeries) bool { return s.Workload != l.Name }) { // or the doubts may be about another
+		b.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
+		b.addDoubts(h.Recurring, "bad results recur: ", "Bad results recur; see `benchctl history`.")
+	}
+}
+
+// addDoubts draws only a short sentence, because a figure that is no listed change would pass for one.
+func (b *historyChart) addDoubts(doubts []string, heading, short string) {
+	if len(doubts) > 0 {
+		text := heading + phrase.JoinFew(doubts, "; ")
+		b.Missing = append(b.Missing, text)
+		setWording(&b.Figure, text, short)
+	}
+}
+
+// caveatsOfLines narrows a workload to the setups of some lines, and to the caveats that apply to their history.
+func caveatsOfLines(whole *comparison.Workload, lines trend.Group) *comparison.Workload {
+	l := *whole
+	l.Series = nil
+	var kept claim
+	for _, s := range whole.Series {
+		run := s.Rows[0].Run
+		hasSetup := func(l *trend.Line) bool {
+			return (l.Nodes == 0 || run.Nodes == l.Nodes) && (l.Threads == 0 || run.Threads == l.Threads)
+		}
+		if slices.ContainsFunc(lines, hasSetup) {
+			l.Series = append(l.Series, s)
+			kept.series = append(kept.series, s.Name)
+		}
+	}
+	oneStore := !slices.ContainsFunc(lines, func(l *trend.Line) bool { return l.Series.Store != lines[0].Series.Store })
+	l.Caveats = slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+		if slices.Contains(ofPooledRuns, c.Code) || oneStore && slices.Contains(ofUnequalStores, c.Code) {
+			return true
+		}
+		return len(l.Series) < len(whole.Series) && kept.severityOf(c) == "" && c.Severity != measured.SeverityInvalid
+	})
+	return &l
+}
+
+// omissions names the results that the chart lacks, and the history's own caveats.
+func (b *historyChart) omissions(h *comparison.History, drawn trend.Group) (texts []string) {
+	add := func(heading string, names ...string) {
+		if len(names) > 0 {
+			texts = append(texts, heading+": "+phrase.JoinFew(names, ", "))
+		}
+	}
+	add("no value, because runs had too few samples or did not measure it", b.trends.Valueless...)
+	var omitted []string
+	for _, s := range b.load.Series {
+		store := s.Rows[0].Store
+		if len(drawn) > 0 && !slices.ContainsFunc(drawn, func(l *trend.Line) bool { return l.Series.Store == store }) {
+			omitted = appendOnce(omitted, store)
+		}
+	}
+	for _, g := range b.trends.Groups {
+		if !slices.ContainsFunc(g, func(l *trend.Line) bool { return slices.Contains(drawn, l) }) {
+			omitted = appendOnce(omitted, b.measureOf(g[0]))
+		}
+	}
+	if b.trends.Lone > 0 {
+		omitted = append(omitted, format.Count(b.trends.Lone, "line")+" with a single result")
+	}
+	add("not shown", omitted...)
+	return append(texts, h.Notes...)
+}
+
+// stateNoHistory says that no series has a second result, and what to do.
+func stateNoHistory(l *comparison.Workload) (claim, advice string) {
+	repeat := func(command string) string { return "To add a point, repeat " + command + " with the same flags." }
+	switch {
+	case selection.Varies(l.Runs, "experiment"):
+		return "No setup was measured twice, so there is no history", repeat("a command")
+	case ofComparisonSuite(l):
+		return "One execution is no history", repeat("`" + nextcommand.Comparison(selection.ValuesOf(l.Runs, "store")) + "`")
+	case l.Runs[0].Origin != nil:
+		return "One import is no history", "To add a point, import the results of another day."
+	}
+	return "One experiment is no history", repeat("its command")
+}
