@@ -39,7 +39,7 @@ func TestTheHistoryInABrowser(t *testing.T) {
 	inspect("history")
 	followLink(ctx, t, `document.querySelector(".changes > li:nth-child(2) .links a:first-child")`)
 	eventually(t, "the chart of the second change", func() bool {
-		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart h2").textContent : ""`) == "ZooKeeper's throughput of set rose by 20 %"
+		return evaluated[string](ctx, t, `document.readyState === "complete" && document.querySelector("#chart svg") ? document.querySelector("#chart h2").textContent : ""`) == "ZooKeeper's writes rose by 20 %"
 	})
 	followLink(ctx, t, `document.querySelector(".changes > li:first-child .links a:last-child")`)
 	eventually(t, "the comparison of the first change", func() bool {

@@ -1,17 +1,19 @@
 package main
 
 import (
+	"encoding/json"
 	"fmt"
+	"html"
 	"math"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -61,35 +63,42 @@ func (p plantedChanges) importInto(t *testing.T, s shell) {
 	s.must(t, "benchctl import weeks.csv")
 }
 
-func TestLawAChangeHasOneDateAndOneSentence(t *testing.T) {
+func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	datesOfChanges := regexp.MustCompile(`(?:That was on|since) (\d+ \w+ 2026)|(\d+ \w+ 2026): \w+ of`)
 	for name, p := range map[string]plantedChanges{
 		"both analyses find both":  {weeks: 10, repeats: 1, upgrade: 5, loss: 7},
 		"one change is recent":     {weeks: 12, repeats: 3, upgrade: 4, loss: 10},
+		"older than the tables":    {weeks: 112, repeats: 1, upgrade: 4, loss: 8},
 		"too short for the search": {weeks: 5, repeats: 3, upgrade: 2, loss: 4, other: true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			s := historyShell(t)
 			s.env = append(s.env, "TZ=UTC")
 			p.importInto(t, s)
-			want := []string{weekStart(p.loss).Format("2 Jan 2006"), weekStart(p.upgrade).Format("2 Jan 2006")}
-			for _, command := range []string{"history", "history --format markdown", "experiments"} {
-				text := s.unwrapped(t, command)
-				var got []string
-				for _, match := range datesOfChanges.FindAllStringSubmatch(text, -1) {
-					got = append(got, match[1]+match[2])
-				}
-				if !slices.Equal(got, want) || strings.Contains(text, "Too few results") || strings.Contains(text, "Too recent") {
-					t.Errorf("%s states changes on %q, want %q without a denial:\n%s", command, got, want, text)
-				}
+			var h comparison.History
+			orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json workload:kv")), &h))
+			if len(h.Changes) != 2 || !h.Changes[0].Time.Equal(weekStart(p.loss)) || !h.Changes[1].Time.Equal(weekStart(p.upgrade)) || h.Unconfirmed != nil {
+				t.Fatalf("want the loss and then the upgrade: %+v", h)
 			}
-			rows := regexp.MustCompile(`\d × \d+ `)
-			for command, want := range map[string]int{"history": 5, "history --notes": 12} {
-				text := s.must(t, "benchctl "+command)
-				if got := len(rows.FindAllString(text, -1)); got != want {
-					t.Errorf("%s has %d rows, want %d:\n%s", command, got, want, text)
+			views := map[string]string{}
+			for _, command := range []string{"history", "history --notes", "history --format markdown", "experiments", "report 1", "report --notes"} {
+				views[command] = s.unwrapped(t, command+" workload:kv")
+			}
+			for _, command := range []string{"plot history", "plot history --brief"} {
+				s.must(t, "benchctl "+command+" -o chart.svg")
+				views[command] = textsOfChart(t, filepath.Join(s.dir, "chart.svg"))[0]
+			}
+			address := served(t, filepath.Join(s.dir, "benchctl.db"))
+			for _, page := range []string{"charts/history", "compare", "files/report.html"} {
+				views[page] = html.UnescapeString(fetchPage(t, address+page+"?select=workload:kv"))
+			}
+			claim := regexp.MustCompile(`\w+'s [\w ]+ (rose|fell) by \d+ %`)
+			want := claim.FindString(h.Changes[0].Sentence)
+			for view, text := range views {
+				got := claim.FindString(strings.ReplaceAll(text, " (kv)", ""))
+				if got != want || got == "" {
+					t.Errorf("%s begins with %q, want %q:\n%.1000s", view, got, want, text)
 				}
 			}
 		})
@@ -109,9 +118,6 @@ func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
 	})
 	for _, command := range []string{"history", "experiments"} {
 		text := s.unwrapped(t, command)
-		expectMentions(t, text, "7 Nov 2026: p50 of set rose", "That was on 13 Nov 2026")
-		if strings.Contains(text, "p99 of set rose") {
-			t.Errorf("%s repeats the table's change:\n%s", command, text)
-		}
+		expectMentions(t, text, "on 7 Nov 2026", "13 Nov")
 	}
 }

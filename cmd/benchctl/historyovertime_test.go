@@ -91,17 +91,17 @@ func TestReadingCommandsSayWhatChanged(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archive := importUpgrade(t, true)
-	upgrade := []string{"The throughput of alpha's", "when alpha went from 1.0 to 1.1", "rose by ", "% *"}
+	upgrade := []string{"alpha's ", "when alpha went from 1.0 to 1.1", "rose by "}
 	expectMentions(t, string(archiveOutput(t, archive, "report", "--notes")), append(upgrade, "runs of experiment 4")...)
 	for command, facts := range map[string][]string{
 		"report 2,3":                         upgrade,
 		"report":                             {"experiment 4", "changed over time"},
-		"compare --by store 1..4 threads:16": append(upgrade, "with 16 threads"),
+		"compare --by store 1..4 threads:16": append(upgrade, "3 × 16"),
 		"compare 2 3":                        upgrade,
-		"compare previous last":              {"No change exceeds the noise", "−30 %"},
-		"compare previous last --format=markdown": {"No change exceeds the noise", "| beta ops/s |"},
-		"history":       append(upgrade, "alpha 1.1", "in reads"),
-		"history alpha": {"The throughput of alpha's", "No other store is a control"},
+		"compare previous last":              {"No clear change", "−30 %"},
+		"compare previous last --format=markdown": {"No clear change", "| beta ops/s change |"},
+		"history --notes":                         append(upgrade, "alpha 1.1", "in reads"),
+		"history alpha":                           {"alpha's ", "No other store is a control"},
 	} {
 		out := string(archiveOutput(t, archive, strings.Fields(command)...))
 		expectMentions(t, out, facts...)

@@ -226,7 +226,6 @@ func TestListsOfExperimentsHideNothing(t *testing.T) {
 	if got := list.Experiments[1].Findings; len(got) != 1 || got[0].Headline != change {
 		t.Errorf("the import has the findings %+v, want %q", got, change)
 	}
-	change, _, _ = strings.Cut(s.must(t, "COLUMNS= benchctl history experiment:2"), "\n") // people read the table's sentence
 	expectMentions(t, change, "rose by 60 %", "13 Nov 2026")
 	address := served(t, filepath.Join(s.dir, "benchctl.db"))
 	for _, text := range []string{s.must(t, "benchctl experiments"), fetchPage(t, address), fetchPage(t, address+"experiments")} {

@@ -43,7 +43,7 @@ func nights() string {
 var (
 	entryPattern  = regexp.MustCompile(`(?s)<p class="change[^"]*">(?:<strong>\w+</strong> )?(.*?)</p>.*?<p class="links">(.*?)</p>`)
 	ratioPattern  = regexp.MustCompile(`data-of="change">([−+]?[0-9.]+) %`)
-	changePattern = regexp.MustCompile(`(rose|fell) \d+ %`)
+	changePattern = regexp.MustCompile(`(rose|fell) by \d+ %|recovered`)
 	titlePattern  = regexp.MustCompile(`<h2 id="chart-title"[^>]*>(.*?)</h2>`)
 )
 
@@ -85,7 +85,7 @@ func TestHistoryPageListsTheChanges(t *testing.T) {
 			t.Fatalf("entry %d is %q with %d links, want %q", i+1, sentence, len(links), c.Sentence)
 		}
 		drawn := visit(links[0])
-		change := strings.Replace(changePattern.FindString(c.Sentence), " ", " by ", 1)
+		change := changePattern.FindString(c.Sentence)
 		title := titlePattern.FindStringSubmatch(drawn)
 		if title == nil || change == "" || !strings.Contains(title[1], change) || !strings.Contains(drawn, "<svg") {
 			t.Fatalf("the chart of %q has the title %q", c.Sentence, title)
@@ -121,7 +121,7 @@ func TestHistoryPageRejectsBadParameters(t *testing.T) {
 		"/charts/history?metric=p98":                        http.StatusBadRequest,
 		"/charts/history?change=9":                          http.StatusOK, // an old link still shows the list
 		"/files/history.svg?change=9":                       http.StatusBadRequest,
-		"/files/history.svg":                                http.StatusBadRequest, // two workloads
+		"/files/history.svg":                                http.StatusOK, // the workload of the first change
 		"/files/history.svg?select=workload:reads":          http.StatusOK,
 		"/difference?select=run:1":                          http.StatusBadRequest,
 		"/difference?select=run:1&baseline=(((":             http.StatusBadRequest,
@@ -153,13 +153,13 @@ func TestPagesSayWhatChanged(t *testing.T) {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
 		first, _, _ = strings.Cut(first, "</section>")
-		if !strings.HasPrefix(first, `id="over-time"`) || !strings.Contains(first, "<svg") || !strings.Contains(first, "a ops/s 1.1</th>") || strings.Contains(body, `id="changes"`) {
+		if !strings.Contains(first, "rose by 60 %") || !strings.Contains(body, "<svg") || !strings.Contains(body, "a ops/s after</th>") {
 			t.Errorf("%s starts with %.300s", path, first)
 		}
 	}
 	for path, want := range map[string]string{
 		"/files/comparison.json":     `"over_time"`,
-		"/files/history.svg":         "s lead in ",
+		"/files/history.svg":         "rose by 60 %",
 		"/charts/history?by=threads": `id="chart"`,
 	} {
 		if !strings.Contains(get(h, "http://localhost"+path).Body.String(), want) {

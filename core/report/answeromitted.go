@@ -27,6 +27,9 @@ func (b *builder) omitted(grids []*grid) (sentences []string) {
 	for _, l := range b.selected.Workloads {
 		i := slices.IndexFunc(grids, func(g *grid) bool { return g.selected == l })
 		switch {
+		case i >= 0 && len(b.tablesOverTime(l)) > 0: // the list of changes covers all runs
+			used = append(used, grids[i].Runs...)
+			found.add(l, grids[i].omittedRuns(), experimentsOf(grids[i].Runs))
 		case i >= 0:
 			rest := grids[i].omittedRuns()
 			left = append(left, rest...)

@@ -63,7 +63,7 @@ func columnsBlock[R any](t *document.Columns[R]) document.Block {
 		return nil
 	}
 	text := t.Text(func(R) string { return "" })
-	text.Keys = 1
+	text.Keys = 2
 	return document.Alternative{Text: text, Markdown: t.Flat()}
 }
 
@@ -102,7 +102,7 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 }
 
 // tables returns the table of an entry. Without entries, it compares the first and newest results of each workload and metric.
-func (y changeList) tables(entry int) (tables []*document.Columns[*history.Shift]) {
+func (y changeList) tables(entry int) (tables []*document.Columns[levelsRow]) {
 	if len(y.Entries) > 0 {
 		e := y.Entries[entry]
 		return append(tables, y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after"))
@@ -118,40 +118,58 @@ func (y changeList) tables(entry int) (tables []*document.Columns[*history.Shift
 	return tables
 }
 
-// levels has a row for each of some shifts of one metric, with the measured values on both sides.
-func (y changeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[*history.Shift] {
-	t := document.ColumnsOf(slices.SortedFunc(slices.Values(shifts), func(a, b *history.Shift) int {
-		return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line)
-	}))
-	m := shifts[0].Line.Metric
-	sides := history.SidesOf(shifts)
-	heading := answer.Heading(metric.Of(m.Name))
-	t.AddText(title+"\nnodes × threads", func(s *history.Shift) string { return s.Line.Series.Setup })
-	t.AddText("store", func(s *history.Shift) string { return phrase.If(len(sides) > 1, s.Line.Series.Side) })
-	t.AddText("op", func(s *history.Shift) string { return s.Line.Operation() })
-	t.Span(phrase.If(len(sides) == 1, sides[0]+" ")+heading, func() {
-		t.AddNumbers(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
-		t.AddNumbers(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
-		t.AddNumbers("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
-	})
-	t.AddNumbers("p99", func(s *history.Shift) string {
-		p99 := s.Along(s.Line.Series, "p99")
-		return phrase.If(m.Name != "p99" && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
-	})
+// levels has a row for each setup and operation of some shifts of one metric, with the measured values on both sides.
+func (y changeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
+	var rows []levelsRow
 	var controls []*history.Shift
-	cells := map[*history.Shift]map[string]*history.Shift{}
-	for _, s := range shifts {
-		cells[s] = map[string]*history.Shift{}
+	byLine := func(a, b *history.Shift) int { return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line) }
+	for _, s := range slices.SortedFunc(slices.Values(shifts), byLine) {
+		i := slices.IndexFunc(rows, func(r levelsRow) bool { return r.Series.Setup == s.Line.Series.Setup && r.Part == s.Line.Part })
+		if i < 0 || rows[i].shifts[s.Line.Series.Side] != nil {
+			i = len(rows)
+			rows = append(rows, levelsRow{s.Line, map[string]*history.Shift{}, map[string]*history.Shift{}})
+		}
+		rows[i].shifts[s.Line.Series.Side] = s
 		for _, moved := range history.FindingsIn(y.of).Controls(s) {
 			controls = append(controls, moved)
-			cells[s][moved.Line.Series.Side] = moved
+			rows[i].controls[moved.Line.Series.Side] = moved
 		}
 	}
-	for _, side := range without(history.SidesOf(controls), among(sides)) {
-		t.AddNumbers(side+"\n"+heading, func(s *history.Shift) string { return cells[s][side].Signed() })
+	m := rows[0].Metric
+	heading := answer.Heading(metric.Of(m.Name))
+	t := document.ColumnsOf(rows)
+	t.AddText(title+"\nnodes × threads", func(r levelsRow) string { return r.Series.Setup })
+	t.AddText("op", levelsRow.Operation)
+	for _, side := range history.SidesOf(shifts) {
+		add := func(name string, cell func(*history.Shift) string) {
+			t.AddNumbers(name, func(r levelsRow) string {
+				if r.shifts[side] == nil {
+					return ""
+				}
+				return cell(r.shifts[side])
+			})
+		}
+		t.Span(side+" "+heading, func() {
+			add(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
+			add(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
+			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
+			add("relative", func(s *history.Shift) string { return phrase.If(s.Line.Relative && s.Change != nil, s.Signed()) })
+		})
+		add(side+"\np99", func(s *history.Shift) string {
+			p99 := s.Along(s.Line.Series, "p99")
+			return phrase.If(m.Name != "p99" && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
+		})
 	}
-	t.AddNumbers("relative", func(s *history.Shift) string { return phrase.If(s.Line.Relative && s.Change != nil, s.Signed()) })
+	for _, side := range without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
+		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
+	}
 	return t
+}
+
+// levelsRow holds the movements in the setup and operation of a line, by side.
+type levelsRow struct {
+	*history.Line
+	shifts, controls map[string]*history.Shift
 }
 
 // notes returns the doubts about the changes, the outliers, and the limits of some tables.
@@ -161,7 +179,7 @@ func (y changeList) notes(tables ...*overtime.Table) (notes []string) {
 		notes = append(notes, phrase.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
 	}
 	notes = append(notes, phrase.If(y.Unusual != "", y.Unusual+"."))
-	if len(y.Entries) > 0 && len(history.FindingsIn(y.of).Controls(y.Entries[0].Claims[0].Typical)) == 0 {
+	if len(y.Entries) > 0 && len(y.Entries[0].Events) == 0 && len(history.FindingsIn(y.of).Controls(y.Entries[0].Claims[0].Typical)) == 0 {
 		notes = append(notes, "No other store is a control, so a change may be the machine's.")
 	}
 	for _, t := range tables {

@@ -47,6 +47,7 @@ func (h *History) group(shifts []*Shift) {
 	}
 	for _, g := range groups {
 		h.complete(g)
+		h.addDepartures(g)
 	}
 	for _, l := range h.lines() {
 		l.finish(h.level, h.Margin)

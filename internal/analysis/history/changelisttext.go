@@ -83,7 +83,7 @@ func (h *History) describe() {
 	if i := slices.IndexFunc(h.Series, func(s *Series) bool { return s.Baseline != nil }); i >= 0 {
 		baseline := h.Series[i].Baseline.Name
 		h.Notes = append(h.Notes,
-			"results relative to a baseline, such as ["+baseline+"], are their ratio to it in the same experiment, times the baseline's median")
+			"a series with a baseline, such as ["+baseline+"], is searched by its ratio to it; a relative level is that ratio times the baseline's median")
 	}
 }
 

@@ -69,7 +69,7 @@ func (e Effect) bySide() (parts []Effect) {
 		parts = append(parts, effectsOf(slices.DeleteFunc(slices.Clone(e.Shifts), func(s *Shift) bool { return s.Line.Series.Side != side }))...)
 	}
 	if !slices.ContainsFunc(parts, func(p Effect) bool {
-		return !e.Typical.resembles(p.Typical) || 3*len(p.Shifts) < 2*countSetups(e.Shifts)
+		return !e.Typical.resembles(p.Typical) || 3*len(p.Shifts) < 2*len(setupsOf(e.Shifts))
 	}) {
 		return []Effect{e}
 	}
@@ -84,7 +84,7 @@ func (s *Shift) resembles(other *Shift) bool {
 func (h *History) claimOf(e Effect) Claim {
 	s := e.Typical
 	points := s.Line.Series.Points
-	c := Claim{Effect: e, Setups: countSetups(e.Shifts), When: "on " + h.Date(points[s.At].Time)}
+	c := Claim{Effect: e, Setups: len(setupsOf(e.Shifts)), When: "on " + h.Date(points[s.At].Time)}
 	verb, size := s.predicate()
 	c.What = h.subjectOf(e) + " " + verb
 	c.Clause = c.What + size
@@ -125,16 +125,23 @@ func (s *Shift) predicate() (verb, size string) {
 	return verb, phrase.If(!math.IsInf(s.Effect, 0), " by") + " " + size + phrase.If(s.Change.Conditions, " under new conditions")
 }
 
-// scopeOf counts the setups of an effect among those in which its stores have a history.
+// scopeOf counts the setups of an effect among those in which its stores have a history. The count is a lower
+// bound if a further setup moved alike without passing the test.
 func (h *History) scopeOf(e Effect) string {
 	all := map[string]bool{}
+	listed := setupsOf(e.Shifts)
+	further := false
 	sides := SidesOf(e.Shifts)
 	for _, s := range h.Series {
 		if s.Workload == e.Typical.Line.Series.Workload && len(s.Points) > 1 && slices.Contains(sides, s.Side) {
 			all[s.Setup] = true
+			if e.Typical.Change != nil && !further && !slices.Contains(listed, s.Setup) {
+				moved := e.Typical.Along(s, e.Typical.Line.Metric.Name)
+				further = moved != nil && e.Typical.resembles(moved)
+			}
 		}
 	}
-	return phrase.If(len(all) > 1, fmt.Sprintf(" in %d of %d setups", countSetups(e.Shifts), len(all)))
+	return phrase.If(len(all) > 1, fmt.Sprintf(" in %s%d of %d setups", phrase.If(further, "at least "), len(listed), len(all)))
 }
 
 // stateOthers returns the movement of the other stores in the typical setup, by itself and as a clause.
@@ -262,8 +269,8 @@ func SidesOf(shifts []*Shift) []string {
 	return distinct(shifts, func(s *Shift) string { return s.Line.Series.Side })
 }
 
-func countSetups(shifts []*Shift) int {
-	return len(distinct(shifts, func(s *Shift) string { return s.Line.Series.Setup }))
+func setupsOf(shifts []*Shift) []string {
+	return distinct(shifts, func(s *Shift) string { return s.Line.Series.Setup })
 }
 
 func distinct[T any](all []T, name func(T) string) (names []string) {

@@ -264,6 +264,9 @@ func (s *Shift) undoneBy(next *Shift, margin float64) bool {
 	if !s.rose() {
 		left = -left
 	}
+	if s.mark != nil || next.mark != nil { // their levels can be too short for more precision
+		left /= 2
+	}
 	return !s.leftOthers() && next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
 }
 

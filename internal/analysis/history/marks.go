@@ -96,6 +96,23 @@ func (l *Line) confirmMarks() (kept []*Shift) {
 	return kept
 }
 
+// addDepartures adds the lines whose newest results left their level on the date of a marked change.
+func (h *History) addDepartures(g *shiftGroup) {
+	if !slices.ContainsFunc(h.Marks, func(m *Mark) bool { return slices.Contains(g.shifts, m.Shift) }) {
+		return
+	}
+	for _, l := range h.lines() {
+		at, found := g.pointIn(l.Series)
+		if !found || l.Fixed || l.driftsAt(at) || len(l.Values)-at >= FewestInLevel {
+			continue
+		}
+		if s := l.Departure(h.level, h.Margin); s != nil && s.At == at {
+			l.Shifts = append(l.Shifts, s)
+			g.add(s)
+		}
+	}
+}
+
 // leftOthers reports whether the shift is listed because the other stores moved without it, whatever its own size.
 func (s *Shift) leftOthers() bool { return s.mark != nil && s.mark.Relative && !s.Line.Relative }
 

@@ -100,10 +100,10 @@ func (t *Table) findComparisons() {
 	}
 	periods = append(periods, period{rows: level})
 	for i, next := range periods[1:] {
-		t.Comparisons = append(t.markStep(periods[i], next), t.Comparisons...)
+		t.comparisons = append(t.markStep(periods[i], next), t.comparisons...)
 	}
-	if t.Comparisons == nil && unmarked != nil {
-		t.Comparisons = []*OldAndNew{unmarked}
+	if t.comparisons == nil && unmarked != nil {
+		t.comparisons = []*OldAndNew{unmarked}
 	}
 }
 

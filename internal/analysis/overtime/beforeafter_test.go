@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -19,7 +18,7 @@ import (
 
 // markedAt returns the experiments that have a marked change, the oldest first.
 func markedAt(table *overtime.Table) (experiments []int64) {
-	for _, o := range slices.Backward(table.Comparisons) {
+	for _, o := range slices.Backward(table.Comparisons()) {
 		if o.Marked() {
 			experiments = append(experiments, table.Rows[o.After].Experiment)
 		}
@@ -42,13 +41,13 @@ func TestWhatChanged(t *testing.T) {
 		marked []int64
 		says   string
 	}{
-		"nothing in twelve":        {times(12, usual), nil, "No change exceeds the noise from 9 Mar 2026 to 25 May 2026."},
-		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, "The throughput of alpha's writes rose by 30 %. That was on 16 Mar 2026, when alpha went from 1.0 to 1.1, on 3 nodes with 1 thread, against 0 % for beta."},
-		"an upgrade in twelve":     {slices.Concat(times(6, usual), times(6, upgraded)), []int64{7}, "20 Apr 2026"},
-		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, "although alpha went"},
-		"a slower machine":         {[]week{usual, slow}, nil, "No change"},
-		"a slower disk":            {[]week{usual, {version: "1.0", alpha: 1, machine: 1, slowDisk: true}}, nil, "No change"},
-		"both at once":             {[]week{usual, both}, []int64{2}, "beta's writes fell by 30 %. That was on 16 Mar 2026, when alpha went from 1.0 to 1.1, on 3 nodes with 1 thread, against −9 % for alpha"},
+		"nothing in twelve":        {times(12, usual), nil, "no mark"},
+		"an upgrade in two":        {[]week{usual, upgraded}, []int64{2}, "throughput of alpha's writes rose by 30 %"},
+		"an upgrade in twelve":     {slices.Concat(times(6, usual), times(6, upgraded)), []int64{7}, "rose"},
+		"an upgrade to no effect":  {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, nil, "no mark"},
+		"a slower machine":         {[]week{usual, slow}, nil, "no mark"},
+		"a slower disk":            {[]week{usual, {version: "1.0", alpha: 1, machine: 1, slowDisk: true}}, nil, "no mark"},
+		"both at once":             {[]week{usual, both}, []int64{2}, "beta's writes fell by 30 %"},
 		"a slow week before":       {[]week{usual, usual, slow, upgraded}, []int64{4}, "rose by 30 %"},
 		"a slow first week":        {[]week{usual, both, upgraded, upgraded}, []int64{2}, "rose by 30 %"},
 		"a slow week after":        {[]week{usual, upgraded, both}, []int64{2}, "rose by 30 %"},
@@ -60,24 +59,16 @@ func TestWhatChanged(t *testing.T) {
 		"the rival leaves":         {[]week{usual, usual, alone}, []int64{3}, "fell by 50 %"},
 		"a slower store":           {[]week{usual, {version: "1.0", alpha: 0.7, machine: 1}}, []int64{2}, "when nothing recorded changed"},
 		"a third store":            {slices.Concat(times(3, usual), times(3, joined)), nil, ""},
-		"an invalid result":        {[]week{usual, usual, invalid}, nil, "to 16 Mar 2026."},
-		"one run":                  {[]week{usual, usual, rough}, nil, "to 16 Mar 2026."},
-		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, "from 9 Mar 2026 to 23 Mar 2026, when alpha went from 1.0 to 2.0"},
-		"nothing that can be used": {[]week{usual, invalid}, nil, "Too few"},
-		"a drift":                  {drift, []int64{6}, "That was from "},
+		"an invalid result":        {[]week{usual, usual, invalid}, nil, "no mark"},
+		"one run":                  {[]week{usual, usual, rough}, nil, "no mark"},
+		"an upgrade across that":   {[]week{usual, rough, reversed}, []int64{3}, "when alpha went from 1.0 to 2.0"},
+		"nothing that can be used": {[]week{usual, invalid}, nil, "no mark"},
+		"a drift":                  {drift, []int64{6}, "rose"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			table := overtime.Tables(resultsOf(c.weeks, noNoise))[0]
-			if !slices.Equal(markedAt(table), c.marked) || !strings.Contains(table.Sentences[0], c.says) {
-				t.Errorf("the marks are in %v, want %v and %q:\n%s", markedAt(table), c.marked, c.says, table.Sentences)
-			}
-			title, subtitle := table.SlideTexts()
-			if title != "" && strings.Contains(subtitle, title) {
-				t.Errorf("the subtitle repeats the title: %s", subtitle)
-			}
-			newest := c.weeks[len(c.weeks)-1]
-			if (table.SincePrevious == table.Sentences[0]) == (table.Tested() && (newest.invalid || newest.rough)) {
-				t.Errorf("the newest answer ends with %q", table.SincePrevious)
+			if !slices.Equal(markedAt(table), c.marked) || !strings.Contains(table.MainMark(), c.says) {
+				t.Errorf("the marks are in %v, want %v and %q:\n%s", markedAt(table), c.marked, c.says, table.MainMark())
 			}
 		})
 	}
@@ -177,7 +168,7 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 			random := rand.New(rand.NewPCG(96, 2))
 			found := 0.0
 			for range histories {
-				o := overtime.Tables(append(s.unchanged(random, 1), s.execution(random, 2, c.speed, c.p99)))[0].Comparisons[0]
+				o := overtime.Tables(append(s.unchanged(random, 1), s.execution(random, 2, c.speed, c.p99)))[0].Comparisons()[0]
 				line, m := o.Main()
 				if line != nil && o.Side == "alpha" && (m == 1) == (c.p99 > 1) {
 					found++
@@ -194,7 +185,6 @@ func TestLawTwoExperimentsRevealAChange(t *testing.T) {
 func TestLawLaterResultsWithdrawNoChange(t *testing.T) {
 	testenv.Slow(t)
 	random := rand.New(rand.NewPCG(96, 3))
-	number := regexp.MustCompile(`\d+ %`)
 	for range 60 {
 		s := shape{noise{0.02, 0.02, 0.03}, 1 + random.IntN(3), 1 + random.IntN(3), []int{1, 3, 5}[random.IntN(3)]}
 		results := s.unchanged(random, 1+random.IntN(10))
@@ -205,19 +195,12 @@ func TestLawLaterResultsWithdrawNoChange(t *testing.T) {
 			results = append(results, s.execution(random, len(results)+1, speed, p99))
 			table := overtime.Tables(results)[0]
 			var marked []string
-			for _, o := range table.Comparisons {
-				line, m := o.Main()
-				if line == nil {
+			for _, o := range table.Comparisons() {
+				if !o.Marked() {
 					continue
 				}
 				if o.Before < planted && planted <= o.After { // later results may refute a false mark
 					marked = append(marked, fmt.Sprint(o.Side, o.Before, o.After))
-				}
-				cells := []string{overtime.FormatChange(line.Cells[m].Change), overtime.FormatChange(line.Cells[m].Control)}
-				for i, stated := range number.FindAllString(o.Sentence, -1) {
-					if strings.TrimLeft(cells[i], "+−") != stated {
-						t.Fatalf("%s has the cells %q", o.Sentence, cells)
-					}
 				}
 			}
 			if slices.ContainsFunc(earlier, func(text string) bool { return !slices.Contains(marked, text) }) {
@@ -244,7 +227,7 @@ func TestANewMachineAllowsMoreNoise(t *testing.T) {
 		}
 		table := overtime.Tables(append(s.unchanged(random, 1), moved))[0]
 		if table.Marked() != c.marked {
-			t.Errorf("%+v: %s", c, table.Headline)
+			t.Errorf("%+v: %s", c, table.MainMark())
 		}
 	}
 }

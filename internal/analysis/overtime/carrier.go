@@ -26,7 +26,7 @@ func AnswerOfSuite(tables []*Table) Answer { return Answer{tables: tables, ofSui
 // MarksOf returns the dates that the tables propose.
 func MarksOf(a Answer) (marks []*history.Mark) {
 	for _, t := range a.tables {
-		for _, o := range slices.Backward(t.Comparisons) {
+		for _, o := range slices.Backward(t.comparisons) {
 			marks = append(marks, o.marks...)
 		}
 	}

@@ -2,7 +2,7 @@
 //
 // Inside an experiment, runs are compared, which is the job of core/comparison. Across experiments,
 // only their results are compared. A [Result] is a plain value, so this package never sees a run.
-// [Tables] arranges results, and every view prints those tables.
+// [Tables] arranges results, and proposes dates to the list of changes in package history, which every view prints.
 package overtime
 
 import (

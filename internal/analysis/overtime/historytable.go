@@ -37,16 +37,14 @@ type Table struct {
 	Operations []Operation   `json:"operations,omitempty"` // the first few of that setup
 	Sides      []string      `json:"sides"`                // in alphabetical order
 	// Reference is the side whose lead over each of the others is followed. It is empty if there is no lead.
-	Reference string `json:"reference,omitempty"`
-	Moves     []Move `json:"moves,omitempty"` // in time order
-	Rows      []Row  `json:"experiments"`     // in time order
-	// Comparisons holds those with a mark, the newest first, or else that of the last two experiments.
-	Comparisons []*OldAndNew    `json:"comparisons,omitempty"`
-	Metrics     []metric.Metric `json:"-"` // of their cells: the primary metric, and the p99
+	Reference string          `json:"reference,omitempty"`
+	Rows      []Row           `json:"experiments"` // in time order
+	Metrics   []metric.Metric `json:"-"`           // the primary metric, and the p99
 
-	cases      []Case // one for each setup and operation
-	observed   map[contrast]observations
-	lastTested int // the newest row that was tested for a change, or 0
+	comparisons []*OldAndNew // those with a mark, the newest first, or else that of the last two experiments
+	cases       []Case       // one for each setup and operation
+	observed    map[contrast]observations
+	lastTested  int // the newest row that was tested for a change, or 0
 }
 
 // Row is the result of one experiment, and what was different from the one before it.
@@ -154,7 +152,6 @@ func newTable(results []*Result) *Table {
 		return t
 	}
 	t.chooseReference()
-	t.findMoves()
 	t.findComparisons()
 	t.addNotes()
 	return t
@@ -165,9 +162,6 @@ func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
 
 // Tested reports whether enough results were valid and precise to look for a change.
 func (t *Table) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
-
-// Marked reports whether some change exceeds the noise.
-func (t *Table) Marked() bool { return len(t.Comparisons) > 0 && t.Comparisons[0].Marked() }
 
 // Changed reports whether the list has a change of the table's series.
 func (t *Table) Changed() bool { return t.List != nil && len(t.List.Entries) > 0 }

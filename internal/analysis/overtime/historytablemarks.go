@@ -38,7 +38,7 @@ func (t *Table) markStep(before, after period) []*OldAndNew {
 	var marked, steady []*OldAndNew
 	for _, o := range before.step {
 		t.markLevels(o, before.until(o.Before), after.settled())
-		if o.Marked() {
+		if o.marked() {
 			marked = append(marked, o)
 		} else {
 			steady = append(steady, o)
@@ -54,13 +54,13 @@ func (t *Table) markStep(before, after period) []*OldAndNew {
 			o := t.compareAgainst(side, []string{stayed.Side}, level, stayed.After)
 			o.keepDifferencesOf(stayed)
 			t.markLevels(o, level, after.settled())
-			if o.Marked() {
+			if o.marked() {
 				marked = append(marked, o)
 			}
 		}
 	}
 	marked = withoutMirrors(marked)
-	slices.SortStableFunc(marked, WorstFirst)
+	slices.SortStableFunc(marked, worstFirst)
 	return marked
 }
 
@@ -127,9 +127,8 @@ func (c Cell) size() float64 { return math.Abs(c.shift()) }
 // withoutMirrors omits a side whose marks may only reflect a control's change. When one side moves, noise
 // makes the other seem to have moved further in a few cells.
 func withoutMirrors(marked []*OldAndNew) (kept []*OldAndNew) {
-	count := func(o *OldAndNew) int { return len(o.cells(func(c Cell) bool { return c.Marked })) }
 	slices.SortStableFunc(marked, func(a, b *OldAndNew) int {
-		return cmp.Or(trueFirst(a.wasChanged(), b.wasChanged()), count(b)-count(a))
+		return cmp.Or(trueFirst(a.wasChanged(), b.wasChanged()), len(b.marks)-len(a.marks))
 	})
 	for _, o := range marked {
 		independent := len(o.Controls) == 0 || slices.ContainsFunc(o.Controls, func(side string) bool { return !hasSide(kept, side) })
@@ -140,14 +139,11 @@ func withoutMirrors(marked []*OldAndNew) (kept []*OldAndNew) {
 	return kept
 }
 
-// Marked reports whether any change exceeds the noise.
-func (o *OldAndNew) Marked() bool {
-	line, _ := o.Main()
-	return line != nil
-}
+// marked reports whether any change exceeds the noise.
+func (o *OldAndNew) marked() bool { return len(o.marks) > 0 }
 
-// Main returns the line and the metric of the largest marked loss, or else of the largest marked gain, or a nil line.
-func (o *OldAndNew) Main() (line *Line, metric int) {
+// main returns the line and the metric of the largest marked loss, or else of the largest marked gain, or a nil line.
+func (o *OldAndNew) main() (line *Line, metric int) {
 	for i := range o.Lines {
 		for m, cell := range o.Lines[i].Cells {
 			if cell.Marked && (line == nil || compareMarks(cell, line.Cells[metric]) < 0) {
@@ -159,10 +155,10 @@ func (o *OldAndNew) Main() (line *Line, metric int) {
 	return line, metric
 }
 
-// WorstFirst orders marked comparisons by their main changes.
-func WorstFirst(a, b *OldAndNew) int {
+// worstFirst orders marked comparisons by their main changes.
+func worstFirst(a, b *OldAndNew) int {
 	mainOf := func(o *OldAndNew) Cell {
-		line, m := o.Main()
+		line, m := o.main()
 		return line.Cells[m]
 	}
 	return compareMarks(mainOf(a), mainOf(b))

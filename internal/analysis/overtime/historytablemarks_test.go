@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -48,7 +49,7 @@ func plant(results []*overtime.Result, effects ...effect) {
 	}
 }
 
-// plantedStep has the effects on alpha, beta, gamma and delta, the sides with a mark in their order, and a part of the headline.
+// plantedStep has the effects on alpha, beta, gamma and delta, the sides with a mark in their order, and a part of the main mark.
 type plantedStep struct {
 	effects      []effect
 	marked, says string
@@ -57,7 +58,7 @@ type plantedStep struct {
 var plantedSteps = map[string]plantedStep{
 	"the control falls":          {[]effect{upgradedBy(1), movedBy(0.6)}, "beta", "fell"},
 	"the control rises":          {[]effect{upgradedBy(1), movedBy(1.6)}, "beta", "rose"},
-	"one of two controls falls":  {[]effect{upgradedBy(1), movedBy(0.6), movedBy(1)}, "beta", "for gamma"},
+	"one of two controls falls":  {[]effect{upgradedBy(1), movedBy(0.6), movedBy(1)}, "beta", "[gamma]"},
 	"two of three fall":          {[]effect{movedBy(1), movedBy(0.6), movedBy(0.4)}, "gamma beta", "fell"},
 	"one of two controls rises":  {[]effect{upgradedBy(1), movedBy(1.4), movedBy(1)}, "beta", "rose by"},
 	"the controls part":          {[]effect{upgradedBy(1), movedBy(0.6), movedBy(1.4)}, "beta gamma", "fell by"},
@@ -65,13 +66,13 @@ var plantedSteps = map[string]plantedStep{
 	"the only control of two":    {[]effect{upgradedBy(1), upgradedBy(1), movedBy(1.4)}, "gamma", "rose by"},
 	"a control falls as well":    {[]effect{upgradedBy(0.4), movedBy(0.6), movedBy(1)}, "alpha beta", "fell"},
 	"two upgrades lose":          {[]effect{upgradedBy(0.5), upgradedBy(0.4)}, "beta alpha", "fell"},
-	"two upgrades and a control": {[]effect{upgradedBy(0.5), upgradedBy(0.4), movedBy(1)}, "beta alpha", "for gamma"},
+	"two upgrades and a control": {[]effect{upgradedBy(0.5), upgradedBy(0.4), movedBy(1)}, "beta alpha", "[gamma]"},
 	"one of two upgrades loses":  {[]effect{upgradedBy(1), upgradedBy(0.5)}, "beta", "fell"},
 	"one gains and one loses":    {[]effect{upgradedBy(3), upgradedBy(0.7)}, "beta alpha", "fell"},
-	"two harmless upgrades":      {[]effect{upgradedBy(1), upgradedBy(1)}, "", "No change"},
-	"an upgrade on a slow day":   {[]effect{upgradedBy(0.6), movedBy(0.6)}, "", "No change"},
+	"two harmless upgrades":      {[]effect{upgradedBy(1), upgradedBy(1)}, "", "no mark"},
+	"an upgrade on a slow day":   {[]effect{upgradedBy(0.6), movedBy(0.6)}, "", "no mark"},
 	"a loss and a better p99":    {[]effect{{"new", 0.67, 1, 0.3}, movedBy(1)}, "alpha", "writes fell"},
-	"a gain and a worse p99":     {[]effect{{"new", 3, 3, 1.6}, movedBy(1)}, "alpha", "p99 latency of alpha's reads rose"},
+	"a gain and a worse p99":     {[]effect{{"new", 3, 3, 1.6}, movedBy(1)}, "alpha", "p99 of alpha's reads rose"},
 	"each moves in other rows":   {[]effect{{"new", 1, 2, 1}, {"", 0.6, 1, 1}}, "beta alpha", "writes fell"},
 }
 
@@ -80,14 +81,14 @@ var machineSteps = map[string]struct {
 	machine effect
 	plantedStep
 }{
-	"an upgrade follows":        {movedBy(1.4), plantedStep{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "No change"}},
+	"an upgrade follows":        {movedBy(1.4), plantedStep{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "no mark"}},
 	"an upgrade gains nothing":  {movedBy(1.4), plantedStep{[]effect{upgradedBy(1 / 1.4), movedBy(1), movedBy(1)}, "alpha", "fell relative"}},
 	"an upgrade gains less":     {movedBy(2), plantedStep{[]effect{movedBy(1), upgradedBy(0.7), movedBy(1)}, "beta", "fell relative"}},
 	"an upgrade gains more":     {movedBy(1.4), plantedStep{[]effect{upgradedBy(1.4), movedBy(1), movedBy(1)}, "alpha", "rose by"}},
 	"an upgrade loses nothing":  {movedBy(0.6), plantedStep{[]effect{upgradedBy(1 / 0.6), movedBy(1), movedBy(1)}, "alpha", "rose relative"}},
 	"only its reads follow":     {movedBy(1.4), plantedStep{[]effect{{"new", 1 / 1.4, 1, 1}, movedBy(1), movedBy(1)}, "alpha", "writes fell relative"}},
-	"its p99 does not follow":   {effect{"", 1, 1, 0.5}, plantedStep{[]effect{{"new", 3, 3, 2}, movedBy(1), movedBy(1)}, "alpha", "p99 latency of alpha's reads rose relative"}},
-	"one control falls further": {movedBy(0.6), plantedStep{[]effect{upgradedBy(1 / 0.6), movedBy(1), movedBy(0.4 / 0.6)}, "gamma alpha", "for beta"}},
+	"its p99 does not follow":   {effect{"", 1, 1, 0.5}, plantedStep{[]effect{{"new", 3, 3, 2}, movedBy(1), movedBy(1)}, "alpha", "p99 of alpha's reads rose relative"}},
+	"one control falls further": {movedBy(0.6), plantedStep{[]effect{upgradedBy(1 / 0.6), movedBy(1), movedBy(0.4 / 0.6)}, "gamma alpha", "[beta]"}},
 	"one control rises further": {movedBy(1.4), plantedStep{[]effect{upgradedBy(1 / 1.4), movedBy(1), movedBy(1.4)}, "alpha gamma", "fell relative"}},
 	"two upgrades fall behind":  {movedBy(2), plantedStep{[]effect{upgradedBy(0.7), upgradedBy(0.5), movedBy(1), movedBy(1)}, "beta alpha", "fell relative"}},
 }
@@ -112,7 +113,7 @@ func (p plantedStep) table(random *rand.Rand, n noise, machine effect, before, a
 // check returns an error unless a table marks the sides that moved, and only in cells that moved.
 func (p plantedStep) check(table *overtime.Table) error {
 	var sides []string
-	for _, o := range table.Comparisons {
+	for _, o := range table.Comparisons() {
 		if o.Marked() {
 			sides = append(sides, o.Side)
 		}
@@ -120,13 +121,13 @@ func (p plantedStep) check(table *overtime.Table) error {
 		for _, line := range o.Lines {
 			for m, cell := range line.Cells {
 				if cell.Marked && planted.factors(line.Name)[m] == 1 {
-					return fmt.Errorf("%s's %s have a mark at %s", o.Side, line.Name, overtime.FormatChange(cell.Change))
+					return fmt.Errorf("%s's %s have a mark at %s", o.Side, line.Name, history.FormatChange(*cell.Change))
 				}
 			}
 		}
 	}
-	if strings.Join(sides, " ") != p.marked || !strings.Contains(table.Headline, p.says) {
-		return fmt.Errorf("want marks for %q and the words %q: %q", p.marked, p.says, table.Sentences)
+	if strings.Join(sides, " ") != p.marked || !strings.Contains(table.MainMark(), p.says) {
+		return fmt.Errorf("want marks for %q and the words %q: %q", p.marked, p.says, table.MainMark())
 	}
 	return nil
 }
@@ -142,15 +143,6 @@ func TestTheSideThatMovedIsMarked(t *testing.T) {
 	})
 }
 
-func TestARelativeMarkRepeatsBothCells(t *testing.T) {
-	step := machineSteps["an upgrade gains less"]
-	table := step.table(rand.New(rand.NewPCG(7, 1)), noise{}, step.machine, 1, 1)
-	const want = "+40 %, against +100 % for the others"
-	if !strings.HasSuffix(table.Headline, want) {
-		t.Errorf("got %q, want it to end with %q", table.Headline, want)
-	}
-}
-
 func TestSidesThatHalveTogetherAreBothMarked(t *testing.T) {
 	for _, c := range []struct {
 		effects  []effect
@@ -162,8 +154,8 @@ func TestSidesThatHalveTogetherAreBothMarked(t *testing.T) {
 	} {
 		table := plantedStep{effects: c.effects}.table(rand.New(rand.NewPCG(7, 2)), noise{run: 0.015}, movedBy(1), 1, 1)
 		wrong := func(o *overtime.OldAndNew) bool { return !slices.Equal(o.Controls, c.controls) }
-		if len(markedAt(table)) != 2 || slices.ContainsFunc(table.Comparisons, wrong) {
-			t.Errorf("%+v: %q", c, table.Sentences)
+		if len(markedAt(table)) != 2 || slices.ContainsFunc(table.Comparisons(), wrong) {
+			t.Errorf("%+v: %q", c, table.MainMark())
 		}
 	}
 }
@@ -175,7 +167,7 @@ func TestCellsCompareTheLevels(t *testing.T) {
 	}
 	table := overtime.Tables(results)[0]
 	var got []string
-	for _, o := range table.Comparisons {
+	for _, o := range table.Comparisons() {
 		cell := o.Lines[0].Cells[0]
 		got = append(got, fmt.Sprintf("%v %v %.0f %.0f %.2f", o.OldLevel, o.NewLevel, *cell.Before, *cell.After, *cell.Change))
 	}
@@ -212,11 +204,11 @@ func TestLawLevelsShowWhatMovedOnAnUnsteadyMachine(t *testing.T) {
 		{[]effect{upgradedBy(0.75), movedBy(1)}, "alpha", "fell"},
 		{[]effect{upgradedBy(1), movedBy(0.75)}, "beta", "fell"},
 		{[]effect{upgradedBy(0.75), upgradedBy(1)}, "alpha", "fell"},
-		{[]effect{upgradedBy(1), movedBy(1)}, "", "No change"},
-		{[]effect{upgradedBy(1), upgradedBy(1)}, "", "No change"},
+		{[]effect{upgradedBy(1), movedBy(1)}, "", "no mark"},
+		{[]effect{upgradedBy(1), upgradedBy(1)}, "", "no mark"},
 		{[]effect{upgradedBy(0.75), movedBy(1), movedBy(1)}, "alpha", "fell"},
 		{[]effect{upgradedBy(1), movedBy(0.75), movedBy(1)}, "beta", "fell"},
-		{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "No change"},
+		{[]effect{upgradedBy(1), movedBy(1), movedBy(1)}, "", "no mark"},
 	} {
 		random := rand.New(rand.NewPCG(7, 5))
 		var faults []error

@@ -40,9 +40,6 @@ func (t *Table) addNotes() {
 	if t.Reference == "" {
 		t.Notes = append(t.Notes, "No experiment compares two sides, so no ratio cancels the machine, which may be behind any change.")
 	}
-	if slices.ContainsFunc(t.Moves, func(m Move) bool { return len(m.Changed) > 0 }) {
-		t.Notes = append(t.Notes, "What changed on the same date is a suspect, and not a proven cause.")
-	}
 }
 
 func nameExperiments(ids []string) string {

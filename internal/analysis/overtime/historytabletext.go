@@ -1,11 +1,8 @@
 package overtime
 
 import (
-	"cmp"
-	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -34,7 +31,7 @@ func (t *Table) describe(h *history.History) {
 	if t.Tested() && t.lastTested < len(t.Rows)-1 {
 		t.SincePrevious = "This result is not compared with earlier ones, because it is invalid, has too few runs, or has no control on a new machine."
 	}
-	for _, o := range t.Comparisons {
+	for _, o := range t.comparisons {
 		o.Sentence = t.Sentences[0]
 		for _, m := range o.marks {
 			if m.Shift != nil && m.Shift.Change != nil {
@@ -50,19 +47,6 @@ func (t *Table) NewestChange() int {
 		return -1
 	}
 	return slices.IndexFunc(t.List.Entries, func(e history.Entry) bool { return !e.Time.Before(t.Newest().Started) })
-}
-
-// FormatChange returns a text such as "+8 %", or a dash if the change is unknown.
-func FormatChange(change *float64) string {
-	switch {
-	case change == nil:
-		return "–"
-	case math.Abs(*change) < 0.005:
-		return "0 %"
-	case *change < 0:
-		return "−" + format.Share(-*change)
-	}
-	return "+" + format.Share(*change)
 }
 
 func stateCause(changes []Change) string {
@@ -90,10 +74,4 @@ func ValueHeading(m metric.Metric, op Operation) string {
 		return op.Name + "/s"
 	}
 	return op.Name + " " + m.Heading
-}
-
-// SlideTexts returns the list's title and its conditions.
-func (t *Table) SlideTexts() (claim, conditions string) {
-	list := cmp.Or(t.List, &history.List{})
-	return list.Title, list.Detail
 }

@@ -2,13 +2,31 @@ package overtime
 
 import (
 	"cmp"
+	"encoding/json"
 	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// This file finds the moves, which only the JSON field of that name still has. Every view prints [OldAndNew].
+// This file finds the moves, which only the JSON field of that name still has.
+
+// MarshalJSON adds the comparisons and the moves, which no view prints.
+func (t *Table) MarshalJSON() ([]byte, error) {
+	type fields Table
+	document := struct {
+		fields
+		Moves       []Move       `json:"moves,omitempty"`
+		Comparisons []*OldAndNew `json:"comparisons,omitempty"`
+	}{fields(*t), t.findMoves(), t.comparisons}
+	if slices.ContainsFunc(document.Moves, func(m Move) bool { return len(m.Changed) > 0 }) {
+		document.Notes = append(slices.Clip(document.Notes), "What changed on the same date is a suspect, and not a proven cause.")
+	}
+	if t.List != nil && t.List.Unusual != "" {
+		document.Notes = append(slices.Clip(document.Notes), t.List.Unusual+".")
+	}
+	return json.Marshal(document)
+}
 
 // These shares of the false positive rate add up to 5 %.
 const (
@@ -47,7 +65,7 @@ func (t *Table) shows(l *line) bool {
 
 // findMoves follows the leads in all setups, and each side's own value in the table's setup. Without
 // leads, it follows the values in all setups instead.
-func (t *Table) findMoves() {
+func (t *Table) findMoves() []Move {
 	var main, values, elsewhere []*line
 	for _, c := range t.allCases() {
 		for _, l := range t.linesOf(c) {
@@ -65,10 +83,8 @@ func (t *Table) findMoves() {
 			}
 		}
 	}
-	t.search(main, rateOfLeads)
-	t.search(values, rateOfValues)
-	t.search(elsewhere, rateOfElsewhere)
-	slices.SortStableFunc(t.Moves, func(a, b Move) int { return cmp.Compare(a.Row, b.Row) })
+	moves := slices.Concat(t.search(main, rateOfLeads), t.search(values, rateOfValues), t.search(elsewhere, rateOfElsewhere))
+	return slices.SortedStableFunc(slices.Values(moves), func(a, b Move) int { return cmp.Compare(a.Row, b.Row) })
 }
 
 // allCases returns one case for each setup and operation.
@@ -100,7 +116,7 @@ func (t *Table) linesOf(c Case) (lines []*line) {
 }
 
 // search finds the moves of those lines that have two results. The lines share a false positive rate.
-func (t *Table) search(lines []*line, rate float64) {
+func (t *Table) search(lines []*line, rate float64) (moves []Move) {
 	points := map[*line][]point{}
 	for _, l := range lines {
 		points[l] = t.pointsOf(l)
@@ -108,8 +124,9 @@ func (t *Table) search(lines []*line, rate float64) {
 	lines = slices.DeleteFunc(lines, func(l *line) bool { return len(points[l]) < 2 })
 	for _, l := range lines {
 		l.levels = findLevels(points[l], assumedVariation, rate/float64(len(lines)))
-		t.addMoves(l)
+		moves = append(moves, t.movesOf(l)...)
 	}
+	return moves
 }
 
 // pointsOf omits invalid results. Results with too few runs to know their noise count only if they are so
@@ -155,13 +172,13 @@ func (t *Table) pointAt(l *line, row int) (point, bool) {
 	return p, true
 }
 
-func (t *Table) addMoves(l *line) {
+func (t *Table) movesOf(l *line) (moves []Move) {
 	add := func(m Move) {
 		m.Setup = l.setup
 		m.Operation = l.op
 		m.Side, m.Rival = l.side, l.rival
 		m.Experiment = t.Rows[m.Row].Experiment
-		t.Moves = append(t.Moves, m)
+		moves = append(moves, m)
 	}
 	if l.gradual {
 		first, last := l.trend()
@@ -175,6 +192,7 @@ func (t *Table) addMoves(l *line) {
 		})
 		add(m)
 	}
+	return moves
 }
 
 // levelOf returns the level of some points. That of a single lead is the experiment's own ratio.

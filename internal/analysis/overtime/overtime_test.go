@@ -109,7 +109,7 @@ func noNoise(int) float64 { return 0 }
 
 // leadMoves returns the experiments at which the lead in writes moved in the table's setup.
 func leadMoves(table *overtime.Table) (experiments []int64) {
-	for _, m := range table.Moves {
+	for _, m := range table.Moves() {
 		if m.Setup == table.Setup && m.Name == "writes" && m.Rival != "" {
 			experiments = append(experiments, m.Experiment)
 		}
@@ -140,7 +140,7 @@ func TestLawFalseChangesAreRare(t *testing.T) {
 				weeks[i].version = strconv.Itoa(i / c.upgradeEvery)
 			}
 			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.025 * random.NormFloat64() }))[0]
-			if slices.ContainsFunc(table.Moves, func(m overtime.Move) bool { return m.Rival != "" }) {
+			if slices.ContainsFunc(table.Moves(), func(m overtime.Move) bool { return m.Rival != "" }) {
 				claims++
 			}
 		}
@@ -219,7 +219,7 @@ func TestAnUpgradeIsNamedInEverySetup(t *testing.T) {
 	results := resultsOf([]week{usual, usual, usual, newest}, noNoise)
 	results[3].Incomplete = true
 	table := overtime.Tables(results)[0]
-	text := strings.Join(table.Sentences, " ")
+	text := table.MainMark()
 	if table.Setup.Threads != 64 || table.Newest().Marker() != "alpha 1.1" || !strings.Contains(text, "when alpha went from 1.0 to 1.1") {
 		t.Errorf("the table is %s, with the marker %q: %s", table.Setup, table.Newest().Marker(), text)
 	}

@@ -17,13 +17,13 @@ func TestAChangedGuaranteeIsNamedWithoutATest(t *testing.T) {
 				c.Values[0].Conditions["durability"] = value
 			}
 		}
-		table := overtime.Tables(results)[0]
+		_, answer := analyze(results)
+		table := overtime.TablesOf(answer)[0]
 		changed := durability != "fsync"
-		named := strings.Contains(table.Sentences[0], "durability went from fsync to memory")
+		named := strings.Contains(table.Headline, "durability went from fsync to memory")
 		unlike := slices.ContainsFunc(table.Limits, func(note string) bool { return strings.Contains(note, "like for like") })
-		blamesMachine := strings.Contains(table.Comparisons[0].StateNoControl(), "machine")
-		if table.Tested() || named != changed || unlike != changed || blamesMachine == changed {
-			t.Errorf("with %s: %q, %q, %q", durability, table.Sentences, table.Limits, table.Comparisons[0].StateNoControl())
+		if table.Tested() || named != changed || unlike != changed {
+			t.Errorf("with %s: %q, %q", durability, table.Headline, table.Limits)
 		}
 	}
 }

@@ -1,0 +1,212 @@
+package overtime_test
+
+import (
+	"cmp"
+	"maps"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+// measuredRun holds the selection keys of an invented run.
+type measuredRun map[string]string
+
+func (r measuredRun) Value(key string) string { return r[key] }
+func (measuredRun) Given() selection.Given    { return selection.Given{} }
+
+// analyze lists the changes in the writes of some results, with the marks of the newest 100, as package results does.
+func analyze(results []*overtime.Result) (*history.History, overtime.Answer) {
+	var setups []*history.Setup
+	values := []*overtime.Value{nil} // by run
+	for _, r := range results {
+		r.Cases = slices.DeleteFunc(r.Cases, func(c overtime.Case) bool { return c.Name != "writes" })
+		for _, c := range r.Cases {
+			for i := range c.Values {
+				v := &c.Values[i]
+				v.RunID = int64(len(values))
+				values = append(values, v)
+				r.Runs = append(r.Runs, v.RunID)
+				keys := measuredRun{"store": v.Store, "nodes": "3", "threads": strconv.Itoa(c.Threads)}
+				maps.Copy(keys, v.Conditions)
+				run := history.Run{
+					Row: keys,
+					Run: &record.Run{ID: v.RunID, Experiment: r.Experiment, Store: v.Store, StoreVersion: v.Version},
+				}
+				setups = append(setups, &history.Setup{Run: run, Runs: []history.Run{run}, Time: r.Started, Host: &history.Host{}})
+			}
+		}
+	}
+	answer := overtime.NewAnswer(overtime.Tables(results[max(0, len(results)-100):]))
+	h := &history.History{From: results[0].Started, Until: results[len(results)-1].Started, Margin: stats.DefaultMargin}
+	h.Series = history.SeriesOf(setups, false)
+	h.Marks = overtime.MarksOf(answer)
+	for _, s := range h.Series {
+		for i, m := range overtime.TablesOf(answer)[0].Metrics {
+			l := &history.Line{Series: s, Primary: true, Part: history.Part{Phase: "writes", Op: "put"}, WhyInvalid: func(int) string { return "" }}
+			l.Metric = history.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better}
+			for _, p := range s.Points {
+				v := values[p.Runs[0].ID]
+				l.Values = append(l.Values, []float64{v.Estimate.Value, v.P99.Value}[i])
+			}
+			l.Measured = l.Values
+			s.Lines = append(s.Lines, l)
+		}
+	}
+	h.Analyze()
+	return h, overtime.WithHistory(answer, h.Carrier())
+}
+
+// story plants a change in `n` results, around the result `at`.
+type story struct {
+	name, says string
+	stores     int
+	speed      func(i, at, n int) float64
+}
+
+func slowerIf(slow bool) float64 {
+	if slow {
+		return 0.6
+	}
+	return 1
+}
+
+var stories = []story{
+	{"step", `^alpha's writes fell by (3[5-9]|4[0-5]) %[^,]* on DATE, against [^,]*$`, 1, func(i, at, _ int) float64 { return slowerIf(i >= at) }},
+	{"drift", `^alpha's writes fell by [23]\d %.*gradually`, 1, func(i, _, n int) float64 { return 1 - 0.3*float64(i)/float64(n-1) }},
+	{"both", `^alpha's and beta's writes fell by [34]\d %.* on DATE.*machine`, 2, func(i, at, _ int) float64 { return slowerIf(i >= at) }},
+	{"outlier", `^No clear change.*unusual results?: on DATE, alpha's writes`, 1, func(i, at, _ int) float64 { return slowerIf(i == at) }},
+	{"repaired", `^alpha's writes fell by [34]\d %.* on DATE.*recovered on`, 1, func(i, at, n int) float64 { return slowerIf(i >= at && i < at+n/5) }},
+}
+
+// tell returns single runs with 3 % noise. Nothing is recorded.
+func (s story) tell(random *rand.Rand, n, setups int) (results []*overtime.Result, at int) {
+	results = shape{noise{run: 0.03}, 2, setups, 1}.unchanged(random, n)
+	at = 3*n/10 + random.IntN(4*n/10)
+	for i, r := range results {
+		for _, c := range r.Cases {
+			for store := range s.stores {
+				c.Values[store].Estimate.Value *= s.speed(i, at, n)
+				c.Values[store].P99.Value /= s.speed(i, at, n)
+			}
+		}
+	}
+	return results, at
+}
+
+func TestLawTheFirstSentenceNamesWhatWasPlanted(t *testing.T) {
+	testenv.Slow(t)
+	const seeds = 20
+	for _, s := range stories {
+		for _, size := range []struct{ results, setups int }{{10, 1}, {10, 9}, {52, 1}, {52, 9}, {365, 1}, {365, 9}} {
+			var wrong []string
+			for seed := range uint64(seeds) {
+				results, at := s.tell(rand.New(rand.NewPCG(seed, 1)), size.results, size.setups)
+				h, _ := analyze(results)
+				text := h.Headline + phrase.If(len(h.Changes) == 0, h.List(nil).Unusual)
+				if !regexp.MustCompile(strings.Replace(s.says, "DATE", h.Date(results[at].Started), 1)).MatchString(text) {
+					wrong = append(wrong, text)
+				}
+			}
+			t.Logf("%s %v: %d of %d are right %q", s.name, size, seeds-len(wrong), seeds, wrong[:min(len(wrong), 2)])
+			if size.results >= 52 && len(wrong) > seeds/10 {
+				t.Errorf("%s %v: want nine in ten right", s.name, size)
+			}
+		}
+	}
+}
+
+func TestLawUnchangedHistoriesRarelyListAChange(t *testing.T) {
+	testenv.Slow(t)
+	const histories = 240
+	random := rand.New(rand.NewPCG(3, 1))
+	listing := 0
+	for i := range histories {
+		h, _ := analyze(shape{noise{store: 0.01, run: 0.03}, 2, 9, 1 + i%2*2}.unchanged(random, []int{3, 6, 10, 20, 52}[i%5]))
+		listing += min(len(h.Changes), 1)
+	}
+	t.Logf("%d of %d histories list a change", listing, histories)
+	if 20*listing >= histories {
+		t.Error("want fewer than 5 %")
+	}
+}
+
+func TestLawEveryMarkIsAccountedFor(t *testing.T) {
+	random := rand.New(rand.NewPCG(2, 1))
+	listed := 0
+	for i := range 60 {
+		s := stories[i%len(stories)]
+		results, _ := s.tell(random, 7+random.IntN(20), 2)
+		h, _ := analyze(results)
+		for _, m := range h.Marks {
+			if m.Shift != nil && m.Shift.Change != nil {
+				listed++
+			} else if !isExcluded(h, m) {
+				t.Errorf("%s in %d results: %+v is not listed: %s", s.name, len(results), m, h.Headline)
+			}
+		}
+	}
+	if listed == 0 {
+		t.Error("no mark was listed")
+	}
+}
+
+// isExcluded reports whether a mark lies in a drift, next to an outlier, or below the margin.
+func isExcluded(h *history.History, m *history.Mark) bool {
+	hasRun := func(p history.Point) bool { return p.Runs[0].ID == m.Run }
+	list := h.List(func(l *history.Line) bool {
+		return l.Metric.Name == m.Metric && slices.ContainsFunc(l.Series.Points, hasRun)
+	})
+	l := list.Lines[0]
+	at := slices.IndexFunc(l.Series.Points, hasRun)
+	drifts := slices.ContainsFunc(l.Shifts, func(s *history.Shift) bool { return s.End > 0 && s.From < at && at < s.Until })
+	unusual := slices.ContainsFunc(list.Outliers, func(s *history.Shift) bool { return s.At == at || s.At == at-1 })
+	return drifts || unusual || !cmp.Or(m.Shift, l.Between(0, at, len(l.Values))).Exceeds(h.Margin)
+}
+
+func TestTheListOfAFewWeeks(t *testing.T) {
+	invalid := week{version: "2.0", alpha: 2.6, machine: 1, invalid: true}
+	withGamma := week{version: "1.0", alpha: 1, machine: 1, gamma: true}
+	behind := week{version: "1.1", alpha: 0.7, machine: 2, gamma: true}
+	for name, c := range map[string]struct {
+		weeks []week
+		says  string
+	}{
+		"a harmless upgrade":    {[]week{usual, {version: "1.1", alpha: 1, machine: 1}}, "^No clear change.* 0 %.*alpha went from 1.0 to 1.1"},
+		"a slower machine":      {[]week{usual, slow}, "^No clear change.*−30 %.*machine"},
+		"a slow week before":    {[]week{usual, usual, slow, upgraded}, "rose by 30 %.*against 0 %.*only 1 result"},
+		"a slow week after":     {[]week{usual, upgraded, both}, "rose by 30 %.*against 0 %"},
+		"one bad version":       {[]week{upgraded, usual, upgraded}, "recovered"},
+		"it did not follow":     {[]week{withGamma, behind}, `did not follow.*\+40 % against \+100 %`},
+		"the newest is invalid": {[]week{usual, usual, invalid}, "not compared"},
+	} {
+		_, answer := analyze(resultsOf(c.weeks, noNoise))
+		if got := overtime.TablesOf(answer)[0].SincePrevious; !regexp.MustCompile(c.says).MatchString(got) {
+			t.Errorf("%s: got %q, want %q", name, got, c.says)
+		}
+	}
+}
+
+func TestARunningClusterIsNamedAndExcusesNothing(t *testing.T) {
+	for _, speed := range []float64{1, 0.5} {
+		results := resultsOf([]week{usual, usual, {version: "1.1", alpha: speed, machine: 1}}, noNoise)
+		for _, c := range results[2].Cases {
+			c.Values[0].Conditions["endpoints"] = "staging:2379"
+		}
+		h, _ := analyze(results)
+		regressed := len(h.Changes) == 1 && h.Changes[0].Regression && h.Changes[0].Events[0].Kind == history.EventSetup
+		if !strings.Contains(h.Headline, "running cluster at staging:2379") || regressed != (speed < 1) {
+			t.Errorf("at the speed %v: %s", speed, h.Headline)
+		}
+	}
+}
