@@ -149,7 +149,7 @@ func TestBinaryImprovedInPlace(t *testing.T) {
 	if both := s.pastReport(t, "experiment:3,4").Workloads[0]; both.Summary.Headline != l.Summary.Headline {
 		t.Errorf("two named experiments that differ are pooled: %+v", both)
 	}
-	expectMentions(t, s.must(t, "benchctl report experiment:3,4"), "The throughput of etcd's", "% for Redis")
+	expectMentions(t, s.must(t, "benchctl report experiment:3,4"), "etcd's throughput of", "% for Redis")
 }
 
 func TestTryOutAfterTheDemo(t *testing.T) {
