@@ -25,7 +25,7 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	archiveOutput(t, file, "report", "experiment:6,7", "nodes:3", "threads:64", "-o", dir)
 	_, first, _ := strings.Cut(string(read("report.md")), "\n## ")
 	first, _, _ = strings.Cut(first, "\n## ")
-	expectMentions(t, first, "What changed", "alpha ops/s 1.1", "slides/over-time.svg")
+	expectMentions(t, first, "What changed", "alpha 1.1", "slides/over-time.svg")
 
 	slide := filepath.Join(dir, "slides", "over-time.svg")
 	archiveOutput(t, file, "plot", "--from", slide, "-o", filepath.Join(dir, "again.svg"))

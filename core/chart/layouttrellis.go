@@ -2,12 +2,9 @@ package chart
 
 import (
 	"slices"
-	"strings"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Trellis arranges the panels of one [Panel.Set] in named rows and columns, and is one part of its figure. The
@@ -51,10 +48,23 @@ func (f Figure) trellisSections(theme Theme, room vg.Point) (all []section) {
 	}
 	for i, part := range f.trellisParts() {
 		l := part.layOutTrellis(theme, room)
-		heading := phrase.If(i > 0, withFullStop(l.Title)+" "+l.Subtitle)
-		all = append(all, section{l.size, l.draw}.below(theme, strings.TrimSpace(heading)))
+		s := section{l.size, l.draw}
+		if i > 0 {
+			s = s.withSubtitle(theme, l.Subtitle).below(theme, l.Title)
+		}
+		all = append(all, s)
 	}
 	return all
+}
+
+func (s section) withSubtitle(theme Theme, text string) section {
+	lines := wrapped(theme.Subtitle, text, s.size.X, mostLines)
+	height := heightOf(theme.Subtitle, lines) + labelGap
+	return section{s.size.Add(vg.Point{Y: height}), func(c draw.Canvas) {
+		writeLines(c, theme.Subtitle, c.Min.X, c.Max.Y, draw.XLeft, lines...)
+		c.Max.Y -= height
+		s.draw(c)
+	}}
 }
 
 // trellisLayout is the geometry of a trellis.

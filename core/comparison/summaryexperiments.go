@@ -149,6 +149,9 @@ func (l *Workload) describeBasis() finding.Basis {
 	all := l.source.all
 	omitted := slices.DeleteFunc(slices.Clone(all.Runs), func(r *Run) bool { return used[r.ID] })
 	b.Omitted = finding.ExperimentRuns{Experiments: experimentsOf(omitted), Runs: len(omitted)}
+	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *Run) bool {
+		return r.Origin == nil || !r.StartedAt.Before(l.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
+	})
 	stores := l.stores()
 	b.Stores = slices.DeleteFunc(all.stores(), func(store string) bool { return slices.Contains(stores, store) })
 	return b

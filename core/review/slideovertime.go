@@ -79,7 +79,10 @@ func (d *Drawing) figureOverTime(
 	kind, _ := kinds.Find("history")
 	if runs != len(ids) {
 		selected = narrow(phrase.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
-		own, err = comparison.Again(ctx, from, ids, nil, kinds.NeedsOf(kind))
+		e, err := selection.Parse(selected)
+		if err == nil {
+			own, err = comparison.Again(ctx, from, ids, e, kinds.NeedsOf(kind))
+		}
 		if err != nil {
 			return figure, err
 		}

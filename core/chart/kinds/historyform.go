@@ -83,6 +83,7 @@ func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []tren
 			cell.row = ""
 			cell.column = phrase.Capitalize(b.measureOf(l))
 		case isByThreads(by) && over != "threads":
+			b.oneScale = true
 			cell.column = b.rename(storename.Label(cell.series.Name()))
 			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
 			cell.series.Store = cell.series.Words[0] // each thread count has a colour

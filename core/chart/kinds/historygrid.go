@@ -32,6 +32,8 @@ type historyChart struct {
 
 	cells    map[*trend.Line]gridCell
 	oneSetup bool
+	oneScale bool // the columns are stores, which a reader compares
+	changed  bool // the history lists a change, if only of lines that are not drawn
 
 	hollow  bool
 	notched []string // the keys of the events without a letter
@@ -51,6 +53,7 @@ func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.F
 		b.Missing = b.omissions(h, lines)
 		return b.Figure, nil
 	}
+	b.changed = len(h.Changes) > 0
 	b.axis = timeseries.AxisOf(h, filter.Over, lines)
 	parts := b.arrange(lines, o.By, filter.Over)
 	if o.Brief {
@@ -88,6 +91,9 @@ func (b *historyChart) addPart(part trend.Group) {
 		}
 		chart.Match(values[first:])
 	}
+	if b.oneScale {
+		chart.Match(values)
+	}
 	chart.Align(ratios)
 	for _, p := range slices.Concat(values, ratios) {
 		p.Set = t.Set
@@ -97,7 +103,7 @@ func (b *historyChart) addPart(part trend.Group) {
 	}
 	var detail string
 	t.Title, detail = b.stateFinding(part, claims)
-	shows := joinSentences(b.cells[part[0]].shows, phrase.If(len(t.Columns) > 1 && !b.oneSetup, "each column has its own scale"))
+	shows := joinSentences(b.cells[part[0]].shows, phrase.If(len(t.Columns) > 1 && !b.oneSetup && !b.oneScale, "each column has its own scale"))
 	t.Subtitle = strings.TrimSpace(detail + " " + shows)
 	b.Trellises = append(b.Trellises, t)
 }
@@ -116,7 +122,7 @@ func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (t
 		}
 	case len(list.Lines) == 0 || !part.HasHistory():
 		return slideTitle(b.load, topic, historyQuestion), ""
-	case len(b.Trellises) > 0:
+	case len(b.Trellises) > 0 || b.changed:
 		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title), topic, historyQuestion)
 		detail = list.Detail
 	default:

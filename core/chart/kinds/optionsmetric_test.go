@@ -13,7 +13,9 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 	for kind, records := range map[string][]comparisontest.Record{"answers": costed(), "boxplot": costed(), "history": nightly(30, 20, 12)} {
 		f := mustMake(t, kind, records, Options{Metric: "error-rate,p99.9"})
 		labelled := func(label string, unit chart.Unit) func(chart.Panel) bool {
-			return func(p chart.Panel) bool { return strings.HasSuffix(p.YLabel, label) && p.Y.Unit == unit }
+			return func(p chart.Panel) bool {
+				return strings.Contains(strings.ToLower(p.YLabel+p.Column), label) && p.Y.Unit == unit
+			}
 		}
 		others := slices.DeleteFunc(slices.Clone(f.Panels), labelled("error rate", chart.Share))
 		if len(others) == len(f.Panels) || len(slices.DeleteFunc(others, labelled("p99.9 latency", chart.Time))) > 0 {

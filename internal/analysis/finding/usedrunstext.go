@@ -21,6 +21,8 @@ type Basis struct {
 	Changes       []Contradiction // the newest first
 	// Rebuilt names the stores whose runs are pooled over several builds of their plugin.
 	Rebuilt []string
+	// EarlierSessions means that only older results of a used import are omitted. Its report would omit them too.
+	EarlierSessions bool
 }
 
 // ExperimentRuns counts the runs of some experiments.
@@ -88,7 +90,11 @@ func (b Basis) describeRuns() string {
 		return b.DescribeUsed()
 	}
 	stores := phrase.If(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.Besides(b.Used.Experiments), stores, nextcommand.Look(b.Omitted.Experiments))
+	command := nextcommand.Look(b.Omitted.Experiments)
+	if b.EarlierSessions {
+		command = "benchctl history"
+	}
+	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.Besides(b.Used.Experiments), stores, command)
 }
 
 // DescribeUsed returns a sentence that names the used runs.

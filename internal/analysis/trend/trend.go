@@ -119,7 +119,11 @@ func (t *Trends) Claims(g Group) (claims []history.Claim) {
 		stated := slices.DeleteFunc(slices.Clone(e.Claims), func(c history.Claim) bool { return g.LineOf(c.Typical) == nil })
 		i := slices.IndexFunc(own, func(other history.Entry) bool { return other.Change == e.Change })
 		if len(stated) == 0 && i >= 0 {
-			stated = own[i].Claims
+			for _, c := range own[i].Claims { // its count of setups would omit those of other groups
+				c.Title = c.Clause
+				c.Sentence = c.Clause + " " + c.Detail
+				stated = append(stated, c)
+			}
 		}
 		claims = append(claims, stated...)
 	}
