@@ -128,6 +128,10 @@ func (a Axis) name(x float64) string {
 	if a.Names == nil {
 		return a.Unit.exact(x)
 	}
+	i, found := slices.BinarySearch(a.Places, x)
+	if found && a.Unit == Date && len(a.Places) == len(a.Names) { // a long history has too many to scan them for each name
+		return a.Names[i]
+	}
 	places := a.Places
 	if len(places) != len(a.Names) || !slices.IsSorted(places) {
 		places = a.distinct()

@@ -268,7 +268,9 @@ func (p Panel) drawLetters(plot draw.Canvas, theme Theme) {
 func (t tile) drawInTrellis(c draw.Canvas, theme Theme) area {
 	a := area{Canvas: c, theme: theme, unit: t.Y.Unit, looks: t.looks, of: t.Panel, crowded: true}
 	a.y = t.scale(trellisTicks)
-	if n := len(a.y.ticks); c.Size().Y < comfortablePlot && n > 2 && !t.hasParity() {
+	if t.hasParity() {
+		a.y = t.scale(trellisTicks / 2)
+	} else if n := len(a.y.ticks); c.Size().Y < comfortablePlot && n > 2 {
 		a.y.ticks = []float64{a.y.ticks[0], a.y.ticks[n-1]}
 	}
 	t.X.attach(&a)

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"math"
+	"slices"
 
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
@@ -54,7 +55,7 @@ func (t Trends) draw(a area) {
 		if of.radius > 0 {
 			a.join(look, trendWidth, of.line)
 		} else {
-			a.join(look, trendWidth/2, of.line)
+			a.join(look, trendWidth/2, envelope(of.line))
 		}
 		clipped := leaving{area: a, style: draw.LineStyle{Color: look.color}}
 		tipped := vg.Length(math.Inf(-1)) // the position of the last tooltip
@@ -76,6 +77,29 @@ func (t Trends) draw(a area) {
 		clipped.end()
 	}
 	a.end()
+}
+
+// envelope keeps the ends of a line, and the lowest and the highest of those points that its own width would cover.
+// It looks the same, and is much quicker to rasterize.
+func envelope(line []vg.Point) []vg.Point {
+	if len(line) == 0 {
+		return nil
+	}
+	kept := []vg.Point{line[0]}
+	for next := 1; next < len(line); {
+		low, high := next, next
+		for left := line[next].X; next < len(line) && line[next].X-left < trendWidth/2; next++ {
+			if line[next].Y < line[low].Y {
+				low = next
+			}
+			if line[next].Y > line[high].Y {
+				high = next
+			}
+		}
+		next = max(next, low+1) // a position may be NaN
+		kept = append(kept, line[min(low, high)], line[max(low, high)])
+	}
+	return slices.Compact(append(kept, line[len(line)-1]))
 }
 
 // strokes returns the lines, markers and whiskers that labels must avoid.

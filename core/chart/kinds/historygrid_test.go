@@ -232,6 +232,13 @@ func TestHistoryByThreads(t *testing.T) {
 	}
 }
 
+func TestHistoryOverASettingMarksNoDate(t *testing.T) {
+	_, f := drawnHistory(t, historyCases()["six-of-eighteen"].records(), Options{Over: "threads"})
+	if len(gridLabels(f)) > 0 || f.Trellises[0].Key != nil || !slices.Equal(f.Panels[0].X.Names, []string{"10", "100"}) {
+		t.Errorf("the axis %q has the labels %q and the key %s", f.Panels[0].X.Names, gridLabels(f), keyOf(f))
+	}
+}
+
 func TestSingleResultsGetNoPart(t *testing.T) {
 	records := planted{points: 6, edit: func(point int, r *record) { r.Params = map[string]string{"size": fmt.Sprint(min(point, 3))} }}.records()
 	_, f := drawnHistory(t, records, Options{})

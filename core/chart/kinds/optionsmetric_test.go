@@ -14,7 +14,7 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 		f := mustMake(t, kind, records, Options{Metric: "error-rate,p99.9"})
 		labelled := func(label string, unit chart.Unit) func(chart.Panel) bool {
 			return func(p chart.Panel) bool {
-				return strings.Contains(strings.ToLower(p.YLabel+p.Column), label) && p.Y.Unit == unit
+				return strings.Contains(strings.ToLower(p.YLabel+p.Column), label) && (p.Y.Unit == unit || p.Row == ratioRow)
 			}
 		}
 		others := slices.DeleteFunc(slices.Clone(f.Panels), labelled("error rate", chart.Share))

@@ -180,6 +180,11 @@ func (a *Axis) placeOf(s *comparison.HistorySeries, point int) int {
 	return a.placeOfRun[s.Points[point].Runs[0].ID]
 }
 
+// follows reports whether the axis can show what happened to a series. A key that is constant in the series cannot.
+func (a *Axis) follows(s *comparison.HistorySeries) bool {
+	return a.timed() || slices.ContainsFunc(s.Points, func(p comparison.HistoryPoint) bool { return a.placeOfRun[p.Runs[0].ID] != a.placeOf(s, 0) })
+}
+
 // X returns the coordinate of a place.
 func (a *Axis) X(place int) float64 {
 	if !a.toScale {
@@ -198,7 +203,7 @@ func (a *Axis) X(place int) float64 {
 // Describe returns the sentences that a reader needs in addition to the ticks, or "".
 func (a *Axis) Describe() string {
 	if !a.timed() {
-		return "The x axis shows each " + selection.Short(a.key) + ", in order of first measurement."
+		return "The x axis shows the values of " + selection.Short(a.key) + ", in order of first measurement."
 	}
 	day := phrase.If(a.day != "", "All results are from "+a.day+". ")
 	return strings.TrimSpace(day + phrase.If(!a.toScale && len(a.Places) > 1, "Results are evenly spaced in time order."))

@@ -34,11 +34,12 @@ const (
 // EventsOf returns the claimed steps of some lines, their acceptances, their recorded events, and the notes of their experiments.
 func EventsOf(axis *Axis, lines trend.Group, claims []history.Claim, notes map[int64]string) (events []Event) {
 	for i, c := range claims {
-		if c.Typical.End == 0 {
-			events = append(events, Event{Place: axis.placeOf(lines.LineOf(c.Typical).Series, c.Typical.At), Key: ChangeKey, Text: c.Clause, Rank: i})
+		series := lines.LineOf(c.Typical).Series
+		if c.Typical.End == 0 && axis.follows(series) {
+			events = append(events, Event{Place: axis.placeOf(series, c.Typical.At), Key: ChangeKey, Text: c.Clause, Rank: i})
 		}
 	}
-	for _, l := range lines {
+	for _, l := range lines.Where(func(l *trend.Line) bool { return axis.follows(l.Series) }) {
 		for _, a := range l.Series.Acceptances {
 			if a.Metric == l.Metric.Name {
 				events = append(events, Event{Place: axis.placeOf(l.Series, a.At), Key: AcceptanceKey, Text: "the change was accepted", Rank: RankNote})

@@ -54,7 +54,9 @@ func OfLines(axis *Axis, series chart.Series, lines trend.Group, doubtful map[in
 			}
 		}
 		for _, s := range l.Listed {
-			t.addShift(axis, l, s)
+			if axis.follows(l.Series) {
+				t.addShift(axis, l, s)
+			}
 		}
 	}
 	for place, pooled := range rows {
