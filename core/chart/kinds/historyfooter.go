@@ -37,9 +37,10 @@ func (b *historyChart) describe(h *comparison.History, drawn trend.Group) {
 	others := phrase.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
 	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
 	Kind{}.footerOf(&b.Figure, l, describesValues)
+	labelled := slices.ContainsFunc(drawn, func(l *trend.Line) bool { return len(l.Listed) > 0 })
 	b.Notes = []string{
 		b.axis.Describe(),
-		phrase.If(slices.ContainsFunc(drawn, func(l *trend.Line) bool { return len(l.Listed) > 0 }), "A percentage compares a line with its own earlier level."),
+		phrase.If(labelled, "A percentage compares a line with its own earlier level."),
 		phrase.If(b.hollow, "A hollow point is invalid or incomplete."),
 		phrase.If(len(b.notched) > 0, "Ticks at the top mark another "+strings.Join(b.notched, " or ")+"."),
 	}

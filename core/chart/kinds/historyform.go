@@ -33,7 +33,8 @@ func isByThreads(by string) bool {
 // historyFilter checks the options, and returns the filter that they stand for.
 func historyFilter(l *comparison.Workload, h *comparison.History, o Options) (f trend.Filter, err error) {
 	if o.Change < 0 || o.Change > len(h.Changes) {
-		return f, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s", o.Change, format.Count(len(h.Changes), "change"))
+		return f, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
+			o.Change, format.Count(len(h.Changes), "change"))
 	}
 	if !isByThreads(o.By) && !slices.Contains([]string{"", bySetup, byStore, bySeries}, o.By) {
 		return f, errkind.Errorf(ErrHistory, "cannot draw a history by %s: want %s, %s, %s or %s", o.By, bySetup, byStore, byThreads, bySeries)

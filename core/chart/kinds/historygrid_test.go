@@ -150,7 +150,8 @@ func TestLawHistoryChartBeginsWithTheFirstChangeAndLabelsOnlyListedShifts(t *tes
 			if err != nil {
 				t.Fatal(err)
 			}
-			if !strings.HasPrefix(f.Title, first.What) && !strings.HasPrefix(f.Title, first.Clause) || countLabels(f.Pictures()[0])[placedLabel(first.Typical)] == 0 {
+			if !strings.HasPrefix(f.Title, first.What) && !strings.HasPrefix(f.Title, first.Clause) ||
+				countLabels(f.Pictures()[0])[placedLabel(first.Typical)] == 0 {
 				t.Errorf("seed %d, %+v: %q with %q does not show %q", seed, o, f.Title, gridLabels(f), first.Title)
 			}
 			for label, n := range countLabels(f) {
