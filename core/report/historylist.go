@@ -192,7 +192,7 @@ func (y changeList) footer() string {
 	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
 	several := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return e.Claims[0].Setups > 1 })
 	zones := calendar.Zones(y.of.From, y.of.Until)
-	return phrase.If(len(y.Entries) > 0, strings.TrimSuffix(y.Period, " "+zones)+" ("+zones+").") +
+	return phrase.If(len(y.Entries) > 0, strings.ReplaceAll(y.Period, " "+zones, "")+" ("+zones+").") +
 		phrase.If(several, " The size of a change is that of its median setup.") +
 		phrase.If(recorded, " What was recorded is a suspect, and not a proven cause.")
 }

@@ -117,13 +117,19 @@ func (h *History) describeEnds(ends []*Shift) string {
 		phrase.If(invalid, ", but some of them are invalid") + phrase.If(len(events) > 0, ". In between, "+nameEvents(events))
 }
 
-// nameEvents lists the first few events. It omits routine events that follow a rare one.
+// nameEvents lists the first few events. It omits routine events that follow a rare one, and those that follow from another.
 func nameEvents(events []Event) string {
 	const most = 2
+	valuesOf := func(key string) []string {
+		if i := slices.IndexFunc(events, func(e Event) bool { return e.Key == key }); i >= 0 {
+			return []string{events[i].From, events[i].To}
+		}
+		return nil
+	}
 	var texts []string
 	for _, e := range events {
 		text := storename.Label(e.Text)
-		if (!e.Routine || e.Breaks() || events[0].Routine) && !slices.Contains(texts, text) {
+		if (!e.Routine || e.Breaks() || events[0].Routine) && !isImplied(e.Key, valuesOf) && !slices.Contains(texts, text) {
 			texts = append(texts, text)
 		}
 	}
