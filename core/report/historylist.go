@@ -112,7 +112,7 @@ func (y changeList) tables(entry int) (tables []*document.Columns[levelsRow]) {
 		own := without(rest, func(s *history.Shift) bool {
 			return s.Line.Series.Workload != l.Series.Workload || s.Line.Metric != l.Metric
 		})
-		tables = append(tables, y.levels(own, l.Series.Workload, "first", "newest"))
+		tables = append(tables, y.levels(own, phrase.If(len(own) < len(y.Ends), l.Series.Workload), "first", "newest"))
 		rest = without(rest, among(own))
 	}
 	return tables
@@ -138,7 +138,11 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 	m := rows[0].Metric
 	heading := answer.Heading(metric.Of(m.Name))
 	t := document.ColumnsOf(rows)
-	t.AddText(title+"\nnodes × threads", func(r levelsRow) string { return r.Series.Setup })
+	corner := "nodes ×\nthreads"
+	if title != "" {
+		corner = title + "\nnodes × threads"
+	}
+	t.AddText(corner, func(r levelsRow) string { return r.Series.Setup })
 	t.AddText("op", levelsRow.Operation)
 	for _, side := range history.SidesOf(shifts) {
 		add := func(name string, cell func(*history.Shift) string) {
@@ -155,7 +159,7 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
 			add("relative", func(s *history.Shift) string { return phrase.If(s.Line.Relative && s.Change != nil, s.Signed()) })
 		})
-		add(side+"\np99", func(s *history.Shift) string {
+		add("p99", func(s *history.Shift) string {
 			p99 := s.Along(s.Line.Series, "p99")
 			return phrase.If(m.Name != "p99" && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
 		})
@@ -183,7 +187,9 @@ func (y changeList) notes(tables ...*overtime.Table) (notes []string) {
 		notes = append(notes, "No other store is a control, so a change may be the machine's.")
 	}
 	for _, t := range tables {
-		notes = append(notes, without(t.Limits, among(notes))...)
+		for _, limit := range t.Limits {
+			notes = append(notes, phrase.If(len(tables) > 1, t.Title()+": ")+limit)
+		}
 	}
 	return without(notes, is(""))
 }

@@ -35,7 +35,8 @@ func sizingsDocument(tables []*overtime.Table) (doc document.Document) {
 		sentences := document.Sentences(slices.Clone(t.Sentences))
 		sentences[0] = phrase.If(len(tables) > 1, t.Title()+": ") + sentences[0]
 		table := document.Compact{sizingsOverTime(t).keyedBlock(2), document.Paragraph(overTimeCaption(t) + ".")}
-		doc.Add(optional(answer.RankHeadline, sentences), optionalTable(answer.RankMainTable, table), optional(answer.RankFindings, document.Facts(t.Limits...)))
+		doc.Add(optional(answer.RankHeadline, sentences), optionalTable(answer.RankMainTable, table))
+		doc.Add(optional(answer.RankFindings, document.Facts(t.Limits...)))
 	}
 	return doc
 }

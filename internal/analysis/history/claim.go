@@ -247,7 +247,8 @@ func formatRange(shifts []*Shift) string {
 // Operation names the line's part. It is "writes" or "reads" if the series has only one operation of that kind.
 func (l *Line) Operation() string {
 	access := finding.AccessOf(l.Part.Op)
-	if access == "" || slices.ContainsFunc(l.Series.Lines, func(other *Line) bool { return other.Part != l.Part && finding.AccessOf(other.Part.Op) == access }) {
+	isRival := func(other *Line) bool { return other.Part != l.Part && finding.AccessOf(other.Part.Op) == access }
+	if access == "" || slices.ContainsFunc(l.Series.Lines, isRival) {
 		return l.Part.Name
 	}
 	return access
