@@ -73,7 +73,7 @@ func TestPoolOfADriftHasOnlyTheNewestResults(t *testing.T) {
 		plans = append(plans, simplePlan("ab", 1).withSpeedOfA(1-0.002*float64(week)))
 	}
 	got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis())
-	if !slices.Equal(got, []int64{27, 28, 29, 30}) {
+	if !slices.Equal(got, []int64{25, 26, 27, 28, 29, 30}) {
 		t.Errorf("the conclusion rests on the experiments %v", got)
 	}
 }

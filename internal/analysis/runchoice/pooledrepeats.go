@@ -43,6 +43,9 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 	return designs
 }
 
+// fewestForInterval is the number of runs that the confidence interval of a median needs.
+const fewestForInterval = 6
+
 // addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest
 // experiment with enough gets a pool too. All others are superseded. A pool stops growing once it has enough,
 // because a slow drift contradicts no neighbouring experiment, and would be averaged away.
@@ -55,7 +58,8 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 	for len(p.experiments) < len(experiments) {
 		older := experiments[len(p.experiments):]
 		change, changed := p.changeSince(older)
-		wanted := c.request.Pooled || c.request.Listed || !p.weight.repeated && !older[0].standsAlone()
+		enough := experiments[0].isSettledBy(median(p.totals, func(t total) int { return t.runs }))
+		wanted := c.request.Pooled || c.request.Listed || !enough && !older[0].standsAlone()
 		if changed {
 			change.EndsPool = wanted
 			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
@@ -76,12 +80,18 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 func newestSessions(experiments []*Experiment) (kept []*Experiment) {
 	repeats := map[int64]int{}
 	for _, e := range experiments {
-		if repeats[e.ID] < e.FewestRepeats {
+		if !e.isSettledBy(repeats[e.ID]) {
 			kept = append(kept, e)
 		}
 		repeats[e.ID] += e.repeats()
 	}
 	return kept
+}
+
+// isSettledBy reports whether a pool of such experiments has enough runs. Those that must be pooled for a
+// verdict are also pooled for an interval.
+func (e *Experiment) isSettledBy(runs int) bool {
+	return runs >= e.FewestRepeats && (e.standsAlone() || runs >= fewestForInterval)
 }
 
 // standsAlone reports whether the experiment has enough repeats for a verdict.
