@@ -217,6 +217,9 @@ func (s *Summary) claimSetups(l *Workload) (claim finding.Setups, made bool) {
 	claim.Alternatives = g.alternatives(claim.All)
 	s.mainTests = testsOf(g.main.results)
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
+		if l.noScaling && len(g.stores) > 1 {
+			break
+		}
 		scaling, tests := g.scaling(dim, claim.MainSetup())
 		if len(scaling.Pairs) > 0 {
 			claim.Scalings = append(claim.Scalings, scaling)

@@ -57,6 +57,8 @@ type Needs struct {
 	Alike   bool // merge workloads that differ only in their faults
 	Alone   bool // if only one run is selected, include it in any state
 	Listed  bool // use every run, as if the selection listed their numbers
+	// NoScaling saves time by omitting the effects of nodes and threads from the summary of several stores.
+	NoScaling bool
 	// SinceUpgrade bases a conclusion about listed comparisons of stores on each store's newest version and options.
 	SinceUpgrade bool
 	// Metrics is a comma-separated list of metrics to read and compare in addition to the
@@ -189,6 +191,9 @@ func Again(ctx context.Context, from Source, ids []int64, e *selection.Expressio
 		return nil, err
 	}
 	c.Selection = e.String()
+	for _, l := range c.Workloads {
+		l.noScaling = needs.NoScaling
+	}
 	return c, nil
 }
 

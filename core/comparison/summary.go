@@ -244,7 +244,8 @@ func (l *Workload) summary(d *Differences) *Summary {
 			s.Keys, s.Margin, s.Ranking = d.Keys, d.Margin, d.rankings(t)
 			s.addPerThread(l)
 			s.addGroupRankings(l)
-			if !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
+			skipsMatrix := l.noScaling && slices.Equal(d.By, []string{"store"})
+			if !skipsMatrix && !metric.Of(s.Metric.Name).Anomaly { // a matrix consists of ratios, and these metrics are often zero
 				s.Matrix = l.withoutSharing().matrix(d)
 			}
 		}

@@ -124,10 +124,13 @@ func (m *Measured) compares(run *Run) bool {
 // incomplete warns of runs that are excluded because they did not complete. A run that was merely
 // interrupted and then repeated says nothing about the store, and leaves no result missing.
 func (m *Measured) incomplete(runs []*Run) []Caveat {
+	byExperiment := map[int64][]*Run{}
+	for _, run := range runs {
+		byExperiment[run.Experiment] = append(byExperiment[run.Experiment], run)
+	}
 	wasRepeated := func(run *Run) bool {
-		return run.Position >= 0 && slices.ContainsFunc(runs, func(other *Run) bool {
-			return other.Experiment == run.Experiment && other.Position == run.Position && other.ID > run.ID && m.compares(other)
-		})
+		repeats := func(other *Run) bool { return other.Position == run.Position && other.ID > run.ID && m.compares(other) }
+		return run.Position >= 0 && slices.ContainsFunc(byExperiment[run.Experiment], repeats)
 	}
 	counts := map[record.State]int{}
 	n, broken, first := 0, 0, ""

@@ -55,6 +55,7 @@ type Workload struct {
 	requested     []string    // metrics; see Needs.Metrics
 	thresholds    []Threshold // in a history, these give a direction to metrics that have none
 	inHistoryGate bool
+	noScaling     bool   // see Needs.NoScaling
 	namesake      bool   // another workload has the same name and version
 	united        string // the joined references of merged workloads; see unite
 

@@ -84,7 +84,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		return r.readSizing(ctx, o, ids, environments)
 	}
 	source := &attemptsSource{resultReader: r}
-	c, err := comparison.Again(ctx, source, ids, r.selection, comparison.Needs{Latency: true})
+	c, err := comparison.Again(ctx, source, ids, r.selection, comparison.Needs{Latency: true, NoScaling: true})
 	if _, corrupt := errors.AsType[*comparison.NoRuns](err); corrupt {
 		c = &comparison.Comparison{}
 	} else if err != nil {
