@@ -218,6 +218,7 @@ func (a *app) selectChartRuns(
 			return nil, a.explainNoRuns(ctx, from, err)
 		}
 		a.warnOfUnmatched(ctx, from, unmatched)
+		a.noteOtherBuilds(ctx, from, expression)
 		return r, nil
 	}
 	r.Earlier = of.EarlierLayout

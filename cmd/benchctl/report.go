@@ -123,6 +123,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 
 // leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
 func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) ([]string, error) {
+	a.noteOtherBuilds(ctx, from, q.Selection, q.Other)
 	missing, err := workloadchoice.Lead(ctx, from, q, r)
 	w := a.stderr
 	if printed {

@@ -220,3 +220,31 @@ func TestLawATryOutIsComparedWithTheBestMeasuredBaseline(t *testing.T) {
 		}
 	})
 }
+
+func TestLawOtherServersNeverJoinTheSweepOfAnOption(t *testing.T) {
+	others := []func(*comparisontest.Record){
+		func(r *comparisontest.Record) { r.Endpoints = []string{"127.0.0.1:1"} },
+		func(r *comparisontest.Record) { r.StoreVersion = "2" },
+		func(r *comparisontest.Record) { r.Threads = 64 },
+	}
+	lawtest.Check(t, 40, func(r *rapid.T) {
+		repeats := rapid.IntRange(1, 6).Draw(r, "repeats")
+		tuned := func(value string) plan {
+			return simplePlan("a", repeats).with(func(r *comparisontest.Record) { r.Options = map[string]string{"batch": value} })
+		}
+		other := simplePlan("a", rapid.IntRange(1, 6).Draw(r, "other repeats")).with(rapid.SampledFrom(others).Draw(r, "difference"))
+		at := rapid.IntRange(0, 2).Draw(r, "position")
+		l := comparisontest.Workload(t, inOrder(slices.Insert([]plan{tuned("2"), tuned("3")}, at, other)...))
+		want := slices.Delete([]int64{1, 2, 3}, at, at+1)
+		if got := experimentsIn(l.Basis("option.batch")); !slices.Equal(got, want) {
+			r.Fatalf("the sweep has the experiments %v, want %v", got, want)
+		}
+		asked := slices.Collect(l.Alternatives([]string{"option.batch"}, "none"))[0]
+		if !slices.Contains(experimentsIn(asked), int64(at+1)) {
+			r.Fatal("the requested baseline is missing")
+		}
+		if got := experimentsIn(comparisontest.Workload(t, inOrder(other, tuned("2"))).Basis("option.batch")); len(got) != 2 {
+			r.Fatalf("without a sweep, the comparison has the experiments %v, want both", got)
+		}
+	})
+}

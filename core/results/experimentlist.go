@@ -169,6 +169,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	}
 	e.describeRuns(runs)
 	e.settings = newListedSettings(runs)
+	e.addEndpoints(runs)
 	e.addLabels(runs)
 	imported, err := isImport(ctx, from, e.ID, runs)
 	if err != nil {

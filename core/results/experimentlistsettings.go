@@ -1,16 +1,19 @@
 package results
 
 import (
+	"encoding/json"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -22,12 +25,30 @@ type listedSettings struct {
 	profile  setupdiff.Profile
 	defaults map[workloadParam]string
 
-	terms         []string            // labels, options and parameters, each as name=value
+	terms         []string            // endpoints, and then labels, options and parameters as name=value
 	versions      map[string][]string // by workload, if the list has several
 	storeVersions map[string][]string // by store, likewise
 }
 
 type workloadParam struct{ workload, key string }
+
+// addEndpoints adds the addresses of the existing clusters, with their stores if the experiment has several.
+func (e *Listed) addEndpoints(runs []record.Run) {
+	byStore := map[string][]string{}
+	for _, r := range runs {
+		var setup driver.Setup
+		err := json.Unmarshal(r.Setup, &setup)
+		if err != nil || !setup.External { // judging the runs reports a corrupt setup
+			continue
+		}
+		for _, endpoint := range setup.Endpoints {
+			byStore[r.Store] = insertSorted(byStore[r.Store], secret.Value("endpoints", endpoint))
+		}
+	}
+	for _, store := range slices.Sorted(maps.Keys(byStore)) {
+		e.settings.terms = append(e.settings.terms, phrase.If(len(e.Stores) > 1, e.names.Name(store)+" ")+"at "+abridge(byStore[store]))
+	}
+}
 
 // addLabels adds the labels that all runs share, except those that benchctl sets, which the subject already states.
 func (e *Listed) addLabels(runs []record.Run) {

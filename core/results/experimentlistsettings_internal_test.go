@@ -17,11 +17,15 @@ func TestSubjectsTellExperimentsApart(t *testing.T) {
 	labelled.Labels = settings{"config": "after", "suite": "s@1"}
 	old, upgraded := run("a", 1, nil), run("a", 1, nil)
 	old.StoreVersion, upgraded.StoreVersion = "1.0", "1.1"
+	existing, deployed := run("a", 1, nil), run("a", 1, nil)
+	existing.Setup = []byte(`{"external":true,"endpoints":["http://me:hunter2@b:1","a:1"]}`)
+	deployed.Setup = []byte(`{"endpoints":["c:1"]}`)
 	for name, c := range map[string]struct {
 		runs []record.Run // one for each experiment
 		want []string
 	}{
 		"a label needs no rival": {[]record.Run{labelled}, []string{"a on kv, config=after"}},
+		"an existing cluster":    {[]record.Run{existing, deployed}, []string{"a on kv, at a:1 and http://me:(secret)@b:1", "a on kv"}},
 		"workload versions": {
 			[]record.Run{run("a", 1, settings{"size": "1"}), run("a", 2, settings{"size": "2"}), run("b", 3, nil)},
 			[]string{"a@1 on kv", "a@2 on kv", "b on kv"},
@@ -43,6 +47,7 @@ func TestSubjectsTellExperimentsApart(t *testing.T) {
 			e := Listed{Kind: "benchmark", settings: newListedSettings(runs)}
 			e.settings.defaults = map[workloadParam]string{{"a", "param.size"}: "100"}
 			e.describeRuns(runs)
+			e.addEndpoints(runs)
 			e.addLabels(runs)
 			list = append(list, e)
 		}

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -19,7 +20,7 @@ import (
 
 const p99 workload.Figure = "p99"
 
-// beforeAndAfter draws two variants of one store in one setup, with the signed change of each result.
+// beforeAndAfter draws two variants of one store, with a row for each setup and the signed change of each result.
 type beforeAndAfter struct {
 	*briefing
 	rows    setupRows
@@ -32,14 +33,14 @@ type beforeAndAfter struct {
 func (b *briefing) findChange() (*beforeAndAfter, error) {
 	l := b.l
 	v := variantsOf(l, l.Keys)
-	if len(l.Series) != 2 || len(v.all) != 2 || selection.Varies(l.Runs, "store") {
+	if len(v.all) != 2 || selection.Varies(l.Runs, "store") {
 		return nil, nil
 	}
 	if len(b.requested) > 0 || b.o.Published || b.o.inDeck || !isAboutSpeed(l) {
 		return nil, nil
 	}
 	rows := setupRowsOf(l)
-	if len(rows.names) != 1 {
+	if len(rows.stores) != 2 {
 		return nil, nil
 	}
 	criteria, err := comparison.WithMargin(b.o.Margin)
@@ -58,6 +59,11 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if err != nil {
 		return nil, err
 	}
+	b.choose(l, l)
+	if b.o.Brief {
+		b.choose(withMainSetup(l, slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool { return !v.determine(key) })...), l)
+	}
+	rows, _ = rows.filter(func(s *comparison.Series) bool { return slices.Contains(b.shown.Series, s) })
 	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
 }
 
@@ -91,22 +97,26 @@ func isAboutSpeed(l *comparison.Workload) bool {
 }
 
 func (c *beforeAndAfter) draw(f *chart.Figure) {
-	c.choose(c.l, c.l)
 	f.Series = c.rows.stores
 	figures := []workload.Figure{workload.FigureThroughput, p99}
 	var levels []string
 	for _, of := range figures {
 		for _, values := range c.known(of, c.eachOperation(of)) {
 			var bars chart.Bars
-			c.addRow(&bars, c.rows, 0, values, nil, "")
-			bars.Leads = nil
-			cell, found := c.cellOf(of, values.parts[0])
-			if found && c.mayClaim() {
-				effect, interval := finding.SignedChange(cell.Difference, cell.Absolute)
-				bars.LeadsTitle = strings.TrimSpace(effect + " " + interval)
+			for row := range c.rows.names {
+				c.addRow(&bars, c.rows, row, values, nil, "")
+				cell, found := c.cellOf(of, values.parts[0], row)
+				if found && c.mayClaim() {
+					effect, interval := finding.SignedChange(cell.Difference, cell.Absolute)
+					bars.Leads[row] = strings.TrimSpace(effect + " " + interval)
+				}
+				if bars.Leads[row] != "" && cell.Difference.Known() {
+					levels = appendOnce(levels, format.Confidence(cell.Confidence))
+				}
 			}
-			if bars.LeadsTitle != "" && cell.Difference.Known() {
-				levels = appendOnce(levels, format.Confidence(cell.Confidence))
+			if len(bars.Leads) == 1 || !c.mayClaim() {
+				bars.LeadsTitle = bars.Leads[0]
+				bars.Leads = nil
 			}
 			panel := c.panel(of, values, bars)
 			panel.Groups = c.rows.names
@@ -136,10 +146,13 @@ func (c *beforeAndAfter) eachOperation(of workload.Figure) (panels []panelValues
 	return panels
 }
 
-// cellOf returns the change of one metric in a part. A part without an operation stands for the total of a mixed phase.
-func (c *beforeAndAfter) cellOf(of workload.Figure, part comparison.Part) (comparison.Compared, bool) {
+// cellOf returns the change of one metric in a part and a row. A part without an operation stands for the total of a mixed phase.
+func (c *beforeAndAfter) cellOf(of workload.Figure, part comparison.Part, row int) (comparison.Compared, bool) {
 	for _, cell := range c.judged.Compared() {
-		if cell.Table.Name == string(of) && cell.Row.Phase == part.Phase && cell.Row.Op == part.Op {
+		isBaseline := func(s *comparison.Series) bool {
+			return s != nil && slices.Contains(c.judged.SeriesOf(cell.Row, 0), s.Name)
+		}
+		if cell.Table.Name == string(of) && cell.Row.Phase == part.Phase && cell.Row.Op == part.Op && slices.ContainsFunc(c.rows.at(row), isBaseline) {
 			return cell, true
 		}
 	}
@@ -153,6 +166,9 @@ func (c *beforeAndAfter) describeChanges() string {
 		if row.Kind != setupdiff.Label || !slices.Contains(c.judged.By, row.Key) {
 			clauses = append(clauses, row.Describe(c.store))
 		}
+	}
+	if clauses == nil && slices.ContainsFunc(c.l.Runs, func(r *comparison.Run) bool { return r.Setup.External || r.Origin != nil }) {
+		return "other settings may differ too, because benchctl did not start " + c.store
 	}
 	if clauses == nil {
 		return "only a label differs between these runs of " + c.store
@@ -179,52 +195,69 @@ func (c *beforeAndAfter) causes() (names []string) {
 	return slices.DeleteFunc([]string{finding.List(settings), finding.List(labels)}, func(name string) bool { return name == "" })
 }
 
-// claim titles the chart with the change of the throughput, or else with that of the p99, if it is clear in all panels.
+// claim titles the chart with the clear changes of the throughput, or else with those of the p99.
 func (c *beforeAndAfter) claim() {
-	var effect string
 	c.about = workload.FigureThroughput
-	amount, rose := c.clearChange(c.about)
-	switch {
-	case amount != "" && rose:
-		effect = c.store + " served " + amount + " more requests"
-	case amount != "":
-		effect = c.store + " served " + amount + " fewer requests"
-	default:
+	subject := c.store + " served "
+	changes := c.describeEffects("%s fewer requests", "%s more requests")
+	if changes == nil {
 		c.about = p99
-		amount, rose = c.clearChange(c.about)
-		effect = c.store + "'s p99 latency fell by " + amount
-		if rose {
-			effect = c.store + "'s p99 latency rose by " + amount
-		}
+		subject = c.store + "'s p99 latency "
+		changes = c.describeEffects("fell by %s", "rose by %s")
 	}
 	var questions []string
 	for _, cause := range c.causes() {
-		if amount != "" {
-			c.claims = append(c.claims, "With "+cause+", "+effect)
+		if changes != nil {
+			c.claims = append(c.claims, "With "+cause+", "+subject+strings.Join(changes, ", but "))
+		}
+		if len(changes) > 1 {
+			c.claims = append(c.claims, "With "+cause+", "+c.store+"'s "+nounOf(string(c.about))+" fell or rose, depending on the setup")
 		}
 		questions = append(questions, "What changed for "+c.store+" with "+cause+"?")
 	}
 	c.question = slideTitle(c.l, append(questions, c.question)...)
 }
 
-// clearChange returns the range of a metric's changes, or "" unless they all clearly have the same direction.
-func (c *beforeAndAfter) clearChange(of workload.Figure) (amount string, rose bool) {
-	var effects []float64
+// describeEffects returns a clause for each direction in which the title's metric clearly changed. It names the setups, unless all agree.
+func (c *beforeAndAfter) describeEffects(fell, rose string) (clauses []string) {
+	for _, wording := range []string{fell, rose} {
+		var sizes []float64
+		var series []*comparison.Series
+		for row := range c.rows.names {
+			effects := c.clearChanges(c.about, row)
+			if effects != nil && (effects[0] > 0) == (wording == rose) {
+				sizes = append(sizes, math.Abs(slices.Min(effects)), math.Abs(slices.Max(effects)))
+				series = append(series, c.rows.at(row)...)
+			}
+		}
+		if sizes == nil {
+			continue
+		}
+		scope := describeScope(c.l, withSeries(c.l, func(s *comparison.Series) bool { return slices.Contains(series, s) }), false)
+		if len(series) > 2 && len(series) < len(c.l.Series) {
+			scope = fmt.Sprintf("in %d of %d setups", len(series)/2, len(setupRowsOf(c.l).names))
+		}
+		ends := slices.Compact([]string{format.Share(slices.Min(sizes)), format.Share(slices.Max(sizes))})
+		clauses = append(clauses, strings.TrimSpace(fmt.Sprintf(wording, strings.Join(ends, " to "))+" "+scope))
+	}
+	return clauses
+}
+
+// clearChanges returns a metric's changes in a row, or nil unless they all clearly have the same direction.
+func (c *beforeAndAfter) clearChanges(of workload.Figure, row int) (effects []float64) {
 	for _, part := range c.l.Answering() {
-		cell, found := c.cellOf(of, part)
+		cell, found := c.cellOf(of, part, row)
 		if !found || !isDecided(cell) && cell.Verdict != comparison.Different {
-			return "", false
+			return nil
 		}
 		effects = append(effects, cell.Difference.Effect)
 	}
 	if len(effects) == 0 || slices.Min(effects) < 0 && slices.Max(effects) > 0 || math.IsInf(slices.Max(effects), 0) {
-		return "", false
+		return nil
 	}
-	total, mixed := c.cellOf(of, comparison.Part{Phase: c.l.Parts[0].Phase})
+	total, mixed := c.cellOf(of, comparison.Part{Phase: c.l.Parts[0].Phase}, row)
 	if mixed && len(c.l.Phases) == 1 && len(effects) == len(c.l.Parts) && total.Difference.Effect*effects[0] > 0 {
-		effects = []float64{total.Difference.Effect}
+		return []float64{total.Difference.Effect}
 	}
-	least, most := math.Abs(slices.Min(effects)), math.Abs(slices.Max(effects))
-	ends := slices.Compact([]string{format.Share(min(least, most)), format.Share(max(least, most))})
-	return strings.Join(ends, " to "), effects[0] > 0
+	return effects
 }

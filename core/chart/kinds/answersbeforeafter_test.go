@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -90,5 +91,73 @@ func TestFooterHasTheVersionOfTheWorkload(t *testing.T) {
 	f := mustMake(t, "throughput", at("10"), Options{Brief: true})
 	if !strings.Contains(strings.Join(f.Conditions, " "), "Workload: "+f.Provenance.Workload) {
 		t.Errorf("the conditions %q lack %s", f.Conditions, f.Provenance.Workload)
+	}
+}
+
+// upgradedEtcd returns a setup for each factor, with 1, 2, 3 and more threads.
+func upgradedEtcd(factors ...float64) (all []record) {
+	for i, factor := range factors {
+		for _, r := range changedEtcd(factor, func(r *record) { r.StoreVersion = "etcd 3.7" }) {
+			r.Run = 100*r.Run + int64(i)
+			r.Threads = i + 1
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+func TestBeforeAndAfterInSeveralSetups(t *testing.T) {
+	changes := map[float64]string{0.5: "−50 % (", 1: "0.0 % (", 1.5: "+50 % (", 2: "+100 % ("}
+	for ending, factors := range map[string][]float64{
+		"50 % to 100 % more requests":         {1.5, 2},
+		"50 % fewer requests with 2 threads":  {1, 0.5},
+		"50 % more requests in 2 of 3 setups": {1.5, 1, 1.5},
+		"depending on the setup":              slices.Repeat([]float64{0.5, 1.5, 2}, 3),
+		"?":                                   {1, 1},
+	} {
+		t.Run(fmt.Sprint(factors), func(t *testing.T) {
+			f := mustMake(t, "answers", upgradedEtcd(factors...), Options{})
+			if !strings.HasSuffix(f.Title, ending) || len(f.Panels) != 4 || f.Panels[3].Set != "p99" {
+				t.Fatalf("the chart %q has %d panels", f.Title, len(f.Panels))
+			}
+			leads := f.Panels[0].Marks[0].(chart.Bars).Leads
+			for row, factor := range factors {
+				if !strings.HasPrefix(leads[row], changes[factor]) {
+					t.Errorf("row %d has the change %q, want %q", row, leads[row], changes[factor])
+				}
+			}
+		})
+	}
+}
+
+func TestBeforeAndAfterNamesTheOnlySetupThatItCompares(t *testing.T) {
+	lacking := slices.DeleteFunc(upgradedEtcd(0.5, 1.5), func(r record) bool { return r.Threads == 1 && r.Experiment == 2 })
+	for i := range lacking {
+		lacking[i].Experiment = 1
+	}
+	for name, f := range map[string]chart.Figure{
+		"a slide":        mustMake(t, "answers", upgradedEtcd(0.5, 1.5), Options{Brief: true}),
+		"a missing side": mustMake(t, "answers", lacking, Options{}),
+	} {
+		if !strings.HasSuffix(f.Title, "50 % more requests with 2 threads") {
+			t.Errorf("%s has the title %q", name, f.Title)
+		}
+	}
+}
+
+func TestOnlyALabelDiffersOnlyOnDeployedServers(t *testing.T) {
+	for name, place := range map[string]func(*record){
+		"deployed": func(*record) {},
+		"existing": func(r *record) { r.Endpoints = []string{"127.0.0.1:1"} },
+		"imported": func(r *record) { r.Imported = true },
+	} {
+		records := changedEtcd(2, func(r *record) { r.Labels = map[string]string{"build": "new"} })
+		for i := range records {
+			place(&records[i])
+		}
+		subtitle := mustMake(t, "answers", records, Options{}).Subtitle
+		if strings.Contains(subtitle, "a label differs") != (name == "deployed") {
+			t.Errorf("%s: the subtitle is %q", name, subtitle)
+		}
 	}
 }

@@ -142,18 +142,18 @@ func (c *Candidates) everyValueOf(names ...string) wish {
 	return wish{keys: keys, values: c.setups.distinct(c.Current(), keys)}
 }
 
-func (c *Candidates) wantedBy(q Question) (wanted []wish) {
-	for _, name := range c.request.Named {
+func (c *Candidates) wantedBy(named []string, base map[string]string) (wanted []wish) {
+	for _, name := range named {
 		w := c.everyValueOf(name)
 		if isLabel(name) {
 			delete(w.values, "")
 		}
 		wanted = append(wanted, w)
 	}
-	keys := c.setups.indexes(slices.Sorted(maps.Keys(q.Base))...)
+	keys := c.setups.indexes(slices.Sorted(maps.Keys(base))...)
 	var values []string
 	for _, key := range keys {
-		values = append(values, q.Base[c.setups.Keys[key]])
+		values = append(values, base[c.setups.Keys[key]])
 	}
 	return append(wanted, wish{keys: keys, values: map[string]bool{encode(values): true}})
 }

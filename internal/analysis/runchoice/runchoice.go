@@ -140,12 +140,15 @@ func (c *Candidates) Current(by ...string) Choice {
 // Choose returns the runs that answer a question: the first comparison that has everything that the
 // question names, or else the first comparison together with the values that it lacks.
 func (c *Candidates) Choose(q Question) Choice {
+	named := c.request.Named
 	c = c.by(q.By)
 	if c.request.Listed {
 		return c.listed()
 	}
-	wanted := c.wantedBy(q)
-	return c.bestMeasured(c.complete(c.along(c.first(q, wanted)), wanted))
+	swept := c.onSweptLines()
+	wanted := swept.wantedBy(c.request.Named, q.Base)
+	choice := swept.complete(swept.along(swept.first(q, wanted)), wanted)
+	return c.bestMeasured(c.complete(choice, c.wantedBy(named, q.Base)))
 }
 
 func (c *Candidates) first(q Question, wanted []wish) Choice {

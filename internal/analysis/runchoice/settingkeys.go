@@ -119,6 +119,17 @@ func Follows(key, other string) bool {
 	return belongsToStore(key) && (other == storeKey || belongsToStore(other) || strings.HasPrefix(other, selection.LabelPrefix))
 }
 
+// tunesServer reports whether a key is an option or a variable that does not choose the server.
+func tunesServer(key string) bool {
+	return strings.HasPrefix(key, selection.EnvPrefix) || strings.HasPrefix(key, selection.OptionPrefix) && !NamesBuild(key)
+}
+
+// SplitsSweep reports whether runs that differ in a key belong to different sweeps along an axis. Labels often only name the change.
+func SplitsSweep(key, axis string) bool {
+	otherServer := tunesServer(axis) && (key == versionKey || key == "endpoints")
+	return otherServer || IsSetting(key) && !Follows(key, axis) && !isLabel(key) && key != selection.Paired
+}
+
 // independentOf returns the keys that follow none of the given keys.
 func (s Setups) independentOf(keys []int) (others []int) {
 	for i, name := range s.Keys {

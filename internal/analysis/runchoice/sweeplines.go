@@ -14,6 +14,32 @@ func (c *Candidates) lineKeys() []int {
 	return slices.DeleteFunc(c.setups.independentOf(c.axes), func(key int) bool { return !c.lasts(key) })
 }
 
+// onSweptLines narrows a question about an option to the pools whose settings have valid runs of several of its values, if any do.
+// Every other run has the option's default, and could otherwise become the baseline.
+func (c *Candidates) onSweptLines() *Candidates {
+	if len(c.axes) != 1 || !tunesServer(c.setups.Keys[c.axes[0]]) {
+		return c
+	}
+	mayDiffer := func(key string) bool { return !SplitsSweep(key, c.setups.Keys[c.axes[0]]) }
+	keys := c.setups.indexes(slices.DeleteFunc(slices.Clone(c.setups.Keys), mayDiffer)...)
+	values := map[string]map[string]bool{}
+	for _, m := range choiceOf(c.pools...) {
+		if m.weight.valid {
+			addAll(values, c.setups.project(m.setup(), keys), c.setups.distinct(Choice{m}, c.axes))
+		}
+	}
+	isSwept := func(setup int) bool { return len(values[c.setups.project(setup, keys)]) > 1 }
+	swept := *c
+	swept.pools = slices.DeleteFunc(slices.Clone(c.pools), func(p *pool) bool {
+		return !slices.ContainsFunc(p.setups, isSwept) && (!p.weight.valid || !c.variesAxes(p))
+	})
+	if len(swept.pools) == 0 {
+		return c
+	}
+	swept.combine()
+	return &swept
+}
+
 // findShapes describes each pool apart from its values of the axes. The commands of a loop along them have equal shapes.
 func (c *Candidates) findShapes() {
 	c.shapes = map[*pool]string{}

@@ -79,7 +79,7 @@ func (c *Candidates) findTryOuts() {
 // WithoutTryOuts is like [Candidates.Current], but takes from try-outs only the values that the request names.
 func (c *Candidates) WithoutTryOuts() Choice {
 	sweeps := slices.DeleteFunc(slices.Clone(c.pools), func(p *pool) bool { return c.tryOuts[p] })
-	return c.complete(c.firstOfEach(choiceOf(sweeps...)), c.wantedBy(Question{}))
+	return c.complete(c.firstOfEach(choiceOf(sweeps...)), c.wantedBy(c.request.Named, nil))
 }
 
 // demotion orders the demoted try-outs after the other pools of the same validity.

@@ -55,7 +55,7 @@ func Between(sides ...[]*comparison.Run) (rows []Row) {
 		kind := kindOf(name)
 		switch {
 		case key.Role == selection.Single:
-		case kind == Version, kind == Option, kind == Plugin, name == "endpoints", kind == Guarantee && sameStores:
+		case kind == Version, kind == Option, kind == Plugin, name == endpointsKey && sameStores, kind == Guarantee && sameStores:
 			ofStore = append(ofStore, name)
 		default:
 			common = append(common, name)

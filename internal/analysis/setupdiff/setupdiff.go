@@ -29,9 +29,10 @@ const (
 )
 
 const (
-	storeKey    = "store"
-	versionKey  = "store-version"
-	promisedKey = "promised"
+	storeKey     = "store"
+	versionKey   = "store-version"
+	endpointsKey = "endpoints"
+	promisedKey  = "promised"
 )
 
 // Row is one setting in which the sides differ.
@@ -69,7 +70,7 @@ func newRow(key string, raw []string) Row {
 		unset = "unknown"
 	}
 	for _, value := range raw {
-		if row.Kind == Option {
+		if row.Kind == Option || key == endpointsKey {
 			value = secret.Value(selection.Short(key), value)
 		}
 		row.Values = append(row.Values, cmp.Or(value, unset))

@@ -35,6 +35,10 @@ func TestOf(t *testing.T) {
 		{"the durability", func(r *record) { r.Durability = driver.DurableMemory }, []string{"durability: fsync | memory"}},
 		{"a guarantee that writes do not use", func(r *record) { r.Promised = driver.Sequential }, nil},
 		{"a parameter", func(r *record) { r.Params = map[string]string{"size": "4096"} }, []string{"param size: none | 4096"}},
+		{"the endpoints of another store", func(r *record) {
+			r.Store = "zookeeper"
+			r.Endpoints = []string{"http://me:hunter2@a:1", "http://me:hunter3@b:1"}
+		}, []string{"store: etcd | ZooKeeper", "endpoints: none | http://me:(secret)@a:1,http://me:(secret)@b:1"}},
 		{"the machine", func(r *record) { r.Machine = "EPYC" }, []string{"machine: 1 | 2"}},
 		{"another store has its own version and options", func(r *record) {
 			r.Store = "zookeeper"

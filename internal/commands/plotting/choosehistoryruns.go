@@ -36,7 +36,7 @@ func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.F
 
 // historyOfCandidate builds the history of the first workload that has one, in the order of the candidates.
 func (r *Runs) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (chart.Figure, error) {
-	candidates, err := r.candidatesFor(ctx, chosen.Kind)
+	candidates, err := r.candidatesFor(ctx, chosen)
 	if err != nil {
 		return chart.Figure{}, err
 	}

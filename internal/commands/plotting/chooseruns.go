@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
@@ -119,7 +120,7 @@ func notesOf(figure chart.Figure, l *comparison.Workload, choice string) Notes {
 
 // drawFirst draws the first candidate to which a kind applies. If there is none, it returns the first one's reason.
 func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(chart.Figure) error) (Notes, error) {
-	candidates, err := r.candidatesFor(ctx, chosen.Kind)
+	candidates, err := r.candidatesFor(ctx, chosen)
 	if err != nil {
 		return Notes{}, err
 	}
@@ -214,7 +215,7 @@ func (r *Runs) question() *workloadchoice.Question {
 
 // candidatesFor returns the runs that a kind may show, in order of preference: the experiments of the review that
 // have every named value, and then each workload as if nothing else were selected.
-func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]candidate, error) {
+func (r *Runs) candidatesFor(ctx context.Context, chosen kinds.Chosen) ([]candidate, error) {
 	err := r.Read(ctx)
 	if err != nil {
 		return nil, err
@@ -230,8 +231,14 @@ func (r *Runs) candidatesFor(ctx context.Context, kind kinds.Kind) ([]candidate,
 		}
 	}
 	q := r.question()
-	q.Sizing = isOfSizing(kind)
-	switch kind.Name { // the other kinds reject a single value
+	q.Sizing = isOfSizing(chosen.Kind)
+	q.Axis = cmp.Or(chosen.Options.By, chosen.Options.Over)
+	if q.Axis != "" && !runchoice.IsSetting(q.Axis) {
+		q.Axis = selection.ParamPrefix + q.Axis
+	}
+	switch chosen.Name {
+	case "replication":
+		q.Axis = "nodes"
 	case "threads":
 		q.Axis = "threads"
 	case "history":

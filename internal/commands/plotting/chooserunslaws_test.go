@@ -254,3 +254,16 @@ func TestDefaultIsTheBaselineEvenIfItRanLater(t *testing.T) {
 		t.Errorf("the baseline is %q, want none", got)
 	}
 }
+
+func TestWorkloadWithASweepLeadsItsAxis(t *testing.T) {
+	from := grow(t, []command{
+		{workload: "kv", stores: "a", threads: []int{1, 2, 4}, repeats: 2, speed: 1},
+		{workload: "cache", stores: "a", threads: []int{10}, repeats: 2, speed: 1},
+		{workload: "cache", stores: "a", threads: []int{30}, repeats: 2, speed: 1, version: 1},
+	})
+	r, _ := answered(t, from, results.Query{Selection: parse(t, ""), By: []string{"threads"}})
+	drawn := plotted(t, from, "threads", "")[0].Workload
+	if drawn != "kv" || r.Workloads[0].Name != "kv" {
+		t.Errorf("the chart shows %s and the comparison %s, want kv", drawn, r.Workloads[0].Name)
+	}
+}

@@ -66,6 +66,9 @@ func Lead(ctx context.Context, from *archive.Archive, query results.Query, r *re
 	if q.request.Listed || len(r.SelectedOf()) == 1 || query.Baseline != nil || len(query.Criteria.Thresholds)+len(query.Require) > 0 {
 		return nil, nil
 	}
+	if len(query.By) == 1 && query.By[0] != "store" {
+		q.Axis = query.By[0]
+	}
 	ordered, err := q.Order(ctx, from)
 	if err != nil {
 		return nil, err
@@ -125,6 +128,7 @@ func (q *Question) flaws(l *comparison.Workload, violated map[int64]bool) []int 
 		!q.hasCommonSetup(l),
 		IsSizing(l) != q.Sizing,
 		q.Axis != "" && !selection.Differs(l.Runs, q.Axis),
+		runchoice.IsSetting(q.Axis) && !hasSweep(l, q.Axis),
 		invalid || slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return violated[r.Experiment] }),
 		slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Origin != nil }),
 		q.comparesValues() && len(l.Runs) < 2*len(l.Series),
@@ -135,6 +139,12 @@ func (q *Question) flaws(l *comparison.Workload, violated map[int64]bool) []int 
 		}
 	}
 	return flaws
+}
+
+// hasSweep reports whether some runs of a workload differ only in a key.
+func hasSweep(l *comparison.Workload, axis string) bool {
+	keys := slices.DeleteFunc(selection.KeysOf(l.Runs), func(key string) bool { return !runchoice.SplitsSweep(key, axis) })
+	return slices.ContainsFunc(selection.GroupBy(l.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
 }
 
 func (q *Question) comparesValues() bool {

@@ -1,0 +1,45 @@
+package main
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/storename"
+)
+
+// noteOtherBuilds names the stores, such as etcd/old, that some selections omit only because they name the plain driver.
+func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
+	selections = slices.DeleteFunc(selections, func(e *selection.Expression) bool { return e == nil || !slices.Contains(e.Keys(), "store") })
+	omitted := map[string]bool{}
+	for _, e := range selections {
+		at := slices.Index(e.Keys(), "store")
+		match := e.Matcher()
+		err := from.Values(ctx, runchoice.ArchiveKeys(e), func(_ int64, values []string) {
+			plain := slices.Clone(values)
+			plain[at] = storename.Driver(values[at])
+			if !match(values) && match(plain) {
+				omitted[strings.Clone(values[at])] = true
+			}
+		})
+		if err != nil { // a note must not change the exit code
+			report.Notes(a.stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
+			return
+		}
+	}
+	for _, e := range selections { // the user knows of a store that is the other side, or is excluded by name
+		for word := range strings.FieldsFuncSeq(e.String(), func(r rune) bool { return strings.ContainsRune(` :,()"`, r) }) {
+			delete(omitted, word)
+		}
+	}
+	if len(omitted) > 0 {
+		stores := finding.List(slices.Sorted(maps.Keys(omitted)))
+		report.Notes(a.stderr, "·", []string{"the selection omits " + stores + ": a store is selected only by its full name"})
+	}
+}
