@@ -54,6 +54,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"older-than":       nothing,
 		"memory":           nothing,
 		"sha256":           nothing,
+		"name":             nothing,
 		"title":            nothing,
 		"size":             nothing,
 		"y-range":          nothing,

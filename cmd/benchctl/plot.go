@@ -25,6 +25,7 @@ type plotFlags struct {
 	look                            chartStyle
 	options                         kinds.Options
 	metrics, serverMetrics, require []string
+	names                           []string
 }
 
 func (a *app) plotCommand() *cobra.Command {
@@ -38,6 +39,7 @@ func (a *app) plotCommand() *cobra.Command {
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
 If it has several workloads, the chart shows the experiment that a report begins
 with, or else the workload that has all named stores and to which KIND applies.
+` + sidesHelp + `
 
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.
@@ -54,7 +56,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg
   benchctl plot verdict --by store --vs etcd workload:create-set-delete
-  benchctl plot history --by threads
+  benchctl plot stores nats,etcd --name etcd=Today --title Options --preset slide
   benchctl plot all -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
 		Annotations: map[string]string{selects: "yes"},
@@ -110,6 +112,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		"for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies "+
 			"as multiples of it")
 	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
+	nameFlag(cmd, &f.names)
 	f.look.flags(cmd.Flags())
 	return cmd
 }
@@ -153,6 +156,10 @@ func (a *app) plot(cmd *cobra.Command, asked chart.Provenance, f *plotFlags) err
 		return err
 	}
 	runs, err := a.selectChartRuns(ctx, from, asked, f.from, needs)
+	if err != nil {
+		return err
+	}
+	ctx, err = a.withSides(ctx, from, runs.Expression, f.names, runs.IDs, asked.Options)
 	if err != nil {
 		return err
 	}

@@ -59,6 +59,9 @@ func (a *app) plotAll(cmd *cobra.Command, selection string, f *plotFlags) error 
 	needs.Targets = strings.Join(f.require, "\n")
 	runs, err := a.selectChartRuns(ctx, from, chart.Provenance{Selection: selection}, "", needs)
 	if err == nil {
+		ctx, err = a.withSides(ctx, from, runs.Expression, f.names, runs.IDs, nil)
+	}
+	if err == nil {
 		err = a.explainNoRuns(ctx, from, asRequireError(runs.Read(ctx)))
 	}
 	if err != nil {

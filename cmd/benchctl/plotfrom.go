@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 // This file redraws a chart from what its file records.
@@ -68,6 +69,9 @@ func (a *app) redrawPart(figure chart.Figure, drawn chart.Provenance, file strin
 // line.
 func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 	for name, value := range options {
+		if name == display.Option { // see app.withSides
+			continue
+		}
 		known := name == "require" || slices.Contains(lookFlags, name) ||
 			slices.ContainsFunc(kinds.All, func(k kinds.Kind) bool { return slices.Contains(k.Flags, name) })
 		if !known {

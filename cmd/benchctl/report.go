@@ -17,12 +17,13 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 func (a *app) reportCommand() *cobra.Command {
 	var output, title, versus, margin string
-	var metrics, require []string
+	var metrics, require, sideNames []string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
@@ -35,9 +36,10 @@ warnings, and what was omitted. --notes adds every workload, metric and warning.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 
-SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.`,
+SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
+` + sidesHelp,
 		Example: `  benchctl report
-  benchctl report store:etcd,zookeeper threads:10 -o review
+  benchctl report zookeeper,etcd threads:10 --name zookeeper=Today -o review
   benchctl report workload:create-set-delete --vs etcd -o review`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			postponeGC()
@@ -68,6 +70,13 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			}
 			if len(names) > 0 && asJSON {
 				return usagef("--metric cannot be used with --json: use `benchctl export --format jsonl`, or `benchctl compare --by KEY --json`")
+			}
+			ctx, err := a.withSides(cmd.Context(), from, expression, sideNames, nil, nil)
+			if err != nil {
+				return err
+			}
+			if !asJSON {
+				cmd.SetContext(ctx)
 			}
 			q := results.Query{Selection: expression, Contrast: output != "", Versus: versus, Require: require, OverTime: true}
 			q.Review = true
@@ -115,6 +124,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 		"with -o, use the side with this `VALUE`, such as a store's name, as the baseline (default: the store that ranks first, or else the first side)")
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also show")
+	nameFlag(cmd, &sideNames)
 	a.notesFlag(cmd)
 	requireFlag(cmd.Flags(), &require)
 	jsonFlag(cmd, &asJSON)
@@ -175,9 +185,11 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		Say:        hinted,
 		WithSlides: true,
 	}
-	page, err := review.Page(ctx, from, c, r.Differences,
-		review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: a.reportAgain(dir, title, versus, margin, metrics, c.Selection, q.Require)},
-		drawing)
+	again := a.reportAgain(dir, title, versus, margin, metrics, c.Selection, q.Require)
+	for _, rename := range display.From(ctx).Renames {
+		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
+	}
+	page, err := review.Page(ctx, from, c, r.Differences, review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: again}, drawing)
 	if err != nil {
 		return err
 	}

@@ -225,14 +225,17 @@ func (f Figure) bySeries() []subfigure {
 
 // titledStores returns the stores that the title names.
 func (f Figure) titledStores() (stores []string) {
-	words := strings.FieldsFunc(f.Title, func(r rune) bool { return strings.ContainsRune(" ,;:()'", r) })
+	spaced := strings.NewReplacer(",", " ", ";", " ", ":", " ", "(", " ", ")", " ", "'", " ").Replace
+	inTitle := func(name string) bool {
+		return name != "" && strings.Contains(" "+spaced(f.Title)+" ", " "+spaced(name)+" ")
+	}
 	for _, s := range f.Series {
 		// A title names a version of a store by its driver.
 		names := []string{s.Store, storename.Label(s.Store), storename.Label(storename.Driver(s.Store))}
 		if len(s.Words) > 0 { // the product that its servers report
 			names = append(names, s.Words[0])
 		}
-		if slices.ContainsFunc(words, func(word string) bool { return slices.Contains(names, word) }) && !slices.Contains(stores, s.Store) {
+		if slices.ContainsFunc(names, inTitle) && !slices.Contains(stores, s.Store) {
 			stores = append(stores, s.Store)
 		}
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/importrenames"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -51,6 +52,7 @@ type Measured struct {
 	// RemoteHosts holds the hosts of all runs in the archive that used a remote host, by run.
 	RemoteHosts map[int64][]record.Host
 
+	shownAs  display.Carrier
 	corrupt  []corruptRun
 	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
 	nodeCPU  map[int64][]record.PhaseValue // by run, recorded or derived; if nil, Values is used
@@ -94,6 +96,7 @@ func Of(m Measured) (*Comparison, error) {
 			return nil, err
 		}
 		run.machine, run.offered, run.costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.displayCarrier = m.shownAs
 		run.controller = run.machine
 		run.unsettled, run.groups, run.servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
 		run.phaseValues = m.Values[r.ID]

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/transport"
@@ -51,7 +52,9 @@ func (s *Summary) addVariation(l *Workload) {
 func chooseVariants(l *Workload, claim finding.Setups) *variants {
 	v := &variants{l: l, series: map[*Run]*Series{}, stores: claim.Stores}
 	var all []*Run
-	for _, s := range l.Series {
+	// The first value is paired with other stores, so the typed order must not choose it.
+	untyped := func(a, b *Series) int { return l.orderAs(display.Sides{}, l.Keys, a.Values, b.Values) }
+	for _, s := range slices.SortedStableFunc(slices.Values(l.Series), untyped) {
 		r := s.Rows[0].Run
 		if claim.Sharing == nil || !r.sharesConnections() { // otherwise the claim has the shared connections
 			v.series[r] = s

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	_ "github.com/benchctl/benchctl/internal/execution/importphases" // gives old imported results the phases of their workloads
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 // Source is the part of the archive that comparisons read.
@@ -306,6 +307,7 @@ func (m *Measured) readSummaries(ctx context.Context, from Source, ids []int64) 
 // complete reads the data that many runs share: environments and workload definitions. It then
 // reads any further data that the workloads' primary metrics need.
 func (m *Measured) complete(ctx context.Context, from Source, needs Needs, ids []int64) error {
+	m.shownAs = display.Carry(ctx)
 	environments, err := from.Environments(ctx)
 	if err != nil {
 		return err

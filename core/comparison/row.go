@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
@@ -76,7 +77,11 @@ type Run struct {
 	invocation  *record.Invocation  // nil if unknown
 	acceptances []record.Acceptance // those that name the run, unless they were withdrawn
 	runDesign
+	displayCarrier
 }
+
+// displayCarrier gives the views the user's order and names: see [display.Of].
+type displayCarrier = display.Carrier
 
 // Row is one operation of a measured phase of a run, or of one client group in that phase.
 type Row struct {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -141,7 +142,7 @@ func (d *Differences) nameSides() (subjects, versions []string) {
 		}
 		return r.Store
 	}
-	var names storename.Names
+	names := storename.Displayed(display.Of(d.Workload.Runs))
 	for i, side := range d.Sides {
 		for _, r := range side.runs {
 			names.Add(storeOf(i, r), r.StoreVersion, r.Setup.External)
@@ -152,6 +153,9 @@ func (d *Differences) nameSides() (subjects, versions []string) {
 		store := storeOf(i, side.runs[0])
 		release := names.Release(store)
 		subject := d.subject(i, names)
+		if byVersion && names.Given(d.By[0], side.Name) != "" {
+			release = ""
+		}
 		if release != "" && (byVersion || slices.Equal(d.By, []string{"store"})) {
 			subject = names.Name(store)
 			versions = append(versions, release)
@@ -186,8 +190,9 @@ func (d *Differences) subject(side int, names storename.Names) string {
 	if s.label == "" || len(key) != 1 || key[0] == "store" || selection.Varies(s.runs, "store") {
 		return names.Side(d.Label(side), "")
 	}
-	if key[0] == selection.LabelPrefix+selection.SetupLabel {
-		return s.Name
+	given := names.Given(key[0], s.Name)
+	if given != "" || key[0] == selection.LabelPrefix+selection.SetupLabel {
+		return cmp.Or(given, s.Name)
 	}
 	return names.Name(s.runs[0].Store) + " with " + s.label
 }

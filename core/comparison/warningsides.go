@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -105,8 +106,8 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 		}
 		if len(of) > 0 {
 			w := warning.Confounded.New(
-				warning.String("baseline", sides[0].Name),
-				warning.String("side", other.Name),
+				warning.String("baseline", sides[0].shownName()),
+				warning.String("side", other.shownName()),
 				warning.String("differences", strings.Join(of, ", ")),
 			)
 			warnings = append(warnings, caveat(w, everything)...)
@@ -125,7 +126,7 @@ func warnNotInterleaved(sides []*Side) []Caveat {
 	var warnings []Caveat
 	for _, other := range sides[1:] {
 		if other.Blocks == 0 {
-			w := warning.NotInterleaved.New(warning.String("baseline", sides[0].Name), warning.String("side", other.Name))
+			w := warning.NotInterleaved.New(warning.String("baseline", sides[0].shownName()), warning.String("side", other.shownName()))
 			warnings = append(warnings, caveat(w, everything)...)
 		}
 	}
@@ -148,4 +149,14 @@ func (c *Comparison) versionsToPin(side func(run int64) int) (hints []record.War
 		}
 	}
 	return hints
+}
+
+// shownName returns the user's name for a side, or else its value. A view could not tell a value such as "before" from English.
+func (s *Side) shownName() string {
+	for _, r := range display.Of(s.runs).Renames {
+		if r.Value == s.Name && s.runs[0].Value(r.Key) == r.Value {
+			return r.Name
+		}
+	}
+	return s.Name
 }

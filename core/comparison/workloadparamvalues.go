@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 // OnScale returns the number that a value of a key stands for, if the key is a parameter
@@ -20,15 +21,18 @@ func (l *Workload) OnScale(key, value string) (float64, bool) {
 	return l.definition.ParamNumber(name, value)
 }
 
-// Order is like [selection.Order], but orders the values of a parameter by its scale.
-func (l *Workload) Order(keys, a, b []string) int {
+// Order is like [selection.Order], but orders the values of a parameter by its scale. In a chart or a report,
+// the order in which the user listed stores, versions and labels comes first.
+func (l *Workload) Order(keys, a, b []string) int { return l.orderAs(display.Of(l.Runs), keys, a, b) }
+
+func (l *Workload) orderAs(typed display.Sides, keys, a, b []string) int {
 	for i, key := range keys {
 		if a[i] == b[i] {
 			continue
 		}
 		x, _ := l.OnScale(key, a[i])
 		y, _ := l.OnScale(key, b[i])
-		if order := cmp.Or(cmp.Compare(x, y), selection.Order(keys[i:i+1], a[i:], b[i:])); order != 0 {
+		if order := cmp.Or(typed.Compare(key, a[i], b[i]), cmp.Compare(x, y), selection.Order(keys[i:i+1], a[i:], b[i:])); order != 0 {
 			return order
 		}
 	}

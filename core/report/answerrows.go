@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -34,6 +35,10 @@ func (g *grid) table(choice metricChoice) answer.Table {
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
 	if len(g.namedBy) > 0 && g.namedBy[0] != "store" && (!strings.HasPrefix(g.namedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.names, needsKey)) {
 		t.By = strings.Join(document.Map(g.namedBy, selection.Short), ", ")
+	}
+	isGiven := func(r display.Rename) bool { return slices.Contains(g.names, r.Name) }
+	if slices.ContainsFunc(display.Of(g.Runs).Renames, isGiven) { // the user's name is no value of the key
+		t.By = ""
 	}
 	lines := g.lines
 	metrics := slices.Concat(choice.rows, choice.further)

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -144,7 +145,7 @@ func (b *builder) split(l *comparison.Workload, keys []string, margin float64) *
 		return nil
 	}
 	first := slices.MinFunc(selection.GroupBy(l.Runs, keys...), func(x, y selection.Group[*comparison.Run]) int {
-		return slices.Compare(b.places(keys, x.Values), b.places(keys, y.Values))
+		return slices.Compare(b.places(l, keys, x.Values), b.places(l, keys, y.Values))
 	})
 	baseline := strings.Join(document.Map(first.Values, func(value string) string { return cmp.Or(value, "none") }), ",")
 	for _, name := range []string{baseline, ""} { // a side whose name would be ambiguous has another
@@ -159,8 +160,9 @@ func (b *builder) split(l *comparison.Workload, keys []string, margin float64) *
 }
 
 // places returns the place of each value in the user's order. The other values follow.
-func (b *builder) places(keys, values []string) (places []int) {
+func (b *builder) places(l *comparison.Workload, keys, values []string) (places []int) {
 	for i, key := range keys {
+		places = append(places, display.Of(l.Runs).Place(key, values[i]))
 		places = append(places, slices.Index(slices.Concat(b.scope.Order[key], values[i:i+1]), values[i]))
 	}
 	return places
@@ -211,7 +213,7 @@ func nameSides(d *comparison.Differences, differs []setupdiff.Row) (keys, names 
 				}
 			}
 		}
-		tooLong := len(names) == 2 && max(len(names[0]), len(names[1])) > longest && keys[0] != "store"
+		tooLong := len(names) == 2 && max(len(names[0]), len(names[1])) > longest && keys[0] != "store" && display.Of(d.Workload.Runs).Renames == nil
 		if countDistinct(names) == len(names) && !tooLong {
 			return keys, names
 		}
@@ -225,6 +227,8 @@ func nameSides(d *comparison.Differences, differs []setupdiff.Row) (keys, names 
 // nameValue words one value in the name of a side. After a store, a setting needs its key.
 func nameValue(stores storename.Names, store, key, value string, afterStore bool) string {
 	switch {
+	case stores.Given(key, value) != "":
+		return stores.Given(key, value)
 	case key == "store":
 		return stores.Name(value)
 	case key == "store-version" && value != "":
@@ -263,7 +267,7 @@ func (b *builder) inUserOrder(g *grid, t answer.Table) answer.Table {
 		order[side] = side
 	}
 	slices.SortStableFunc(order[1:], func(x, y int) int {
-		return slices.Compare(b.places(g.namedBy, values[x]), b.places(g.namedBy, values[y]))
+		return slices.Compare(b.places(g.Workload, g.namedBy, values[x]), b.places(g.Workload, g.namedBy, values[y]))
 	})
 	t.Sides = permuted(t.Sides, order)
 	for i, row := range t.Rows {

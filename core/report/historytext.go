@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -83,7 +84,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	}
 	measured := without(tables, (*overtime.Table).OfSizings)
 	for i := 0; t.detailed() && i < len(measured); i++ {
-		doc.Add(columnsBlock(timeline(measured[i])), document.Paragraph(overTimeCaption(measured[i])+"."))
+		doc.Add(columnsBlock(timeline(measured[i], display.Sides{})), document.Paragraph(overTimeCaption(measured[i])+"."))
 	}
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -28,7 +29,7 @@ func OverTimeSections(a overtime.Answer) (sections []Section) {
 			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
 			s.Tables = []Named{{Name: overTimeCaption(t), Table: sizingsOverTime(t), Folds: true}}
 		} else {
-			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t).Flat()), Folds: true})
+			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t, sidesOverTime(a)).Flat()), Folds: true})
 		}
 		if notes := without(append(list.notes(t), list.footer()), is("")); len(notes) > 0 {
 			s.Groups = []Group{{Notes: notes}}
@@ -83,4 +84,13 @@ func (h History) Tables() (_ overtime.Answer, replaceList bool) {
 func SincePrevious(c *comparison.Comparison) string {
 	sentence, _ := sincePrevious(c).(document.Paragraph)
 	return string(sentence)
+}
+
+// sidesOverTime returns the choices with which the runs of an answer were read.
+func sidesOverTime(a overtime.Answer) display.Sides {
+	h, _ := overtime.HistoryOf(a).(*comparison.History)
+	if h == nil || len(h.Series) == 0 {
+		return display.Sides{}
+	}
+	return display.Of(h.Series[0].Points[0].Runs)
 }

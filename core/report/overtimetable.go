@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -66,17 +67,17 @@ func overTimeCaption(t *overtime.Table) string {
 }
 
 // timeline has a line for each experiment.
-func timeline(of *overtime.Table) *document.Columns[int] {
+func timeline(of *overtime.Table, typed display.Sides) *document.Columns[int] {
 	t := document.ColumnsOf(of.AllRows())
 	t.AddNumbers("date", of.ShortDate)
 	t.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
 	for _, op := range of.Operations {
-		for _, side := range of.Sides {
+		for _, side := range typed.Stores(of.Sides) {
 			t.AddNumbers(storename.Label(side)+"\n"+overtime.ValueHeading(of.Metric, op), func(i int) string {
 				return estimateCells(comparison.Unit(of.Metric.Unit), of.Rows[i].Case(of.Setup, op).Value(side))[0]
 			})
 		}
-		for _, rival := range of.Rivals() {
+		for _, rival := range typed.Stores(of.Rivals()) {
 			pair := phrase.If(len(of.Sides) > 2, " of "+storename.Label(of.Reference)+" or "+storename.Label(rival))
 			t.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of.Rows[i].Case(of.Setup, op), of.Reference, rival) })
 		}

@@ -23,7 +23,7 @@ func replicationTable(s *comparison.Summary) []Named {
 	}
 	for _, result := range r.Results {
 		name := result.Name()
-		for _, store := range slices.Sorted(slices.Values(claim.Stores)) {
+		for _, store := range claim.StoreNames.Sorted(claim.Stores) {
 			row := []string{name, claim.StoreNames.Name(store)}
 			for size := range r.Nodes {
 				row = append(row, result.Format(slices.Index(claim.Stores, store), size))

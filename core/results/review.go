@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -71,6 +72,7 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 			}
 		}
 	}
+	b.sortColumns(display.From(ctx))
 	for _, sizing := range []bool{true, false} { // a target decides more than a speed
 		for _, p := range b.parts {
 			if p.Sizing == sizing {
@@ -279,6 +281,21 @@ func (b *reviewBuilder) note(texts ...string) {
 		text = strings.TrimSuffix(text, ".")
 		if text != "" && !slices.Contains(b.Notes, text) {
 			b.Notes = append(b.Notes, text)
+		}
+	}
+}
+
+// sortColumns puts the columns into the typed order, before the first row is added.
+func (b *reviewBuilder) sortColumns(typed display.Sides) {
+	before := b.Columns
+	runs := slices.Clone(b.runs)
+	b.Columns = display.ByStore(typed, before, func(c comparison.ScorecardColumn) string { return c.Store })
+	for i, column := range b.Columns {
+		b.runs[i] = runs[slices.Index(before, column)]
+	}
+	for _, p := range b.parts {
+		for name, i := range p.columns {
+			p.columns[name] = slices.Index(b.Columns, before[i])
 		}
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
@@ -62,6 +63,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*comparison
 		}
 		s.Candidates = append(s.Candidates, c)
 	}
+	s.Candidates = display.ByStore(display.From(ctx), s.Candidates, func(c *comparison.Candidate) string { return c.Store })
 	err = r.JudgeSizing(ctx, from, s, r.Plan.Require)
 	if err != nil {
 		return nil, err

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
@@ -34,6 +35,7 @@ func Table(ctx context.Context, from comparison.Detailed, r *comparison.Review, 
 		return f, fmt.Errorf("unknown table %q: want review or features", name)
 	}
 	f.Provenance = provenanceOf(r, name)
+	f.Provenance.Options = display.From(ctx).Record(f.Provenance.Options)
 	return f, nil
 }
 

@@ -42,7 +42,7 @@ type Expansion struct {
 	Notes []string
 	// Lists holds the keys that got several values from words without a key.
 	Lists []string
-	// Named holds a term for each value that was written without a key or in a list, by key and in the
+	// Named holds a term for each value that was written without a key, in a list or in a selection with OR, by key and in the
 	// order of the text. It omits negated terms.
 	Named map[string][]string
 }
@@ -88,6 +88,7 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	var out strings.Builder
 	open := "" // the key of the preceding term, if the next word may join its values
 	negated := false
+	hasAlternatives := slices.Contains(strings.Fields(text), "OR")
 	for x.scan.rest != "" {
 		gap := x.skipSigns()
 		if strings.TrimSpace(gap) != "" {
@@ -114,7 +115,7 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		if err != nil {
 			return Expansion{}, err
 		}
-		if key != "" && !negated && (!keyed || len(values) > 1) {
+		if key != "" && !negated && (!keyed || len(values) > 1 || hasAlternatives) {
 			x.addNamed(key, values)
 		}
 		if keyed {

@@ -251,7 +251,11 @@ func (g plane) ratios(d *comparison.Differences, keys []string, part comparison.
 		bySetup[setup] = append(bySetup[setup], c)
 	}
 	for _, setup := range setups {
-		for side := 1; side < len(d.Sides); side++ {
+		for _, typed := range inTypedOrder(d, d.Sides) {
+			side := slices.Index(d.Sides, typed)
+			if side == 0 {
+				continue
+			}
 			compared := slices.DeleteFunc(slices.Clone(bySetup[setup]), func(c comparison.Compared) bool { return c.Side != side })
 			panel := g.leads(d, side, compared)
 			panel.Title = joinWords(setup, panel.Title)

@@ -73,6 +73,8 @@ type gridCell struct {
 // arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
 // cluster size. A single setup has a column for each operation and metric instead.
 func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []trend.Group) {
+	newest := func(l *trend.Line) *comparison.Run { return l.Series.Points[len(l.Series.Points)-1].Runs[0] }
+	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *trend.Line) int { return compareTyped(b.load.Keys, newest(x), newest(y)) })
 	b.oneSetup = len(lines.BySetup()) == 1
 	b.cells = map[*trend.Line]gridCell{}
 	for _, l := range lines {

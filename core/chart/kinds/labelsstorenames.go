@@ -28,6 +28,10 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	rename := renamer(names.ProseRenamer())
 	f.Title = rename(f.Title)
 	f.Subtitle = rename(f.Subtitle)
+	f.Conditions = document.Map(f.Conditions, renameNote)
+	for text, short := range wordings {
+		wordings[text] = renameNote(short)
+	}
 	f.XLabel = rename(f.XLabel)
 	f.Findings = document.Map(f.Findings, rename)
 	f.Table = document.Map(f.Table, rename.Each)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -22,14 +23,15 @@ const (
 
 // variants are the versions, options and labels in which a store was measured under the same load.
 type variants struct {
-	keys    []string // the fewest that tell them apart
-	implied []string // the keys that follow from those, which the subtitle states in place of the names
-	all     []runGroup
+	keys     []string // the fewest that tell them apart
+	implied  []string // the keys that follow from those, which the subtitle states in place of the names
+	all      []runGroup
+	measured []runGroup // the same without the typed order, which must not change a shade
 }
 
 type runGroup = selection.Group[*comparison.Run]
 
-// variantsOf finds the variants among some keys. Each store's are in the order of their measurement.
+// variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
 func variantsOf(l *comparison.Workload, keys []string) (v variants) {
 	count := func(keys ...string) int { return len(selection.GroupBy(l.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
@@ -50,8 +52,12 @@ func variantsOf(l *comparison.Workload, keys []string) (v variants) {
 		return v
 	}
 	for _, store := range selection.GroupBy(l.Runs, "store") {
-		v.all = append(v.all, inMeasuredOrder(selection.GroupBy(store.Rows, v.keys...))...)
+		own := inMeasuredOrder(selection.GroupBy(store.Rows, v.keys...))
+		v.measured = append(v.measured, own...)
+		slices.SortStableFunc(own, func(a, b runGroup) int { return compareTyped(keys, a.Rows[0], b.Rows[0]) })
+		v.all = append(v.all, own...)
 	}
+	v.all = display.ByStore(display.Of(l.Runs), v.all, func(g runGroup) string { return g.Rows[0].Store })
 	if len(v.all) > mostDescribed {
 		return v
 	}
@@ -61,6 +67,15 @@ func variantsOf(l *comparison.Workload, keys []string) (v variants) {
 		}
 	}
 	return v
+}
+
+// compareTyped orders two runs as the user typed their values of some keys.
+func compareTyped(keys []string, a, b *comparison.Run) (order int) {
+	typed := display.Of([]*comparison.Run{a})
+	for _, key := range keys {
+		order = cmp.Or(order, typed.Compare(key, a.Value(key), b.Value(key)))
+	}
+	return order
 }
 
 // storesShare reports whether several stores were given the same value of a key. They are then compared in that setup.
@@ -106,7 +121,7 @@ func (v variants) shade(r *comparison.Run) float64 {
 		return 0
 	}
 	other := func(g runGroup) bool { return g.Rows[0].Store != r.Store }
-	own := variants{keys: v.keys, all: slices.DeleteFunc(slices.Clone(v.all), other)}
+	own := variants{keys: v.keys, all: slices.DeleteFunc(slices.Clone(v.measured), other)}
 	return shadeAt(own.index(r), len(own.all))
 }
 
@@ -123,7 +138,10 @@ func shadeAt(i, n int) float64 {
 func (v variants) series(r *comparison.Run, keys, values []string) chart.Series {
 	names := words(keys, values)
 	for i, key := range keys {
+		given := display.Of([]*comparison.Run{r}).Name(key, values[i])
 		switch {
+		case given != "" && key != "store":
+			names[i] = given
 		case slices.Contains(v.implied, key):
 			names[i] = ""
 		case slices.Contains(v.keys, key):

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -213,7 +214,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 
 // provenance describes a chart of the workload l that was computed from the runs of some workloads.
 func provenance(kind string, l *comparison.Workload, o Options, from ...*comparison.Workload) chart.Provenance {
-	p := chart.Provenance{Kind: kind, Options: o.given(), Workload: l.Ref(), SHA256: l.SHA256}
+	p := chart.Provenance{Kind: kind, Options: display.Of(l.Runs).Record(o.given()), Workload: l.Ref(), SHA256: l.SHA256}
 	if given := l.GivenTargets(); given != nil {
 		p.Options["require"] = strings.Join(given, " ")
 	}

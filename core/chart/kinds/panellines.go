@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -37,7 +38,9 @@ func linesOver(l *comparison.Workload, key string) lines {
 // group divides some runs into the series. Those of a store's variants follow the order of the variants.
 func (ls *lines) group(runs []*comparison.Run) {
 	ls.series = selection.GroupBy(runs, ls.keys...)
-	slices.SortStableFunc(ls.series, func(a, b runGroup) int { return ls.variants.index(a.Rows[0]) - ls.variants.index(b.Rows[0]) })
+	slices.SortStableFunc(ls.series, func(a, b runGroup) int {
+		return cmp.Or(ls.variants.index(a.Rows[0])-ls.variants.index(b.Rows[0]), compareTyped(ls.keys, a.Rows[0], b.Rows[0]))
+	})
 }
 
 // legend returns the legend entries for the series.

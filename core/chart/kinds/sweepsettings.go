@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -46,19 +47,20 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 	b.choose(b.withVariants(v), b.l)
 	b.question = askOfSettings(v.Keys)
 	rows := setupRows{names: []string{""}}
-	for _, store := range slices.Sorted(slices.Values(v.Stores)) {
+	for _, store := range display.Of(b.l.Runs).Stores(v.Stores) {
 		var own []*comparison.Series
 		for _, variant := range v.Variants {
 			for _, s := range b.shown.Series {
 				if s.Store == store && slices.Contains(variant.Series, s.Name) {
 					own = append(own, s)
-					rows.series = append(rows.series, []*comparison.Series{s})
-					rows.stores = append(rows.stores, chart.Series{Words: []string{phrase.JoinNames(store, v.Labels[s.Name])}, Store: store})
 				}
 			}
 		}
-		for i := range own {
-			rows.stores[len(rows.stores)-len(own)+i].Shade = shadeAt(i, len(own))
+		typed := func(x, y *comparison.Series) int { return compareTyped(v.Keys, x.Rows[0].Run, y.Rows[0].Run) }
+		for _, s := range slices.SortedStableFunc(slices.Values(own), typed) {
+			name := phrase.JoinNames(store, v.Labels[s.Name])
+			rows.series = append(rows.series, []*comparison.Series{s})
+			rows.stores = append(rows.stores, chart.Series{Words: []string{name}, Store: store, Shade: shadeAt(slices.Index(own, s), len(own))})
 		}
 		b.align(own, "values")
 	}

@@ -87,6 +87,7 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	for side := range d.Sides {
 		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
 	}
+	f.Series = inTypedOrder(d, f.Series)
 	for _, cells := range groups {
 		f.Panels = append(f.Panels, sidesPanel(d, cells))
 		f.Tables = append(f.Tables, leadsTable(d, cells))
@@ -109,6 +110,15 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	titleVerdict(&f, l, s, claims...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
+}
+
+// inTypedOrder rearranges one item for each side. The baseline stays the same, wherever it is drawn.
+func inTypedOrder[T any](d *comparison.Differences, bySide []T) (sorted []T) {
+	typed := func(a, b *comparison.Side) int { return compareTyped(d.By, a.Members()[0], b.Members()[0]) }
+	for _, side := range slices.SortedStableFunc(slices.Values(d.Sides[:len(bySide)]), typed) {
+		sorted = append(sorted, bySide[slices.Index(d.Sides, side)])
+	}
+	return sorted
 }
 
 // sideSeries gives a side the colour of its store, or one of its own if it has several stores.
@@ -302,6 +312,8 @@ func sidesPanel(d *comparison.Differences, cells []comparison.Compared) chart.Pa
 		bars.Leads = leads[1]
 		bars.Captions = nil
 	}
+	bars.Estimates = inTypedOrder(d, bars.Estimates)
+	bars.Captions = inTypedOrder(d, bars.Captions)
 	bars.LeadsTitle = "lead"
 	panel.Marks = []chart.Mark{bars}
 	return panel

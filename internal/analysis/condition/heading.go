@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -40,7 +41,7 @@ func runsOfStore(l *comparison.Workload, store string) []*comparison.Run {
 
 // NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
 func NamesExperiments(l *comparison.Workload) bool {
-	stores := selection.GroupBy(l.Runs, "store")
+	stores := groupByStore(l.Runs)
 	differs := func(g selection.Group[*comparison.Run]) bool {
 		return nameExperiments(g.Rows) != nameExperiments(stores[0].Rows)
 	}
@@ -114,4 +115,9 @@ func withUnits(l *comparison.Workload) *comparison.Workload {
 		described.Params[p.Name] = comparison.Param{Unit: p.Unit}
 	}
 	return &described
+}
+
+// groupByStore returns the runs of each store, in the order in which the stores are shown.
+func groupByStore(runs []*comparison.Run) []selection.Group[*comparison.Run] {
+	return display.ByStore(display.Of(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.Run]) string { return g.Values[0] })
 }

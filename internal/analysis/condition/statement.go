@@ -74,7 +74,7 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 		return nil
 	}
 	names := storename.Of(slices.Concat(l.Runs, others))
-	stores := selection.GroupBy(l.Runs, "store")
+	stores := groupByStore(l.Runs)
 	add := func(kind Kind, text string) { s = append(s, Fact{Kind: kind, Text: text}) }
 	addEach := func(kind Kind, describe func([]*comparison.Run) string) {
 		for _, g := range stores {

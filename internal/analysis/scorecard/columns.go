@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 const (
@@ -91,6 +92,7 @@ func (c *Columns) nameColumns(runs []*Run, keys, seriesKeys []string) {
 		c.keys = append(c.keys, "nodes")
 		groups = c.groups(runs)
 	}
+	groups = display.ByStore(display.Of(runs), groups, func(g selection.Group[*Run]) string { return g.Values[0] })
 	c.runs = make([][]*Run, len(groups))
 	varies := map[[2]string]bool{} // by store and key
 	for _, store := range stores {

@@ -12,10 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 // Run is a selected run, complete or not, with its values of the selection keys.
 type Run struct {
+	display.Carrier
 	selection.Row
 	*record.Run
 	Setup       *driver.Setup // runs with equal documents share Setup and Guarantees

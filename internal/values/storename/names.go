@@ -1,9 +1,12 @@
 package storename
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/display"
 )
 
 // Names names the stores of one answer for its reader. It is the only rule for that:
@@ -15,9 +18,12 @@ import (
 //     version is only one of their differences.
 //  4. A store does not take a product's name that a store of another driver has too.
 //
+// A name that the user chose for the answer overrides all of these: see package display.
+//
 // The zero value knows no versions, and only corrects the spelling.
 type Names struct {
 	stores    map[string]*deployed
+	sides     display.Sides
 	userWords func() map[string][]subject // nil without runs; only the renamers need them
 }
 
@@ -39,6 +45,7 @@ type Run[S ~settings] interface {
 
 // Of returns the names for an answer on some runs.
 func Of[R Run[S], S ~settings](runs []R) (n Names) {
+	n.sides = display.Of(runs)
 	n.userWords = func() map[string][]subject { return userWords(runs) }
 	seen := map[[3]string]bool{}
 	for _, r := range runs {
@@ -111,6 +118,9 @@ func (n Names) siblings(store string) (all []string) {
 
 // Release returns the version that is a part of a store's name, or "".
 func (n Names) Release(store string) (own string) {
+	if n.Given("store", store) != "" {
+		return ""
+	}
 	var releases []string
 	for _, other := range n.siblings(store) {
 		d := n.stores[other]
@@ -134,6 +144,10 @@ func (n Names) Release(store string) (own string) {
 
 // Name returns the name of a store.
 func (n Names) Name(store string) string {
+	given := n.Given("store", store)
+	if given != "" {
+		return given
+	}
 	product := n.product(store)
 	release := n.Release(store)
 	switch {
@@ -183,7 +197,7 @@ var leadingStore = regexp.MustCompile(`^(` + Pattern + `)(?:$|,|: | \()`)
 // "zookeeper (5 nodes)". A name such as "config redis" begins with no store, and stays as it is.
 func (n Names) Series(name string) string {
 	parts := leadingStore.FindStringSubmatch(name)
-	if parts == nil {
+	if parts == nil || n.inGivenName(name, 0, len(parts[1])) {
 		return name
 	}
 	return n.Name(parts[1]) + name[len(parts[1]):]
@@ -193,6 +207,10 @@ func (n Names) Series(name string) string {
 // part of the name only if it tells sides apart.
 func (n Names) Side(side, reported string) string {
 	store, _, _ := strings.Cut(side, ", ")
+	given := n.givenToVersion(store, reported)
+	if given != "" {
+		return given + side[len(store):]
+	}
 	versions := n.Versions(store)
 	if len(versions) > 1 && slices.Contains(versions, Version(store, reported)) {
 		return n.Versioned(side, reported)
@@ -200,10 +218,18 @@ func (n Names) Side(side, reported string) string {
 	return n.Name(store) + side[len(store):]
 }
 
-// Versioned is like [Names.Side], but always has the version. It is for headings and conditions.
+// Versioned is like [Names.Side], but always has the version. It is for headings and conditions, so it
+// adds the product to a name that the user chose.
 func (n Names) Versioned(side, reported string) string {
 	store, _, _ := strings.Cut(side, ", ")
 	product, release := splitVersion(store, Version(store, reported))
+	given := cmp.Or(n.givenToVersion(store, reported), n.Given("store", store))
+	if given != "" {
+		if !strings.Contains(given, release) {
+			given += " (" + product + " " + release + ")"
+		}
+		return given + side[len(store):]
+	}
 	name := n.Name(store)
 	switch {
 	case product == n.product(store) || product == Label(Driver(store)):
@@ -229,5 +255,5 @@ func (n Names) OnlySpelling() bool {
 			return false
 		}
 	}
-	return true
+	return len(n.sides.Renames) == 0
 }

@@ -1,6 +1,7 @@
 package storename
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,6 +48,12 @@ func (n Names) renamer(owns func(s subject, before, after string) bool) func(tex
 			releases = append(releases, " "+release)
 		}
 	}
+	for _, r := range n.sides.Renames {
+		if r.Key == "store" { // a warning may name a store that has no result
+			names[r.Value] = r.Name
+			names[Label(r.Value)] = cmp.Or(names[Label(r.Value)], r.Name)
+		}
+	}
 	rename := func(word, rest string) string {
 		hasVersion := otherRelease.MatchString(rest) || slices.ContainsFunc(releases, func(release string) bool {
 			after, found := strings.CutPrefix(rest, release)
@@ -61,8 +68,17 @@ func (n Names) renamer(owns func(s subject, before, after string) bool) func(tex
 		var b strings.Builder
 		done := 0
 		for _, at := range wordOrLiteral.FindAllStringIndex(text, -1) {
+			if at[0] < done {
+				continue
+			}
+			given, length := n.givenToSetting(text[at[0]:])
+			if given != "" && !n.inGivenName(text, at[0], at[0]+length) {
+				b.WriteString(text[done:at[0]] + given)
+				done = at[0] + length
+				continue
+			}
 			parts := mention.FindStringSubmatch(text[at[0]:at[1]])
-			if parts == nil {
+			if parts == nil || n.inGivenName(text, at[0], at[0]+len(parts[1])) {
 				continue
 			}
 			word := parts[1]

@@ -1,0 +1,100 @@
+package main
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/commands/sidenames"
+	"github.com/benchctl/benchctl/internal/values/display"
+)
+
+// sidesHelp is a paragraph of the commands that have --name.
+const sidesHelp = `Stores, versions and labels appear in the order in which SELECT lists them.`
+
+func nameFlag(cmd *cobra.Command, names *[]string) {
+	cmd.Flags().StringArrayVar(names, display.Option, nil,
+		"show a store, a version or a label's value under another name, as `SIDE=NAME`, such as etcd/old=Today (repeatable)")
+}
+
+// withSides returns a context in which the sides have the order of a selection, and the names of --name.
+// `ids` are the runs, if they are known, and `options` are those of a chart file that is redrawn.
+func (a *app) withSides(
+	ctx context.Context, from *archive.Archive, e *selection.Expression, names []string, ids []int64, options map[string]string,
+) (context.Context, error) {
+	recorded, err := display.Recorded(options)
+	if err != nil {
+		return nil, usagef("invalid names in the chart's metadata: plot the chart without --from")
+	}
+	var runs []*comparison.Run
+	if len(names) > 0 {
+		runs, err = runsToName(ctx, from, e, ids)
+		if err != nil {
+			return nil, a.explainNoRuns(ctx, from, err)
+		}
+	}
+	var sides display.Sides
+	sides.Renames, err = sidenames.Resolve(runs, recorded, names)
+	if err != nil {
+		return nil, usagef("--name: %v", err)
+	}
+	sides.Typed, err = a.typedOrder(ctx, e)
+	return display.With(ctx, sides), err
+}
+
+// runsToName reads the settings of the selected runs, including the failed ones, whose stores an answer names too.
+func runsToName(ctx context.Context, from *archive.Archive, e *selection.Expression, ids []int64) (runs []*comparison.Run, err error) {
+	if ids == nil {
+		ids, _, err = comparison.Find(ctx, from, e)
+		if err != nil {
+			return nil, err
+		}
+	}
+	records, err := from.Compared(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	if len(records) == 0 {
+		return nil, &comparison.NoRuns{}
+	}
+	for i, r := range records {
+		run := &comparison.Run{Run: &records[i], Setup: &driver.Setup{}}
+		err = json.Unmarshal(r.Setup, run.Setup)
+		if err != nil {
+			return nil, fmt.Errorf("%w: the setup of run %d: %w", comparison.ErrDocument, r.ID, err)
+		}
+		runs = append(runs, run)
+	}
+	return runs, nil
+}
+
+// typedOrder returns [display.Sides.Typed]. It reads the text that a chart records, so that --from finds the same order.
+func (a *app) typedOrder(ctx context.Context, e *selection.Expression) (map[string][]func(string) bool, error) {
+	shorthand, done := a.shorthand(ctx)
+	defer done()
+	expanded, err := shorthand.Expand(e.String())
+	if err != nil {
+		return nil, expansionError(e.String(), err)
+	}
+	typed := map[string][]func(string) bool{}
+	for key, texts := range expanded.Named {
+		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
+			continue // its values may lie on an axis
+		}
+		for _, text := range texts {
+			term, err := selection.Parse(text)
+			if err != nil {
+				return nil, &usageError{err}
+			}
+			typed[key] = append(typed[key], func(value string) bool { return term.Match([]string{value}) })
+		}
+	}
+	return typed, nil
+}
