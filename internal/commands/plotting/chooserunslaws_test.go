@@ -89,7 +89,8 @@ func drawCommands(t *rapid.T) (commands []command) {
 		}
 		for _, stores := range split {
 			current := week >= before || after == 0 || stores == "b"
-			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && (repeats < enough || week == before+after-1), ""})
+			newerRuns := repeats * (before + after - 1 - week)
+			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && newerRuns < enough, ""})
 		}
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "try-outs") {
@@ -147,7 +148,7 @@ func answered(t *testing.T, from *archive.Archive, q results.Query) (*results.Re
 	return r, missing
 }
 
-// The expected runs have both named stores (law 1), do not depend on other workloads (law 2), are all repeats since
+// The expected runs have both named stores (law 1), do not depend on other workloads (law 2), are the newest repeats since
 // the upgrade (law 3), and include no try-out (law 4).
 func TestLawsOfChoosingRuns(t *testing.T) {
 	testenv.Slow(t)
