@@ -216,7 +216,7 @@ func (a *app) selectChartRuns(
 	if err != nil {
 		return nil, err
 	}
-	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file}
+	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file, LeftOut: of.LeftOut}
 	if file == "" {
 		r.Warn = func(absent []string) { report.Notes(a.stderr, "!", absent) }
 		var unmatched []selection.Missing

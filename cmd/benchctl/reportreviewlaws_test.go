@@ -185,6 +185,9 @@ func TestLawWhateverInvalidatesAnAnswerLeadsTheReview(t *testing.T) {
 			r := reviewOf(t, file)
 			expectMentions(t, r.Finding, cmp.Or(phrase.If(c.says == "violated", c.says), "invalid"))
 			expectMentions(t, r.Doubts[0], c.says)
+			for _, source := range r.Sources { // their slides name the stores as the table does
+				expectMentions(t, strings.Join(r.Doubts, " "), source.Distrust...)
+			}
 			for column, of := range r.Columns {
 				marked := slices.ContainsFunc(r.Rows, func(row comparison.ScorecardRow) bool {
 					return row.Cells[column].Invalid || row.Cells[column].State == comparison.ScorecardFailed

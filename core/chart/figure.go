@@ -9,9 +9,8 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer of two lines. Notes and
-// conditions that do not fit the footer follow the subtitle. The description embedded in the chart
-// file has all texts in full.
+// Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer, which has two lines unless
+// its notes and conditions need more. The description embedded in the chart file has all texts in full.
 type Figure struct {
 	Title    string
 	Findings []string // sentences that precede the subtitle

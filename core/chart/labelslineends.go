@@ -53,15 +53,18 @@ func (p Panel) endLabels(theme Theme, looks []look, names []string) (labels []en
 	for i, look := range looks {
 		label := p.end(i)
 		label.look = look
-		if p.hasParity() { // its axis shows a ratio below 1 as the reciprocal
+		if p.sides() != nil { // its axis shows a ratio below 1 as the reciprocal
 			label.values = nil
 		}
 		label.name = cmp.Or(textAt(p.keyedPoints().Key, i), names[look.entry], look.name)
-		if label.mark != nil && (label.name != "" || label.values != nil) {
+		if label.mark != nil && (label.name != "" && label.name != p.Row || label.values != nil) {
 			labels = append(labels, label)
 		}
 	}
 	grey := look{color: color.RGBAModel.Convert(theme.Axis).(color.RGBA), entry: -1}
+	for _, side := range p.sides() { // inside the panel, it would seem to describe the x values at which it stands
+		labels = append(labels, endLabel{look: grey, name: side, at: 1, minor: true})
+	}
 	for _, m := range p.Marks {
 		rules, _ := m.(Rules)
 		for _, rule := range rules.Y {

@@ -4,12 +4,11 @@ import (
 	"math"
 	"slices"
 
-	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
 )
 
-// Parity is the line at 1× in a panel of ratios, with a label for each side of it. The panel's y axis
-// then counts factors in both directions, so that 0.5 reads 2×. It belongs to no series.
+// Parity is the line at 1× in a panel of ratios. It belongs to no series. If its sides have labels, these stand
+// beside the panel, and the y axis counts factors in both directions, so that 0.5 reads 2×.
 type Parity struct{ Above, Below string }
 
 func (Parity) span() span { return nothing }
@@ -24,43 +23,15 @@ func (Parity) draw(a area) {
 	}
 }
 
-// drawLabels omits the label of a side that the axis hardly covers.
-func (p Parity) drawLabels(a area) {
-	if _, outside := a.off(1); outside {
-		return
-	}
-	y := a.height(1)
-	free := a.placer()
-	if a.crowded { // it is better to cross a rule than a line
-		free.lines = slices.DeleteFunc(free.lines, segment.isVertical)
-	}
-	line := a.theme.Value.Font.Size * 1.1
-	if y+line <= a.Max.Y {
-		labelSide(a, free, p.Above, y, 1)
-	}
-	if y-line >= a.Min.Y {
-		labelSide(a, free, p.Below, y, -1)
-	}
-}
-
-// labelSide draws a label above or below the height y, as far to the left as the lines allow.
-func labelSide(a area, free *placer, label string, y, direction vg.Length) {
-	style := a.theme.tick()
-	size := vg.Point{X: style.Width(written(style, label)), Y: style.Font.Size}
-	onSide := func(centre vg.Point) bool { return (centre.Y-y)*direction > 0.6*size.Y }
-	first := vg.Point{X: a.Min.X + 4 + size.X/2, Y: y + direction*0.7*size.Y}
-	corner := vg.Point{X: a.Min.X + 4, Y: a.Min.Y + 1} // the panel's edge is the last resort
-	if direction > 0 {
-		corner.Y = a.Max.Y - size.Y/2
-	}
-	for wanted := first; wanted.X < a.Max.X; wanted.X += a.Size().X / 4 {
-		box, found := free.place(size, wanted, onSide)
-		if found {
-			corner = box.Min
-			break
+// sides returns the labels of a panel's [Parity], the upper one first, or nil if it has none.
+func (p Panel) sides() []string {
+	for _, m := range p.Marks {
+		parity, _ := m.(Parity)
+		if parity != (Parity{}) {
+			return []string{"↑ " + parity.Above, "↓ " + parity.Below}
 		}
 	}
-	writeLines(a.Canvas, style, corner.X, corner.Y+size.Y+2, draw.XLeft, label)
+	return nil
 }
 
 func (p Panel) hasParity() bool {
@@ -70,12 +41,14 @@ func (p Panel) hasParity() bool {
 	})
 }
 
-// roundFactors holds the possible ticks of a scale of factors, the roundest first.
-var roundFactors = []float64{1000, 100, 10, 2, 5, 1.5, 3, 20, 50, 1.2, 1.1}
+// roundRatios holds the possible ticks above and below 1×, the roundest first.
+var roundRatios = [][2]float64{
+	{1000, 0.001}, {100, 0.01}, {10, 0.1}, {2, 0.5}, {5, 0.2}, {1.5, 0.7}, {3, 0.3}, {20, 0.05}, {50, 0.02}, {1.2, 0.8}, {1.1, 0.9},
+}
 
-// parityScale returns a scale that covers 1× and a range, with room for the label of each side that the
-// range reaches.
-func parityScale(low, high float64, log bool, ticks int) scale {
+// parityScale returns a scale that covers 1× and a range, with room for a tick on each side that the
+// range reaches. The ticks of a `mirrored` scale are round factors in both directions.
+func parityScale(low, high float64, log, mirrored bool, ticks int) scale {
 	const leastReach, labelShare, margin = 0.1, 0.4, 0.08 // of logarithms
 	up, down := max(math.Log(high), 0), max(-math.Log(low), 0)
 	least := max(leastReach, labelShare*up, labelShare*down)
@@ -88,8 +61,11 @@ func parityScale(low, high float64, log bool, ticks int) scale {
 	pad := margin * (up + down)
 	s := scale{low: math.Exp(-down - pad), high: math.Exp(up + pad), log: log}
 	s.ticks = []float64{1}
-	for _, factor := range roundFactors {
-		for _, at := range []float64{factor, 1 / factor} {
+	for _, pair := range roundRatios {
+		if mirrored {
+			pair[1] = 1 / pair[0]
+		}
+		for _, at := range pair {
 			crowds := func(other float64) bool { return math.Abs(s.share(at)-s.share(other)) < 0.5/float64(ticks) }
 			if at >= s.low && at <= s.high && !slices.ContainsFunc(s.ticks, crowds) {
 				s.ticks = append(s.ticks, at)

@@ -88,7 +88,7 @@ func (p Panel) tick(y scale, at float64) string {
 	if len(p.Rows) > 0 {
 		return p.Rows[int(at)]
 	}
-	if p.hasParity() && p.Y.From == nil && p.Y.To == nil {
+	if p.sides() != nil && p.Y.From == nil && p.Y.To == nil {
 		return Factor.round(at)
 	}
 	return p.Y.Unit.roundLabels(y.ticks)(at)
@@ -160,7 +160,7 @@ func (p Panel) scale(ticks int) scale {
 		s = sizeScale(low, max(high, low), ticks)
 	}
 	if p.hasParity() && low > 0 {
-		s = parityScale(low, high, p.Y.Log, ticks)
+		s = parityScale(low, high, p.Y.Log, p.sides() != nil, ticks)
 	}
 	if p.Y.Unit == Percent && low >= -1 && s.low < -1 { // nothing can decrease by more than 100 %
 		s = fixedScale(-1, s.high, p.Y.Log, ticks)

@@ -17,15 +17,16 @@ import (
 // Provenance records the data and options needed to redraw a chart. It is embedded in every
 // chart file: in an SVG's metadata, a PNG's text chunk or a PDF's XMP packet.
 type Provenance struct {
-	Program   string            `json:"program"`           // including its version
-	Kind      string            `json:"kind"`              // the chart kind
-	Options   map[string]string `json:"options,omitempty"` // kind and appearance options
-	Selection string            `json:"selection"`         // needed in addition to Runs, because a selection can filter operations
-	Workload  string            `json:"workload"`          // name@version
-	SHA256    string            `json:"workload_sha256"`   // the hash of the workload definition
-	Runs      []string          `json:"runs"`              // the UIDs of the compared runs
-	Picture   int               `json:"picture,omitempty"` // from 1, if the chart has several pictures
-	Basis     string            `json:"basis,omitempty"`   // says which selected runs the chart omits
+	Program   string            `json:"program"`            // including its version
+	Kind      string            `json:"kind"`               // the chart kind
+	Options   map[string]string `json:"options,omitempty"`  // kind and appearance options
+	Selection string            `json:"selection"`          // needed in addition to Runs, because a selection can filter operations
+	Workload  string            `json:"workload"`           // name@version
+	SHA256    string            `json:"workload_sha256"`    // the hash of the workload definition
+	Runs      []string          `json:"runs"`               // the UIDs of the compared runs
+	Picture   int               `json:"picture,omitempty"`  // from 1, if the chart has several pictures
+	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
+	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
 
 	// EarlierLayout is set by [ReadProvenance] for a chart of a release up to 0.10.0. Those had other panels and parts.
 	EarlierLayout bool `json:"-"`

@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
 const deckPath = "/files/slides.pdf"
@@ -112,10 +111,9 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 // invalidating returns the violations and invalid results with which a report opens.
 func invalidating(page report.Page, r *comparison.Review) (alerts []report.Alert) {
 	if r != nil {
-		rename := reviewfacts.Names(r).Renamer()
 		for _, source := range r.Sources {
 			for _, text := range source.Distrust {
-				alerts = append(alerts, report.Alert{Invalid: true, Text: rename(text)})
+				alerts = append(alerts, report.Alert{Invalid: true, Text: text})
 			}
 		}
 	}

@@ -63,11 +63,16 @@ func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
 func (b *reviewBuilder) addDoubts() {
 	var violations, invalid, doubts []string
 	var compared, sized *reviewPart
+	names := reviewfacts.Names(b.Review)
+	rename := names.Renamer()
 	for _, p := range b.parts {
 		violations = append(violations, p.violations...)
 		invalid = append(invalid, p.invalid...)
 		doubts = append(doubts, p.doubts...)
 		p.Distrust = slices.Concat(p.violations, p.invalid)
+		for i, text := range p.Distrust {
+			p.Distrust[i] = rename(text)
+		}
 		if p.finding != "" && p.Sizing {
 			sized = cmp.Or(sized, p)
 		} else if p.finding != "" {
@@ -97,9 +102,7 @@ func (b *reviewBuilder) addDoubts() {
 		b.Finding = speaker.finding
 		b.Topic = speaker.decides
 	}
-	names := reviewfacts.Names(b.Review)
 	b.Finding = names.ProseRenamer()(b.Finding)
-	rename := names.Renamer()
 	for i, doubt := range b.Doubts {
 		b.Doubts[i] = rename(doubt)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/views/leftout"
 )
 
 // SlideFile is a slide in one format.
@@ -168,6 +169,9 @@ func (d *Drawing) drawSlide(ctx context.Context, l *comparison.Workload, slide k
 	figure, err := makeSlide(ctx, d.From, l, slide)
 	if err != nil {
 		return nil, err
+	}
+	if d.compared != nil && !l.AboutSizing() {
+		leftout.Note(&figure, d.compared)
 	}
 	figure.Warnings = slices.Concat(distrust, figure.Warnings)
 	return d.publish(d.stampSlide(figure), slide.Topic, stems...)

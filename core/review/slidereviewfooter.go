@@ -92,7 +92,7 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtit
 		texts = []string{phrase.JoinNames(append(texts, own.LoadBeyond(kindsOfLoad(source)...)...)...)}
 		texts = append(texts, own.Texts(condition.Origin)...)
 		texts = append(texts, own.Texts(condition.Version, condition.Settings, condition.Members, condition.Reads,
-			condition.Placement, condition.Memory, condition.Clients)...)
+			condition.Placement, condition.Memory, condition.Clients, condition.Tuning)...)
 		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
 		subject := reviewfacts.Subject(source)
 		if slices.ContainsFunc(r.Sources, func(other *comparison.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {

@@ -107,7 +107,7 @@ func hasThreadP99(p chart.Panel) bool {
 	return slices.ContainsFunc(p.Marks[0].(chart.Points).Series, func(points []chart.Point) bool { return len(points) > 0 })
 }
 
-// threadAxis gives each series its own stretch of the axis, so that no series hides another. It returns
+// threadAxis gives each series its own stretch of the axis with one label, so that no series hides another. It returns
 // the position of each series' first thread.
 func threadAxis(l *comparison.Workload) (axis *chart.Axis, starts []float64) {
 	lasts := make([]int, len(l.Series))
@@ -121,8 +121,9 @@ func threadAxis(l *comparison.Workload) (axis *chart.Axis, starts []float64) {
 	start := 0
 	for _, last := range lasts {
 		starts = append(starts, float64(start))
-		axis.Places = append(axis.Places, float64(start), float64(start+last))
-		axis.Names = append(axis.Names, "0", format.Integer(last))
+		axis.Places = append(axis.Places, float64(start)+float64(last)/2)
+		axis.Names = append(axis.Names, "0–"+format.Integer(last))
+		axis.High = float64(start + last)
 		start += last + gap
 	}
 	return axis, starts

@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"fmt"
 	"slices"
 	"testing"
 
@@ -38,7 +39,10 @@ func TestNoSeriesHidesTheThreadsOfAnother(t *testing.T) {
 		}
 		for _, p := range f.Panels {
 			series := marksOfType[chart.Points](p)[0].Series
-			width := slices.Max(p.X.Places)
+			if !slices.Equal(p.X.Names, slices.Repeat([]string{fmt.Sprint("0–", threads-1)}, len(series))) {
+				t.Errorf("%d threads: the axis reads %q", threads, p.X.Names)
+			}
+			width := p.X.High
 			for i, points := range series[1:] {
 				gap := points[0].X - series[i][threads-1].X
 				if len(points) != threads || gap < width/20 {

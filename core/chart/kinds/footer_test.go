@@ -4,8 +4,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
 func methodOf(f chart.Figure) string { return strings.Join(slices.Concat(f.Notes, f.SlideFooter), " ") }
@@ -57,5 +60,40 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 	f, err := sweepOf(t, rare, "")
 	if want := "no value was measured for etcd"; err != nil || !slices.Contains(f.Missing, want) {
 		t.Errorf("%v, missing %q", err, f.Missing)
+	}
+}
+
+func TestAnImportHasNoFiller(t *testing.T) {
+	l := comparisontest.Workload(t, edited(at("90"), func(r *record) { r.Imported = true }))
+	l.Version = 0
+	for _, r := range l.Runs {
+		r.WorkloadVersion = 0
+	}
+	for _, text := range []string{condition.Heading(l), strings.Join(condition.Of(l).Footer(), " ")} {
+		if !strings.Contains(text, l.Name) || strings.Contains(text, "@") || strings.Contains(text, "clients") {
+			t.Errorf("got %q", text)
+		}
+	}
+}
+
+func TestATunedElectionIsStatedWithFaults(t *testing.T) {
+	for name, c := range map[string]struct {
+		records []record
+		timeout time.Duration
+		want    int
+	}{
+		"tuned":    {faulted(), time.Second, 1},
+		"default":  {faulted(), 5 * time.Second, 0},
+		"unknown":  {faulted(), 0, 0},
+		"no fault": {at("90"), time.Second, 0},
+	} {
+		l := comparisontest.Workload(t, edited(c.records, func(r *record) { r.Store = strings.Replace(r.Store, "etcd", "consul", 1) }))
+		for _, r := range l.Runs {
+			r.Guarantees.FailureTimeout = c.timeout
+		}
+		footer := strings.Join(condition.Of(l).Footer(), " ")
+		if strings.Count(footer, "tuned") != c.want {
+			t.Errorf("%s: got %q", name, footer)
+		}
 	}
 }

@@ -27,7 +27,7 @@ func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
 	cell := b.cells[first]
 	p := b.panel(cell, metric.Unit(first.Metric.Unit), tracks...)
 	if first.Ratios != nil {
-		return []chart.Panel{asRatios(p, chart.Parity{Above: "above the baseline", Below: "below the baseline"})}
+		return []chart.Panel{asRatios(p, chart.Parity{})}
 	}
 	addTargets(&p, b.load, workload.Figure(first.Metric.Name), first.Part)
 	if !b.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {

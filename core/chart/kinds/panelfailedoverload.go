@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -10,6 +11,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -143,4 +146,33 @@ func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
 		text += ", or " + missedRate
 	}
 	return names, text
+}
+
+// failingSeries returns the series in which more than a few requests of some operation failed.
+func failingSeries(l *comparison.Workload) (failing []*comparison.Series) {
+	fails := func(o comparison.Operation) bool { return trouble{failed: o.Errors, total: o.Ops + o.Errors}.serious() }
+	for _, s := range l.Series {
+		if slices.ContainsFunc(s.Operations, fails) {
+			failing = append(failing, s)
+		}
+	}
+	return failing
+}
+
+// stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
+func stateTimeout(l *comparison.Workload, figures []workload.Figure, parts []comparison.Part) string {
+	const tolerance = 0.1
+	var timeouts []string
+	for _, s := range l.Series {
+		timeout := s.Rows[0].Setup.Timeout
+		for _, part := range parts {
+			isNear := func(of workload.Figure) bool {
+				return of.OfLatency() && math.Abs(s.Answer(of, part).Value-float64(timeout)) < tolerance*float64(timeout)
+			}
+			if troubleOf(s, comparison.Part{Phase: part.Phase}).failed > 0 && slices.ContainsFunc(figures, isNear) {
+				timeouts = appendOnce(timeouts, format.ExactDuration(timeout))
+			}
+		}
+	}
+	return phrase.If(timeouts != nil, "Latencies near "+strings.Join(timeouts, " or ")+" reflect benchctl's operation timeout.")
 }

@@ -251,3 +251,36 @@ func TestASubtitleNamesTheFaultOfAllRuns(t *testing.T) {
 		}
 	}
 }
+
+func TestALatencyAtTheTimeoutSaysSo(t *testing.T) {
+	for name, c := range map[string]struct {
+		p99    time.Duration
+		failed int64
+		want   bool
+	}{
+		"timed out": {4870 * time.Millisecond, 16, true},
+		"only slow": {4870 * time.Millisecond, 0, false},
+		"refused":   {time.Second, 16, false},
+	} {
+		r := record{Run: 1, Store: "etcd", Nodes: 3, Threads: 1, Op: "set", Ops: 9000, Errors: c.failed, Throughput: 10, P99: c.p99, Timeout: 5 * time.Second}
+		for _, kind := range []string{"latency", "throughput"} {
+			got := figureOf(t, kind, []record{r}).Subtitle
+			if strings.Contains(got, "timeout") != (c.want && kind == "latency") {
+				t.Errorf("%s, %s: got %q", name, kind, got)
+			}
+		}
+	}
+}
+
+func TestManyFailuresDuringAFaultAreCounted(t *testing.T) {
+	f := figureOf(t, "outage", edited(faulted(), func(r *record) {
+		r.Ops, r.Errors = 740, 260
+		for i := range r.Faults {
+			r.Faults[i].EndsPhase = true
+		}
+	}))
+	text := visibleText(t, f.Pictures()[0])
+	if !strings.Contains(text, "26 % failed") {
+		t.Errorf("got %q", text)
+	}
+}

@@ -224,6 +224,7 @@ func (b *briefing) lead(results []finding.SetupResult, values panelValues, bette
 	}
 	if next.Ratio.Behind() && next.Ratio.Known() && drawn.Factor() != next.Ratio.Factor() {
 		b.notes = appendOnce(b.notes, ratiosOfRuns)
+		b.leadsDiffer = true
 	}
 	return b.FormatLead(r)
 }

@@ -216,8 +216,10 @@ func (o sqlOracle) checkFairness(f chart.Figure) {
 			name := f.Series[i].Name()
 			index := o.perRun(name, "select total(n) * total(n) / total(n * n) / "+threads+" from (select count(*) as n"+ofOperation+" group by thread)", op)
 			indexes[name] = append(indexes[name], middleOf(slices.Concat(index...)))
+			last, err := strconv.ParseFloat(strings.TrimPrefix(p.X.Names[i], "0–"), 64)
+			o.must(err)
 			for _, point := range points {
-				thread := int(point.X - p.X.Places[2*i])
+				thread := int(point.X - p.X.Places[i] + last/2)
 				where := fmt.Sprintf("%s, %s, thread %d", name, p.YLabel, thread)
 				if strings.Contains(p.YLabel, "p99") {
 					o.agree(where, point.Y, medianQuantile(0.99, o.perRun(name, "select "+sampleLatency+ofOperation+" and thread = ?3", op, thread)...), bucketError)

@@ -101,7 +101,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
 		paired := slices.Index(notes, ratiosOfRuns)
 		if paired >= 0 {
-			notes[paired] += ", with " + confidence + " intervals"
+			notes[paired] += ", with " + confidence + " intervals" + phrase.If(b.leadsDiffer, ", and so can differ from the bars' ratio")
 		} else {
 			method[0] += " The leads have " + confidence + " confidence intervals."
 		}
@@ -115,7 +115,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 
 // explain adds the definitions that the headings of some metrics need.
 func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []comparison.Part) {
-	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures))
+	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
 	from := measuredFrom(b.l, parts)
 	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" {
 		b.notes = append(b.notes, "Latency is measured "+from+".")

@@ -44,7 +44,7 @@ func (b *briefing) claimThreads(s finding.Scaling) {
 		b.claims = []string{b.stateGrowth()}
 		return
 	}
-	line := b.withFirmLeads(setupsAlong(b.Setups, finding.Threads))
+	line := b.withDoubts(setupsAlong(b.Setups, finding.Threads))
 	if len(b.Stores) > 1 {
 		drawn := b.drawnSetups()
 		b.claimsOfAll = []string{b.LeaderOverThreads(s, drawn), titleOfSweep(b.Titles, b.shown, drawn, "threads")}
@@ -139,17 +139,18 @@ func withoutLonePoints(l *comparison.Workload, key string) *comparison.Workload 
 	return connected
 }
 
-// withFirmLeads removes the leads that a disturbance of their own setup could erase, so that no title claims them.
-func (b *briefing) withFirmLeads(setups []finding.Setup) []finding.Setup {
+// withDoubts marks the leads that a disturbance of their own setup could erase, so that no title claims them.
+func (b *briefing) withDoubts(setups []finding.Setup) []finding.Setup {
 	for i, setup := range setups {
 		caveats := b.withSetups(setup).Caveats
 		setups[i].Results = slices.Clone(setup.Results)
 		for j, r := range setup.Results {
 			erases := func(c comparison.Caveat) bool {
-				return warning.Threatens(c.Warning, leadOfCases([]finding.Case{*r.Case})) && !warning.Threatens(c.Warning, math.Inf(1))
+				return r.Case != nil && warning.Threatens(c.Warning, leadOfCases([]finding.Case{*r.Case})) && !warning.Threatens(c.Warning, math.Inf(1))
 			}
-			if r.Case != nil && slices.ContainsFunc(caveats, erases) {
-				setups[i].Results[j].Case = nil
+			at := slices.IndexFunc(caveats, erases)
+			if at >= 0 {
+				setups[i].Results[j].Doubt = cmp.Or(caveats[at].Message, caveats[at].Text)
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
@@ -30,6 +31,9 @@ func (b *briefing) setTitle(f *chart.Figure) {
 		b.claimsOfAll = nil
 	}
 	f.Title = slideTitle(b.l, append(b.titles(*f), b.question)...)
+	if b.claimsOfAll != nil {
+		f.Subtitle = joinSentences(f.Subtitle, finding.StateDoubts(b.drawnSetups()))
+	}
 	if b.o.Brief {
 		f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 		return

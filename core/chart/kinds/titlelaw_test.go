@@ -133,12 +133,16 @@ func (r drawnRow) covers(words, unit string) bool {
 // checkClaim tests a title against the rows that it names, and returns the form of the claim.
 func checkClaim(f chart.Figure) (form string, _ error) {
 	parts := titledSetup.FindStringSubmatch(strings.ToLower(f.Title))
-	claim := parts[5]
+	claim := titledOthers.ReplaceAllString(parts[5], "") // checkOtherLeaders tests that clause
 	rows := drawnRows(f)
 	maps.DeleteFunc(rows, func(r drawnRow, _ map[string]float64) bool {
 		differs := func(named string, count int) bool { return named != "" && count > 0 && named != strconv.Itoa(count) }
 		return parts[1] != "" && r.metric != "" || differs(parts[2], r.nodes) || differs(parts[3], r.threads) || parts[4] != "" && parts[4] != r.operation
 	})
+	err := checkOtherLeaders(f)
+	if err != nil {
+		return "", err
+	}
 	lead := titledLead.FindStringSubmatch(claim)
 	switch {
 	case lead != nil:

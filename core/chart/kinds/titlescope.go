@@ -82,12 +82,12 @@ func variesInAStore(runs []*comparison.Run, key string) bool {
 	return len(selection.GroupBy(runs, "store", key)) > len(selection.GroupBy(runs, "store"))
 }
 
-// drawnSetups returns the setups of the drawn series, with the leads that a title may claim.
+// drawnSetups returns the setups of the drawn series, with the doubts about their leads.
 func (b *briefing) drawnSetups() []finding.Setup {
 	hidden := func(setup finding.Setup) bool {
 		return !slices.ContainsFunc(b.shown.Series, func(s *comparison.Series) bool { return slices.Contains(setup.Series, s.Name) })
 	}
-	return b.withFirmLeads(slices.DeleteFunc(slices.Clone(b.All), hidden))
+	return b.withDoubts(slices.DeleteFunc(slices.Clone(b.All), hidden))
 }
 
 // titlesOfAll returns the claims about the stores that hold for all of some setups.

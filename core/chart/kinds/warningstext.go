@@ -67,6 +67,9 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	worst := slices.MaxFunc(caveats, func(a, b comparison.Caveat) int { return warning.Compare(a.Warning, b.Warning) })
 	kind := warning.Lookup(worst.Code)
 	affected := affectedSeries(drawn, caveats...)
+	if kind == warning.OperationsFailed && affected == nil { // failures during a fault are only a note, however many
+		affected = failingSeries(drawn)
+	}
 	who := nameSeries(drawn, affected)
 	rename := storename.Of(drawn.Runs).Renamer()
 	message := rename(cmp.Or(worst.Message, worst.Text))
@@ -82,7 +85,7 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	case kind == warning.UnequalGuarantees:
 		return "Not like for like: " + describeUnequal(drawn) + "."
 	case kind == warning.OperationsFailed && affected == nil:
-		return "A few requests failed."
+		return "Some requests failed."
 	case kind == warning.OperationsFailed:
 		return phrase.Capitalize(describeFailures(who, affected))
 	case t.concern == ofOverload:

@@ -176,7 +176,7 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 		"failures": {fail, failed, ""},
 		"one failure": {func(r *record) {
 			r.Ops, r.Errors = 10000, 1
-		}, "", "A few requests failed."},
+		}, "", "Some requests failed."},
 		"unequal": {weaken, unequal, ""},
 		"both": {func(r *record) {
 			fail(r)

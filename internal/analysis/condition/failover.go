@@ -5,9 +5,11 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -38,4 +40,17 @@ func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) 
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}
 	return s
+}
+
+// describeTuning states an election timeout that is not the store's own default, because it decides the outage.
+func describeTuning(runs []*comparison.Run) string {
+	usual := provenance.UntunedElection(runs[0].Store)
+	timeouts := Distinct(runs, func(r *comparison.Run) string {
+		return phrase.If(r.Guarantees.FailureTimeout > 0, format.ExactDuration(r.Guarantees.FailureTimeout))
+	})
+	used := strings.Join(timeouts, " or ")
+	if usual == 0 || used == "" || used == format.ExactDuration(usual) {
+		return ""
+	}
+	return "election timeout is tuned to " + used + " from its default of " + format.ExactDuration(usual)
 }

@@ -75,7 +75,7 @@ func Heading(l *comparison.Workload) string {
 	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
-		l.Ref(),
+		withoutUnknownVersions(l.Ref()),
 		all.Phrase(Threads, Connections, Mix, Values),
 		phrase.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Memory, Members, Origin),

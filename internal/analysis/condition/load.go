@@ -27,8 +27,11 @@ func describeWorkloads(runs []*comparison.Run) string {
 	for _, g := range selection.GroupBy(runs, "workload", "workload-version") {
 		refs = append(refs, strings.Join(g.Values, "@"))
 	}
-	return finding.List(refs)
+	return withoutUnknownVersions(finding.List(refs))
 }
+
+// withoutUnknownVersions shortens references to workloads. An import without a version has the version 0.
+func withoutUnknownVersions(refs string) string { return strings.ReplaceAll(refs, "@0", "") }
 
 // describeParams returns a clause on the changed parameters that have no fact of their own, or "".
 func describeParams(l *comparison.Workload) string {

@@ -27,6 +27,7 @@ const (
 	Members     Kind = "members"     // ZooKeeper: 3 voters and 2 observers
 	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
 	Failover    Kind = "failover"    // PostgreSQL does not fail over by itself
+	Tuning      Kind = "tuning"      // Consul's election timeout is tuned to 1 s from its default of 5 s
 	Reads       Kind = "reads"       // local reads can be stale
 	Load        Kind = "load"        // put-then-get@2 with keys=250
 	LoadName    Kind = "load-name"   // put-then-get with keys=250: the Load without its version
@@ -59,6 +60,8 @@ func (f Fact) String() string {
 		return f.Text
 	case f.Kind == Settings || f.Kind == Options:
 		return f.Name + " with " + f.Text
+	case f.Kind == Tuning:
+		return f.Name + "'s " + f.Text
 	case f.Kind == Failover:
 		return finding.StateNoFailover(f.Name)
 	}
@@ -95,6 +98,9 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 	addEach(Members, describeMembers)
 	addOnceIfEqual(Guarantees, describeGuarantees)
 	s = append(s, failoverFacts(names, l.Runs)...)
+	if len(l.Faults) > 0 || l.AboutSizing() {
+		addEach(Tuning, describeTuning)
+	}
 	if hasReads(l) {
 		addOnceIfEqual(Reads, describeReads)
 	}
@@ -191,6 +197,7 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 		phrase.Capitalize(s.Phrase(Placement, Memory)),
 		reads,
 		stores,
+		strings.Join(s.Texts(Tuning), "; "),
 		phrase.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),
 	} {
 		if text != "" {

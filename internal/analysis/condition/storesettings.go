@@ -199,10 +199,11 @@ func describeNodes(runs []*comparison.Run) string {
 	return text
 }
 
+// describeClients returns "" unless the language of all clients is known.
 func describeClients(runs []*comparison.Run) string {
 	// A driver in another language runs in a process of its own, and the hop to it is recorded.
 	if slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin != nil || r.Client != nil && r.Client.Hop > 0 }) {
-		return "clients in other or unknown languages"
+		return ""
 	}
 	return "Go clients"
 }

@@ -65,6 +65,7 @@ type SetupResult struct {
 	Estimates  []stats.Estimate // each store's primary metric
 	Case       *Case            // nil unless two stores have a value
 	Pairs      []Pair
+	Doubt      string // a disturbance that could change the Case, which no title may then claim
 }
 
 // Operation identifies an operation of a phase.

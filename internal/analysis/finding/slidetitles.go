@@ -20,11 +20,16 @@ type Titles struct {
 	Names  []string // for readers, in the order of Setups.Stores
 }
 
+// ranksAll reports whether a result compares all stores, like for like and undisturbed.
+func (t Titles) ranksAll(r SetupResult) bool {
+	return r.Case != nil && !r.Case.Incomparable && len(r.Case.Rivals) == len(t.Stores)-1 && r.Doubt == ""
+}
+
 // soleLeader returns the store that is clearly ahead of all others in every result, and its leads over the next.
 func (t Titles) soleLeader(results ...SetupResult) (leader string, leads []Ratio) {
 	for _, r := range results {
 		c := r.Case
-		if c == nil || c.Incomparable || len(c.Rivals) != len(t.Stores)-1 || !r.ledBy(results[0].Case.Leader) || !c.Rivals[0].Ratio.Known() {
+		if !t.ranksAll(r) || !r.ledBy(results[0].Case.Leader) || !c.Rivals[0].Ratio.Known() {
 			return "", nil
 		}
 		leader = t.Names[c.Leader]
@@ -66,7 +71,7 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 	}
 	var kept, lost int
 	for i, r := range t.Sharing.Results {
-		if r.Case == nil || r.Case.Incomparable || len(r.Case.Rivals) != len(t.Stores)-1 {
+		if !t.ranksAll(r) {
 			return ""
 		}
 		first := t.Names[r.Case.Leader]
@@ -80,10 +85,13 @@ func (t Titles) contrastSharing(leader string, leads []Ratio) string {
 			lost++
 		}
 	}
-	if kept == 0 {
+	switch {
+	case lost > 0:
+		return phrase.If(kept == 0, ", but the order changes on shared connections")
+	case kept == 0:
 		return ", but has no clear lead on shared connections"
 	}
-	return phrase.If(lost == 0, ", but by much less on shared connections")
+	return ", but by much less on shared connections"
 }
 
 // withoutSoleLeader names the stores that lead in one or two operations of all setups, or says that none leads.
@@ -102,20 +110,21 @@ func (t Titles) withoutSoleLeader(setups []Setup) string {
 	}
 	open := every(all, func(r SetupResult) bool {
 		c := r.Case
-		ranked := c != nil && !c.Incomparable && len(c.Rivals) == len(t.Stores)-1
-		return ranked && c.Rivals[0].Ratio.Bounded() && c.Outcome() != Differs && c.Outcome() != NotTested
+		return t.ranksAll(r) && c.Rivals[0].Ratio.Bounded() && c.Outcome() != Differs && c.Outcome() != NotTested
 	})
+	others := t.stateOtherLeaders(setups, leaders...)
 	switch {
 	case open && t.Sharing == nil:
 		return "No store has a clear lead"
 	case open:
 		return t.withOwnConnections("no store has a clear lead")
 	case len(leaders) == 1:
-		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + phrase.If(haveEqualScope(all), ", by "+formatFactors(leads...)))
+		by := phrase.If(haveEqualScope(all), ", by "+formatFactors(leads...))
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + cmp.Or(others, t.stateFurtherLeads(setups, leaders[0], operations[0]), by))
 	case len(leaders) == 2 && leaders[0] == leaders[1]:
-		return t.withOwnConnections(leaders[0] + " leads in " + List(operations))
+		return t.withOwnConnections(leaders[0] + " leads in " + List(operations) + others)
 	case len(leaders) == 2:
-		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", and " + leaders[1] + " in " + operations[1])
+		return t.withOwnConnections(leaders[0] + " leads in " + operations[0] + ", and " + leaders[1] + " in " + operations[1] + others)
 	}
 	return ""
 }
@@ -171,9 +180,8 @@ func (t Titles) OfHardware(setups []Setup) string {
 func (t Titles) LeaderOverThreads(s Scaling, ranked []Setup) string {
 	ranked = t.onOwnConnections(ranked)
 	leader, _ := t.soleLeader(resultsOf(ranked)...)
-	clause := cmp.Or(phrase.If(leader != "", leader+" leads"), t.leaderInOneOperation(ranked))
 	span := " from " + s.Setups[0].Size[Threads] + " to " + Threads.Name(s.Setups[len(s.Setups)-1].Size[Threads])
-	return t.withOwnConnections(phrase.If(clause != "", clause+span))
+	return t.withOwnConnections(cmp.Or(phrase.If(leader != "", leader+" leads"+span), t.leaderInOneOperation(ranked, span)))
 }
 
 // OfThreads returns the title for a scaling in which no store is known to lead throughout. `ranked` has its setups with their cases.
@@ -194,9 +202,8 @@ func StateGrowth(fewer, more string) string {
 }
 
 // leaderInOneOperation returns a clause such as "etcd leads in writes" if that holds in all setups, and no
-// other store leads in any result.
-func (t Titles) leaderInOneOperation(setups []Setup) (clause string) {
-	leaders := map[string]bool{}
+// other store leads in any result. It ends with the store's further leads, or else with the `span` of the setups.
+func (t Titles) leaderInOneOperation(setups []Setup, span string) string {
 	if len(setups) == 0 {
 		return ""
 	}
@@ -206,15 +213,14 @@ func (t Titles) leaderInOneOperation(setups []Setup) (clause string) {
 			if len(s.Results) != len(setups[0].Results) {
 				return ""
 			}
-			leader, _ := t.soleLeader(s.Results[i])
-			leaders[leader] = true
 			own = append(own, s.Results[i])
 		}
 		leader, _ := t.soleLeader(own...)
-		clause = cmp.Or(clause, phrase.If(leader != "" && r.Name != "", leader+" leads in "+r.Name))
+		if leader != "" && r.Name != "" && t.ledByOthers(setups, leader) == nil {
+			return leader + " leads in " + r.Name + cmp.Or(t.stateFurtherLeads(setups, leader, r.Name), span)
+		}
 	}
-	delete(leaders, "")
-	return phrase.If(len(leaders) == 1, clause)
+	return ""
 }
 
 // OfNodes returns the title for the primary metric on each cluster size.

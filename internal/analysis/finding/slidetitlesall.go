@@ -91,13 +91,17 @@ func (t Titles) OfSweep(s Sweep) string {
 		}
 	}
 	mainLeader, _ := t.soleLeader(t.MainSetup().Results...)
+	var claim string
 	switch {
 	case len(led) == 2 && led[0].leader != led[1].leader:
-		return t.withOwnConnections(led[0].leader + " leads " + s.describe(led[0], true) + ", and " + led[1].leader + " " + s.describe(led[1], false))
+		claim = led[0].leader + " leads " + s.describe(led[0], true) + ", and " + led[1].leader + " " + s.describe(led[1], false)
 	case len(led) == 1 && mainLeader == "":
-		return t.withOwnConnections(led[0].leader + " leads " + s.describe(led[0], true))
+		claim = led[0].leader + " leads " + s.describe(led[0], true)
+	default:
+		return ""
 	}
-	return ""
+	others := t.ledByOthers(t.onOwnConnections(slices.Concat(s.Setups...)), led[0].leader, led[len(led)-1].leader)
+	return t.withOwnConnections(claim + phrase.If(others != nil, orderVaries))
 }
 
 // describe returns a phrase such as "up to 64 threads", or "up to 64" without the key.

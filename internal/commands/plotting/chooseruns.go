@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
+	"github.com/benchctl/benchctl/internal/views/leftout"
 )
 
 // ErrOtherNumbers means that the selection in a chart's file is valid only in the archive that it was drawn from.
@@ -31,6 +32,7 @@ type Runs struct {
 	IDs        []int64 // nil for all runs
 	Needs      comparison.Needs
 	File       string                // the chart that recorded the runs, if any
+	LeftOut    []string              // the stores that this chart names as left out
 	Earlier    bool                  // a release up to 0.10 drew that chart
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
@@ -173,6 +175,10 @@ func (r *Runs) figure(ctx context.Context, chosen kinds.Chosen, l *comparison.Wo
 		return figure, err
 	}
 	figure.Stores = r.all.Stores()
+	figure.Provenance.LeftOut = r.LeftOut
+	if !isOfSizing(chosen.Kind) { // its footer names them
+		leftout.Note(&figure, r.all)
+	}
 	err = r.addDistrust(ctx, &figure, l)
 	return figure, err
 }

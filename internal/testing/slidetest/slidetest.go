@@ -44,6 +44,9 @@ func Texts(t testing.TB, name string, svg []byte) []Text {
 	return document.Texts
 }
 
+// mostSmallPrint limits the lines of small print on a slide.
+const mostSmallPrint = 4
+
 // Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
 func Check(t testing.TB, name string, svg []byte) (texts []string) {
 	t.Helper()
@@ -66,11 +69,14 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 		if other >= 0 {
 			t.Errorf("%s: %+v overlaps %+v", name, text, all[other])
 		}
-		if text.Size == footerSize && text.Y > height/2 {
+		if text.Size == footerSize && text.X <= margin+1 {
 			footer++
+			if slices.ContainsFunc(all, func(other Text) bool { return other.Size > footerSize && other.Y > text.Y }) {
+				t.Errorf("%s has small print above the data: %+v", name, text)
+			}
 		}
 	}
-	if footer > 2 {
+	if footer > mostSmallPrint {
 		t.Errorf("%s has a footer of %d lines", name, footer)
 	}
 	claim := titledSetup.ReplaceAllString(texts[0], "")

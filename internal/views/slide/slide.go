@@ -19,7 +19,7 @@ type Slide struct {
 	Table  *Table
 	Panels []Panel
 
-	KeepDetails bool // details that do not fit the footer follow the subtitle too
+	KeepDetails bool // the footer grows for the details too
 }
 
 // Fact is a whole sentence in the frame of a slide.
@@ -31,7 +31,7 @@ type Fact struct {
 // Role decides where a fact is drawn, and what happens if there is no room.
 type Role int
 
-// The roles. Notes and conditions that do not fit the footer follow the subtitle, so none is lost.
+// The roles. The footer grows for its notes and conditions, so none is lost.
 const (
 	Subject   Role = iota // in the subtitle
 	Warning               // in the red line

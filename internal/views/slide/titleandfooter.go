@@ -13,7 +13,7 @@ import (
 )
 
 const (
-	mostLines = 2 // of the footer
+	mostLines = 2 // of the footer, unless its notes and conditions need more
 	smallLine = 22
 )
 
@@ -45,9 +45,8 @@ func (s Slide) Frame(pen Pen, width vg.Length) (f Frame) {
 	}
 	add(pen.Title, 6, pen.Wrap(pen.Title, s.Title, room+tolerance))
 	f.Top += 10
-	footer, overflow := s.footer(pen, room+tolerance)
+	footer := s.footer(pen, room+tolerance)
 	add(pen.Subtitle, 6, pen.Wrap(pen.Subtitle, strings.Join(s.texts(Subject), " "), room+tolerance))
-	add(pen.Footer, 6, overflow)
 	add(pen.Warning, 8, s.warning(pen, room+tolerance))
 	f.Top += 22
 	if s.Number != "" {
@@ -107,45 +106,34 @@ func (s Slide) warning(pen Pen, room vg.Length) []string {
 	return lines(all)
 }
 
-// footer returns the lines of the footer, and those of the notes and conditions for which it has no room.
-func (s Slide) footer(pen Pen, room vg.Length) (footer, overflow []string) {
-	most := linesAllowed(room)
-	lines := func(parts ...[]string) []string {
-		return pen.Wrap(pen.Footer, strings.Join(slices.Concat(parts...), " "), room)
-	}
-	var notes, conditions, displaced []string
-	for _, text := range s.texts(Note) {
-		if len(lines(notes, []string{text})) <= most {
-			notes = append(notes, text)
-		} else {
-			displaced = append(displaced, text)
-		}
-	}
-	for _, text := range s.texts(Condition) {
-		if len(lines(notes, conditions, []string{text})) <= most {
-			conditions = append(conditions, text)
-		} else {
-			displaced = append(displaced, text)
-		}
-	}
+// footer returns the lines of the footer. It grows for the notes and the conditions, but not for a detail.
+func (s Slide) footer(pen Pen, room vg.Length) []string {
+	lines := func(parts ...[]string) []string { return flow(pen, slices.Concat(parts...), room) }
+	notes := s.texts(Note)
+	conditions := s.texts(Condition)
+	most := max(linesAllowed(room), len(lines(notes, conditions)))
 	for _, text := range s.texts(Detail) {
-		if len(lines(notes, []string{text}, conditions)) <= most {
+		if s.KeepDetails || len(lines(notes, []string{text}, conditions)) <= most {
 			notes = append(notes, text)
-		} else if s.KeepDetails {
-			displaced = append(displaced, text)
 		}
 	}
-	footer = slices.Concat(lines(notes), lines(conditions))
-	if len(footer) > most {
-		footer = lines(notes, conditions)
+	apart := slices.Concat(lines(notes), lines(conditions))
+	together := lines(notes, conditions)
+	if len(apart) > max(most, len(together)) {
+		return together
 	}
-	var paragraph []string // a pen cuts a text that is too long
-	for _, text := range displaced {
-		if len(lines(paragraph, []string{text})) > 2*mostLines {
-			overflow = append(overflow, lines(paragraph)...)
-			paragraph = nil
+	return apart
+}
+
+// flow wraps sentences in small print one by one, because a pen cuts a text that is too long.
+func flow(pen Pen, sentences []string, room vg.Length) (lines []string) {
+	for _, text := range sentences {
+		last := len(lines) - 1
+		if last >= 0 {
+			text = lines[last] + " " + text
+			lines = lines[:last]
 		}
-		paragraph = append(paragraph, text)
+		lines = append(lines, pen.Wrap(pen.Footer, text, room)...)
 	}
-	return footer, append(overflow, lines(paragraph)...)
+	return lines
 }
