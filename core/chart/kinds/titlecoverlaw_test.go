@@ -31,6 +31,9 @@ func checkOtherLeaders(f chart.Figure) error {
 	}
 	var clearly, barely int
 	for row, sides := range drawnRows(f) {
+		if f.Provenance.Kind == "verdict" && len(sides) == 1 { // its bar is the lead itself
+			sides["the next"] = 1
+		}
 		if len(sides) < 2 || parts[1] != "" && row.metric != "" {
 			continue
 		}
