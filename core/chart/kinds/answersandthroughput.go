@@ -46,6 +46,10 @@ func answers(b *briefing, f *chart.Figure) error {
 	}
 	if !b.comparesSetups() && len(b.slide.Series) == len(b.l.Series) {
 		b.claims = []string{decidedHeadline(b.l.Summary)}
+		differs := func(c comparison.Compared) bool { return c.Table.Name == string(b.primary) && differsFromBars(c) }
+		if b.claims[0] != "" && slices.ContainsFunc(b.l.Summary.Differences.Compared(), differs) {
+			b.notes = append(b.notes, unlikeBars)
+		}
 	}
 	rows := setupRowsOf(b.shown)
 	const barsOnPage = 15

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -109,6 +110,7 @@ func (c *beforeAndAfter) draw(f *chart.Figure) {
 				if found && c.mayClaim() {
 					effect, interval := finding.SignedChange(cell.Difference, cell.Absolute)
 					bars.Leads[row] = strings.TrimSpace(effect + " " + interval)
+					c.notes = appendOnce(c.notes, phrase.If(differsFromBars(cell), unlikeBars))
 				}
 				if bars.Leads[row] != "" && cell.Difference.Known() {
 					levels = appendOnce(levels, format.Confidence(cell.Confidence))

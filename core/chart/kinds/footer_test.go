@@ -97,3 +97,25 @@ func TestATunedElectionIsStatedWithFaults(t *testing.T) {
 		}
 	}
 }
+
+func TestAChangeThatIsNotTheRatioOfItsBarsIsExplained(t *testing.T) {
+	for _, lacksRounds := range []bool{false, true} {
+		var all []record
+		for round := range 8 {
+			for i, config := range []string{"before", "after"} {
+				r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: "etcd", Nodes: 3, Threads: 8, Op: "set", Ops: 9000}
+				r.Labels = map[string]string{"config": config}
+				r.Throughput = float64(1000*(round+3)*(1+2*i) + round%2)
+				if !lacksRounds || i == 0 || round > 1 {
+					all = append(all, r)
+				}
+			}
+		}
+		for _, kind := range []string{"answers", "throughput", "verdict"} {
+			text := visibleText(t, figureOf(t, kind, all).Pictures()[0])
+			if strings.Contains(text, unlikeBars) != lacksRounds {
+				t.Errorf("%s, with missing rounds %v: %q", kind, lacksRounds, text)
+			}
+		}
+	}
+}

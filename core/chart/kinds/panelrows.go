@@ -223,13 +223,15 @@ func (b *briefing) lead(results []finding.SetupResult, values panelValues, bette
 		drawn.Value = 1 / drawn.Value
 	}
 	if next.Ratio.Behind() && next.Ratio.Known() && drawn.Factor() != next.Ratio.Factor() {
-		b.notes = appendOnce(b.notes, ratiosOfRuns)
-		b.leadsDiffer = true
+		b.notes = appendOnce(b.notes, unlikeBars)
 	}
 	return b.FormatLead(r)
 }
 
-// ratiosOfRuns explains a ratio that is not that of the drawn values, as with many rounds or a missing run.
+// unlikeBars explains a ratio that is not that of the drawn values, as with many rounds or a missing run.
+const unlikeBars = "A difference compares paired runs, so it need not match the bars"
+
+// ratiosOfRuns explains a clear lead between whiskers that overlap.
 const ratiosOfRuns = "Leads compare paired runs"
 
 // operationsDiffer replaces a bar that would stand for all operations.

@@ -65,7 +65,7 @@ func explainMarks(f *chart.Figure, l *comparison.Workload) {
 // noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
 // ranges, but it affects both stores of a round alike.
 func (b *briefing) noteOverlap() {
-	if len(b.leads)+len(b.claims) == 0 {
+	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) {
 		return
 	}
 	for _, s := range b.shown.Series {

@@ -41,8 +41,7 @@ type briefing struct {
 	without missing
 	differs string // replaces the sentence on the variants in the subtitle
 
-	leadsDiffer bool   // some lead is not the ratio of its bars
-	labelled    string // the code of a warning that the labels of the bars replace
+	labelled string // the code of a warning that the labels of the bars replace
 }
 
 func newBriefing(l *comparison.Workload, o Options) (*briefing, error) {

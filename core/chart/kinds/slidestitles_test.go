@@ -299,7 +299,7 @@ func TestLawALeadFollowsFromItsBarsOrIsExplained(t *testing.T) {
 				}
 				follows := math.Abs(printed-drawnLead(bars, p.Y.Unit)) <= 0.51*math.Pow10(-len(found[2]))
 				checked[follows]++
-				if !follows && !slidetest.Contains(textsOf(t, name, f), ratiosOfRuns) {
+				if !follows && !slidetest.Contains(textsOf(t, name, f), unlikeBars) {
 					t.Errorf("%s, seed %d: %s stands beside bars in the ratio %.3f", name, seed, found[0], drawnLead(bars, p.Y.Unit))
 				}
 			}

@@ -101,7 +101,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
 		paired := slices.Index(notes, ratiosOfRuns)
 		if paired >= 0 {
-			notes[paired] += ", with " + confidence + " intervals" + phrase.If(b.leadsDiffer, ", and so can differ from the bars' ratio")
+			notes[paired] += ", with " + confidence + " intervals"
 		} else {
 			method[0] += " The leads have " + confidence + " confidence intervals."
 		}

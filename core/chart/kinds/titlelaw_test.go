@@ -94,7 +94,8 @@ func drawnRows(f chart.Figure) map[drawnRow]map[string]float64 {
 				if p.Y.Unit == chart.Time {
 					e.Value = 1 / e.Value
 				}
-				rows[row][cmp.Or(firstIn(labels, `(before|after)`), f.Series[i].Store)] = e.Value
+				side := cmp.Or(firstIn(labels, `(before|after)`), f.Series[i].Store)
+				rows[row][side] = cmp.Or(rows[row][side], e.Value) // a verdict's first bar is the lead over the next side
 			}
 		}
 	}

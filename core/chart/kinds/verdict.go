@@ -94,7 +94,7 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	}
 	f.Notes = intervalCaption(d, slices.Concat(groups...))
 	if slices.ContainsFunc(slices.Concat(groups...), differsFromBars) {
-		f.Subtitle = joinSentences(f.Subtitle, "a lead compares single runs, so it can differ from the ratio of the bars")
+		f.Subtitle = joinSentences(f.Subtitle, unlikeBars)
 	}
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
 	if len(gaps) > 0 {

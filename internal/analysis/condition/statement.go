@@ -193,6 +193,10 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 	if s.Only(Settings, Members) == nil && s.Only(Version) != nil && s.Only(Clients) != nil {
 		stores = finding.List(s.Texts(Version)) + " ran with " + s.Phrase(Clients)
 	}
+	saysMore := func(f Fact) bool { return f.Text != f.Name }
+	if len(s.Only(Version)) > 1 && !slices.ContainsFunc(s.Only(Version, Settings, Members, Clients), saysMore) {
+		stores = "" // the labels have the bare names
+	}
 	for _, text := range []string{
 		phrase.Capitalize(s.Phrase(Placement, Memory)),
 		reads,
