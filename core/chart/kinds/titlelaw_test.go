@@ -152,7 +152,7 @@ func checkClaim(f chart.Figure) (form string, _ error) {
 		return "change", checkChange(rows, titledChange.FindStringSubmatch(claim))
 	case strings.HasPrefix(claim, "throughput grows"), strings.HasPrefix(claim, "more nodes lower"), strings.HasPrefix(claim, "throughput is better"):
 		return "trend", checkTrend(rows, claim)
-	case claim == "the number of threads decides which store leads":
+	case claim == "the number of threads decides which store leads", strings.HasSuffix(claim, "fell or rose, depending on the setup"):
 		leaders := map[string]bool{}
 		for _, sides := range rows {
 			leaders[bestSide(sides)] = true

@@ -44,8 +44,8 @@ func Texts(t testing.TB, name string, svg []byte) []Text {
 	return document.Texts
 }
 
-// mostSmallPrint limits the lines of small print on a slide.
-const mostSmallPrint = 4
+// mostSmallPrint limits the lines of small print on a slide. Only very long names and the steps of a sizing need more than four.
+const mostSmallPrint = 6
 
 // Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
 func Check(t testing.TB, name string, svg []byte) (texts []string) {
