@@ -140,7 +140,7 @@ check: $(TOOLS)/tools
 bench: build
 	go test -run '^$$' -bench . ./core/sample ./core/load ./core/engine/... ./core/archive
 	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./cmd/benchctl
-	go test -run '^$$' -bench ChartsPage -benchtime 1x ./cmd/benchctl
+	go test -run '^$$' -bench 'ChartsPage|Import' -benchtime 1x ./cmd/benchctl
 	go test -run '^$$' -bench BlockDevice -benchtime 3x -timeout 20m -p 1 ./internal/deployment/syncdelay ./core/runner
 	go test -run '^$$' -bench LongRun -benchtime 1x ./cmd/benchctl
 	go test -run '^$$' -bench Providers -benchtime 7x ./cmd/benchctl

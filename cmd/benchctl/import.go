@@ -55,6 +55,8 @@ that holds them. The output names that experiment.`,
   benchctl import results.csv --published 'A paper, table 2'`,
 		Args: cobra.ArbitraryArgs,
 		RunE: func(cmd *cobra.Command, args []string) error {
+			defer limitHeap()()
+			defer collectRarely()()
 			runs, err := a.readImport(cmd.Context(), args, f)
 			if err != nil {
 				return err

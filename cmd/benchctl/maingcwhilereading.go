@@ -29,3 +29,13 @@ func collectRarely() (restore func()) {
 	usual := debug.SetGCPercent(400)
 	return func() { debug.SetGCPercent(usual) }
 }
+
+// limitHeap collects garbage more often as the process approaches 500 MB, until the result is called. The limit is
+// soft, and leaves room for SQLite and the program's code.
+func limitHeap() (restore func()) {
+	if os.Getenv("GOMEMLIMIT") != "" {
+		return func() {}
+	}
+	usual := debug.SetMemoryLimit(400 << 20)
+	return func() { debug.SetMemoryLimit(usual) }
+}

@@ -7,7 +7,7 @@ import (
 	"database/sql"
 	"database/sql/driver"
 	"encoding/binary"
-	"fmt"
+	"encoding/hex"
 	"math"
 	"slices"
 	"strconv"
@@ -24,7 +24,7 @@ import (
 // part is a table that seals cover.
 type part struct {
 	table   string
-	rows    string   // SQL that selects the rows of run ?1, in the order that readers expect
+	rows    string   // SQL that selects the rows of run ?1, in the order that readers expect; it begins with the key column
 	shared  bool     // other runs refer to the same rows
 	pruned  bool     // Prune deletes the rows
 	but     []string // columns excluded from the seal
@@ -71,16 +71,68 @@ const digits = 16
 
 // seal stores a run's digests. All of the run's rows must have been written.
 func seal(ctx context.Context, tx *sql.Tx, run int64, counted tally) error {
-	var text strings.Builder
-	for _, p := range parts {
+	digests := make([]uint64, len(parts))
+	for i, p := range parts {
 		digest, err := p.digest(ctx, tx, run, counted)
 		if err != nil {
 			return err
 		}
-		fmt.Fprintf(&text, "%0*x", digits, digest)
+		digests[i] = digest
 	}
-	_, err := tx.ExecContext(ctx, "update runs set seal = ? where id = ?", text.String(), run)
+	return storeSeal(ctx, tx, run, digests)
+}
+
+func storeSeal(ctx context.Context, tx *sql.Tx, run int64, digests []uint64) error {
+	data, err := binary.Append(nil, binary.BigEndian, digests)
+	if err != nil {
+		return err
+	}
+	_, err = tx.ExecContext(ctx, "update runs set seal = ? where id = ?", hex.EncodeToString(data), run)
 	return err
+}
+
+// sealFrom is like seal for all runs from the id `first` on, and reads each table only once.
+func sealFrom(ctx context.Context, tx *sql.Tx, first int64) error {
+	const query = "select id, min(id) over (partition by experiment, environment, workload_sha256) from runs where id >= ? order by id"
+	rows, err := tx.QueryContext(ctx, query, first)
+	if err != nil {
+		return err
+	}
+	type run struct{ id, like int64 } // the run `like` has the same shared rows
+	runs, err := collect(rows, func(r *run) error { return readRow(rows, &r.id, &r.like) })
+	if err != nil {
+		return err
+	}
+	digests := map[int64][]uint64{}
+	for _, r := range runs {
+		digests[r.id] = make([]uint64, len(parts))
+	}
+	for i, p := range parts {
+		sums := map[int64]uint64{}
+		if !p.shared {
+			key, _, _ := strings.Cut(p.rows, " ")
+			err = p.addDigests(ctx, tx, sums, key, key+" >= ?1", first)
+		}
+		for _, r := range runs {
+			switch {
+			case p.shared && r.like == r.id:
+				sums[r.id], err = p.digest(ctx, tx, r.id, nil)
+			case p.shared:
+				sums[r.id] = sums[r.like]
+			}
+			if err != nil {
+				return err
+			}
+			digests[r.id][i] = sums[r.id]
+		}
+	}
+	for _, r := range runs {
+		err = storeSeal(ctx, tx, r.id, digests[r.id])
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // changed returns the first part of a run that no longer matches its seal, or nil if the
@@ -128,27 +180,35 @@ func (p part) digest(ctx context.Context, db queryer, run int64, counted tally) 
 	if c := counted[p.table]; c != nil {
 		return c.sum, nil
 	}
-	rows, err := db.QueryContext(ctx, "select "+cmp.Or(p.columns, "*")+" from "+p.table+" where "+p.rows, run)
+	sums := map[int64]uint64{}
+	err = p.addDigests(ctx, db, sums, "?1", p.rows, run)
+	return sums[run], err
+}
+
+// addDigests adds the digest of each row that matches `where` to the sum of the run that the SQL expression `key` names.
+func (p part) addDigests(ctx context.Context, db queryer, sums map[int64]uint64, key, where string, run int64) error {
+	rows, err := db.QueryContext(ctx, "select "+key+", "+cmp.Or(p.columns, "*")+" from "+p.table+" where "+where, run)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer rows.Close()
 	names, err := rows.Columns()
 	if err != nil {
-		return 0, err
+		return err
 	}
-	form := newRowForm(names, p.but...)
-	values, fields := make([]any, len(names)), make([]any, len(names))
+	form := newRowForm(names[1:], p.but...)
+	values := make([]any, len(form.names))
+	fields := []any{&run}
 	for i := range values {
-		fields[i] = &values[i]
+		fields = append(fields, &values[i])
 	}
 	for rows.Next() {
 		if err := readRow(rows, fields...); err != nil {
-			return 0, err
+			return err
 		}
-		sum += form.digest(values)
+		sums[run] += form.digest(values)
 	}
-	return sum, rows.Err()
+	return rows.Err()
 }
 
 // rowForm encodes a table's rows for hashing.

@@ -1,6 +1,7 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"database/sql"
 	"encoding/json"
@@ -33,6 +34,16 @@ type External struct {
 // importPlan is the plan of every imported experiment.
 const importPlan = `{"version":1,"runs":[]}`
 
+const (
+	importBatch    = 500      // runs that are looked up and sealed together
+	importCacheKiB = 16 << 10 // for the index of UIDs, which is written in random order
+)
+
+func setCacheSize(ctx context.Context, tx *sql.Tx, kiB int) error {
+	_, err := tx.ExecContext(ctx, fmt.Sprintf("pragma cache_size = -%d", kiB))
+	return err
+}
+
 // Import atomically stores external runs as one experiment and returns their ids. It skips
 // a run if the archive already has the run's UID, a UID in External.Copied or External.Aliases,
 // or the same bundled published result. `command` is the command line of the import.
@@ -60,7 +71,15 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 		},
 		owner: identity,
 	}
-	err = a.commitDurably(ctx, doing, func(tx *sql.Tx) error {
+	err = a.commitDurably(ctx, doing, func(tx *sql.Tx) (err error) {
+		// The driver starts a goroutine for each statement that can be cancelled, so only the loop below checks for that.
+		cancelled := ctx.Err
+		ctx := context.WithoutCancel(ctx)
+		err = setCacheSize(ctx, tx, importCacheKiB)
+		if err != nil {
+			return err
+		}
+		defer func() { err = cmp.Or(err, setCacheSize(ctx, tx, cacheKiB)) }()
 		ids, experiment.ID = nil, 0
 		shared, err := readShared(ctx, tx)
 		if err != nil {
@@ -70,12 +89,13 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 		if err := results.read(ctx, tx); err != nil {
 			return err
 		}
-		for _, r := range runs {
-			known, err := r.isIn(ctx, tx, results)
+		for batch := range slices.Chunk(runs, importBatch) {
+			batch, err := withoutKnown(ctx, tx, batch, results)
+			err = cmp.Or(err, cancelled())
 			if err != nil {
 				return err
 			}
-			if known {
+			if len(batch) == 0 {
 				continue
 			}
 			if experiment.ID == 0 {
@@ -85,15 +105,18 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 				}
 				experiment.ID = id
 			}
-			r.Experiment = experiment.ID
-			if r.Run.Environment, err = shared.add(ctx, a, tx, r); err != nil {
-				return err
+			for i, r := range batch {
+				batch[i].Experiment = experiment.ID
+				batch[i].Run.Environment, err = shared.add(ctx, a, tx, r)
+				if err != nil {
+					return err
+				}
 			}
-			id, err := r.insert(ctx, tx, identity)
+			added, err := insertImported(ctx, tx, batch, identity)
 			if err != nil {
 				return err
 			}
-			ids = append(ids, id)
+			ids = append(ids, added...)
 		}
 		return nil
 	})
@@ -103,32 +126,53 @@ func (a *Archive) Import(ctx context.Context, command string, runs []External) (
 	return ids, nil
 }
 
-// isIn reports whether an archive, which holds the given bundled results, already has the run.
-func (r External) isIn(ctx context.Context, tx *sql.Tx, results resultSet) (known bool, err error) {
-	if result, ok := provenance.ResultOf(&r.Run); ok && results[result] {
-		return true, nil
-	}
-	uids := r.uids()
-	err = tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid in (?"+strings.Repeat(", ?", len(uids)-1)+"))", uids...).Scan(&known)
-	return known, err
+// withoutKnown returns copies of the runs that are neither in an archive, which holds the given bundled results, nor earlier in the list.
+func withoutKnown(ctx context.Context, tx *sql.Tx, runs []External, results resultSet) ([]External, error) {
+	known, err := holdersOf(ctx, tx, runs)
+	return slices.DeleteFunc(slices.Clone(runs), func(r External) bool {
+		result, bundled := provenance.ResultOf(&r.Run)
+		if bundled && results[result] || slices.ContainsFunc(r.uids(), func(uid string) bool { return known[uid] != 0 }) {
+			return true
+		}
+		known[r.UID] = -1 // its experiment may have no id yet
+		return false
+	}), err
 }
 
-// uids returns the UIDs under which an archive may have the run, as the arguments of a query.
-func (r External) uids() []any {
-	uids := []any{r.UID, r.Copied}
-	for _, uid := range r.Aliases {
-		uids = append(uids, uid)
+// holdersOf returns the experiment of each UID under which an archive has one of the runs.
+func holdersOf(ctx context.Context, from queryer, runs []External) (map[string]int64, error) {
+	holders := map[string]int64{}
+	var uids []string
+	for _, r := range runs {
+		uids = append(uids, r.uids()...)
 	}
-	return uids
+	list, err := json.Marshal(uids)
+	if err != nil {
+		return holders, err
+	}
+	const where = "where uid in (select value from json_each(?))"
+	return holders, runTable.only("uid", "experiment").each(ctx, from, where, []any{string(list)}, func(r *archivedRun) error {
+		holders[r.UID] = r.Experiment
+		return nil
+	})
 }
+
+// uids returns the UIDs under which an archive may have the run.
+func (r External) uids() []string { return append([]string{r.UID, r.Copied}, r.Aliases...) }
 
 // ExperimentsHolding returns the experiments that hold the runs that Import would skip, in ascending order.
 func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]int64, error) {
 	const doing = "look for imported runs"
-	var uids []any
+	var experiments []int64
+	for batch := range slices.Chunk(runs, importBatch) {
+		holders, err := holdersOf(ctx, a.reader, batch)
+		if err != nil {
+			return nil, explain(a.path, doing, err)
+		}
+		experiments = slices.AppendSeq(experiments, maps.Values(holders))
+	}
 	wanted := resultSet{}
 	for _, r := range runs {
-		uids = append(uids, r.uids()...)
 		if result, ok := provenance.ResultOf(&r.Run); ok {
 			wanted[result] = true
 		}
@@ -138,15 +182,14 @@ func (a *Archive) ExperimentsHolding(ctx context.Context, runs []External) ([]in
 		return nil, explain(a.path, doing, err)
 	}
 	maps.DeleteFunc(archived, func(_ int64, result provenance.Result) bool { return !wanted[result] })
-	uidList, uidErr := json.Marshal(uids)
-	idList, idErr := json.Marshal(slices.Collect(maps.Keys(archived)))
-	err = errors.Join(uidErr, idErr)
+	idList, err := json.Marshal(slices.Collect(maps.Keys(archived)))
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", doing, err)
 	}
-	experiments, err := readIDs(ctx, a.reader, `select experiment from runs where uid in (select value from json_each(?))
-		union select experiment from runs where id in (select value from json_each(?)) order by 1`, string(uidList), string(idList))
-	return experiments, explain(a.path, doing, err)
+	bundled, err := readIDs(ctx, a.reader, "select experiment from runs where id in (select value from json_each(?))", string(idList))
+	experiments = append(experiments, bundled...)
+	slices.Sort(experiments)
+	return slices.Compact(experiments), explain(a.path, doing, err)
 }
 
 // check rejects a run that could be written but not read back.
@@ -240,44 +283,51 @@ func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error
 	return explain(a.path, doing, rows.Err())
 }
 
-// insert adds the rows of a run and returns its id.
-func (r External) insert(ctx context.Context, tx *sql.Tx, identity string) (int64, error) {
-	run := r.Run
-	run.ID, run.Position, run.State = 0, -1, record.Complete
-	newMasker(nil).run(&run)
-	id, err := runTable.insert(ctx, tx, archivedRun{Run: run, owner: identity})
-	if err != nil {
-		return 0, err
-	}
-	for i, p := range r.Phases {
-		if _, err := phaseTable.insert(ctx, tx, record.Phase{RunID: id, Index: i, Name: p.Name, Warmup: p.Warmup}); err != nil {
-			return 0, err
+// insertImported adds and seals at least one run, and returns the ids.
+func insertImported(ctx context.Context, tx *sql.Tx, runs []External, identity string) (ids []int64, err error) {
+	addRun := runTable.inserter(ctx, tx)
+	addPhase := phaseTable.only("run_id", "phase", "name", "warmup").inserter(ctx, tx)
+	addSummary := importedSummaryTable.inserter(ctx, tx)
+	mask := newMasker(nil)
+	blankSeal := strings.Repeat("0", digits*len(parts)) // SQLite updates a row in place if it keeps its size
+	for _, r := range runs {
+		run := r.Run
+		run.ID, run.Position, run.State = 0, -1, record.Complete
+		mask.run(&run)
+		id, err := addRun(archivedRun{Run: run, owner: identity, seal: blankSeal})
+		if err != nil {
+			return nil, err
 		}
-	}
-	for _, s := range r.Summaries {
-		s.RunID = id
-		if _, err := summaryTable.insert(ctx, tx, s); err != nil {
-			return 0, err
+		for i, p := range r.Phases {
+			if _, err := addPhase(record.Phase{RunID: id, Index: i, Name: p.Name, Warmup: p.Warmup}); err != nil {
+				return nil, err
+			}
 		}
+		for _, s := range r.Summaries {
+			s.RunID = id
+			if _, err := addSummary(s); err != nil {
+				return nil, err
+			}
+		}
+		err = r.recordSpellings(ctx, tx, id)
+		if err != nil {
+			return nil, err
+		}
+		ids = append(ids, id)
 	}
-	if _, err := tx.ExecContext(ctx, "update summaries set "+silences+" where run_id = ?", id); err != nil {
-		return 0, err
-	}
-	err = r.recordSpellings(ctx, tx, id)
-	if err != nil {
-		return 0, err
-	}
-	return id, seal(ctx, tx, id, nil)
+	return ids, sealFrom(ctx, tx, ids[0])
 }
 
-// silences is an SQL SET clause that turns zero latencies into null. A zero means that the
-// source did not report the latency.
-var silences = func() string {
-	var all []string
-	for _, c := range summaryTable.columns {
-		if strings.HasSuffix(c.name, "_ns") {
-			all = append(all, fmt.Sprintf("%[1]s = nullif(%[1]s, 0)", c.name))
+// importedSummaryTable stores zero latencies as null. A zero means that the source did not report the latency.
+var importedSummaryTable = func() table[record.Summary] {
+	columns := slices.Clone(summaryTable.columns)
+	for i, c := range columns {
+		columns[i].field = func(s *record.Summary) any {
+			if l, isLatency := c.field(s).(latency); isLatency {
+				return optional[int64]{at: l.at}
+			}
+			return c.field(s)
 		}
 	}
-	return strings.Join(all, ", ")
+	return table[record.Summary]{summaryTable.name, columns}
 }()

@@ -3,6 +3,7 @@ package archive
 import (
 	"database/sql"
 	"errors"
+	"fmt"
 	"math"
 	"path/filepath"
 	"testing"
@@ -42,6 +43,34 @@ func TestARejectedImportWritesNothing(t *testing.T) {
 		if n := one[int64](t, a, "select (select count(*) from runs) + (select count(*) from experiments) + (select count(*) from workloads) + (select count(*) from environments)"); n != 0 {
 			t.Errorf("%s left %d rows", name, n)
 		}
+	}
+}
+
+func TestBatchesSkipAndSealLikeSingleRuns(t *testing.T) {
+	a := openAt(t, filepath.Join(t.TempDir(), "a.db"))
+	const distinct = importBatch/2 + 10
+	var runs []External
+	for i := range 2 * distinct {
+		r := importable(fmt.Sprint(i % 3))
+		r.UID = fmt.Sprint((i + 1) / 2 % distinct) // repeats within a batch, and across batches
+		r.Environment.Cores = i % 5
+		r.Summaries[0].Throughput += float64(i)
+		runs = append(runs, r)
+	}
+	ids, err := a.Import(t.Context(), "import", runs)
+	if err != nil || len(ids) != distinct {
+		t.Fatalf("imported %d runs, %v; want %d", len(ids), err, distinct)
+	}
+	const seals = "select group_concat(seal) from runs"
+	together := one[string](t, a, seals)
+	err = a.commit(t.Context(), "seal", func(tx *sql.Tx) (err error) {
+		for _, id := range ids {
+			err = errors.Join(err, seal(t.Context(), tx, id, nil))
+		}
+		return err
+	})
+	if err != nil || one[string](t, a, seals) != together {
+		t.Errorf("sealing each run alone changed the seals: %v", err)
 	}
 }
 

@@ -65,11 +65,22 @@ func (t table[T]) names() string {
 
 // insert adds a row and returns its id.
 func (t table[T]) insert(ctx context.Context, tx *sql.Tx, record T) (int64, error) {
-	result, err := tx.ExecContext(ctx, t.insertion("insert"), t.fields(&record)...)
-	if err != nil {
-		return 0, err
+	return t.inserter(ctx, tx)(record)
+}
+
+// inserter returns a function like [table.insert] that builds its statement only once.
+func (t table[T]) inserter(ctx context.Context, tx *sql.Tx) func(T) (int64, error) {
+	var row T
+	statement := t.insertion("insert")
+	fields := t.fields(&row)
+	return func(record T) (int64, error) {
+		row = record
+		result, err := tx.ExecContext(ctx, statement, fields...)
+		if err != nil {
+			return 0, err
+		}
+		return result.LastInsertId()
 	}
-	return result.LastInsertId()
 }
 
 // insertAll inserts rows, replacing any that have the same key.

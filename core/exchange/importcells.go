@@ -191,5 +191,5 @@ func (r *cellReader) pairs(column string) map[string]string {
 		r.checkLookAlike(kind, key)
 		r.checkLookAlike(kind+"."+key, r.masker.Label(key, pairs[key]))
 	}
-	return pairs
+	return r.sharedPairs.Get(r.row[column], func() map[string]string { return pairs })
 }

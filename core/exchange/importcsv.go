@@ -9,7 +9,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -42,10 +41,9 @@ func (c *collector) readCSV(text []byte) error {
 	if released.readTable(header, asReleased) != nil {
 		return c.readTable(header, allHeadings)
 	}
-	if _, err := released.all(record.Origin{}); err != nil {
+	if err := c.addReading(released); err != nil {
 		return err
 	}
-	c.otherReadings = append(c.otherReadings, released.byLine)
 	if !c.options.isEmpty() {
 		return c.readTable(header, allHeadings)
 	}

@@ -99,7 +99,7 @@ func (t *csvTable) spellingsIn(row []string) map[string][2]string {
 		}
 		spellings[c.key] = [2]string{row[i], plain}
 	}
-	return spellings
+	return t.sharedSpellings.Get(fmt.Sprintf("%q", spellings), func() map[string][2]string { return spellings })
 }
 
 // spellNumbers returns the plain spelling of each cell, or nil unless all are numbers in the file's convention.

@@ -7,9 +7,53 @@ import (
 	"slices"
 
 	"github.com/google/uuid"
-
-	"github.com/benchctl/benchctl/core/record"
 )
+
+// identify passes each run to `take` with its UID, and forgets the run. The UID is derived from the run's content and
+// from the number of identical runs before it.
+func (c *collector) identify(take func(*pendingRun, *importedRun)) error {
+	c.forgetRows()
+	seen := map[[sha256.Size]byte]int{}
+	for i, p := range c.runs {
+		c.runs[i] = nil
+		r := p.expand()
+		content, err := json.Marshal(r)
+		if err != nil {
+			return err
+		}
+		digest := sha256.Sum256(content)
+		seen[digest]++
+		if !r.keepsUID {
+			r.Aliases, err = c.earlierUIDs(*r, seen[digest])
+			if err != nil {
+				return err
+			}
+			r.Aliases = append(r.Aliases, c.otherUIDs(p)...)
+			r.Copied = r.UID
+			r.UID = uidOf(content, seen[digest])
+		}
+		take(p, r)
+	}
+	return nil
+}
+
+// forgetRows frees the memory that only reading needs.
+func (c *collector) forgetRows() {
+	c.grouping = grouping{}
+	if c.table != nil {
+		c.table.rows = nil
+	}
+}
+
+// addReading records the UIDs that another reading of the file gives to its rows.
+func (c *collector) addReading(other *collector) error {
+	return other.identify(func(p *pendingRun, r *importedRun) {
+		uids := append(r.Aliases, r.UID)
+		for _, line := range p.lines {
+			c.otherReadings[line] = append(c.otherReadings[line], uids...)
+		}
+	})
+}
 
 // uidOf returns the UID of the nth run with the given JSON encoding.
 func uidOf(content []byte, nth int) string {
@@ -47,9 +91,10 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 // readOtherSpellings reads a table again with its numbers as written and in their plain spelling. An archive may
 // have its runs in either form.
 func (c *collector) readOtherSpellings() error {
-	if !slices.ContainsFunc(c.runs, func(r *importedRun) bool { return len(r.Spellings) > 0 }) {
+	if !slices.ContainsFunc(c.runs, func(r *pendingRun) bool { return len(r.Spellings) > 0 }) {
 		return nil
 	}
+	c.forgetRows()
 	for _, rule := range []respelling{respellNone, respellAll} {
 		other := c.trial()
 		other.options = c.options
@@ -58,25 +103,19 @@ func (c *collector) readOtherSpellings() error {
 		if err != nil { // then no archive has the table in that form
 			continue
 		}
-		_, err = other.all(record.Origin{})
+		err = c.addReading(other)
 		if err != nil {
 			return err
 		}
-		c.otherReadings = append(c.otherReadings, other.byLine)
 	}
 	return nil
 }
 
 // otherUIDs returns the UIDs of the runs that hold a run's rows in the other readings of the file.
-func (c *collector) otherUIDs(r *importedRun) (uids []string) {
-	for _, byLine := range c.otherReadings {
-		var previous *importedRun
-		for _, line := range r.lines {
-			if other := byLine[line]; other != nil && other != previous {
-				uids = append(append(uids, other.UID), other.Aliases...)
-				previous = other
-			}
-		}
+func (c *collector) otherUIDs(r *pendingRun) (uids []string) {
+	for _, line := range r.lines {
+		uids = append(uids, c.otherReadings[line]...)
+		delete(c.otherReadings, line)
 	}
 	slices.Sort(uids)
 	return slices.Compact(uids)

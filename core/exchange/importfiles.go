@@ -50,6 +50,8 @@ type importFile struct {
 	text   []byte
 	format Format
 	origin record.Origin
+
+	linesSoFar int64 // in this file and those before it
 }
 
 // NewImporter returns an importer that resolves workload names with loads.
@@ -62,7 +64,7 @@ func NewImporter(loads Loads) *Importer {
 }
 
 // Read converts one file to runs, and returns the benchfmt units that it omitted.
-// Use an Importer to receive all warnings.
+// Use an Importer to receive all warnings. The runs share memory, like those of [Importer.Runs].
 func Read(name string, from io.Reader, format Format, origin record.Origin, loads Loads) (runs []archive.External, left []string, err error) {
 	im := NewImporter(loads)
 	if err := im.Add(name, from, format, origin); err != nil {
@@ -133,7 +135,7 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 			return inFile(name, fmt.Errorf("%w (configuration lines count once for each result that they apply to)", limits.ImportSize.Exceeded()))
 		}
 	}
-	im.files = append(im.files, importFile{name, text, format, origin})
+	im.files = append(im.files, importFile{name, text, format, origin, im.lines})
 	return nil
 }
 
@@ -167,7 +169,8 @@ func (im *Importer) detectFormat(name string, text []byte) Format {
 }
 
 // Runs validates the added files and returns their runs, with warnings about anything
-// that was skipped, assumed or looks like a mistake. Call it once.
+// that was skipped, assumed or looks like a mistake. Call it once. Runs share their equal maps,
+// slices and pointers, so replace such a field instead of modifying its contents.
 func (im *Importer) Runs() (runs []archive.External, warnings []string, err error) {
 	if err := im.checkOptions(); err != nil {
 		return nil, nil, err
@@ -189,11 +192,14 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 		if err != nil {
 			return nil, nil, err
 		}
-		some, err := c.all(f.origin)
+		if runs == nil { // growing the list would hold it in memory twice
+			c.forgetRows()
+			runs = make([]archive.External, 0, len(c.runs)+int(im.lines-f.linesSoFar))
+		}
+		runs, err = c.appendRuns(runs, f.origin)
 		if err != nil {
 			return nil, nil, err
 		}
-		runs = append(runs, some...)
 	}
 	for _, kind := range slices.Sorted(maps.Keys(im.warned)) {
 		if more := im.warned[kind] - maxWarnings; more > 0 {

@@ -47,7 +47,7 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 			}
 		}
 	}
-	return g.all(record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
+	return g.appendRuns(nil, record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
 }
 
 // LoadOf converts a workload definition to its archive record.

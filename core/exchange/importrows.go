@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"strings"
 	"time"
@@ -10,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -22,25 +22,35 @@ type collector struct {
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
 
-	table         *csvTable              // nil unless the file is CSV
-	byLine        map[int]*importedRun   // the run of each row
-	otherReadings []map[int]*importedRun // the same, as earlier releases or imports into other archives read the file
+	table         *csvTable        // nil unless the file is CSV
+	otherReadings map[int][]string // by line, the UIDs of a row's run as earlier releases or imports into other archives read the file
 	respelling    respelling
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
-	runs      []*importedRun
-	groups    map[groupKey]*repeats
-	uids      map[string]groupKey // the group of each run that keeps its UID
-	rows      map[rowKey]rowState
-	warmup    map[phaseKey]bool
+	runs      []*pendingRun
+	grouping
+
+	// Runs share their equal values, to save memory.
+	commons         memo.Table[commonKey, *importedRun]
+	sharedPairs     memo.Table[string, map[string]string]
+	sharedSpellings memo.Table[string, map[string][2]string]
+}
+
+// grouping is needed only until the last row has been read.
+type grouping struct {
+	byLine map[int]*pendingRun // the run of each row
+	groups map[groupKey]*repeats
+	uids   map[string]groupKey // the group of each run that keeps its UID
+	rows   map[rowKey]rowState
+	warmup map[phaseKey]bool
 }
 
 // groupKey is a digest of the columns that describe a run.
 type groupKey [sha256.Size]byte
 
 // repeats are the runs of one group.
-type repeats struct{ runs []*importedRun }
+type repeats struct{ runs []*pendingRun }
 
 type rowKey struct {
 	group     *repeats
@@ -57,7 +67,7 @@ type rowState struct {
 type ignoredCell struct{ column, value string }
 
 type phaseKey struct {
-	run  *importedRun
+	run  *pendingRun
 	name string
 }
 
@@ -71,15 +81,16 @@ type importedRun struct {
 	unknownVersion string    // the version of a workload whose definition is not known
 	unversioned    bool      // the rows name the workload without a version
 	threadsUnknown bool      // the rows have an empty thread count, so Threads is a placeholder
-	lines          []int     // of its rows
-	invalid        []int     // the indexes of the summaries whose rows are marked as invalid
 }
 
 func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
-		groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
-		byLine: map[int]*importedRun{},
+		otherReadings: map[int][]string{},
+		grouping: grouping{
+			groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
+			byLine: map[int]*pendingRun{},
+		},
 	}
 }
 
@@ -90,17 +101,21 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 		return fmt.Errorf("the run's state is %s: only complete runs can be imported", input.Quote(state))
 	}
 	in := &cellReader{collector: c, row: row}
-	r, err := in.run()
+	description, err := in.run()
 	if err != nil {
 		return err
 	}
 	invalid := in.boolean(invalidColumn.name)
-	s, err := in.summary(r.Threads)
+	s, err := in.summary(description.Threads)
 	if err != nil {
 		return err
 	}
-	c.checkNames(r, s)
-	group, err := c.groupOf(r)
+	c.checkNames(description, s)
+	r, digest, err := c.compact(*description)
+	if err != nil {
+		return err
+	}
+	group, err := c.groupOf(r, digest)
 	if err != nil {
 		return err
 	}
@@ -137,15 +152,8 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 	return nil
 }
 
-func (c *collector) groupOf(r *importedRun) (*repeats, error) {
-	account := r.Account
-	account.StartedAt = account.StartedAt.UTC()
-	document, err := json.Marshal(account)
-	if err != nil {
-		return nil, err
-	}
-	key := groupKey(sha256.Sum256(append(document, r.unknownVersion...)))
-	if r.keepsUID {
+func (c *collector) groupOf(r *pendingRun, key groupKey) (*repeats, error) {
+	if r.common.keepsUID {
 		if other, seen := c.uids[r.UID]; seen && other != key {
 			return nil, fmt.Errorf("uid %s belongs to an earlier row that describes a different run: correct the row, or clear its uid", input.Quote(r.UID))
 		}

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"maps"
 	"strconv"
 	"strings"
 	"time"
@@ -15,33 +16,23 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
-// all returns the runs. A run's UID is derived from its content and from the number of
-// identical runs before it.
-func (c *collector) all(origin record.Origin) ([]archive.External, error) {
-	seen := map[[sha256.Size]byte]int{}
-	all := make([]archive.External, len(c.runs))
-	for i, r := range c.runs {
-		content, err := json.Marshal(r)
-		if err != nil {
-			return nil, err
-		}
-		digest := sha256.Sum256(content)
-		seen[digest]++
-		if !r.keepsUID {
-			r.Aliases, err = c.earlierUIDs(*r, seen[digest])
-			if err != nil {
-				return nil, err
-			}
-			r.Aliases = append(r.Aliases, c.otherUIDs(r)...)
-			r.Copied = r.UID
-			r.UID = uidOf(content, seen[digest])
-		}
+// appendRuns completes the runs, and appends them to a list. Call it once.
+func (c *collector) appendRuns(all []archive.External, origin record.Origin) ([]archive.External, error) {
+	var warned memo.Table[*importedRun, *record.Run]
+	err := c.identify(func(p *pendingRun, r *importedRun) {
 		c.completeParts(r)
-		addImportWarnings(&r.Run, origin, r.threadsUnknown)
-		r.markInvalid()
+		first := warned.Get(p.common, func() *record.Run {
+			run := r.Run
+			addImportWarnings(&run, origin, r.threadsUnknown)
+			return &run
+		})
+		r.Warnings, r.WarningDetails = first.Warnings, first.WarningDetails
+		r.Origin = first.Origin
+		r.markInvalid(p.invalid)
 		if r.threadsUnknown {
 			for i := range r.Summaries {
 				r.Summaries[i].ThroughputPerThread = 0
@@ -49,6 +40,7 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		}
 		r.Labels = c.masker.Labels(r.Labels)
 		if r.unknownVersion != "" {
+			r.Labels = maps.Clone(r.Labels)
 			if r.Labels == nil {
 				r.Labels = map[string]string{}
 			}
@@ -59,9 +51,9 @@ func (c *collector) all(origin record.Origin) ([]archive.External, error) {
 		}
 		r.StartedAt = distinctFromDate(r.StartedAt)
 		r.EndedAt = r.StartedAt
-		all[i] = r.External
-	}
-	return all, nil
+		all = append(all, r.External)
+	})
+	return all, err
 }
 
 // run reads the columns that describe the run.

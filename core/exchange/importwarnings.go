@@ -37,9 +37,9 @@ func addImportWarnings(r *record.Run, origin record.Origin, threadsUnknown bool)
 // markInvalid invalidates each phase that has a row marked as invalid, unless the row's failures explain the mark.
 // It must be called after the UID is derived, so that a run is the same with and without that column, and after the
 // phases are named.
-func (r *importedRun) markInvalid() {
+func (r *importedRun) markInvalid(summaries []int) {
 	marked := map[string]bool{}
-	for _, i := range r.invalid {
+	for _, i := range summaries {
 		w := warning.ImportedInvalid.New()
 		w.Phase = r.Summaries[i].Phase
 		if !marked[w.Phase] && !warning.MostlyFailed(&r.Summaries[i], nil) {
