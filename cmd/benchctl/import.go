@@ -93,7 +93,7 @@ that holds them. The output names that experiment.`,
 			if asJSON {
 				return report.WriteJSON(a.json, imported)
 			}
-			fmt.Fprintln(a.stdout, imported)
+			fmt.Fprintln(a.stdout, imported.String()+skippedClause(runs))
 			return nil
 		},
 	}

@@ -41,6 +41,20 @@ func countAddedInvalid(ctx context.Context, into *archive.Archive, runs []archiv
 	return n, err
 }
 
+// skippedClause counts the runs that only record a skipped row, for the sentence that sums up an import.
+func skippedClause(runs []archive.External) string {
+	n := 0
+	for i := range runs {
+		if warning.IsSkipped(&runs[i].Run) {
+			n++
+		}
+	}
+	if n == 0 {
+		return ""
+	}
+	return "\nthe runs include " + format.Count(n, "failed run") + " for the rows without a rate"
+}
+
 // invalidClause continues the sentence that sums up an import.
 func invalidClause(n int) string {
 	if n == 0 {

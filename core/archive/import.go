@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // External is a run to import, with its origin, machine, phases and summaries but no
@@ -254,6 +255,7 @@ func (s sharedRows) add(ctx context.Context, a *Archive, tx *sql.Tx, r External)
 //   - "store", "store_version", "workload", "cpu", "kernel", "filesystem", "phase", "op"
 //   - "label" or "param" for the key of a label or parameter
 //   - "label.KEY" or "param.KEY" for a value of that key
+//   - "unset" for a name such as param.KEY whose value "none" earlier imports may have omitted
 func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error {
 	const doing = "read names"
 	rows, err := a.reader.QueryContext(ctx, `
@@ -280,7 +282,7 @@ func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error
 		}
 		take(kind, name)
 	}
-	return explain(a.path, doing, rows.Err())
+	return explain(a.path, doing, errors.Join(rows.Err(), a.unsetNames(ctx, take)))
 }
 
 // insertImported adds and seals at least one run, and returns the ids.
@@ -293,6 +295,9 @@ func insertImported(ctx context.Context, tx *sql.Tx, runs []External, identity s
 	for _, r := range runs {
 		run := r.Run
 		run.ID, run.Position, run.State = 0, -1, record.Complete
+		if warning.IsSkipped(&run) {
+			run.State = record.Failed
+		}
 		mask.run(&run)
 		id, err := addRun(archivedRun{Run: run, owner: identity, seal: blankSeal})
 		if err != nil {

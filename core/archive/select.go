@@ -63,7 +63,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		}
 		columns, fields = append(columns, "coalesce("+column+", '')"), append(fields, &row[i])
 		args = append(args, path...)
-		if strings.HasPrefix(column, "s.") {
+		if strings.HasPrefix(strings.TrimPrefix(column, "coalesce("), "s.") {
 			from = "runs r left join summaries s on s.run_id = r.id"
 			count = "coalesce(s.ops + s.errors, 0)"
 		}

@@ -32,8 +32,8 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null " +
 		"then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
 	transport.SharingKey: "coalesce(nullif(" + givenConnections + ", ''), '" + transport.NoSharing + "')",
-	"phase":              "s.phase",
-	"op":                 "s.op",
+	"phase":              orSkipped("phase", "phase"),
+	"op":                 orSkipped("op", "ops[0]"),
 	"group":              "g.client_group",
 	"invalid":            "iif(iif(s.warmup, " + hasInvalidResult + ", " + invalidResult + "), 'true', 'false')",
 	"fault": `(select group_concat(kind, ' ') from

@@ -252,7 +252,7 @@ func (g *historyGate) selectedOfNewest() (all []gate.Selected) {
 // newestJob returns the runs of the newest experiment, or of the newest session of an import. If that
 // experiment continues another, the runs of that one are included.
 func newestJob(selected []*Run) map[*Run]bool {
-	runs := slices.DeleteFunc(slices.Clone(selected), func(r *Run) bool { return r.cancelled || r.workload == nil && r.usable() })
+	runs := slices.DeleteFunc(slices.Clone(selected), func(r *Run) bool { return r.cancelled || r.skipped() || r.workload == nil && r.usable() })
 	ends := endsOfExperiments(runs)
 	slices.SortStableFunc(runs, func(a, b *Run) int { return cmp.Or(ends[b].Compare(ends[a]), cmp.Compare(b.Experiment, a.Experiment)) })
 	job := map[*Run]bool{}

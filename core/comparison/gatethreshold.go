@@ -29,7 +29,7 @@ type Threshold struct {
 // ErrThreshold is the error for a threshold that cannot be parsed or judged.
 var ErrThreshold = errors.New("threshold")
 
-var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+)\s+)?([a-z0-9._-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*(%|pp)\s*$`)
+var thresholdForm = regexp.MustCompile(`^\s*(?:(\S+|[^\s<>][^<>]*?)\s+)?([a-z0-9._-]+)\s*([<>])\s*([+-]?)\s*([0-9]+(?:\.[0-9]+)?)\s*(%|pp)\s*$`)
 
 // ParseThreshold parses a threshold: an optional scope, a metric, and a limit. The scope is an
 // operation, a phase, a client group or GROUP/OP. The limit is in percent of the baseline or,

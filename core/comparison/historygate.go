@@ -105,7 +105,7 @@ func (g *historyGate) newestRuns() map[int64]bool {
 		}
 	}
 	for _, r := range g.selected {
-		if r.workload == nil && g.outstanding(r) {
+		if r.workload == nil && !r.skipped() && g.outstanding(r) {
 			ids[r.ID] = true
 		}
 	}
@@ -216,6 +216,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 	tally, unjudged := h.Attempts.tally(), map[string][]string{}
 	tally.FailOnInconclusive = g.criteria.FailOnInconclusive
 	tally.Selected = g.selectedOfNewest()
+	tally.Results = g.skippedResults()
 	var reasons []string
 	for _, t := range slices.Concat(tests, g.dormantTests()) {
 		evidence, standing := g.evidence(t, level)

@@ -117,7 +117,7 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 		switch {
 		case r.Verified == record.Violated:
 			a.Violated++
-		case r.usable(), r.State != record.Failed && r.State != record.Complete:
+		case r.usable(), r.skipped(), r.State != record.Failed && r.State != record.Complete:
 			continue
 		case settled[at] && r.Position >= 0:
 			a.Repeated++
@@ -186,6 +186,7 @@ func (j Judgement) Verdict() *FinalVerdict {
 // conclude sets the status and the headline, and names the selected results that were not judged. Every
 // gate ends here.
 func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
+	v.noteSkippedRows(t.Results)
 	names := map[gate.Selected][]string{}
 	var causes []gate.Selected
 	for _, s := range t.Unaccounted() {
@@ -230,6 +231,7 @@ func (v *FinalVerdict) noteRemedies(remedies ...string) {
 func (j Judgement) tally() gate.Tally {
 	t := j.Attempts.tally()
 	t.Selected = j.selected()
+	t.Results = j.skippedResults()
 	for _, r := range j.Targets {
 		t.Results = append(t.Results, gate.Decision{Status: targetStatus(r.Result)})
 	}

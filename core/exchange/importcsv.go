@@ -117,7 +117,10 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 		return at(c.file, header.body.line, &t.missing)
 	}
 	t.report()
-	return err
+	if err != nil {
+		return err
+	}
+	return t.reportSkipped()
 }
 
 // eachRow calls `take` for each data row. Every row has at least `width` cells.
@@ -130,6 +133,8 @@ func (c *collector) eachRow(header csvHeader, width int, take func([]string) err
 			return nil
 		case err != nil:
 		case slices.Equal(values, header.cells): // files were concatenated
+		case len(values) == 1 && !strings.ContainsAny(values[0], ",;\t"): // a note
+			err = take(append(values, make([]string, width-1)...))
 		case len(values) < width:
 			err = fmt.Errorf("the header has %d columns, but this row has %d; it begins with %s", width, len(values), input.Quote(values[0]))
 		case strings.Join(values[width:], "") != "":

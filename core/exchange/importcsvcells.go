@@ -27,6 +27,7 @@ type csvTable struct {
 	byName   map[string]*csvColumn
 	allExact bool // every column that is read has an exact heading
 	missing  heading.IncompleteError
+	skipped  skippedRows
 
 	scales      map[string]float64 // the factors for the current row's numbers, by column
 	assumedUnit map[string]bool    // the columns that took the setting latency_unit
@@ -78,10 +79,11 @@ func (t *csvTable) takeRow(written []string) error {
 	values := make([]string, len(t.columns))
 	copy(values, written[:t.width])
 	clear(t.scales)
-	for i, c := range t.columns {
-		if c.name == "op" && c.source != exactly && heading.IsTotal(values[i]) && len(t.rows) > 1 {
-			t.warn("totals", "%s:%d: skipped the row %s, which sums up the others", t.file, t.line, input.Quote(values[i]))
-			return nil
+	kind := t.kindOf(written)
+	if kind != resultRow && len(t.missing.Answers) == 0 || kind == totalRow {
+		err := t.skipRow(kind, written)
+		if err != nil || kind != failedRow {
+			return err
 		}
 	}
 	for i := range t.columns {
@@ -102,6 +104,9 @@ func (t *csvTable) takeRow(written []string) error {
 		row["store"], row["op"] = cmp.Or(row["store"], "store"), cmp.Or(row["op"], "op")
 		maps.DeleteFunc(row, func(column, _ string) bool { return heading.IsLatency(column) && t.scales[column] == 0 })
 	}
+	if kind == failedRow && len(t.missing.Answers) == 0 {
+		return t.takeFailed(row)
+	}
 	err = t.take(row, ignored...)
 	if err != nil {
 		return err
@@ -112,7 +117,7 @@ func (t *csvTable) takeRow(written []string) error {
 
 // readCell returns a cell without its unit, which it records in t.scales.
 func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
-	if heading.IsMissing(escape.FromCSVCell(cell)) && !isName(c) {
+	if heading.IsMissing(escape.FromCSVCell(cell)) && !t.isName(c, cell) {
 		cell = ""
 		if c.name == "errors" || c.name == heading.ErrorRate {
 			t.warnOnce("missing failures", "%s is missing; such rows are stored without failed requests", c.title)
@@ -151,9 +156,6 @@ func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
 	t.scales[c.name] = scale
 	return cell, err
 }
-
-// isName reports whether a dash or "none" in a column is a name like any other, and no missing value.
-func isName(c *csvColumn) bool { return c.kind == text && (c.source == exactly || c.keepsText) }
 
 // fewNanoseconds matches a number that is more likely to be in another unit.
 var fewNanoseconds = regexp.MustCompile(`^\d\d?[.,]\d?[1-9]$`)

@@ -63,8 +63,13 @@ func TestOrdinaryTables(t *testing.T) {
 		"included":     {counted, "failures=included", "s 1 map[] get 90+10 45 0 0", ""},
 		"excluded":     {counted, "failures=excluded", "s 1 map[] get 100+10 50 0 0", ""},
 		"error rate": {"Label,# Samples,Error %,Throughput\nget,200,1.0%,600/min\nTOTAL,200,1.0%,10\n", "store=s failures=included",
-			"s 1 map[] get 198+2 9.9 0 0", "skipped the row"},
-		"decimal mark": {"store;op;rps\ns;get;1.234\n", "decimal=comma", "s 1 map[] get 0+0 1234 0 0", ""},
+			"s 1 map[] get 198+2 9.9 0 0", "1 row of totals: line 3"},
+		"no rate": {"db,op,rps,p99_ms\nkv,a,0,1\nkv,b,N/A,\nkv,get,5,2\nkv,c,,\nkv,d,NaN,\n,,ops/s,ms\nGrand total,,5,\nby Ann\n", "",
+			"kv 1 map[] get 0+0 5 0 2000000", "4 rows without a rate: line 2, line 3, line 5, line 6"},
+		"only failures": {basic + ",errors\ns,get,0,7\n", "", "s 1 map[] get 0+7 0 0 0", ""},
+		"worded units":  {basic + "\nname,-,kops/s\ns,get,5\n", "", "s 1 map[] get 0+0 5000 0 0", ""},
+		"none":          {basic + ",zip,p99_ms\ns,get,5,none,none\n", "zip>param.zip", "s 1 map[zip:none] get 0+0 5 0 0", ""},
+		"decimal mark":  {"store;op;rps\ns;get;1.234\n", "decimal=comma", "s 1 map[] get 0+0 1234 0 0", ""},
 		"numbers": {basic + ",param.r\ns,get,5,.1250\ns,set,6,0.25\n", "",
 			"s 1 map[r:0.125] get 0+0 5 0 0; s 1 map[r:0.25] set 0+0 6 0 0", ".1250 as 0.125"},
 		"releases": {basic + ",param.r\ns,get,5,3.1\ns,get,5,3.10\ns,get,5,3.20\n", "",
@@ -113,10 +118,12 @@ func TestContradictionsAndOtherFilesAreRejected(t *testing.T) {
 		{"store,op,rps,p99\ns,get,5,3 MB\n", "", `unit "MB"`},
 		{"store,op,rps\ns,get,5 MB/s\n", "", `unit "MB/s"`},
 		{"store,op,rps\ns,get,5m\n", "", `unit "m"`},
-		{"store,op,rps\ns,get,n/a\n", "", "the throughput is missing"},
+		{"store,op,rps\ns,get,n/a\n", "", "no result"},
 		{"store,op,rps\ns,get,5\n", "store=t", "contradicts"},
 		{"store,op,rps\ns,get,5\n", "tail>p99:ms", `no column has the heading "tail"`},
 		{"store;op;rps\ns;get;5,5\n", "decimal=point", "contradict"},
+		{"store,op,rps\ns,get,5\n,,kops/s\ns,put,5\n", "", "not the unit"},
+		{"store,rps,clients\ns,5,1\ns,,2\n", "", "the operation is missing"},
 		{"SQLite format 3\x00", "", "archive"},
 		{"PK\x03\x04\x00", "", "spreadsheet"},
 		{`{"rps": 5}`, "", "JSON"},
@@ -138,6 +145,7 @@ func TestUnitsAgree(t *testing.T) {
 		unit := rapid.SampledFrom([]string{"ns", "us", "µs", "ms", "s"}).Draw(t, "unit")
 		n := rapid.Int64Range(1, 99999).Draw(t, "n")
 		for _, form := range [][3]string{{"p99_U", "N", ""}, {"99% (U)", "N", ""}, {"p99", "N U", ""},
+			{"Latency (U) p99", "N", ""}, {"read_percentile_U", "N", "read_percentile_U>p99"}, {"a_U_b", "N", "a_U_b>p99"},
 			{"99th", "N", "latency_unit=U"}, {"tail", "N", "tail>p99:U"}} {
 			fill := strings.NewReplacer("U", unit, "N", fmt.Sprint(n)).Replace
 			runs, _, err := readTable(exchange.NewImporter(shipped), fill("store,op,rps,"+form[0]+"\ns,get,5,"+form[1]), strings.Fields(fill(form[2]))...)

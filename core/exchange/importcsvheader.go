@@ -108,7 +108,7 @@ func (h csvHeader) withUnitsRow() csvHeader {
 	for i, cell := range units {
 		unit := strings.Trim(cell, "()[]")
 		switch stated := heading.Parse(h.cells[i]).Unit; {
-		case cell == "", strings.EqualFold(stated, unit):
+		case cell == "", heading.IsUnitless(unit) && heading.AreUnits(units), strings.EqualFold(stated, unit):
 		case stated != "", !heading.IsUnit(unit):
 			return h
 		default:

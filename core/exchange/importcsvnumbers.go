@@ -65,9 +65,9 @@ func (t *csvTable) findNumericParams() {
 			continue
 		}
 		cells := map[string]bool{}
-		keepsMarks := isName(c)
+		keepsMarks := t.isName(c, "-")
 		for _, row := range t.rows {
-			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) {
+			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) && (!heading.LabelsSummary(row[i]) || t.kindOf(row) != totalRow) {
 				cells[row[i]] = true
 			}
 		}

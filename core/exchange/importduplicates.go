@@ -94,16 +94,11 @@ func (c *collector) readOtherSpellings() error {
 	if !slices.ContainsFunc(c.runs, func(r *pendingRun) bool { return len(r.Spellings) > 0 }) {
 		return nil
 	}
-	c.forgetRows()
 	for _, rule := range []respelling{respellNone, respellAll} {
 		other := c.trial()
 		other.options = c.options
 		other.respelling = rule
-		err := other.readTable(c.table.header, c.table.reading)
-		if err != nil { // then no archive has the table in that form
-			continue
-		}
-		err = c.addReading(other)
+		err := c.readAgain(other)
 		if err != nil {
 			return err
 		}

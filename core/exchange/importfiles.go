@@ -170,7 +170,7 @@ func (im *Importer) detectFormat(name string, text []byte) Format {
 
 // Runs validates the added files and returns their runs, with warnings about anything
 // that was skipped, assumed or looks like a mistake. Call it once. Runs share their equal maps,
-// slices and pointers, so replace such a field instead of modifying its contents.
+// slices and pointers, so replace such a field instead of modifying its contents. A row without a rate gives a failed run.
 func (im *Importer) Runs() (runs []archive.External, warnings []string, err error) {
 	if err := im.checkOptions(); err != nil {
 		return nil, nil, err
@@ -188,18 +188,20 @@ func (im *Importer) Runs() (runs []archive.External, warnings []string, err erro
 		if err != nil {
 			return nil, nil, cmp.Or(identifyText(f.name, f.text), err)
 		}
-		err = c.readOtherSpellings()
+		err = cmp.Or(c.readOtherSpellings(), c.readWithoutInnerUnits())
 		if err != nil {
 			return nil, nil, err
 		}
 		if runs == nil { // growing the list would hold it in memory twice
 			c.forgetRows()
-			runs = make([]archive.External, 0, len(c.runs)+int(im.lines-f.linesSoFar))
+			runs = make([]archive.External, 0, len(c.runs)+len(c.table.missingResults())+int(im.lines-f.linesSoFar))
 		}
+		first := len(runs)
 		runs, err = c.appendRuns(runs, f.origin)
 		if err != nil {
 			return nil, nil, err
 		}
+		runs = c.appendFailed(runs, runs[first:], f.origin)
 	}
 	for _, kind := range slices.Sorted(maps.Keys(im.warned)) {
 		if more := im.warned[kind] - maxWarnings; more > 0 {

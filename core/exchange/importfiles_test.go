@@ -205,7 +205,7 @@ var rejected = [][3]string{
 	{"column-twice", "store,op,OP\netcd,set,get\n", `a.csv:1: column "OP" appears twice`},
 	{"unknown-dimension", basic + ",payload\ns,get,5,1\ns,get,9,2\n", `a.csv:1: rows that differ in the unknown column "payload"`},
 	{"no-store", "op,throughput\nset,1\n", "a.csv:1: the store is missing"},
-	{"total", basic + "\nTotal,,1\n", "a.csv:2: the operation is missing"},
+	{"total", basic + "\nTotal,,1\n", "a.csv:2: the file has no result"},
 	{"no-throughput", "store,op\netcd,set\n", "a.csv:1: the throughput is missing"},
 	{"short-row", basic + "\n\ns,get\n", "a.csv:3: the header has 3 columns, but this row has 2"},
 	{"unquoted-comma", basic + ",\ns,get,1,5\n", "a.csv:2: the header has 3 columns, but this row has 4"},

@@ -71,6 +71,9 @@ func (c *csvColumn) settleUnit(title, given string) error {
 	if heading.TakesUnit(c.name) {
 		stated = cmp.Or(heading.Parse(title).Unit, heading.UnitIn(title))
 	}
+	if stated+given+c.unit == "" {
+		stated = heading.InnerUnit(c.name, title)
+	}
 	if c.name == "seconds" && stated+given != "" { // the name of this column is no statement about the file
 		c.unit = ""
 	}

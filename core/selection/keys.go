@@ -217,7 +217,7 @@ func Short(key string) string {
 // numbers are the keys whose values are whole numbers.
 var numbers = []string{"nodes", "threads", "workload-version", "run", "experiment", "lost"}
 
-// ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys.
+// ValuesOfKey returns the allowed values of an enumerated key, and nil for other keys. Imported operations may have other names too.
 func ValuesOfKey(key string) []string {
 	if d := dimension.Find(key); d != nil {
 		return slices.Clone(d.Choices)

@@ -127,7 +127,7 @@ func TestExpressions(t *testing.T) {
 		"threads:a..b":              "invalid range threads:",
 		"nodes:50..10":              "ends before it begins",
 		"state:completed":           "state must be one of running, complete, failed, interrupted (did you mean complete?)",
-		"op:delte":                  "(did you mean delete?)",
+		"state:faild":               "(did you mean failed?)",
 		"reads:any":                 "reads must be one of linearizable, sequential, stale",
 		"durability:disk":           "durability must be one of fsync, interval, memory, not-known",
 		"state:":                    "a value is missing",

@@ -210,7 +210,7 @@ func (t *translation) keyParts(key string, values []value) ([]string, error) {
 	var parts []string
 	added := map[string]bool{}
 	for _, v := range values {
-		c := choice{text: v.term(named), keys: []int{index}, value: v.text, aliases: v.aliases, listed: ValuesOfKey(key) != nil}
+		c := choice{text: v.term(named), keys: []int{index}, value: v.text, aliases: v.aliases, listed: slices.Contains(ValuesOfKey(key), v.text)}
 		if v.regexp {
 			parts = append(parts, strconv.Quote(key)+":/"+v.text+"/")
 			t.choices = append(t.choices, c)
@@ -226,9 +226,7 @@ func (t *translation) keyParts(key string, values []value) ([]string, error) {
 			}
 		}
 		group, op, grouped := strings.Cut(v.text, "/")
-		if grouped = grouped && key == "op"; grouped {
-			v.text = op
-		}
+		grouped = grouped && key == "op" && slices.Contains(ValuesOfKey(key), op)
 		name, version, versioned := cutVersion(key, v.text)
 		s, ranged, err := v.meaning(named)
 		c.exact = !ranged
@@ -237,6 +235,9 @@ func (t *translation) keyParts(key string, values []value) ([]string, error) {
 			return nil, err
 		case grouped:
 			c = choice{text: ClientGroup + ":" + group, keys: []int{t.index(ClientGroup)}, value: group, exact: true}
+			c.otherKeys = []int{index} // an imported operation has the whole name
+			c.aliases = []string{v.text}
+			parts = append(parts, "op:"+strconv.Quote(v.text))
 			parts = append(parts, "("+ClientGroup+":"+strconv.Quote(group)+" AND op:"+strconv.Quote(op)+")")
 		case versioned:
 			c.keys = append(c.keys, t.index("workload-version"))

@@ -70,7 +70,7 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		c.key = key
 		return s, false, c.reject(v.term(key))
 	}
-	if known := ValuesOfKey(key); known != nil && !slices.Contains(known, v.text) {
+	if known := ValuesOfKey(key); known != nil && key != "op" && !slices.Contains(known, v.text) {
 		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
 	}
 	if takesDates(key) {

@@ -15,6 +15,7 @@ type Evidence struct {
 	Confounder Obstacle // a cause other than the store that could have decided the result
 	Uncounted  bool     // a latency was imported without its number of requests, so chance could have decided it
 	Missing    string   // why a value is missing
+	SkippedRow string   // an import skipped the result's row
 	AtCeiling  bool     // a rate search ended at its ceiling
 	Pooled     []Pooled
 	Failures   []Failures

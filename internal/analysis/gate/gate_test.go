@@ -24,6 +24,7 @@ var obstacles = []func(*Evidence){
 	func(e *Evidence) { e.Confounder = GeneratorLimit(warning.GeneratorStalled.New()) },
 	func(e *Evidence) { e.Missing = "no p99" },
 	func(e *Evidence) { e.AtCeiling = true },
+	func(e *Evidence) { e.SkippedRow = "line 3" },
 	func(e *Evidence) { e.Pooled = lostLeases(0.33, 1) },
 	func(e *Evidence) { e.TooFew = "2 of 3" },
 	func(e *Evidence) { e.Invalid = steal },

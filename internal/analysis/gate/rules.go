@@ -20,6 +20,7 @@ const (
 	Confounded      Rule = "confounded"
 	BeyondLimit     Rule = "beyond the limit"
 	MissingValue    Rule = "missing value"
+	SkippedByImport Rule = "skipped by an import"
 	SearchCeiling   Rule = "search at its ceiling"
 	Burst           Rule = "burst of rare events"
 	TooFewRepeats   Rule = "too few repeats"
@@ -45,6 +46,7 @@ var rules = []rule{
 	{Confounded, NotJudged, checkConfounder},
 	{BeyondLimit, Regressed, checkPosition(Beyond)},
 	{MissingValue, NotJudged, checkMissing},
+	{SkippedByImport, NotJudged, checkImported},
 	{SearchCeiling, NotJudged, checkCeiling},
 	{Burst, NotJudged, checkPooled},
 	{TooFewRepeats, NotJudged, checkRepeats},
@@ -104,6 +106,10 @@ const remedyForMissing = "remove the cause of each missing value and repeat thos
 
 func checkMissing(e Evidence) (Obstacle, bool) {
 	return Obstacle{e.Missing, remedyForMissing}, e.Missing != ""
+}
+
+func checkImported(e Evidence) (Obstacle, bool) {
+	return Obstacle{e.SkippedRow, "import a result for each skipped row, or " + narrowSelection}, e.SkippedRow != ""
 }
 
 func checkCeiling(e Evidence) (Obstacle, bool) {

@@ -41,7 +41,7 @@ const (
 	latencyWords = `(?:latency|lat|responsetime|time|line|percentile|pct|in)*`
 	timeUnit     = `(?:[nuμm]?s|[nuμm]?secs?|(?:nano|micro|milli)?seconds?|nanos|micros|millis)`
 	requestNoun  = `(?:ops?|operations?|reqs?|requests?|queries|txns?|tx|transactions|commands)`
-	rateUnit     = `([km]?)(?:[rqt]ps|` + requestNoun + `?(?:/|per)(` + timeUnit + `|min|minute|h|hour))`
+	rateUnit     = `([km]?)(?:[rqt]ps|` + requestNoun + `?(?:1?/|per)(` + timeUnit + `|min|minute|h|hour))`
 )
 
 var (
@@ -72,6 +72,23 @@ func Parse(title string) Meaning {
 	if len(title) > longest {
 		return Meaning{}
 	}
+	if m := parseWithFinalUnit(title); m.Column != "" {
+		return m
+	}
+	for _, at := range word.FindAllStringIndex(title, -1) {
+		unit := title[at[0]:at[1]]
+		if !IsUnit(unit) {
+			continue
+		}
+		m := parseKey(keyOf(title[:at[0]] + strings.TrimLeft(title[at[1]:], ")],")))
+		if m.Unit == "" && InnerUnit(m.Column, title) == unit {
+			return Meaning{Column: m.Column, Unit: unit, Vague: true}
+		}
+	}
+	return Meaning{}
+}
+
+func parseWithFinalUnit(title string) Meaning {
 	whole := parseKey(keyOf(title))
 	parts := bracketed.FindStringSubmatch(title)
 	if whole.Column != "" || parts == nil {

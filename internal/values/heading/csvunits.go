@@ -3,6 +3,7 @@ package heading
 import (
 	"fmt"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -14,6 +15,8 @@ var (
 	wholeRate  = regexp.MustCompile(`^(?:` + rateUnit + `|([km]?)ops)$`)
 	dataUnit   = regexp.MustCompile(`^(?:[kmgt]i?)?(?:b|bytes?|bits?)(?:(?:/|p|per)(?:s|sec|second))?$`)
 	finalToken = regexp.MustCompile(`[_ -]([^_ -]+)$`)
+	perTime    = regexp.MustCompile(`(?:per|/)[_ -]+` + timeUnit + `$`)
+	word       = regexp.MustCompile(`(?i)us[_ -](?:east|west|central)|(?:[^_ ,()\[\]-]+[_ -]per[_ -])?[^_ ,()\[\]-]+`)
 	prefixes   = map[string]float64{"": 1, "k": 1e3, "m": 1e6}
 )
 
@@ -35,13 +38,26 @@ func UnitIn(title string) string {
 		return parts[2]
 	}
 	parts := finalToken.FindStringSubmatch(title)
-	if parts == nil || perSecond.MatchString(input.Fold(title)) || strings.Contains(input.Fold(title), "per") && wholeTime.MatchString(keyOf(parts[1])) {
+	if parts == nil || perSecond.MatchString(input.Fold(title)) || perTime.MatchString(input.Fold(title)) && wholeTime.MatchString(keyOf(parts[1])) {
 		return ""
 	}
 	if key := keyOf(parts[1]); wholeTime.MatchString(key) || dataUnit.MatchString(key) && len(key) > 1 || wholeRate.MatchString(key) && key != "ops" {
 		return parts[1]
 	}
 	return ""
+}
+
+// InnerUnit returns the only word of a heading that is a unit of a latency or a rate, as in read_ms_tail, or "".
+func InnerUnit(column, title string) string {
+	units := slices.DeleteFunc(word.FindAllString(title, -1), func(unit string) bool {
+		key := keyOf(unit)
+		suits := IsLatency(column) && wholeTime.MatchString(key) || isRate(column) && wholeRate.MatchString(key) && key != "ops"
+		return !suits
+	})
+	if len(units) != 1 {
+		return ""
+	}
+	return units[0]
 }
 
 // IsUnit reports whether a text is a unit of time, rate, data or count, or a percent sign.

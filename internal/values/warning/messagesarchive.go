@@ -1,5 +1,12 @@
 package warning
 
+import "github.com/benchctl/benchctl/core/record"
+
+// IsSkipped reports whether a run only records a row that an import skipped.
+func IsSkipped(r *record.Run) bool {
+	return len(r.WarningDetails) > 0 && r.WarningDetails[0].Code == ResultSkipped.Code
+}
+
 // Warnings about imported and corrupt runs.
 var (
 	Imported = define(Kind{
@@ -15,6 +22,13 @@ var (
 		Meaning:  "A row of this phase has 1 in the column `invalid`. If benchctl exported the row, the run's other warnings give the cause.",
 		Effect:   "The results were already invalid where they were measured.",
 		Remedy:   "Remove the cause, measure again, and import the new results.",
+	})
+	ResultSkipped = define(Kind{
+		Code: "result-skipped", Scope: run, Severity: note,
+		Template: "the import skipped line {line} of {source}, which has no rate[ for {ops}]",
+		Meaning:  "An imported row has neither a rate nor failed requests, and is recorded as a failed run.",
+		Effect:   "A gate that covers the row does not pass until there is a newer result.",
+		Remedy:   "Measure the setup again, and import its result.",
 	})
 	Published = define(Kind{
 		Code: "published", Scope: run, Severity: note,

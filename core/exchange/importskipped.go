@@ -1,0 +1,220 @@
+package exchange
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/importphases"
+	"github.com/benchctl/benchctl/internal/values/heading"
+	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+// rowKind says why a row is skipped.
+type rowKind string
+
+const (
+	resultRow rowKind = ""
+	failedRow rowKind = "without a rate"
+	totalRow  rowKind = "of totals"
+	noteRow   rowKind = "of units or notes"
+)
+
+// skippedRows holds the rows of a table that have no result.
+type skippedRows struct {
+	meanings []string // by column; see csvTable.hasResult
+	lines    map[rowKind][]int
+	missing  []missingResult
+	seen     map[string]bool // the UIDs of their runs
+}
+
+// missingResult is a row without a rate. It is archived as a failed run, so that gates can account for it.
+type missingResult struct {
+	run       *pendingRun
+	line      int
+	phase, op string
+}
+
+func (t *csvTable) missingResults() []missingResult {
+	if t == nil {
+		return nil
+	}
+	return t.skipped.missing
+}
+
+// hasResult reports whether a row has a rate or failed requests. That must not depend on the reading, because the
+// readings that succeed decide the identity of the other rows.
+func (t *csvTable) hasResult(row []string) bool {
+	for _, c := range t.columns[len(t.skipped.meanings):] {
+		if c.name == "" && t.reading != allHeadings {
+			c = columnOf(c.title)
+		}
+		t.skipped.meanings = append(t.skipped.meanings, c.name)
+	}
+	has := func(column string) bool {
+		for i, name := range t.skipped.meanings {
+			if name == column && heading.IsNonzero(t.cellOf(row, i)) {
+				return true
+			}
+		}
+		return false
+	}
+	return has("throughput") || has("throughput_per_thread") || has("ops") && has("seconds") || has("errors") || has(heading.ErrorRate)
+}
+
+func (t *csvTable) cellOf(row []string, column int) string {
+	if column < t.width && row[column] != "" {
+		return row[column]
+	}
+	return t.columns[column].value
+}
+
+// kindOf classifies a row as it is written.
+func (t *csvTable) kindOf(row []string) rowKind {
+	var hasStore, hasOp, labelled bool
+	filled := 0
+	for i := range t.columns {
+		c := &t.columns[i]
+		cell := t.cellOf(row, i)
+		if cell == "" || heading.IsMissing(cell) && !t.isName(c, cell) {
+			continue
+		}
+		hasStore = hasStore || c.name == "store"
+		hasOp = hasOp || c.name == "op" || c.name == "phase"
+		if cell == c.value {
+			continue
+		}
+		filled++
+		if !heading.LabelsSummary(cell) {
+			continue
+		}
+		labelled = true
+		marksTotals := c.name == "op" && c.source != exactly || c.name == "store" && !t.archived[[2]string{c.name, cell}]
+		if marksTotals && heading.IsTotal(cell) && len(t.rows) > 1 || c.isNumeric() && !c.isResult() || c.name == "started_at" {
+			return totalRow
+		}
+	}
+	named := hasStore && hasOp
+	switch {
+	case labelled && !named:
+		return totalRow
+	case t.hasResult(row):
+		return resultRow
+	case !named && filled <= 1, !hasStore && !hasOp, heading.AreUnits(row):
+		return noteRow
+	}
+	return failedRow
+}
+
+// skipRow records the line of a row without a result. It rejects a row of units that would change the meaning of other rows.
+func (t *csvTable) skipRow(kind rowKind, row []string) error {
+	if t.skipped.lines == nil {
+		t.skipped.lines = map[rowKind][]int{}
+		t.skipped.seen = map[string]bool{}
+	}
+	t.skipped.lines[kind] = append(t.skipped.lines[kind], t.line)
+	for i, c := range t.columns[:t.width] {
+		unit := strings.Trim(row[i], "()[]")
+		if kind != noteRow || !c.isResult() || heading.IsUnitless(unit) || !heading.IsUnit(unit) && i == 0 {
+			continue
+		}
+		assumed := "ops/s"
+		if heading.IsLatency(c.name) {
+			assumed = t.options.settings[latencyUnit]
+		}
+		stated, err := heading.Scale(c.name, unit)
+		used, _ := heading.Scale(c.name, cmp.Or(c.unit, assumed)) // 0 if the column has no unit
+		if err != nil || stated != used {
+			return fmt.Errorf("%s is not the unit of column %s: give one unit, in the heading", input.Quote(unit), input.Quote(c.title))
+		}
+	}
+	return nil
+}
+
+// takeFailed records the setup and the operation of a row without a rate.
+func (t *csvTable) takeFailed(row cells) error {
+	in := &cellReader{collector: t.collector, row: row}
+	phase, op := in.name("phase"), in.name("op")
+	parts := []record.Summary{{Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup")}}
+	if group := in.name(groupColumn.name); group != "" {
+		parts[0].Op = group + "/" + parts[0].Op
+	}
+	r, err := in.run()
+	if err != nil || parts[0].Warmup {
+		return err
+	}
+	content, err := json.Marshal(r.Account)
+	r.UID = uidOf(fmt.Appendf(content, " skipped %q %q", parts[0].Phase, parts[0].Op), 1)
+	if err != nil || t.skipped.seen[r.UID] {
+		return err
+	}
+	t.skipped.seen[r.UID] = true
+	if r.Load.Version > 0 {
+		importphases.Complete(r.Load, r.Params, parts) // an unknown operation keeps its name
+	}
+	run, _, err := t.compact(*r)
+	t.skipped.missing = append(t.skipped.missing, missingResult{run, t.line, parts[0].Phase, parts[0].Op})
+	return err
+}
+
+// appendFailed appends a run for each missing result. Without a date, only the file's results tell one night's failure from the next.
+func (c *collector) appendFailed(runs, results []archive.External, origin record.Origin) []archive.External {
+	digest := sha256.New()
+	for i := range results {
+		digest.Write([]byte(results[i].UID))
+	}
+	for _, m := range c.table.missingResults() {
+		r := m.run.expand()
+		w := warning.ResultSkipped.New(warning.ID("line", m.line), warning.String("source", c.file), warning.Ops(m.op))
+		w.Phase = m.phase
+		r.Warnings = nil
+		warning.Add(&r.Run, w)
+		if r.threadsUnknown {
+			warning.Add(&r.Run, warning.ThreadsUnknown.New())
+		}
+		r.State = record.Failed
+		r.Error = w.Message
+		r.Labels = c.masker.Labels(r.Labels)
+		if r.StartedAt.IsZero() {
+			r.UID = uidOf(digest.Sum([]byte(r.UID)), 1)
+			r.StartedAt = c.now
+		}
+		r.StartedAt = distinctFromDate(r.StartedAt)
+		r.EndedAt = r.StartedAt
+		r.Origin = cmp.Or(r.Origin, &origin)
+		runs = append(runs, r.External)
+	}
+	return runs
+}
+
+// reportSkipped lists the skipped rows, and fails if there are no others.
+func (t *csvTable) reportSkipped() error {
+	const most = 50
+	for _, kind := range []rowKind{failedRow, totalRow, noteRow} {
+		lines := slices.Compact(t.skipped.lines[kind])
+		if len(lines) == 0 {
+			continue
+		}
+		rows := format.Count(len(lines), "row") + " " + string(kind)
+		if len(t.runs) == 0 {
+			return at(t.file, lines[0], fmt.Errorf("the file has no result, but %s", rows))
+		}
+		var listed []string
+		for _, line := range lines[:min(len(lines), most)] {
+			listed = append(listed, "line "+strconv.Itoa(line))
+		}
+		if len(lines) > most {
+			listed = append(listed, fmt.Sprintf("and %d more", len(lines)-most))
+		}
+		t.warn("skipped rows", "%s: skipped %s: %s", t.file, rows, strings.Join(listed, ", "))
+	}
+	return nil
+}

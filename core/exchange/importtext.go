@@ -1,0 +1,57 @@
+package exchange
+
+import (
+	"maps"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/heading"
+	"github.com/benchctl/benchctl/internal/values/input"
+)
+
+// isName reports whether a mark for a missing value, such as a dash or "none", is a name like any other in its column.
+func (t *csvTable) isName(c *csvColumn, cell string) bool {
+	switch {
+	case c.kind != text:
+		return false
+	case c.source == exactly, c.keepsText:
+		return true
+	case !strings.EqualFold(cell, "none"), c.value != "":
+		return false
+	case t.archived[[2]string{"unset", c.meaning()}]:
+		t.warnOnce("unset "+c.meaning(), "%s is read as empty, to continue the earlier imports that lack %s; to keep it, add `%s`",
+			input.Quote(cell), c.meaning(), nextcommand.ColumnFlag(c.title, c.meaning()+":text"))
+		return false
+	}
+	return c.key != "" || c.name == "store" || c.name == "op" && !t.has("phase")
+}
+
+// readWithoutInnerUnits reads a table again as 0.12.0 did, which ignored headings such as latency_ms_p99. An archive may
+// have its runs in that form.
+func (c *collector) readWithoutInnerUnits() error {
+	if c.table == nil {
+		return nil
+	}
+	other := c.trial()
+	other.options = c.options
+	other.options.named = maps.Clone(c.options.named)
+	for _, column := range c.table.columns {
+		if column.source == vaguely && column.name != "" && heading.Parse(column.title).Unit != "" {
+			other.options.named[input.Fold(column.title)] = csvColumn{omitted: true, source: byUser}
+		}
+	}
+	if len(other.options.named) == len(c.options.named) {
+		return nil
+	}
+	return c.readAgain(other)
+}
+
+// readAgain reads the table with another collector, and keeps the UIDs that its runs have there.
+func (c *collector) readAgain(other *collector) error {
+	c.forgetRows()
+	readable := other.readTable(c.table.header, c.table.reading) == nil
+	if !readable { // then no archive has the table in that form
+		return nil
+	}
+	return c.addReading(other)
+}
