@@ -48,7 +48,8 @@ docs/format/export.md). If something is missing, the error gives the flags to ad
 FILE, it names a set of results bundled with benchctl: ` + strings.Join(published.Names(), ", ") + `.
 
 Results that are already in the archive are skipped, and stay in the experiment
-that holds them. The output names that experiment.`,
+that holds them. If other flags store a file's results a second time, a warning
+gives the commands that replace the earlier import.`,
 		Example: `  benchctl import --published zookeeper-vs-etcd
   benchctl import redis.csv --set store=redis --set threads=50
   benchctl import tails.csv --column tail=p99:ms --dry-run
@@ -62,7 +63,7 @@ that holds them. The output names that experiment.`,
 				return err
 			}
 			if dryRun {
-				return a.previewImport(cmd.Context(), runs, asJSON)
+				return a.previewImport(cmd.Context(), args, runs, asJSON)
 			}
 			into, err := a.writeArchive(cmd.Context(), func(old *archive.Archive) error {
 				return old.CheckWorkloads(cmd.Context(), workloadsOf(runs)...)
@@ -75,7 +76,17 @@ that holds them. The output names that experiment.`,
 			if err != nil {
 				return err
 			}
+			overlap, err := a.findOverlap(cmd.Context(), into.Archive, args, runs)
+			if err != nil {
+				return err
+			}
 			ids, err := into.Import(cmd.Context(), a.command(), runs)
+			if err != nil {
+				return err
+			}
+			if len(ids) > 0 {
+				err = a.adviseReplacing(cmd.Context(), into.Archive, overlap, ids)
+			}
 			if err != nil {
 				return err
 			}
@@ -100,7 +111,8 @@ that holds them. The output names that experiment.`,
 	cmd.Flags().StringVar(&f.format, "format", "", "input `FORMAT`: benchfmt or csv (default: detected from the file's name and content)")
 	cmd.Flags().StringVar(&f.source, "published", "", "the `SOURCE` that published the results, or the name of a bundled set")
 	cmd.Flags().StringArrayVar(&f.values, "set", nil, "give a `NAME=VALUE` that a table lacks, such as store=etcd, threads=50 or latency_unit=ms")
-	cmd.Flags().StringArrayVar(&f.columns, "column", nil, "read a column as `HEADING=MEANING`, such as tail=p99:ms, size=param.size or host=ignore")
+	cmd.Flags().StringArrayVar(&f.columns, "column", nil, "read a column as `HEADING=MEANING`, such as tail=p99:ms, size=param.size or host=ignore; "+
+		"'*=ignore' ignores all other unknown columns")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the first rows as they would be stored, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -231,7 +243,12 @@ func (a *app) completeImport(missing *heading.IncompleteError) string {
 			advice = "fill in the words in capitals, and run:"
 		}
 	}
-	lines := []string{"headings: " + strings.Join(missing.Headings, ", ")}
+	const headingsPerLine = 12 // a long line would be shortened
+	var lines []string
+	for some := range slices.Chunk(missing.Headings, headingsPerLine) {
+		lines = append(lines, strings.Join(some, ", "))
+	}
+	lines = []string{"headings: " + strings.Join(lines, ",\n")}
 	if missing.LacksThreads {
 		lines = append(lines, "the file has no thread count; unless it is 1, also add --set threads=N")
 	}

@@ -25,7 +25,7 @@ type importPreview struct {
 }
 
 // previewImport prints the first rows as they would be stored.
-func (a *app) previewImport(ctx context.Context, runs []archive.External, asJSON bool) error {
+func (a *app) previewImport(ctx context.Context, files []string, runs []archive.External, asJSON bool) error {
 	preview := importPreview{Archive: a.archivePath, Read: len(runs), KnownIn: []int64{}}
 	from, err := a.readArchive(ctx)
 	if err != nil && !errors.Is(err, archive.ErrMissing) {
@@ -38,6 +38,14 @@ func (a *app) previewImport(ctx context.Context, runs []archive.External, asJSON
 			return err
 		}
 		preview.KnownIn = append(preview.KnownIn, holders...)
+		overlap, err := a.findOverlap(ctx, from, files, runs)
+		if err != nil {
+			return err
+		}
+		err = a.adviseReplacing(ctx, from, overlap, nil)
+		if err != nil {
+			return err
+		}
 	}
 	const shown = 10
 	total := 0

@@ -101,6 +101,7 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 		return err
 	}
 	t.findNumericParams()
+	t.watchUnknownColumns()
 	err := c.eachRow(header, t.width, func(values []string) error {
 		mark := t.decimal
 		err := t.takeRow(values)
@@ -112,6 +113,9 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 		}
 		return err
 	})
+	if err == nil {
+		t.keepSetupsApart()
+	}
 	if len(t.missing.Answers) > 0 {
 		t.missing.Headings, t.missing.LacksThreads = t.describeHeadings(), !t.has("threads")
 		return at(c.file, header.body.line, &t.missing)
@@ -148,17 +152,12 @@ func (c *collector) eachRow(header csvHeader, width int, take func([]string) err
 	}
 }
 
-// csvRow converts a row's values to cells. It also returns the values in ignored columns,
-// except in columns without a name. An unnamed column holds row numbers, such as those
-// that pandas writes.
-func csvRow(columns []csvColumn, values []string) (row cells, ignored []ignoredCell, err error) {
+// csvRow converts a row's values to cells.
+func csvRow(columns []csvColumn, values []string) (row cells, err error) {
 	row = make(cells, len(columns))
 	for i, column := range columns {
-		switch {
-		case column.name != "" && column.key == "":
+		if column.name != "" && column.key == "" {
 			row[column.name] = escape.FromCSVCell(values[i])
-		case column.name == "" && column.title != "" && !column.omitted:
-			ignored = append(ignored, ignoredCell{column.title, values[i]})
 		}
 	}
 	for _, name := range []string{"labels", "params"} {
@@ -172,13 +171,13 @@ func csvRow(columns []csvColumn, values []string) (row cells, ignored []ignoredC
 			continue
 		}
 		if row[name] != "" {
-			return nil, nil, fmt.Errorf("use either the column %s or columns named %s.NAME, not both", name, strings.TrimSuffix(name, "s"))
+			return nil, fmt.Errorf("use either the column %s or columns named %s.NAME, not both", name, strings.TrimSuffix(name, "s"))
 		}
 		if err := row.setPairs(name, pairs); err != nil {
-			return nil, nil, err
+			return nil, err
 		}
 	}
-	return row, ignored, nil
+	return row, nil
 }
 
 // setPairs stores labels or parameters in a cell, as JSON.

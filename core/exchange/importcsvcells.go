@@ -96,7 +96,7 @@ func (t *csvTable) takeRow(written []string) error {
 		}
 		values[i] = cell
 	}
-	row, ignored, err := csvRow(t.columns, values)
+	row, err := csvRow(t.columns, values)
 	if err != nil {
 		return err
 	}
@@ -107,11 +107,12 @@ func (t *csvTable) takeRow(written []string) error {
 	if kind == failedRow && len(t.missing.Answers) == 0 {
 		return t.takeFailed(row)
 	}
-	err = t.take(row, ignored...)
+	err = t.take(row)
 	if err != nil {
 		return err
 	}
 	t.byLine[t.line].Spellings = t.spellingsIn(written)
+	t.guard.addCells(written)
 	return nil
 }
 

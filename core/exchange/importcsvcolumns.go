@@ -128,7 +128,9 @@ func (t *csvTable) resolveColumns() error {
 			c.skip("")
 		}
 	}
-	t.askAboutMisspellings()
+	if !t.options.ignoresOthers() {
+		t.askAboutMisspellings()
+	}
 	t.askForRequired()
 	return nil
 }
@@ -269,15 +271,6 @@ func (t *csvTable) askForRequired() {
 	}
 }
 
-// askAboutDifference is called if two rows differ only in their results and in an ignored column.
-func (t *csvTable) askAboutDifference(title string) {
-	problem := fmt.Sprintf("rows that differ in the unknown column %s would count as repeats: make it a parameter, or ignore it if it is a result",
-		input.Quote(title))
-	if !slices.ContainsFunc(t.missing.Answers, func(a heading.Answer) bool { return a.Heading == title }) {
-		t.missing.Add(problem, heading.Answer{Heading: title, Text: "param." + paramName(title)})
-	}
-}
-
 // describe returns a heading with its meaning and its unit.
 func (t *csvTable) describe(c csvColumn) string {
 	text := input.Quote(c.title) + " as " + c.meaning()
@@ -341,13 +334,9 @@ func (t *csvTable) report() {
 	for _, why := range reasons {
 		t.warn("ignored columns", "%s: ignored %s: %s", t.file, quoteAll(skipped[why]), why)
 	}
-	if len(unknown) > 0 {
-		noun := "column"
-		if len(unknown) > 1 {
-			noun = "columns"
-		}
+	if len(unknown) > 0 && !t.options.ignoresOthers() {
 		flag := nextcommand.ColumnFlag("HEADING", "param.NAME")
-		t.warn("ignored columns", "%s: ignored the unknown %s %s; to keep one, add %s", t.file, noun, quoteAll(unknown), flag)
+		t.warn("ignored columns", "%s: ignored the unknown %s; to keep one, add %s", t.file, nameColumns(unknown), flag)
 	}
 	if !t.has("threads") && !t.header.isSufficient() {
 		t.warn("assumed threads", "%s has no thread count, so 1 is assumed; to give it, add %s", t.file, nextcommand.SetFlag("threads", "N"))

@@ -42,8 +42,9 @@ type grouping struct {
 	byLine map[int]*pendingRun // the run of each row
 	groups map[groupKey]*repeats
 	uids   map[string]groupKey // the group of each run that keeps its UID
-	rows   map[rowKey]rowState
+	rows   map[rowKey]int      // how often each has appeared
 	warmup map[phaseKey]bool
+	guard  setupGuard
 }
 
 // groupKey is a digest of the columns that describe a run.
@@ -56,15 +57,6 @@ type rowKey struct {
 	group     *repeats
 	phase, op string
 }
-
-// rowState tracks the rows of one operation in a group.
-type rowState struct {
-	count   int
-	ignored []ignoredCell // the ignored cells of the first row
-}
-
-// ignoredCell is a value in an unknown CSV column.
-type ignoredCell struct{ column, value string }
 
 type phaseKey struct {
 	run  *pendingRun
@@ -88,7 +80,7 @@ func (im *Importer) newCollector(file string) *collector {
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
 		otherReadings: map[int][]string{},
 		grouping: grouping{
-			groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]rowState{}, warmup: map[phaseKey]bool{},
+			groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]int{}, warmup: map[phaseKey]bool{},
 			byLine: map[int]*pendingRun{},
 		},
 	}
@@ -96,7 +88,7 @@ func (im *Importer) newCollector(file string) *collector {
 
 // take adds a row. Rows with the same run description belong to one run. When an operation
 // appears a second time, that row starts the next repeat.
-func (c *collector) take(row cells, ignored ...ignoredCell) error {
+func (c *collector) take(row cells) error {
 	if state := row["state"]; state != "" && !strings.EqualFold(state, string(record.Complete)) {
 		return fmt.Errorf("the run's state is %s: only complete runs can be imported", input.Quote(state))
 	}
@@ -120,22 +112,14 @@ func (c *collector) take(row cells, ignored ...ignoredCell) error {
 		return err
 	}
 	key := rowKey{group, s.Phase, s.Op}
-	state, repeated := c.rows[key]
-	if !repeated {
-		state.ignored = ignored
-	}
-	for i, cell := range ignored {
-		if cell != state.ignored[i] {
-			c.table.askAboutDifference(cell.column)
-		}
-	}
-	if state.count < len(group.runs) {
-		r = group.runs[state.count]
+	c.guard.addRow(key, description)
+	repeat := c.rows[key]
+	if repeat < len(group.runs) {
+		r = group.runs[repeat]
 	} else {
 		group.runs, c.runs = append(group.runs, r), append(c.runs, r)
 	}
-	state.count++
-	c.rows[key] = state
+	c.rows[key]++
 	switch warmup, known := c.warmup[phaseKey{r, s.Phase}]; {
 	case !known:
 		c.warmup[phaseKey{r, s.Phase}] = s.Warmup

@@ -32,6 +32,7 @@ func (o importOptions) isEmpty() bool { return len(o.named)+len(o.values)+len(o.
 
 // NameColumn says what the CSV column with a heading holds. The meaning is the name of a column with an optional
 // unit, as in p99:ms, or "ignore", or "text" for a parameter whose numbers must keep their spelling.
+// Ignoring the heading * ignores every column that is neither understood nor named.
 func (im *Importer) NameColumn(title, meaning string) error {
 	title = input.Trim(title)
 	name, unit, _ := strings.Cut(input.Trim(meaning), ":")
@@ -139,6 +140,9 @@ func (im *Importer) checkOptions() error {
 		return nil
 	}
 	unused := maps.Clone(im.options.named)
+	if im.options.ignoresOthers() {
+		delete(unused, heading.Others)
+	}
 	var header csvHeader
 	for _, f := range im.files {
 		if f.format != CSV {

@@ -33,8 +33,10 @@ func Shorten(message string) string {
 	for i, line := range lines {
 		if len(line) > longestValue {
 			line = quotedValue.ReplaceAllStringFunc(line, value)
-			line = bareValue.ReplaceAllStringFunc(line, value)
-			lines[i] = elide(line, longestLine, 160, 160)
+			lines[i] = bareValue.ReplaceAllStringFunc(line, value)
+		}
+		if !strings.HasPrefix(line, "  benchctl ") { // an offered command needs all its words
+			lines[i] = elide(lines[i], longestLine, 160, 160)
 		}
 	}
 	return strings.Join(lines, "\n")

@@ -1,0 +1,75 @@
+package exchange_test
+
+import (
+	"errors"
+	"fmt"
+	"math/rand/v2"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/internal/values/heading"
+)
+
+func TestOnlySettingsAreOffered(t *testing.T) {
+	tables := map[string]string{
+		"rep,rps,write_p99_ms\n1,5,4\n2,6,5\n":                 "*>ignore",
+		"lanes,twin,rps\n1,2,5\n1,2,6\n3,6,7\n3,6,8\n":         "lanes>param.lanes",
+		"family,model,rps\na,x,5\na,y,6\nb,z,7\nb,w,8\n":       "model>param.model",
+		"rps,delay_ms,Trial #\n5,1,1\n6,1,2\n7,20,1\n":         "delay_ms>param.delay_ms *>ignore",
+		"lane-a,lane_a,rps\n1,1,5\n1,2,6\n2,1,7\n2,2,8\n":      "lane-a>param.lane_a lane_a>param.lane_a_2",
+		"rps,lanes,load\n5,1,3.17\n6,1,3.29\n7,2,4.1\n8,2,5\n": "lanes>param.lanes *>ignore",
+	}
+	for seed := range uint64(10) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		var text strings.Builder
+		text.WriteString("rep,lanes,codec,rps,fanout")
+		for i := range 30 {
+			fmt.Fprint(&text, ",metric", i)
+		}
+		for _, row := range random.Perm(24) {
+			fmt.Fprintf(&text, "\n%d,%d,%c,%d,%d", row/8, row&1, 'a'+row&2, 100+row, row&4)
+			for i := range 30 {
+				fmt.Fprint(&text, ",", random.IntN(7<<i))
+			}
+		}
+		tables[text.String()] = "lanes>param.lanes codec>param.codec fanout>param.fanout *>ignore"
+	}
+	for text, want := range tables {
+		_, _, err := readTable(exchange.NewImporter(shipped), text, "store=s", "op=get")
+		missing, ok := errors.AsType[*heading.IncompleteError](err)
+		if !ok {
+			t.Fatalf("%q: got %v", text, err)
+		}
+		var offered []string
+		for _, answer := range missing.Answers {
+			offered = append(offered, answer.Heading+">"+answer.Text)
+		}
+		_, said, err := readTable(exchange.NewImporter(shipped), text, append(offered, "store=s", "op=get")...)
+		if strings.Join(offered, " ") != want || err != nil || strings.Contains(said, "repeats") {
+			t.Errorf("%q: offered %q, which gave %q, %v", text, offered, said, err)
+		}
+	}
+}
+
+func TestPooledSetupsAreNamed(t *testing.T) {
+	for _, c := range []struct {
+		column, first, second, options string
+		warns                          bool
+	}{
+		{"date", "2020-01-01", "2020-01-02", "", true},
+		{"date", "2020-01-01", "2020-01-02", "lanes>ignore", false},
+		{"uid", "a", "b", "", true},
+		{"fsync_ns", "1000", "2000", "", true},
+		{"nodes", "1", "1", "*>ignore", true},
+		{"nodes", "1", "3", "", false},
+		{"label.disk", "a", "b", "", false},
+		{"cpu", "a", "b", "", false},
+	} {
+		text := fmt.Sprintf("%s,lanes,store,op,throughput\n%s,1,s,get,5\n%s,9,s,get,6\n", c.column, c.first, c.second)
+		runs, said, err := readTable(exchange.NewImporter(shipped), text, strings.Fields(c.options)...)
+		if err != nil || len(runs) != 2 || strings.Contains(said, "--column lanes=param.lanes") != c.warns {
+			t.Errorf("%v: got %d runs, %q, %v", c, len(runs), said, err)
+		}
+	}
+}
