@@ -137,7 +137,7 @@ func (c *collector) eachRow(header csvHeader, width int, take func([]string) err
 			return nil
 		case err != nil:
 		case slices.Equal(values, header.cells): // files were concatenated
-		case len(values) == 1 && !strings.ContainsAny(values[0], ",;\t"): // a note
+		case len(values) == 1 && !strings.ContainsAny(strings.ReplaceAll(values[0], ", ", ""), ",;\t"): // a note, and no row with another separator
 			err = take(append(values, make([]string, width-1)...))
 		case len(values) < width:
 			err = fmt.Errorf("the header has %d columns, but this row has %d; it begins with %s", width, len(values), input.Quote(values[0]))

@@ -66,6 +66,7 @@ func TestOrdinaryTables(t *testing.T) {
 			"s 1 map[] get 198+2 9.9 0 0", "1 row of totals: line 3"},
 		"no rate": {"db,op,rps,p99_ms\nkv,a,0,1\nkv,b,N/A,\nkv,get,5,2\nkv,c,,\nkv,d,NaN,\n,,ops/s,ms\nGrand total,,5,\nby Ann\n", "",
 			"kv 1 map[] get 0+0 5 0 2000000", "4 rows without a rate: line 2, line 3, line 5, line 6"},
+		"footer":        {"db;op;rps\nkv;get;5\n;;5\nSource: lab, March\n", "", "kv 1 map[] get 0+0 5 0 0", "totals: line 3"},
 		"only failures": {basic + ",errors\ns,get,0,7\n", "", "s 1 map[] get 0+7 0 0 0", ""},
 		"worded units":  {basic + "\nname,-,kops/s\ns,get,5\n", "", "s 1 map[] get 0+0 5000 0 0", ""},
 		"none":          {basic + ",zip,p99_ms\ns,get,5,none,none\n", "zip>param.zip", "s 1 map[zip:none] get 0+0 5 0 0", ""},

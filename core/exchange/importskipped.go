@@ -79,7 +79,7 @@ func (t *csvTable) cellOf(row []string, column int) string {
 
 // kindOf classifies a row as it is written.
 func (t *csvTable) kindOf(row []string) rowKind {
-	var hasStore, hasOp, labelled bool
+	var hasStore, hasOp, hasSetup, labelled bool
 	filled := 0
 	for i := range t.columns {
 		c := &t.columns[i]
@@ -93,6 +93,7 @@ func (t *csvTable) kindOf(row []string) rowKind {
 			continue
 		}
 		filled++
+		hasSetup = hasSetup || !c.isResult()
 		if !heading.LabelsSummary(cell) {
 			continue
 		}
@@ -104,11 +105,11 @@ func (t *csvTable) kindOf(row []string) rowKind {
 	}
 	named := hasStore && hasOp
 	switch {
-	case labelled && !named:
+	case labelled && !named, !hasStore && !hasOp && !hasSetup && t.has("store") && t.hasResult(row):
 		return totalRow
 	case t.hasResult(row):
 		return resultRow
-	case !named && filled <= 1, !hasStore && !hasOp, heading.AreUnits(row):
+	case !named && filled <= 1 && row[0] != "", !hasStore && !hasOp, heading.AreUnits(row):
 		return noteRow
 	}
 	return failedRow
@@ -171,10 +172,14 @@ func (c *collector) appendFailed(runs, results []archive.External, origin record
 	for i := range results {
 		digest.Write([]byte(results[i].UID))
 	}
-	for _, m := range c.table.missingResults() {
+	source := map[string]string{"source": c.file}
+	missing := c.table.missingResults()
+	for i, m := range missing {
+		missing[i].run = nil // frees its memory
 		r := m.run.expand()
 		w := warning.ResultSkipped.New(warning.ID("line", m.line), warning.String("source", c.file), warning.Ops(m.op))
 		w.Phase = m.phase
+		w.Strings = source // shared by all runs
 		r.Warnings = nil
 		warning.Add(&r.Run, w)
 		if r.threadsUnknown {
@@ -198,6 +203,7 @@ func (c *collector) appendFailed(runs, results []archive.External, origin record
 // reportSkipped lists the skipped rows, and fails if there are no others.
 func (t *csvTable) reportSkipped() error {
 	const most = 50
+	t.skipped.seen = nil
 	for _, kind := range []rowKind{failedRow, totalRow, noteRow} {
 		lines := slices.Compact(t.skipped.lines[kind])
 		if len(lines) == 0 {
