@@ -48,9 +48,12 @@ func (c *collector) forgetRows() {
 // addReading records the UIDs that another reading of the file gives to its rows.
 func (c *collector) addReading(other *collector) error {
 	return other.identify(func(p *pendingRun, r *importedRun) {
-		uids := append(r.Aliases, r.UID)
-		for _, line := range p.lines {
-			c.otherReadings[line] = append(c.otherReadings[line], uids...)
+		for _, uid := range append(r.Aliases, r.UID) {
+			for _, line := range p.lines {
+				if !slices.Contains(c.otherReadings[line], uid) {
+					c.otherReadings[line] = append(c.otherReadings[line], uid)
+				}
+			}
 		}
 	})
 }

@@ -15,7 +15,6 @@ type pendingRun struct {
 	common *importedRun // shared with other runs; it lacks the fields below
 	particulars
 	Spellings map[string][2]string
-	Phases    []record.Phase
 	Summaries []record.Summary
 	lines     []int // of its rows
 	invalid   []int // the indexes of the summaries whose rows are marked as invalid
@@ -69,7 +68,7 @@ func (p *pendingRun) expand() *importedRun {
 	r := *p.common
 	p.applyTo(&r)
 	r.Spellings = p.Spellings
-	r.Phases = p.Phases
+	r.Phases = phasesOf(p.Summaries)
 	r.Summaries = p.Summaries
 	return &r
 }

@@ -14,17 +14,23 @@ func (c *collector) completeParts(r *importedRun) {
 		return
 	}
 	problems := importphases.Complete(r.Load, r.Params, r.Summaries)
-	r.Phases = nil
-	listed := map[string]bool{}
+	r.Phases = phasesOf(r.Summaries)
 	for i, s := range r.Summaries {
 		if problems[i] != nil {
 			c.warnUnmatched(r.Workload, s.Op, problems[i])
 		}
+	}
+}
+
+func phasesOf(summaries []record.Summary) (phases []record.Phase) {
+	listed := map[string]bool{}
+	for _, s := range summaries {
 		if !listed[s.Phase] {
 			listed[s.Phase] = true
-			r.Phases = append(r.Phases, record.Phase{Name: s.Phase, Warmup: s.Warmup})
+			phases = append(phases, record.Phase{Name: s.Phase, Warmup: s.Warmup})
 		}
 	}
+	return phases
 }
 
 func (c *collector) warnUnmatched(workload, op string, why error) {

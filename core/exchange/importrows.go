@@ -123,7 +123,6 @@ func (c *collector) take(row cells) error {
 	switch warmup, known := c.warmup[phaseKey{r, s.Phase}]; {
 	case !known:
 		c.warmup[phaseKey{r, s.Phase}] = s.Warmup
-		r.Phases = append(r.Phases, record.Phase{Name: s.Phase, Warmup: s.Warmup})
 	case warmup != s.Warmup:
 		return fmt.Errorf("phase %s is a warm-up in one row and measured in another: give the warm-up its own phase name", input.Quote(s.Phase))
 	}

@@ -26,6 +26,16 @@ import (
 // mostDerived limits the experiments and imported sessions that a command judges in addition to its own work.
 const mostDerived = 500
 
+// isTooLarge reports whether judging an occasion needs more memory than a command should take in addition to its own work.
+func isTooLarge(o *occasion) bool {
+	const mostRuns = 50_000
+	runs := 0
+	for _, ids := range o.runs {
+		runs += len(ids)
+	}
+	return runs > mostRuns
+}
+
 // UpdateDerived brings the tables leads and sizings up to date after a command has written to the archive. The runs are
 // safe by then, so it only warns if it fails, or leaves a large amount of work to [RebuildDerived].
 func UpdateDerived(ctx context.Context, into *archive.Archive, warn func(string)) {
@@ -59,7 +69,8 @@ func derive(ctx context.Context, into *archive.Archive, all bool, warn func(stri
 	reader := newResultReader(into, nil)
 	var judged, skipped int
 	for _, e := range experiments {
-		if !all && judged+len(occasions[e.ID]) > mostDerived {
+		costly := judged+len(occasions[e.ID]) > mostDerived || slices.ContainsFunc(occasions[e.ID], isTooLarge)
+		if costly && !all {
 			skipped++
 			continue
 		}
