@@ -195,7 +195,7 @@ func (a *app) readImport(ctx context.Context, files []string, f importFlags) ([]
 			return nil, err
 		}
 	}
-	runs, warnings, err := importer.Runs()
+	runs, warnings, err := importer.SharedRuns()
 	if missing, ok := errors.AsType[*heading.IncompleteError](err); ok {
 		return nil, fmt.Errorf("%w\n%s", err, a.completeImport(missing))
 	}

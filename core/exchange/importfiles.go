@@ -64,7 +64,7 @@ func NewImporter(loads Loads) *Importer {
 }
 
 // Read converts one file to runs, and returns the benchfmt units that it omitted.
-// Use an Importer to receive all warnings. The runs share memory, like those of [Importer.Runs].
+// Use an Importer to receive all warnings.
 func Read(name string, from io.Reader, format Format, origin record.Origin, loads Loads) (runs []archive.External, left []string, err error) {
 	im := NewImporter(loads)
 	if err := im.Add(name, from, format, origin); err != nil {
@@ -169,9 +169,15 @@ func (im *Importer) detectFormat(name string, text []byte) Format {
 }
 
 // Runs validates the added files and returns their runs, with warnings about anything
-// that was skipped, assumed or looks like a mistake. Call it once. Runs share their equal maps,
-// slices and pointers, so replace such a field instead of modifying its contents. A row without a rate gives a failed run.
+// that was skipped, assumed or looks like a mistake. Call it once. A row without a rate gives a failed run.
 func (im *Importer) Runs() (runs []archive.External, warnings []string, err error) {
+	runs, warnings, err = im.SharedRuns()
+	return unshare(runs), warnings, err
+}
+
+// SharedRuns is like [Importer.Runs], but needs far less memory. The runs share their equal maps, slices and
+// pointers, so do not modify the contents of such a field.
+func (im *Importer) SharedRuns() (runs []archive.External, warnings []string, err error) {
 	if err := im.checkOptions(); err != nil {
 		return nil, nil, err
 	}

@@ -4,9 +4,11 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"errors"
+	"maps"
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -71,4 +73,30 @@ func (p *pendingRun) expand() *importedRun {
 	r.Phases = phasesOf(p.Summaries)
 	r.Summaries = p.Summaries
 	return &r
+}
+
+// unshare gives each run its own copy of the values that an import shares, so that a caller may modify them.
+func unshare(runs []archive.External) []archive.External {
+	for i := range runs {
+		r := &runs[i]
+		r.Setup = slices.Clone(r.Setup)
+		r.Guarantees = slices.Clone(r.Guarantees)
+		r.Params = maps.Clone(r.Params)
+		r.Labels = maps.Clone(r.Labels)
+		r.Spellings = maps.Clone(r.Spellings)
+		r.Warnings = slices.Clone(r.Warnings)
+		r.WarningDetails = slices.Clone(r.WarningDetails)
+		for j, w := range r.WarningDetails {
+			r.WarningDetails[j].Ops = slices.Clone(w.Ops)
+			r.WarningDetails[j].Numbers = maps.Clone(w.Numbers)
+			r.WarningDetails[j].Strings = maps.Clone(w.Strings)
+		}
+		if r.Environment != nil {
+			r.Environment = new(*r.Environment)
+		}
+		if r.Origin != nil {
+			r.Origin = new(*r.Origin)
+		}
+	}
+	return runs
 }

@@ -47,7 +47,8 @@ func ReadPublished(set published.Set, loads Loads) ([]archive.External, error) {
 			}
 		}
 	}
-	return g.appendRuns(nil, record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
+	runs, err := g.appendRuns(nil, record.Origin{Kind: record.Published, Source: set.Source + ": " + set.Lacks})
+	return unshare(runs), err
 }
 
 // LoadOf converts a workload definition to its archive record.
