@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -150,4 +151,13 @@ func parseNumber(text string) (int64, error) {
 		err = errors.New("numbers start at 1")
 	}
 	return n, err
+}
+
+// noteOtherBuilds names the builds of a selected store that some selections omit.
+func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
+	notes, err := workloadchoice.OtherBuilds(ctx, from, selections...)
+	if err != nil { // a note must not change the exit code
+		report.Notes(a.stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
+	}
+	report.Notes(a.stderr, "·", notes)
 }

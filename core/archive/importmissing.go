@@ -10,7 +10,8 @@ import (
 // orSkipped is the SQL for a column of the summaries. The run of a row that an import skipped has no summary, so
 // the value comes from a member of its only warning.
 func orSkipped(column, member string) string {
-	return "coalesce(s." + column + ", (select warning_details ->> '$[0]." + member + "' from runs where id = r.id and state = 'failed' and origin is not null))"
+	return "coalesce(s." + column + ", (select warning_details ->> '$[0]." + member + "' from runs " +
+		"where id = r.id and state = 'failed' and origin is not null))"
 }
 
 var namedColumn = regexp.MustCompile(`=((param|label)\.([^\s':]+))(?:[\s']|$)`)

@@ -54,7 +54,7 @@ func (b *builder) askedOf(l *comparison.Workload) *comparison.Differences {
 	return nil
 }
 
-// build returns the answer. Searches are other questions, so their own answers stand in the place of a verdict.
+// build returns the answer. Searches are other questions, so their own answers precede the verdict.
 func (b *builder) build() (a answer.Answer) {
 	searches := b.setSearchesAside()
 	var grids []*grid

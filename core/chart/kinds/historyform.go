@@ -82,7 +82,7 @@ func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []tren
 		cell.series = chart.Series{Words: []string{l.Series.Store, l.Variant}, Store: l.Series.Store}
 		switch {
 		case b.oneSetup:
-			cell.shows = phrase.If(l.Setup.String() != "", "the chart shows the results "+l.Setup.String())
+			cell.shows = phrase.If(l.String() != "", "the chart shows the results "+l.String())
 			cell.row = ""
 			cell.column = phrase.Capitalize(b.measureOf(l))
 		case isByThreads(by) && over != "threads":

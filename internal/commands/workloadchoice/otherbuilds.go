@@ -1,4 +1,4 @@
-package main
+package workloadchoice
 
 import (
 	"context"
@@ -7,15 +7,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// noteOtherBuilds names the stores, such as etcd/old, that some selections omit only because they name the plain driver.
-func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
+// OtherBuilds returns a note on the stores, such as etcd/old, that some selections omit only because they name the plain driver.
+func OtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) ([]string, error) {
 	selections = slices.DeleteFunc(selections, func(e *selection.Expression) bool { return e == nil || !slices.Contains(e.Keys(), "store") })
 	omitted := map[string]bool{}
 	for _, e := range selections {
@@ -28,9 +27,8 @@ func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, select
 				omitted[strings.Clone(values[at])] = true
 			}
 		})
-		if err != nil { // a note must not change the exit code
-			report.Notes(a.stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
-			return
+		if err != nil {
+			return nil, err
 		}
 	}
 	for _, e := range selections { // the user knows of a store that is the other side, or is excluded by name
@@ -38,8 +36,9 @@ func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, select
 			delete(omitted, word)
 		}
 	}
-	if len(omitted) > 0 {
-		stores := finding.List(slices.Sorted(maps.Keys(omitted)))
-		report.Notes(a.stderr, "·", []string{"the selection omits " + stores + ": a store is selected only by its full name"})
+	if len(omitted) == 0 {
+		return nil, nil
 	}
+	stores := finding.List(slices.Sorted(maps.Keys(omitted)))
+	return []string{"the selection omits " + stores + ": a store is selected only by its full name"}, nil
 }
