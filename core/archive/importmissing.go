@@ -20,7 +20,7 @@ var namedColumn = regexp.MustCompile(`=((param|label)\.([^\s':]+))(?:[\s']|$)`)
 // have the value "none". Up to 0.12.0, that value was read as missing.
 func (a *Archive) unsetNames(ctx context.Context, take func(kind, name string)) error {
 	const query = `select distinct e.command, r.params, r.labels from experiments e join runs r on r.experiment = e.id
-		where instr(e.command, '--column') and r.origin is not null and r.state = 'complete'`
+		where (instr(e.command, '=param.') or instr(e.command, '=label.')) and r.origin is not null and r.state = 'complete'`
 	var command, params, labels string
 	unset, hasNone := map[string]bool{}, map[string]bool{}
 	err := eachRow(ctx, a.reader, query, nil, []any{&command, &params, &labels}, func() error {

@@ -8,7 +8,6 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -16,6 +15,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -188,13 +188,10 @@ func (im Import) reads(origin record.Origin) bool {
 	})
 }
 
-var setFlag = regexp.MustCompile(`'--set=([^']*)|--set '([^']*)|--set[ =](\S+)`)
-
 // givenValues returns the values in a command that make its results new. It omits those that say how to read or complete
 // a result, and those that are compared in the runs.
 func givenValues(command string) (pairs []string) {
-	for _, match := range setFlag.FindAllStringSubmatch(command, -1) {
-		pair := strings.Join(match[1:], "")
+	for _, pair := range nextcommand.SetValues(command) {
 		name, _, _ := strings.Cut(strings.ReplaceAll(pair, "-", "_"), "=")
 		if !heading.TakesUnit(heading.Parse(name).Column) && !slices.Contains([]string{"store", "op", "latency_unit", "decimal"}, name) {
 			pairs = append(pairs, pair)

@@ -1,6 +1,11 @@
 package nextcommand
 
-import "github.com/benchctl/benchctl/internal/values/escape"
+import (
+	"regexp"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/escape"
+)
 
 // ColumnFlag returns the flag of an import that says what the column with a heading holds.
 func ColumnFlag(heading, meaning string) string {
@@ -10,4 +15,14 @@ func ColumnFlag(heading, meaning string) string {
 // SetFlag returns the flag of an import that gives a value which the file lacks.
 func SetFlag(name, value string) string {
 	return "--set " + escape.Shell(name+"="+value)
+}
+
+var setFlag = regexp.MustCompile(`'--set=([^']*)|--set '([^']*)|--set[ =](\S+)`)
+
+// SetValues returns the pairs NAME=VALUE that the command of an import sets.
+func SetValues(command string) (pairs []string) {
+	for _, match := range setFlag.FindAllStringSubmatch(command, -1) {
+		pairs = append(pairs, strings.Join(match[1:], ""))
+	}
+	return pairs
 }
