@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -103,7 +102,7 @@ func (b *historyChart) omissions(h *comparison.History, drawn trend.Group) (text
 	for _, s := range b.load.Series {
 		store := s.Rows[0].Store
 		if len(drawn) > 0 && !slices.ContainsFunc(drawn, func(l *trend.Line) bool { return l.Series.Store == store }) {
-			omitted = appendOnce(omitted, b.rename(storename.Label(store)))
+			omitted = appendOnce(omitted, b.names.Series(store))
 		}
 	}
 	for _, g := range b.trends.Groups {

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // This file turns the options of a history chart into its lines and their places.
@@ -87,7 +86,7 @@ func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []tren
 			cell.column = phrase.Capitalize(b.measureOf(l))
 		case isByThreads(by) && over != "threads":
 			b.oneScale = true
-			cell.column = b.rename(storename.Label(cell.series.Name()))
+			cell.column = b.names.Series(cell.series.Name())
 			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
 			cell.series.Store = cell.series.Words[0] // each thread count has a colour
 		}

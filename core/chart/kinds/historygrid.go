@@ -28,6 +28,7 @@ type historyChart struct {
 	load   *comparison.Workload
 	trends *trend.Trends
 	axis   *timeseries.Axis
+	names  storename.Names
 	rename func(string) string
 
 	cells    map[*trend.Line]gridCell
@@ -46,7 +47,8 @@ func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.F
 		return chart.Figure{}, err
 	}
 	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: trend.Of(l, h, filter)}
-	rename := storename.Of(l.Runs).ProseRenamer()
+	b.names = storename.Of(l.Runs)
+	rename := b.names.ProseRenamer()
 	b.rename = func(text string) string { return strings.ReplaceAll(rename(text), "…)", ")") } // a hash would look like a cut text
 	lines := slices.Concat(b.trends.Groups...)
 	if len(lines) == 0 {

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/timeseries"
 )
 
@@ -38,7 +37,7 @@ func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
 		return []chart.Panel{p}
 	}
 	cell.row = ratioRow
-	parity := chart.Parity{Above: storename.Label(tracks[0].Series.Store) + " higher", Below: storename.Label(tracks[1].Series.Store) + " higher"}
+	parity := chart.Parity{Above: b.names.Series(tracks[0].Series.Store) + " higher", Below: b.names.Series(tracks[1].Series.Store) + " higher"}
 	return []chart.Panel{p, asRatios(b.panel(cell, metric.Unit(first.Metric.Unit), ratio), parity)}
 }
 
@@ -78,7 +77,7 @@ func (b *historyChart) panel(cell gridCell, unit metric.Unit, tracks ...*timeser
 		}
 		for _, level := range t.Levels {
 			if level.Label != "" {
-				p.Findings = append(p.Findings, b.rename(storename.Label(t.Series.Name()))+" "+level.Label+" ("+b.axis.FullName(level.From)+")")
+				p.Findings = append(p.Findings, b.names.Series(t.Series.Name())+" "+level.Label+" ("+b.axis.FullName(level.From)+")")
 			}
 		}
 	}
