@@ -60,7 +60,7 @@ func TestAShortReportHasOnlyTheNewestNotes(t *testing.T) {
 		importNight(t, file, night, 4000)
 		archiveOutput(t, file, "archive", "note", fmt.Sprint(night), fmt.Sprint("remark-", night))
 	}
-	short := string(archiveOutput(t, file, "report"))
+	short := string(archiveOutput(t, file, "report", "experiment:1,2,3,4")) // otherwise it would pool only two nights
 	if strings.Contains(short, "remark-1") {
 		t.Error(short)
 	}
