@@ -175,7 +175,6 @@ func (g *grid) describeChecks() string {
 	if complete && finding.Of(g.summary).Verified == len(g.Runs) && finding.Of(g.summary).Runs == len(g.Runs) {
 		checks = "verification passed"
 	}
-	checks = phrase.If(!complete, "among the compared runs, ") + checks
 	switch {
 	case g.failed() > 0:
 		return "rates and latencies omit " + format.Count(int(g.failed()), "failed request") + "; " + checks
