@@ -4,41 +4,34 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"os/exec"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
 
 // optionFlags is the family of options that are passed to the servers as flags.
 const optionFlags = "flag.*"
 
-// ownedFlags are the flags that the user cannot set, with the reason.
-var ownedFlags = []struct {
-	names  *regexp.Regexp
-	reason string
-}{
-	{regexp.MustCompile(`^(listen|advertise|initial-advertise)-.*urls$`), "benchctl assigns the nodes' addresses"},
-	{regexp.MustCompile(`^(data|wal)-dir$`), "benchctl assigns the nodes' directories"},
-	{regexp.MustCompile(`^(name|initial-cluster.*|force-new-cluster|discovery.*|proxy)$`), "benchctl manages the cluster's membership"},
-	{regexp.MustCompile(`^(peer-)?((client-)?(cert|key)-file|trusted-ca-file|auto-tls|client-cert-auth)$`),
-		"benchctl makes the certificates; set etcd.tls=true"},
-	{regexp.MustCompile(`^config-file$`), "etcd would ignore all other flags"},
-	{regexp.MustCompile(`^(version|help|h)$`), "etcd would exit at once"},
-	{regexp.MustCompile(`^heartbeat-interval$`), "set etcd.heartbeat instead"},
-	{regexp.MustCompile(`^election-timeout$`), "set etcd.election instead"},
-}
+var serverFlags = serverconfig.Family{Store: name, Option: optionFlags, Refused: []serverconfig.Refusal{
+	serverconfig.Refuse(serverconfig.Addresses, `(listen|advertise|initial-advertise)-.*urls`),
+	serverconfig.Refuse(serverconfig.Directories, `(data|wal)-dir`),
+	serverconfig.Refuse(serverconfig.Membership, `name|initial-cluster.*|force-new-cluster|discovery.*|proxy`),
+	serverconfig.Refuse("benchctl makes the certificates; set etcd.tls=true", `(peer-)?((client-)?(cert|key)-file|trusted-ca-file|auto-tls|client-cert-auth)`),
+	serverconfig.Refuse("etcd would ignore all other flags", `config-file`),
+	serverconfig.Refuse("etcd would exit at once", `version|help|h`),
+	serverconfig.Refuse("set etcd.heartbeat instead", `heartbeat-interval`),
+	serverconfig.Refuse("set etcd.election instead", `election-timeout`),
+}}
 
 // extraFlags returns the user's flags as arguments, sorted by name.
 func extraFlags(setup driver.Setup) (args []string) {
-	flags := setup.Family(optionFlags)
-	for _, flag := range slices.Sorted(maps.Keys(flags)) {
-		args = append(args, "--"+flag+"="+flags[flag])
+	for _, flag := range serverFlags.Keys(setup) {
+		args = append(args, "--"+flag+"="+serverFlags.Value(setup, flag))
 	}
 	return args
 }
@@ -46,21 +39,10 @@ func extraFlags(setup driver.Setup) (args []string) {
 // checkFlags rejects flags that are reserved for benchctl, and flags that the server
 // cannot parse.
 func checkFlags(ctx context.Context, setup driver.Setup) error {
-	flags := slices.Sorted(maps.Keys(setup.Family(optionFlags)))
-	if len(flags) == 0 {
-		return nil
+	if err := serverFlags.Check(setup); err != nil {
+		return err
 	}
-	if setup.External {
-		return fmt.Errorf("etcd.flag.%s applies only to clusters that benchctl deploys: omit it", flags[0])
-	}
-	for _, flag := range flags {
-		for _, owned := range ownedFlags {
-			if owned.names.MatchString(flag) {
-				return fmt.Errorf("etcd.flag.%s cannot be set: %s", flag, owned.reason)
-			}
-		}
-	}
-	if !serverbinary.NeededHere(setup) {
+	if len(serverFlags.Keys(setup)) == 0 || !serverbinary.NeededHere(setup) {
 		return nil
 	}
 	command, err := setup.Server(name, "binary", commandServer)

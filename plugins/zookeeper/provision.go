@@ -166,9 +166,8 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 			set(fmt.Sprintf("server.%d", i+1), fmt.Sprintf("%s:%d", place.Address(1), place.Ports[2]))
 		}
 	}
-	config := setup.Family(optionConfig)
-	for _, key := range slices.Sorted(maps.Keys(config)) { // the last line for a key wins
-		set(key, strings.ReplaceAll(config[key], `\`, `\\`))
+	for _, key := range serverConfig.Keys(setup) { // the last line for a key wins
+		set(key, strings.ReplaceAll(serverConfig.Value(setup, key), `\`, `\\`))
 	}
 	return b.String()
 }

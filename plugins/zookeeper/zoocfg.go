@@ -3,63 +3,40 @@ package zookeeper
 import (
 	"errors"
 	"fmt"
-	"maps"
-	"regexp"
-	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
 
 // optionConfig is the family of options that become lines of zoo.cfg.
 const optionConfig = "config.*"
 
-// ownedKeys are the keys of zoo.cfg that the user cannot set, with the reason.
-var ownedKeys = []struct {
-	names  *regexp.Regexp
-	reason string
-}{
-	{regexp.MustCompile(`^((client|secureClient)Port(Address)?|observerMasterPort|quorumListenOnAllIPs|admin\.(enableServer|serverPort|serverAddress))$`),
-		"benchctl assigns the nodes' addresses"},
-	{regexp.MustCompile(`^data(Log)?Dir$`), "benchctl assigns the nodes' directories"},
-	{regexp.MustCompile(`^(server\..*|group.*|weight.*|peerType|dynamicConfigFile|reconfigEnabled|standaloneEnabled|oraclePath)$`),
-		"benchctl manages the ensemble's membership"},
-	{regexp.MustCompile(`^(sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store\..*)$`),
-		"benchctl makes the certificates; set zookeeper.tls=true"},
-	{regexp.MustCompile(`^4lw\.commands\.whitelist$`), "benchctl monitors the servers with these commands"},
-	{regexp.MustCompile(`^tickTime$`), "set zookeeper.tick-time instead"},
-	{regexp.MustCompile(`^jute\.maxbuffer$`), "ZooKeeper ignores it in zoo.cfg; set zookeeper.jvm-flags=-Djute.maxbuffer=BYTES instead"},
-	{regexp.MustCompile(`^zookeeper\.`), "ZooKeeper adds the prefix `zookeeper.` to the keys of zoo.cfg, so omit it"},
-}
+var serverConfig = serverconfig.Family{Store: name, Option: optionConfig, CheckValue: checkForceSync, Refused: []serverconfig.Refusal{
+	serverconfig.Refuse(serverconfig.Addresses,
+		`(client|secureClient)Port(Address)?|observerMasterPort|quorumListenOnAllIPs|admin\.(enableServer|serverPort|serverAddress)`),
+	serverconfig.Refuse(serverconfig.Directories, `data(Log)?Dir`),
+	serverconfig.Refuse(serverconfig.Membership, `server|group.*|weight.*|peerType|dynamicConfigFile|reconfigEnabled|standaloneEnabled|oraclePath`),
+	serverconfig.Refuse("benchctl makes the certificates; set zookeeper.tls=true", `sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store`),
+	serverconfig.Refuse("benchctl monitors the servers with these commands", `4lw\.commands\.whitelist`),
+	serverconfig.Refuse("set zookeeper.tick-time instead", `tickTime`),
+	serverconfig.Refuse("ZooKeeper ignores it in zoo.cfg; set zookeeper.jvm-flags=-Djute.maxbuffer=BYTES instead", `jute\.maxbuffer`),
+	serverconfig.Refuse("ZooKeeper adds the prefix `zookeeper.` to the keys of zoo.cfg, so omit it", `zookeeper`),
+}}
 
-// checkConfig rejects all configuration lines that are reserved for benchctl, or that would
-// not have the effect that the user expects.
+// checkConfig rejects the settings that are reserved for benchctl, or that would not have the
+// effect that the user expects.
 func checkConfig(setup driver.Setup) error {
-	var rejected []string
-	for _, key := range slices.Sorted(maps.Keys(setup.Family(optionConfig))) {
-		err := checkConfigLine(setup, key)
-		if err != nil {
-			rejected = append(rejected, err.Error())
-		}
+	if !setup.External && setup.Nodes > 1 && strings.TrimSpace(property(setup, "zookeeper.leaderServes")) == "no" {
+		return errors.New("cannot deploy ZooKeeper with leaderServes=no: such a leader does not answer `srvr`, " +
+			"so benchctl could neither see that it is ready nor find it")
 	}
-	if rejected == nil {
-		return nil
-	}
-	return errors.New(strings.Join(rejected, "; "))
+	return serverConfig.Check(setup)
 }
 
-func checkConfigLine(setup driver.Setup, key string) error {
-	if setup.External {
-		return fmt.Errorf("zookeeper.config.%s applies only to clusters that benchctl deploys: omit it", key)
-	}
-	for _, owned := range ownedKeys {
-		if owned.names.MatchString(key) {
-			return fmt.Errorf("zookeeper.config.%s cannot be set: %s", key, owned.reason)
-		}
-	}
+func checkForceSync(key, value string) error {
 	// ZooKeeper would ignore another spelling, and treats every value but "no" as "yes".
-	value := setup.Family(optionConfig)[key]
 	if strings.EqualFold(key, "forceSync") && (key != "forceSync" || value != "yes" && value != "no") {
 		return fmt.Errorf("zookeeper.config.%s=%s would have no effect: write forceSync=yes or forceSync=no", key, value)
 	}
