@@ -6,6 +6,7 @@ import (
 	"net/http"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 )
 
 // store holds the client settings for one cluster.
@@ -57,14 +58,16 @@ func (s *store) once(ctx context.Context, method, path string) (reply, error) {
 	return l.sendContext(ctx, method, path, nil)
 }
 
-// Version returns an agent's version, or "" if the token may not read it.
+// Version returns the versions of the agents at the endpoints, or "" if the token may not read them.
 func (s *store) Version(ctx context.Context) (string, error) {
-	var found agent
-	err := s.get(ctx, agentPath, &found)
-	if hasStatus(err, http.StatusForbidden) {
-		return "", nil
-	}
-	return "Consul " + found.Config.Version, err
+	return clusterversion.Ask(ctx, len(s.setup.Endpoints), func(ctx context.Context, index int) (string, error) {
+		var found agent
+		err := s.only(index).get(ctx, agentPath, &found)
+		if hasStatus(err, http.StatusForbidden) {
+			return "", nil
+		}
+		return "Consul " + found.Config.Version, err
+	})
 }
 
 // Session opens a session. Sessions are spread round-robin over the agents, and fail over

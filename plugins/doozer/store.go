@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 )
 
 // store holds the client settings for one cluster. Each session has its own connection.
@@ -135,9 +136,10 @@ func (s *store) withTimeout(ctx context.Context, operation func(context.Context)
 	return err
 }
 
-// Version returns the version that a server publishes below /ctl/node.
-func (s *store) Version(ctx context.Context) (version string, err error) {
-	err = s.withConnection(ctx, 0, func(l *connection) error {
+// Version returns the versions that the servers publish below /ctl/node.
+func (s *store) Version(ctx context.Context) (string, error) {
+	var versions []string
+	err := s.withConnection(ctx, 0, func(l *connection) error {
 		files, _, err := l.files("/ctl/node")
 		if err != nil {
 			return err
@@ -145,13 +147,18 @@ func (s *store) Version(ctx context.Context) (version string, err error) {
 		for _, path := range files {
 			if strings.HasSuffix(path, "/version") {
 				found, err := l.call(request{verb: verbGet, path: []byte(path), rev: latest})
-				version = "doozerd " + string(found.value)
-				return err
+				if err != nil {
+					return err
+				}
+				versions = append(versions, "doozerd "+string(found.value))
 			}
 		}
-		return errors.New("no server publishes its version below /ctl/node")
+		if len(versions) == 0 {
+			return errors.New("no server publishes its version below /ctl/node")
+		}
+		return nil
 	})
-	return version, err
+	return clusterversion.Join(versions), err
 }
 
 // Close does nothing, because the sessions own all connections.

@@ -77,6 +77,32 @@ func TestReportsServerVersion(t *testing.T) {
 	}
 }
 
+// The two servers are too far apart to form one cluster, but each endpoint is asked on its own.
+func TestReportsTheVersionOfEveryEndpoint(t *testing.T) {
+	t.Parallel()
+	binary := testenv.NeedProgram(t, testenv.Etcd, "etcd")
+	installed := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"binary": binary}})
+	bundled := drivertest.Deploy(t, Driver(), driver.Setup{})
+	versionOf := func(endpoints ...string) string {
+		setup := asExternal(t, bundled, nil)
+		setup.Endpoints = endpoints
+		s, err := newStore(setup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		version, err := s.Version(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		return strings.TrimPrefix(version, "etcd ")
+	}
+	a, b := installed.Endpoints()[0], bundled.Endpoints()[0]
+	both := versionOf(a, b)
+	if both != versionOf(b, a) || !strings.Contains(both, versionOf(a)) || !strings.Contains(both, versionOf(b)) {
+		t.Errorf("%s and %s give %s, and %s in the other order", versionOf(a), versionOf(b), both, versionOf(b, a))
+	}
+}
+
 func TestSessionSurvivesLeaderFailure(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)

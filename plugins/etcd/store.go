@@ -1,6 +1,7 @@
 package etcd
 
 import (
+	"cmp"
 	"context"
 	"crypto/tls"
 	"errors"
@@ -22,6 +23,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
@@ -205,21 +207,27 @@ func (s *store) Session(ctx context.Context, thread int) (driver.Session, error)
 	return opened, nil
 }
 
-// Version returns the version that the servers report.
+// Version returns the versions of the members at the endpoints.
 func (s *store) Version(ctx context.Context) (string, error) {
-	client, err := s.connect(ctx, 0)
+	version, err := clusterversion.Ask(ctx, len(s.endpoints), s.memberVersion)
+	return cmp.Or(version, "etcd"), err // a run does not need the version
+}
+
+// memberVersion returns the version at one endpoint, or "" if the user may not read it.
+func (s *store) memberVersion(ctx context.Context, index int) (string, error) {
+	client, err := s.connectTo(ctx, s.endpoints[index])
 	if err != nil {
 		return "", simplify(err)
 	}
 	defer client.Close()
 	resp, err := pb.NewMaintenanceClient(client.ActiveConnection()).Status(ctx, &pb.StatusRequest{})
 	if needsUser(err) { // some etcd versions allow Status only for the root user
-		if published, err := s.metrics(ctx, s.endpoints[0]); err == nil {
+		if published, err := s.metrics(ctx, s.endpoints[index]); err == nil {
 			if version, err := published.version(); err == nil {
 				return "etcd " + version.String(), nil
 			}
 		}
-		return "etcd", nil // a run does not need the version
+		return "", nil
 	}
 	if err != nil {
 		return "", simplify(err)

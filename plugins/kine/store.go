@@ -21,6 +21,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/kuberequest"
 	"github.com/benchctl/benchctl/plugins/internal/rawsocket"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
@@ -140,7 +141,11 @@ func (s *store) Version(ctx context.Context) (string, error) {
 		}
 		return "kine " + version + " on SQLite", err
 	}
-	client, err := s.dial(ctx, 0)
+	return clusterversion.Ask(ctx, len(s.endpoints), s.emulatedVersion)
+}
+
+func (s *store) emulatedVersion(ctx context.Context, index int) (string, error) {
+	client, err := s.dial(ctx, index)
 	if err != nil {
 		return "", err
 	}

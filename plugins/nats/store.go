@@ -13,6 +13,7 @@ import (
 	"github.com/nats-io/nats.go/jetstream"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -29,6 +30,7 @@ type store struct {
 	connections    sharedconn.Pool[*session]
 
 	layout  layout   // set by Open
+	version string   // set by Open
 	created []string // the streams that Open has created on an external cluster
 
 	mu    sync.Mutex
@@ -65,6 +67,11 @@ func (s *store) checkReady(ctx context.Context) error {
 		return err
 	}
 	defer closeAll(servers)
+	var versions []string
+	for _, server := range servers {
+		versions = append(versions, "nats-server "+server.conn.ConnectedServerVersion())
+	}
+	s.version = clusterversion.Join(versions)
 	if s.setup.External {
 		err = s.adopt(ctx, servers[0])
 	} else {
@@ -193,15 +200,8 @@ func (s *store) control() (*session, error) {
 	return s.session(s.setup.Endpoints, max(controlTimeout, s.setup.Timeout))
 }
 
-// Version returns the version of the first available server.
-func (s *store) Version(context.Context) (string, error) {
-	opened, err := s.control()
-	if err != nil {
-		return "", err
-	}
-	defer opened.Close()
-	return "nats-server " + opened.conn.ConnectedServerVersion(), nil
-}
+// Version returns the versions that the servers reported when the store was opened.
+func (s *store) Version(context.Context) (string, error) { return s.version, nil }
 
 // Close removes any stream that Open created, if nothing was written to it. This is needed
 // because Clean is not called for a run that fails before it begins.

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/sync/singleflight"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -85,7 +86,13 @@ func (s *store) open(ctx context.Context) error {
 		}
 	}
 	s.current.Store(&primary.endpoint)
-	s.version = primary.version
+	versions := []string{primary.version}
+	for _, replica := range others {
+		if replica.err == nil {
+			versions = append(versions, replica.version)
+		}
+	}
+	s.version = clusterversion.Join(versions)
 	s.replicaLimit, _ = lowestLimit(others)
 	if space, err := primary.space(s.replicaLimit); s.setup.External && err == nil && space.Limit > 0 {
 		s.memory = &memoryBudget{store: s}
@@ -120,7 +127,7 @@ func (s *store) Session(ctx context.Context, number int) (driver.Session, error)
 // newID returns a unique name.
 func newID() string { return rand.Text() }
 
-// Version returns the version that the primary reported when the store was opened.
+// Version returns the versions that the servers reported when the store was opened.
 func (s *store) Version(context.Context) (string, error) { return s.version, nil }
 
 // Close closes the connections that sessions share.

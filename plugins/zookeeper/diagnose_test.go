@@ -45,6 +45,18 @@ func external(t *testing.T, endpoints ...string) driver.Setup {
 
 const srvrHeader = "Zookeeper version: 3.8.0-5a02a05e, built on 2022-02-25 08:49 UTC\n"
 
+func TestAHalfUpgradedEnsembleHasBothVersions(t *testing.T) {
+	old := answering(t, map[string]string{"srvr": srvrHeader})
+	upgraded := answering(t, map[string]string{"srvr": strings.Replace(srvrHeader, "3.8.0", "3.10.1", 1)})
+	for _, endpoints := range [][]string{{old, upgraded}, {upgraded, old}} {
+		s := &store{setup: external(t, endpoints...)}
+		got, err := s.Version(t.Context())
+		if want := "ZooKeeper 3.8.0+3.10.1"; got != want || err != nil {
+			t.Errorf("%q, %v; want %q", got, err, want)
+		}
+	}
+}
+
 func TestVersions(t *testing.T) {
 	for want, resp := range map[string]string{
 		"ZooKeeper 3.8.0":            srvrHeader + "Mode: leader\n",

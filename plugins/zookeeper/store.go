@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"context"
 	"crypto/tls"
-	"errors"
 	"fmt"
 	"strings"
 	"sync"
@@ -15,6 +14,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
+	"github.com/benchctl/benchctl/plugins/internal/clusterversion"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -102,29 +102,31 @@ func explainTLS(err error) error {
 	return err
 }
 
-// Version returns the product name and version from the first server that responds to
-// srvr.
+// Version returns the product name and the versions of the servers that respond to srvr.
 func (s *store) Version(ctx context.Context) (string, error) {
-	err := errors.New("no endpoint is ready")
-	for _, endpoint := range s.setup.Endpoints {
-		if _, silent := s.silent.Load(endpoint); silent {
-			continue
-		}
-		ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/time.Duration(len(s.setup.Endpoints)))
-		resp, failed := s.ask(ctx, endpoint, "srvr")
-		cancel()
-		err = cmp.Or(failed, err)
-		first, _, _ := strings.Cut(resp, "\n")
-		if product, version, ok := strings.Cut(first, " version: "); ok {
-			version, _, _ = strings.Cut(version, ",")
-			version, _, _ = strings.Cut(version, "-")
-			return strings.Replace(product, "Zookeeper", "ZooKeeper", 1) + " " + strings.TrimPrefix(version, "v"), nil
-		}
+	version, err := clusterversion.Ask(ctx, len(s.setup.Endpoints), s.memberVersion)
+	if err != nil && !s.setup.External { // an external ensemble may have disabled four-letter commands
+		return "", fmt.Errorf("get the server version: %w", err)
 	}
-	if s.setup.External {
-		return "", nil // an external ensemble may have disabled four-letter commands
+	return version, nil
+}
+
+func (s *store) memberVersion(ctx context.Context, index int) (string, error) {
+	endpoint := s.setup.Endpoints[index]
+	if _, silent := s.silent.Load(endpoint); silent {
+		return "", fmt.Errorf("%s is not ready", endpoint)
 	}
-	return "", fmt.Errorf("get the server version: %w", err)
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin/time.Duration(len(s.setup.Endpoints)))
+	defer cancel()
+	resp, err := s.ask(ctx, endpoint, "srvr")
+	first, _, _ := strings.Cut(resp, "\n")
+	product, version, found := strings.Cut(first, " version: ")
+	if !found {
+		return "", cmp.Or(err, fmt.Errorf("unexpected response to srvr: %.60q", first))
+	}
+	version, _, _ = strings.Cut(version, ",")
+	version, _, _ = strings.Cut(version, "-")
+	return strings.Replace(product, "Zookeeper", "ZooKeeper", 1) + " " + strings.TrimPrefix(version, "v"), nil
 }
 
 // Close does nothing, because the sessions own all connections.
