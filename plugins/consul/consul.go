@@ -33,6 +33,7 @@ func (consul) Info() driver.Info {
 				Default: "20s",
 				Help:    "ephemeral keys expire this long after their client's last renewal; the Consul session TTL is half of this",
 			},
+			{Name: serverConfig.Option, Type: driver.String, Help: "any other setting of the deployed agents, such as config.limits.rpc_rate=1000"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "PUT /v1/kv"},

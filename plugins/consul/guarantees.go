@@ -45,6 +45,7 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		checkSchemes(setup),
 		setup.CheckEndpoints(8500),
 		setup.CheckExternal(name),
+		serverConfig.Check(setup),
 		setup.CheckQuorum(name),
 		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
 	)
@@ -66,6 +67,7 @@ func (consul) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guaran
 		err = inspect(ctx, setup, &g)
 		return g, err
 	}
+	g.LargestValue = max(1, valueWithin(min(requestLimit(setup, "limits.kv_max_value_size"), requestLimit(setup, "limits.txn_max_req_len"))))
 	if setup.Nodes > 1 {
 		g.FailureDetection = fmt.Sprintf("heartbeat timeout %ds", setup.Int(optionMultiplier))
 		g.FailureDetectionOption = optionMultiplier

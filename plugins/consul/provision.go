@@ -80,6 +80,7 @@ func (consul) Provision(ctx context.Context, setup driver.Setup, places []driver
 			Ready:    driver.Probe{Address: api + "/v1/status/leader", Expect: ":"}, // the leader's address contains a colon
 			Leads:    driver.Probe{Address: api + "/v1/agent/self", Field: "Stats.consul.leader", Expect: "true"},
 		})
+		addSettings(&nodes[i], setup)
 		if len(setup.Profile) > 0 {
 			nodes[i].Profile.Pprof = api + "/debug/pprof"
 		}

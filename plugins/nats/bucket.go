@@ -1,6 +1,7 @@
 package nats
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 
@@ -47,7 +48,11 @@ func newLayout(setup driver.Setup) layout {
 			Name: counters, Subjects: []string{counterSubjects + ">"}, Replicas: replicas,
 			MaxMsgsPerSubject: 1, AllowMsgCounter: true,
 		},
-		maxPayload: 1 << 20,
+		maxPayload: cmp.Or(configInt(setup, "max_payload"), 1<<20),
+	}
+	if setup.Option(optionStorage) == inMemory {
+		l.bucket.Storage = jetstream.MemoryStorage
+		l.counters.Storage = jetstream.MemoryStorage
 	}
 	if setup.External {
 		mark := map[string]string{createdFor: setup.Root()}

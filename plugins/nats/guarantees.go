@@ -40,6 +40,7 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 		checkSchemes(setup),
 		setup.CheckEndpoints(4222),
 		setup.CheckExternal(name),
+		checkConfig(setup),
 		checkNodes(setup),
 		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
 	)
@@ -52,11 +53,15 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 	}
 	planned := newLayout(setup)
 	g := planned.guarantees(setup, driver.DurableFsync)
+	g.LargestTransaction = configInt(setup, "jetstream.limits.batch.max_msgs")
 	if interval := setup.Option("sync-interval"); interval != always {
-		g.Durability = driver.DurableInterval
-		g.Window, err = time.ParseDuration(interval)
-		if err != nil || g.Window <= 0 {
+		window, err := time.ParseDuration(interval)
+		if err != nil || window <= 0 {
 			return g, fmt.Errorf("invalid nats.sync-interval %q: want \"always\" or a duration such as 2m", interval)
+		}
+		if g.Durability == driver.DurableFsync { // a bucket in memory is never synced
+			g.Durability = driver.DurableInterval
+			g.Window = window
 		}
 	}
 	if serverbinary.NeededHere(setup) {

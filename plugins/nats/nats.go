@@ -47,6 +47,8 @@ func (natsDriver) Info() driver.Info {
 				Type: driver.String,
 				Help: "in a sizing's failovers, the interval of nats.go's pings (PingInterval), such as 2s; empty: 2m, the library's default",
 			},
+			{Name: optionStorage, Type: driver.String, Help: "where deployed servers keep the bucket: file or memory; empty: file"},
+			{Name: serverConfig.Option, Type: driver.String, Help: "any other setting of the deployed servers, such as config.jetstream.max_file_store=8GB"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "a JetStream publish"},

@@ -2,12 +2,12 @@ package nats
 
 import (
 	"context"
-	"fmt"
 	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/pprofserver"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
 
 // Indexes of a node's ports in driver.Place.
@@ -34,16 +34,22 @@ func (natsDriver) Provision(_ context.Context, setup driver.Setup, places []driv
 	}
 	var nodes []driver.Node
 	for i, place := range places {
-		config := fmt.Sprintf("server_name: %q\nlisten: %q\nhttp: %q\njetstream {\n  store_dir: \"data\"\n  sync_interval: %q\n}\n",
-			driver.NodeName(i), place.Address(portClients), place.Address(portHealth), setup.Option("sync-interval"))
+		config := serverConfig.Literals(setup, literal)
+		config["server_name"] = strconv.Quote(driver.NodeName(i))
+		config["listen"] = strconv.Quote(place.Address(portClients))
+		config["http"] = strconv.Quote(place.Address(portHealth))
+		config["jetstream.store_dir"] = `"data"`
+		config["jetstream.sync_interval"] = strconv.Quote(setup.Option("sync-interval"))
 		if len(places) > 1 {
-			config += fmt.Sprintf("cluster {\n  name: \"benchctl\"\n  listen: %q\n  routes: [%s]\n}\n", place.Address(portPeers), strings.Join(routes, ", "))
+			config["cluster.name"] = `"benchctl"`
+			config["cluster.listen"] = strconv.Quote(place.Address(portPeers))
+			config["cluster.routes"] = "[" + strings.Join(routes, ", ") + "]"
 		}
 		nodes = append(nodes, driver.Node{
 			Name:     driver.NodeName(i),
 			Endpoint: place.Address(portClients),
 			Command:  append(command[:len(command):len(command)], "--config", "nats.conf"),
-			Files:    map[string]string{"nats.conf": config},
+			Files:    map[string]string{"nats.conf": serverconfig.Nest(config)},
 			Ready:    driver.Probe{Address: "http://" + place.Address(portHealth) + "/healthz"},
 			Leads:    driver.Probe{Address: "http://" + place.Address(portHealth) + "/jsz?accounts=true&streams=true&stream-leader-only=true", Expect: stream},
 		})

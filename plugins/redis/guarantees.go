@@ -60,6 +60,7 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 		checkAddresses(setup),
 		setup.CheckEndpoints(6379),
 		setup.CheckExternal(name),
+		serverConfig.Check(setup),
 		setup.CheckReads(name, driver.Linearizable, driver.Sequential, driver.Stale),
 	)
 	if err != nil {
@@ -68,7 +69,9 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 	if setup.Duration(driver.OptionSessionTimeout) < time.Second {
 		return g, errors.New("redis.session-timeout should be at least 1s")
 	}
-	fsync, replicas := setup.Option("appendfsync"), max(setup.Nodes-1, 0)
+	g.Notes = evictionNotes(setup)
+	fsync := deployedFsync(setup)
+	replicas := max(setup.Nodes-1, 0)
 	servers := replicaSet{primary: fsync, replicas: slices.Repeat([]string{fsync}, replicas), online: int64(replicas)}
 	if setup.External {
 		switch servers, err = inspectExternal(ctx, setup, &g); {

@@ -30,6 +30,9 @@ func (redis) Provision(_ context.Context, setup driver.Setup, places []driver.Pl
 	for i, place := range places {
 		address := place.Address(0)
 		config := fmt.Sprintf(settings, place.Host, place.Ports[0], setup.Option("appendfsync"))
+		for _, key := range serverConfig.Keys(setup) { // the last line for a key wins
+			config += key + " " + serverConfig.Value(setup, key) + "\n"
+		}
 		ready := "role:master"
 		if i > 0 {
 			config += fmt.Sprintf("replicaof %s %d\n", places[0].Host, places[0].Ports[0])

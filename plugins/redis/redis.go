@@ -56,6 +56,7 @@ func (redis) Info() driver.Info {
 				Default: "5s",
 				Help:    "ephemeral keys expire this long after their client's last keep-alive",
 			},
+			{Name: serverConfig.Option, Type: driver.String, Help: "any other line of the deployed servers' redis.conf, such as config.io-threads=4"},
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "SET (plus WAIT if replicas must confirm)"},

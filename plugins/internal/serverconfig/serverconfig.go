@@ -18,7 +18,12 @@ const (
 	Addresses   = "benchctl assigns the nodes' addresses"
 	Directories = "benchctl assigns the nodes' directories"
 	Membership  = "benchctl manages the cluster's membership"
+	Access      = "benchctl manages the access to the nodes"
+	Outside     = "a node must not use files, programs or machines outside its cluster"
 )
+
+// UpperCase is for servers that ignore the case of keys, where another spelling would evade the other refusals.
+var UpperCase = Refuse("write the key in lower case", `.*[A-Z].*`)
 
 // Refusal is a set of keys that the user cannot set.
 type Refusal struct {
@@ -35,6 +40,7 @@ func Refuse(reason string, patterns ...string) Refusal {
 type Family struct {
 	Store      string
 	Option     string                        // such as "config.*"
+	Nested     bool                          // dots nest a key, so a key has either a value or children
 	Refused    []Refusal                     // the first match gives the reason
 	CheckValue func(key, value string) error // optional
 }
@@ -46,6 +52,15 @@ func (f Family) Keys(setup driver.Setup) []string {
 
 // Value returns the user's value for a key, or "".
 func (f Family) Value(setup driver.Setup, key string) string { return setup.Family(f.Option)[key] }
+
+// Literals returns the user's settings, with each value converted by literal.
+func (f Family) Literals(setup driver.Setup, literal func(string) string) map[string]string {
+	settings := setup.Family(f.Option)
+	for key, value := range settings {
+		settings[key] = literal(value)
+	}
+	return settings
+}
 
 // Reason returns why a key is refused, or "" if the user may set it.
 func (f Family) Reason(key string) string {
@@ -72,11 +87,16 @@ func (f Family) Check(setup driver.Setup) error {
 }
 
 func (f Family) checkKey(setup driver.Setup, key string) error {
+	isChild := func(other string) bool { return strings.HasPrefix(other, key+".") }
 	switch reason := f.Reason(key); {
 	case setup.External:
 		return fmt.Errorf("%s applies only to clusters that benchctl deploys: omit it", f.optionName(key))
 	case reason != "":
 		return fmt.Errorf("%s cannot be set: %s", f.optionName(key), reason)
+	case f.Nested && slices.Contains(strings.Split(key, "."), ""):
+		return fmt.Errorf("%s cannot be set: a name must follow each dot", f.optionName(key))
+	case f.Nested && slices.ContainsFunc(f.Keys(setup), isChild):
+		return fmt.Errorf("%s cannot be set together with a key that is nested in it", f.optionName(key))
 	case f.CheckValue != nil:
 		return f.CheckValue(key, f.Value(setup, key))
 	}
