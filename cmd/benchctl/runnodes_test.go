@@ -56,7 +56,7 @@ func TestServersDoNotInheritEnvironment(t *testing.T) {
 				allowed := append([]string{"ADDED"}, ofServers...)
 				switch {
 				case strings.HasPrefix(name, "benchctl "):
-					continue // benchctl itself
+					continue // benchctl itself, or its copy that is the node's reaper
 				case name == "benchctl-plugin-"+store:
 					allowed = append([]string{"ADDED"}, ofPlugins...)
 				}

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
-	"github.com/benchctl/benchctl/internal/deployment/proctree"
 )
 
 // janitor is a helper process that runs a cleanup command if its parent exits without
@@ -21,33 +20,17 @@ type janitor struct {
 	once  sync.Once
 }
 
-// janitorScript tracks process groups from "begun" and "ended" lines, and the marks of process
-// trees from "marked" lines. It exits on an empty line. On EOF it kills the remaining groups and
-// all marked processes, and runs the cleanup command. A shell has no pidfd, so it checks each
-// mark again just before the signal.
-const janitorScript = `groups= marks=
+// janitorScript tracks process groups from "begun" and "ended" lines. It exits on an empty
+// line. On EOF it kills the remaining groups and runs the cleanup command.
+const janitorScript = `groups=
 while read -r what group; do
 	case $what in
 	begun) groups="$groups $group ";;
 	ended) groups="${groups%% "$group" *}${groups#* "$group" }";;
-	marked) marks="$marks -e $group";;
 	*) exit;;
 	esac
 done
 for group in $groups; do kill -9 "-$group"; done 2>/dev/null
-marked() (
-	PATH=$PATH:/usr/bin:/bin
-	{ grep -lsF $marks /proc/$1/limits; ls -l /proc/$1/fd/3 | grep -F $marks; } | sed 's|.*/proc/\([0-9]*\)/.*|\1|' | sort -u
-)
-previous= passes=0
-while [ -n "$marks" ] && [ $((passes += 1)) -le 100 ]; do
-	ids=$(marked '[0-9]*')
-	[ "$ids" = "$previous" ] && break
-	previous=$ids
-	for id in $ids; do
-		if grep -qsF $marks "/proc/$id/limits" || [ -n "$(marked "$id")" ]; then kill -9 "$id"; fi
-	done
-done 2>/dev/null
 exec "$@"`
 
 // removal is a script that removes directories. It repeats the removal because dying nodes
@@ -88,13 +71,6 @@ func startDirJanitor(dirs []string) (*janitor, error) {
 func (j *janitor) tell(what string, group int) {
 	if j != nil {
 		_, _ = fmt.Fprintln(j.stdin, what, group) // the janitor may have been killed
-	}
-}
-
-// tellMark reports the mark of a process tree to the janitor. It does nothing on a nil janitor.
-func (j *janitor) tellMark(mark proctree.Mark) {
-	if j != nil {
-		_, _ = fmt.Fprintln(j.stdin, "marked", mark) // the janitor may have been killed
 	}
 }
 

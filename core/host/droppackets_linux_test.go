@@ -24,7 +24,7 @@ func startHolding(t *testing.T, files ...*os.File) *process {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Wait() })
-	return &process{cmd: cmd, tree: proctree.New(cmd.Process.Pid, "")}
+	return &process{cmd: cmd, tree: proctree.Group(cmd.Process.Pid)}
 }
 
 func TestDroppedPacketsAreNeitherAcceptedNorRefused(t *testing.T) {

@@ -138,7 +138,8 @@ type Command struct {
 	// even if benchctl was killed.
 	Finally []string
 	// Tree extends signals, cleanup and resource usage from the process group to all
-	// descendants, including orphans. It needs Linux.
+	// descendants, including orphans. After SIGTERM, they may outlive the process until SIGKILL.
+	// It needs Linux. The process's parent is then a copy of this program, which never reaches main.
 	Tree bool
 }
 

@@ -1,12 +1,15 @@
 package host
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
 	"os"
 	"os/exec"
 	"runtime"
+	"sync"
+	"sync/atomic"
 	"syscall"
 	"time"
 
@@ -25,16 +28,21 @@ const (
 // process is a local process.
 type process struct {
 	cmd     *exec.Cmd
-	mark    proctree.Mark // empty without Command.Tree
+	reaper  *proctree.Reaper // nil if the tree is only a process group
 	tree    *proctree.Tree
 	log     string        // log file, if any
 	logged  int64         // size of the log at the start
 	keeper  *janitor      // janitor of the working directory, which kills the process if benchctl dies; may be nil
-	janitor *janitor      // kills the tree and runs Finally if benchctl dies; may be nil
-	gone    chan struct{} // closed once the process has exited
+	janitor *janitor      // runs Finally if benchctl dies; may be nil
+	gone    chan struct{} // closed once the process has exited, and a graceful stop of its tree is over
 	ended   chan struct{} // closed once cleanup is complete
 
-	survivor error // names a process that outlived the cleanup; set before `ended` is closed
+	stopping atomic.Bool   // SIGTERM was sent
+	killed   chan struct{} // closed once SIGKILL was sent
+	killOnce sync.Once
+
+	how      string // exit status; set before `ended` is closed
+	survivor error  // names a process that outlived the cleanup; set before `ended` is closed
 }
 
 // Start starts a process from an OS thread that stays alive as long as the process,
@@ -44,7 +52,7 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	cmd.Dir, cmd.Env = c.Dir, append(envvars.Make(nil), c.Env...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords
 	cmd.SysProcAttr = attributes()
-	p := &process{cmd: cmd, log: c.Log, keeper: l.janitorOf(c.Dir), gone: make(chan struct{}), ended: make(chan struct{})}
+	p := &process{cmd: cmd, log: c.Log, keeper: l.janitorOf(c.Dir), gone: make(chan struct{}), ended: make(chan struct{}), killed: make(chan struct{})}
 	if c.Log != "" {
 		log, err := os.OpenFile(c.Log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 		if err != nil {
@@ -56,34 +64,17 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 		}
 		cmd.Stdout, cmd.Stderr = log, log
 	}
-	if len(c.Finally) > 0 || c.Tree && p.keeper == nil {
-		dir := c.Dir
-		if len(c.Finally) == 0 { // it runs no command, and must not look like a process of the node
-			dir = "/"
-		}
+	if len(c.Finally) > 0 {
 		var err error
-		p.janitor, err = startJanitor(dir, cmd.Env, c.Finally, p.keeper)
+		p.janitor, err = startJanitor(c.Dir, cmd.Env, c.Finally, p.keeper)
 		if err != nil {
-			task := "kills " + c.Args[0]
-			if len(c.Finally) > 0 {
-				task = "runs " + c.Finally[0]
-			}
-			return nil, fmt.Errorf("start the /bin/sh watchdog that %s if benchctl is killed: %w", task, err)
+			return nil, fmt.Errorf("start the /bin/sh watchdog that runs %s if benchctl is killed: %w", c.Finally[0], err)
 		}
-	}
-	if c.Tree {
-		p.mark = proctree.NewMark()
-		if file := p.mark.File(); file != nil {
-			defer file.Close()
-			cmd.ExtraFiles = []*os.File{file}
-		}
-		p.keeper.tellMark(p.mark)
-		p.janitor.tellMark(p.mark)
 	}
 	started := make(chan error)
 	go func() {
 		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
-		err := l.begin(p)
+		err := l.begin(p, c.Tree)
 		started <- err
 		if err == nil {
 			p.finish(c.Finally)
@@ -102,26 +93,78 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 }
 
 // begin starts a process unless the host is closed.
-func (l *local) begin(p *process) error {
+func (l *local) begin(p *process, tree bool) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed {
 		return errClosed
 	}
-	if err := p.cmd.Start(); err != nil {
+	start := p.startGroup
+	if tree && proctree.Visible() {
+		start = p.startTree
+	}
+	if err := start(); err != nil {
 		return prereq.Exec(p.cmd.Path, err)
 	}
-	p.tree = proctree.New(p.ID(), p.mark)
 	l.processes[p] = true
 	p.keeper.tell("begun", p.ID())
 	return nil
 }
 
+func (p *process) startGroup() error {
+	err := p.cmd.Start()
+	if err == nil {
+		p.tree = proctree.Group(p.cmd.Process.Pid)
+	}
+	return err
+}
+
+func (p *process) startTree() (err error) {
+	var held []*os.File // a janitor acts only after the reaper has killed the tree
+	if j := cmp.Or(p.janitor, p.keeper); j != nil {
+		held = append(held, j.stdin)
+	}
+	p.reaper, err = proctree.StartReaper(p.cmd, held...)
+	if err == nil {
+		p.tree = p.reaper.Tree
+	}
+	return err
+}
+
 // finish waits for the process to exit, kills the rest of its tree, and runs the Finally command.
 func (p *process) finish(finally []string) {
+	if p.reaper != nil {
+		p.endTree()
+	} else {
+		p.endGroup()
+	}
+	p.tidy(finally)
+	if p.survivor != nil && len(finally) > 0 { // the command may have more permissions
+		p.survivor = p.tree.Signal(syscall.SIGKILL)
+	}
+	if p.reaper != nil {
+		err := p.reaper.Close()
+		p.survivor = cmp.Or(p.survivor, err)
+	}
+}
+
+func (p *process) endTree() {
+	p.how = p.reaper.AwaitRoot()
+	p.keeper.tell("ended", p.ID())
+	if p.stopping.Load() { // a wrapper may exit long before its server has shut down
+		select {
+		case <-p.reaper.Ended:
+		case <-p.killed:
+		}
+	}
+	close(p.gone)
+	p.survivor = p.tree.Signal(syscall.SIGKILL)
+}
+
+func (p *process) endGroup() {
 	// Until the process is reaped, its ID is reserved, and the group with that ID is certainly its own.
 	// A process that writes to pipes is reaped first, so that its children can finish their output.
-	unreaped := (p.mark != "" || p.log != "") && p.tree.AwaitRoot()
+	unreaped := p.log != "" && p.tree.AwaitRoot()
 	if !unreaped {
 		_ = p.cmd.Wait() // the exit status is in ProcessState
 	}
@@ -132,10 +175,7 @@ func (p *process) finish(finally []string) {
 	if unreaped {
 		_ = p.cmd.Wait()
 	}
-	p.tidy(finally)
-	if p.survivor != nil && len(finally) > 0 { // the command may have more permissions
-		p.survivor = p.tree.Signal(syscall.SIGKILL)
-	}
+	p.how = p.cmd.ProcessState.String()
 }
 
 func (l *local) forget(p *process) {
@@ -161,15 +201,21 @@ func (p *process) tidy(command []string) {
 	}
 }
 
-func (p *process) ID() int                { return p.cmd.Process.Pid }
+func (p *process) ID() int                { return p.tree.Root() }
 func (p *process) Logged() int64          { return p.logged }
 func (p *process) Ended() <-chan struct{} { return p.ended }
-func (p *process) How() string            { return p.cmd.ProcessState.String() }
+func (p *process) How() string            { return p.how }
 
-// Signal does nothing once the process has exited, because finish then kills the rest of its tree.
+// Signal does nothing once the process is gone, because finish then kills the rest of its tree.
 func (p *process) Signal(s syscall.Signal) { _ = p.signal(s) }
 
 func (p *process) signal(s syscall.Signal) error {
+	switch s {
+	case syscall.SIGTERM:
+		p.stopping.Store(true)
+	case syscall.SIGKILL:
+		defer p.killOnce.Do(func() { close(p.killed) })
+	}
 	select {
 	case <-p.gone:
 		return nil

@@ -81,7 +81,7 @@ func (s system) trees() map[int]int {
 // adopt makes the processes of a node the children of its root, even if they are orphans.
 func adopt(all []process, trees map[int]int) {
 	for i, p := range all {
-		if root, found := trees[p.id]; found {
+		if root, found := trees[p.id]; found && root != proctree.NoRoot {
 			all[i].parent = root
 		}
 	}

@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 )
 
 // Processes samples the resource usage of local processes. It remembers which processes
@@ -23,7 +25,8 @@ func NewProcesses() *Processes { return &Processes{system: here, self: os.Getpid
 
 // Usage returns the usage of each root process and its descendants, by process ID.
 // Descendants are found through their parent or, if they are orphaned, through their
-// process group or the mark of their node. If one root descends from another, its usage is reported under its own ID
+// process group or the reaper of their node, which itself counts for no root.
+// If one root descends from another, its usage is reported under its own ID
 // and is not added to the other root's. Roots that have exited are omitted.
 //
 // The usage of an exited process is lost unless another process in the same tree reaped
@@ -41,7 +44,8 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	found := map[int]*family{}
 	for _, process := range all {
 		root, ours := of[process.id]
-		if living[process.id] = !ours; !ours || !slices.Contains(roots, root) {
+		living[process.id] = !ours
+		if !ours || trees[process.id] == proctree.NoRoot || !slices.Contains(roots, root) {
 			continue
 		}
 		if found[root] == nil {
@@ -56,7 +60,8 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	for _, root := range roots {
 		if f := found[root]; f != nil && f.private+f.shared > 0 {
 			u := f.usage()
-			if root != p.self && f.mayShare() { // this process's memory limit needs a current value
+			f.aliased = p.memory[root].aliased || f.largestMapper().hasAliases(p.system)
+			if root != p.self && (f.aliased || f.mayShare()) { // this process's memory limit needs a current value
 				memory[root] = p.memory[root].refresh(p.system, f)
 				u.RSSBytes = memory[root].bytes
 			}
@@ -79,6 +84,7 @@ type family struct {
 	private, shared       int64 // pages of memory
 	read, written, handed int64
 	silent                bool // I/O counters are unavailable for at least one process
+	aliased               bool // a process maps the same memory several times
 }
 
 func (f *family) add(s system, p process) {

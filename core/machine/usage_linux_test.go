@@ -79,6 +79,32 @@ func TestSharedMemoryCountsOnce(t *testing.T) {
 	}
 }
 
+func TestMemoryAtSeveralAddressesCountsOnce(t *testing.T) {
+	kib := int64(os.Getpagesize()) >> 10 // of a page
+	const heap = "1000-2000 rw-s 00000000 00:01 7 /memfd:java_heap (deleted)\n"
+	rollup := fmt.Sprintf("Pss:  %d kB\nPss_Anon:  %d kB\nPss_Shmem:  %d kB\n", 410*kib, 100*kib, 300*kib)
+	for name, test := range map[string]struct {
+		maps, rollup string
+		want         int64 // pages
+	}{
+		"a heap at three addresses":               {heap + heap + heap, rollup, 450},
+		"without a PSS":                           {heap + heap + heap, "", 1050},
+		"two parts of one file":                   {heap + "3000-4000 rw-s 00001000 00:01 7 /memfd:java_heap (deleted)\n", rollup, 1050},
+		"a program on tmpfs that three nodes run": {"1000-2000 r-xp 00000000 00:01 7 /tmp/a\n2000-3000 r--p 00000000 00:01 7 /tmp/a\n", rollup, 1050},
+	} {
+		p := &Processes{self: 70, system: made(t, map[string]string{
+			"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n",
+			"proc/71/statm":        "9999 1050 950 0 0 0 0\n",
+			"proc/71/status":       fmt.Sprintf("RssFile:\t  %d kB\nRssShmem:\t%d kB\n", 50*kib, 900*kib),
+			"proc/71/maps":         test.maps,
+			"proc/71/smaps_rollup": test.rollup,
+		})}
+		if got := p.Usage(71)[71].RSSBytes >> 10 / kib; got != test.want {
+			t.Errorf("%s: %d pages, want %d", name, got, test.want)
+		}
+	}
+}
+
 func TestCgroupUsage(t *testing.T) {
 	number := func(n int64) *int64 { return &n }
 	for name, test := range map[string]struct {

@@ -1,7 +1,10 @@
 package machine
 
 import (
+	"cmp"
 	"os"
+	"slices"
+	"strings"
 	"time"
 )
 
@@ -30,9 +33,41 @@ func (f *family) mayShare() bool {
 	return total-largest > largest/100
 }
 
+func (f *family) largestMapper() residentSet {
+	return slices.MaxFunc(f.members, func(a, b residentSet) int { return cmp.Compare(a.mapped, b.mapped) })
+}
+
+// statusBytes returns a size from the process's status file, or 0 if the process has exited.
+func (m residentSet) statusBytes(s system, name string) int64 {
+	kib, _ := entry(strings.ReplaceAll(s.read(m.dir, "status"), "\t", " "), name)
+	return int64(kib) << 10
+}
+
+// hasAliases reports whether a process maps the same shared memory at several addresses, as Java's
+// ZGC does with its heap. The resident set counts such a page once for each address.
+func (m residentSet) hasAliases(s system) bool {
+	if m.statusBytes(s, "RssShmem:") <= (m.anonymous+m.mapped)*int64(os.Getpagesize())/100 {
+		return false
+	}
+	seen := map[[3]string]bool{}
+	for line := range strings.Lines(s.read(m.dir, "maps")) {
+		fields := strings.Fields(line)
+		if len(fields) < 5 || !strings.HasSuffix(fields[1], "s") {
+			continue
+		}
+		source := [3]string(fields[2:5]) // offset, device and inode
+		if seen[source] {
+			return true
+		}
+		seen[source] = true
+	}
+	return false
+}
+
 // memoryReading is a family's memory, in which each page counts once.
 type memoryReading struct {
 	bytes   int64
+	aliased bool // remembered, because a large heap has thousands of mappings
 	expires time.Time
 }
 
@@ -43,7 +78,7 @@ func (r memoryReading) refresh(s system, f *family) memoryReading {
 		return r
 	}
 	bytes := f.proportionalBytes(s)
-	return memoryReading{bytes, began.Add(min(reuseFactor*time.Since(began), longestReuse))}
+	return memoryReading{bytes, f.aliased, began.Add(min(reuseFactor*time.Since(began), longestReuse))}
 }
 
 // proportionalBytes sums the PSS of a family. PSS also divides a program's pages among all
@@ -51,7 +86,7 @@ func (r memoryReading) refresh(s system, f *family) memoryReading {
 // A process that hides its PSS counts with all its anonymous pages.
 func (f *family) proportionalBytes(s system) int64 {
 	page := int64(os.Getpagesize())
-	var anonymous, mapped int64
+	var anonymous, mapped, sharedMemory int64
 	for _, m := range f.members {
 		rollup := s.read(m.dir, "smaps_rollup")
 		total, hasTotal := entry(rollup, "Pss:")
@@ -60,9 +95,15 @@ func (f *family) proportionalBytes(s system) int64 {
 		case hasTotal && hasOwn:
 			anonymous += int64(own) << 10
 			mapped += int64(total-own) << 10
+			kib, _ := entry(rollup, "Pss_Shmem:")
+			sharedMemory += int64(kib) << 10
 		case s.read(m.dir, "statm") != "": // otherwise it has exited, and the others have its share
 			anonymous += m.anonymous * page
 		}
 	}
-	return anonymous + max(mapped, f.shared*page)
+	least := f.shared * page
+	if f.aliased && sharedMemory > 0 {
+		least = f.largestMapper().statusBytes(s, "RssFile:") + sharedMemory
+	}
+	return anonymous + max(mapped, least)
 }

@@ -24,12 +24,11 @@ import (
 )
 
 // escaping is a node whose descendants leave its process group, and append their IDs to the file "ids":
-// a child, an orphan without an environment, and a late orphan that has also closed its files.
+// a child, an orphan without an environment, and an orphan that has also closed its files.
 const (
 	escaping = `stay='echo $$ >>ids; exec sleep 600'
 (env -i PATH="$PATH" setsid sh -c "$stay" &)
 setsid sh -c "$stay" &
-until grep -q 'file locks *[0-9]' /proc/$$/limits; do sleep 0.01; done
 (env -i PATH="$PATH" setsid sh -c "$stay" 3<&- >/dev/null 2>&1 &)
 wait`
 	escapees = 3
@@ -195,6 +194,30 @@ func TestFaultsReachAllProcessesOfOneNode(t *testing.T) {
 	}
 }
 
+func TestStopWaitsForTheServerBehindAWrapper(t *testing.T) {
+	// The server shuts down only after its wrapper has been reaped.
+	const server = `trap 'while kill -0 $PPID; do sleep 0.01; done; sleep 0.1; echo 0 >>ids; exit' TERM; echo $$ >ids; while :; do sleep 0.01; done`
+	for where, on := range map[string]host.Host{"local": host.This, "agent": agentHost(t)} {
+		c, _ := startTree(t, on, driver.Node{Command: []string{"/bin/sh", "-c", `sh -c "$0"; exit`, server}}, 1)
+		err := c.StopNode(t.Context(), "a")
+		if err != nil || len(idsIn(c)) != 2 {
+			t.Errorf("%s: the server did not finish its shutdown: %v", where, err)
+		}
+	}
+}
+
+func TestKillEndsAStopThatAnOrphanIgnores(t *testing.T) {
+	c, ids := startTree(t, host.This, driver.Node{Command: []string{"/bin/sh", "-c", `sh -c 'trap "" TERM; echo $$ >ids; exec sleep 600'; exit`}}, 1)
+	processes, _ := c.nodes[0].state()
+	processes[0].Signal(syscall.SIGTERM)
+	eventually(t, "the wrapper has exited", func() bool { return gone(processes[0].ID()) })
+	expectStates(t, "stopping", ids, "RSD")
+	if err := c.KillNode(t.Context(), "a"); err != nil {
+		t.Fatal(err)
+	}
+	expectStates(t, "killed", ids, "X")
+}
+
 func TestPauseCatchesChildrenThatAreBeingForked(t *testing.T) {
 	c, _ := startTree(t, host.This, driver.Node{Command: []string{"/bin/sh", "-c",
 		`setsid sh -c 'for i in $(seq 200); do setsid sleep 600 & echo $! >>ids; done; wait' & wait`}}, 1)
@@ -284,7 +307,7 @@ func faultsWithoutPermission(dir string) error {
 		time.Sleep(time.Millisecond)
 	}
 	must(syscall.Setresuid(nobody, nobody, 0))
-	defer func() { must(syscall.Setresuid(0, 0, 0)) }() // the janitor then ends the child
+	defer func() { must(syscall.Setresuid(0, 0, 0)) }() // the reaper has kept its permissions, and ends the child
 	if err := c.PauseNode("a"); !errors.Is(err, proctree.ErrSurvived) || stateLetter(root) == "T" {
 		return fmt.Errorf("pause: %w; the node has the state %s", err, stateLetter(root))
 	}

@@ -30,6 +30,9 @@ func (t *Tree) Signal(s syscall.Signal) error {
 		return t.enforce(s, process.stopped, stopWithin)
 	case syscall.SIGKILL:
 		t.send(s)
+		if t.reaper.id != 0 {
+			_ = t.reaper.signal(syscall.SIGCONT) // a stopped reaper would never report the exit
+		}
 		t.unrelated = nil
 		return t.enforce(s, process.exited, exitWithin)
 	case syscall.SIGCONT: // the members cannot have changed while they were stopped
@@ -43,11 +46,13 @@ func (t *Tree) Signal(s syscall.Signal) error {
 
 // send signals the root's process group and the known members outside it, once each.
 func (t *Tree) send(s syscall.Signal) {
-	if !t.reaped {
+	// The group's ID is certainly the tree's only until the root is reaped.
+	ownsGroup := !t.reaped && (t.reaper.id == 0 || t.members[t.root].exists())
+	if ownsGroup {
 		_ = syscall.Kill(-t.root, s) // the group may be empty
 	}
 	for _, p := range t.oldestFirst() {
-		if t.reaped || p.group != t.root {
+		if !ownsGroup || p.group != t.root {
 			_ = p.signal(s) // enforce reports a failure
 		}
 	}

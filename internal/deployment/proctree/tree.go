@@ -1,13 +1,11 @@
 // Package proctree finds and signals all processes that descend from a started command,
 // including orphans and those that left its process group. It needs no privileges.
 //
-// A process belongs to a tree if one of these proofs holds:
-//   - It is in the root's process group, and the root is not yet reaped, so the group's ID is reserved.
-//   - Its parent belongs to the tree.
-//   - It has inherited the tree's [Mark].
+// The command, the tree's root, runs below a [Reaper]. Linux makes that subreaper the parent of
+// every orphan, so a process belongs to the tree if its parent is the reaper or a member. It then
+// stays a member for life. Members are identified by process ID and start time, because IDs are reused.
 //
-// It then stays a member for life. Members are identified by process ID and start time,
-// because IDs are reused. Without Linux's /proc, a tree is only the root's process group.
+// Without a reaper, a tree is only the root's process group.
 package proctree
 
 import (
@@ -15,6 +13,7 @@ import (
 	"maps"
 	"os"
 	"slices"
+	"strconv"
 	"sync"
 	"time"
 )
@@ -22,13 +21,13 @@ import (
 // unrelatedFor is how long after a search its list of unrelated process IDs may be used.
 const unrelatedFor = 2 * time.Second
 
-// Tree is a child of this process that leads a process group, and its descendants.
+// Tree is a process that leads a process group, and its descendants.
 // It is safe for concurrent use.
 type Tree struct {
 	root    int
-	started uint64 // the root's start time
-	mark    Mark
-	visible bool // /proc exists, and shows this process's PID namespace
+	started uint64  // no member is older
+	reaper  process // zero if there is none
+	visible bool
 
 	mu        sync.Mutex
 	reaped    bool // the root's ID may belong to another process
@@ -37,26 +36,36 @@ type Tree struct {
 	searched  time.Time
 }
 
-// open holds the marked trees whose root is not yet reaped.
+// open holds the trees whose reaper is not yet closed.
 var open sync.Map
 
-// New returns the tree of a child that was just started with [Mark.File] as its first extra file.
-// With the empty mark, the tree is only the child's process group.
-func New(root int, mark Mark) *Tree {
-	mark.apply(root) // first, because the child is already running
-	self, found := readProcess(root)
-	t := &Tree{root: root, started: self.started, mark: mark, visible: found && self.parent == os.Getpid()}
-	if t.visible && mark != "" {
-		t.members = map[int]process{root: self}
-		t.Find() // marks the children that the root has forked in the meantime
-		open.Store(t, nil)
+// Visible reports whether Linux's /proc exists, and shows this process's PID namespace.
+func Visible() bool {
+	self, _ := os.Readlink("/proc/self")
+	return self == strconv.Itoa(os.Getpid())
+}
+
+// Group returns the process group of a child that was just started, as a tree without a reaper.
+func Group(root int) *Tree {
+	leader, found := readProcess(root)
+	return &Tree{root: root, started: leader.started, visible: found && Visible()}
+}
+
+func newTree(root, reaper int) *Tree {
+	parent, found := readProcess(reaper)
+	t := &Tree{root: root, started: parent.started, reaper: parent, visible: found}
+	leader, _ := readProcess(root)
+	if leader.parent == reaper { // otherwise it is already reaped
+		t.members = map[int]process{root: leader}
 	}
 	return t
 }
 
-// Release must be called before the root is reaped.
+// Root returns the root's process ID.
+func (t *Tree) Root() int { return t.root }
+
+// Release must be called before the root of a [Group] is reaped.
 func (t *Tree) Release() {
-	open.Delete(t)
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.reaped = true
@@ -77,7 +86,10 @@ func (t *Tree) Find() []int {
 	return ids
 }
 
-// Roots maps the members of this process's marked trees to their roots, which are omitted themselves.
+// NoRoot is the value of a reaper in [Roots].
+const NoRoot = -1
+
+// Roots maps the processes below this process's reapers to their roots, which are omitted themselves.
 func Roots() map[int]int {
 	roots := map[int]int{}
 	for key := range open.Range {
@@ -89,6 +101,7 @@ func Roots() map[int]int {
 		}
 		t.mu.Unlock()
 		delete(roots, t.root)
+		roots[t.reaper.id] = NoRoot
 	}
 	return roots
 }
@@ -111,7 +124,7 @@ func (t *Tree) search() (grew bool) {
 		}
 		p, found := readProcess(id)
 		switch {
-		case !found:
+		case !found, p.is(t.reaper):
 		case p.is(t.members[id]):
 			members[id] = p
 		case p.started < t.started:
@@ -128,13 +141,12 @@ func (t *Tree) search() (grew bool) {
 			belongs := t.proves(p, members)
 			if belongs {
 				members[p.id] = p
-				t.mark.applyTo(p)
 			}
 			return belongs
 		})
 	}
 	for _, p := range candidates {
-		unrelated[p.id] = true
+		unrelated[p.id] = unrelated[p.parent] // if its parent has just exited, the reaper may have adopted it
 	}
 	t.members = members
 	t.unrelated = unrelated
@@ -145,17 +157,14 @@ func (t *Tree) search() (grew bool) {
 // proves reports whether a process provably belongs to the tree. Each file of /proc is read at
 // a different time, so a proof holds only if its process still has its ID afterwards.
 func (t *Tree) proves(p process, members map[int]process) bool {
-	if p.group == t.root && !t.reaped {
-		return true
-	}
-	if t.mark == "" {
-		return false
+	if t.reaper.id == 0 {
+		return p.group == t.root && !t.reaped
 	}
 	parent, isMember := members[p.parent]
-	if isMember && parent.started <= p.started && parent.exists() {
-		return true
+	if !isMember {
+		parent = t.reaper
 	}
-	return t.mark.isOn(p.id) && p.exists()
+	return parent.id == p.parent && parent.started <= p.started && parent.exists()
 }
 
 // oldestFirst returns the members, with parents before their children.

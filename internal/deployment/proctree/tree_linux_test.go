@@ -2,9 +2,10 @@ package proctree
 
 import (
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
-	"slices"
+	"strings"
 	"syscall"
 	"testing"
 )
@@ -28,24 +29,65 @@ func TestReusedIDsAreNotSignalled(t *testing.T) {
 	if err := former.signal(syscall.SIGKILL); !errors.Is(err, os.ErrProcessDone) {
 		t.Errorf("signal a former process: %v", err)
 	}
-	tree := &Tree{root: former.id, started: former.started, mark: NewMark(), visible: true, members: map[int]process{former.id: former}}
-	tree.Release()
-	if err := tree.Signal(syscall.SIGKILL); err != nil || len(tree.Find()) > 0 || stranger.exited() {
-		t.Errorf("%v; members %v; the stranger's states are %q", err, tree.Find(), stranger.threadStates())
+	for _, tree := range []*Tree{{reaped: true}, {reaper: former}} {
+		tree.root = former.id
+		tree.visible = true
+		tree.members = map[int]process{former.id: former}
+		if err := tree.Signal(syscall.SIGKILL); err != nil || len(tree.Find()) > 0 || stranger.exited() {
+			t.Errorf("%v; members %v; the stranger's states are %q", err, tree.Find(), stranger.threadStates())
+		}
 	}
 }
 
-func TestOnlyTheTreesOwnMarkProvesMembership(t *testing.T) {
-	mark := NewMark()
-	root, marked, foreign := startSleeper(t), startSleeper(t), startSleeper(t)
-	mark.apply(marked)
-	NewMark().apply(foreign)
-	tree := New(root, mark)
-	defer tree.Release()
-	got, want := tree.Find(), []int{root, marked}
-	slices.Sort(got)
-	slices.Sort(want)
-	if !slices.Equal(got, want) {
-		t.Errorf("members %v, want %v", got, want)
+func TestAReaperChangesNothingForItsRoot(t *testing.T) {
+	for name, args := range map[string][]string{
+		"success":            {"true"},
+		"failure":            {"sh", "-c", "exit 3"},
+		"signal":             {"sh", "-c", "kill $$"},
+		"not on the path":    {"benchctl-absent"},
+		"missing":            {"/benchctl-absent"},
+		"not executable":     {"/dev/null"},
+		"arguments":          {"echo", "\xff", ""},
+		"environment":        {"env"},
+		"descriptors":        {"sh", "-c", "cat; echo /proc/self/fd/[0-5]"},
+		"signals and limits": {"grep", "-hE", "^(SigIgn|SigBlk|Max)", "/proc/self/status", "/proc/self/limits"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			command := func(output *strings.Builder) *exec.Cmd {
+				cmd := exec.Command(args[0], args[1:]...)
+				cmd.Env = []string{"PATH=" + os.Getenv("PATH")}
+				cmd.Stdout = output
+				return cmd
+			}
+			var got, want strings.Builder
+			direct := command(&want)
+			directErr := direct.Run()
+			r, err := StartReaper(command(&got), os.Stdin)
+			if err != nil {
+				if err.Error() != fmt.Sprint(directErr) {
+					t.Errorf("got %v, want %v", err, directErr)
+				}
+				return
+			}
+			how := r.AwaitRoot()
+			err = r.Close()
+			if err != nil || how != direct.ProcessState.String() || got.String() != want.String() {
+				t.Errorf("got %s, %q, %v; want %v, %q", how, &got, err, direct.ProcessState, &want)
+			}
+		})
+	}
+}
+
+func TestOnlyAKilledReaperCannotVouchForItsTree(t *testing.T) {
+	for s, want := range map[syscall.Signal]error{syscall.SIGTERM: nil, syscall.SIGHUP: nil, syscall.SIGKILL: ErrSurvived} {
+		r, err := StartReaper(exec.Command("sleep", "600"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r.cmd.Process.Signal(s)
+		err = r.Close()
+		if how := r.AwaitRoot(); !errors.Is(err, want) || how != "signal: killed" {
+			t.Errorf("%v: %s, %v", s, how, err)
+		}
 	}
 }

@@ -1,0 +1,83 @@
+package proctree
+
+import (
+	"encoding/gob"
+	"errors"
+	"os"
+	"os/exec"
+	"os/signal"
+	"slices"
+	"syscall"
+	"time"
+
+	"golang.org/x/sys/unix"
+)
+
+// init lets every program that can start a tree serve as its reaper, without a call in its main function.
+func init() {
+	if slices.Equal(os.Args, reaperArgs) {
+		syscall.Exit(reap()) // os.Exit would wait a second for the race detector
+	}
+}
+
+// reap starts the root and reaps the tree. It returns the exit code 0 once no process is left.
+func reap() int {
+	for _, s := range []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM} {
+		if !signal.Ignored(s) {
+			signal.Notify(make(chan os.Signal, 1), s) // the root would inherit signal.Ignore
+		}
+	}
+	var r request
+	err := gob.NewDecoder(os.Stdin).Decode(&r)
+	if err != nil {
+		return 1
+	}
+	reports := gob.NewEncoder(os.NewFile(reportDescriptor, "reports"))
+	root, err := r.start()
+	if err != nil {
+		errno := syscall.EINVAL // exec rejects a NUL byte in the environment without a number
+		errors.As(err, &errno)
+		_ = reports.Encode(report{Errno: errno})
+		return 0
+	}
+	go killWhenAbandoned(newTree(root, os.Getpid()))
+	_ = reports.Encode(report{Root: root}) // the parent may have been killed
+	for {
+		var status syscall.WaitStatus
+		id, err := syscall.Wait4(-1, &status, syscall.WALL, nil)
+		if errors.Is(err, syscall.ECHILD) {
+			return 0
+		}
+		if id == root {
+			_ = reports.Encode(report{Status: status})
+		}
+	}
+}
+
+// start starts the root. Initialization runs on the main thread, so Pdeathsig fires only if the reaper dies.
+func (r request) start() (root int, err error) {
+	for i := range r.ExtraFiles {
+		syscall.CloseOnExec(reportDescriptor + i)
+	}
+	err = unix.Prctl(unix.PR_SET_CHILD_SUBREAPER, 1, 0, 0, 0)
+	if err != nil {
+		return 0, err
+	}
+	cmd := exec.Cmd{Path: r.Path, Args: r.Args, Env: r.Env, Dir: r.Dir, Stdout: os.Stdout, Stderr: os.Stderr}
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+	err = cmd.Start()
+	if err != nil {
+		return 0, err
+	}
+	return cmd.Process.Pid, nil
+}
+
+// killWhenAbandoned waits until the parent has closed stdin or died. It then kills the tree until reap returns.
+func killWhenAbandoned(t *Tree) {
+	_, _ = os.Stdin.Read(make([]byte, 1))
+	deadline := time.Now().Add(exitWithin)
+	for t.Signal(syscall.SIGKILL) == nil && time.Now().Before(deadline) {
+		time.Sleep(time.Millisecond)
+	}
+	syscall.Exit(1)
+}
