@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/serverenv"
 )
 
 // setupFlags describes a store's setup for commands other than `run`.
@@ -100,7 +101,7 @@ func (f *setupFlags) of(plugin protocol.Description, timeout time.Duration) (dri
 			plugin.Name, libraryoption.Option)
 	}
 	nodes := cmp.Or(len(f.endpoints), f.nodes)
-	options, err := driver.FillOptions(plugin.Name, driver.OptionsOn(nodes, plugin.Options), f.byStore[plugin.Name])
+	options, err := serverenv.FillOptions(plugin.Name, driver.OptionsOn(nodes, plugin.Options), f.byStore[plugin.Name])
 	if err != nil {
 		return driver.Setup{}, usagef("%v", err)
 	}

@@ -3,6 +3,7 @@ package archive
 import (
 	"context"
 	"database/sql"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"slices"
@@ -202,6 +203,15 @@ func (w *RunWriter) Clock(c record.Clock) error {
 func (w *RunWriter) LostNodes(n int) error {
 	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
 		_, err := tx.ExecContext(ctx, "update runs set lost_nodes = ? where id = ?", n, w.id)
+		return err
+	}})
+}
+
+// ReplaceGuarantees corrects the guarantees with which the run began.
+func (w *RunWriter) ReplaceGuarantees(document json.RawMessage) error {
+	masked := newMasker(secret.Input).document(document)
+	return w.put(entry{change: func(ctx context.Context, tx *sql.Tx) error {
+		_, err := tx.ExecContext(ctx, "update runs set guarantees = ? where id = ?", string(masked), w.id)
 		return err
 	}})
 }

@@ -36,7 +36,7 @@ func (c *Client) Leader(ctx context.Context, setup driver.Setup) (index int, err
 }
 
 func (c *Client) await(ctx context.Context, setup driver.Setup, request *driverpb.OperateRequest) (result []byte, err error) {
-	request.SetupJson, err = json.Marshal(setup)
+	request.SetupJson, err = json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return nil, err
 	}

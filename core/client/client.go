@@ -110,7 +110,7 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 // TCP ports each of its nodes needs.
 func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guarantees, int, error) {
 	var guarantees driver.Guarantees
-	document, err := json.Marshal(setup)
+	document, err := json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return guarantees, 0, err
 	}
@@ -125,13 +125,16 @@ func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guaran
 	if err := c.read("guarantees", reply.GuaranteesJson, &guarantees); err != nil {
 		return guarantees, 0, err
 	}
+	if err := c.checkServerEnv(setup, guarantees); err != nil {
+		return guarantees, 0, c.problem("prepare the setup", status.Error(codes.InvalidArgument, err.Error()))
+	}
 	guarantees.WatchCoalesces = guarantees.WatchCoalesces || c.description().WatchCoalesces
 	return guarantees.Of(setup), int(reply.PortsPerNode), nil
 }
 
 // Provision asks how to start each node of a setup.
 func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-	setupJSON, err := json.Marshal(setup)
+	setupJSON, err := json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return nil, err
 	}
@@ -163,7 +166,7 @@ func (c *Client) Provision(ctx context.Context, setup driver.Setup, places []dri
 // Initiate asks the plugin to initialize the cluster, once all nodes are ready. Most
 // stores have nothing to do.
 func (c *Client) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
-	setupJSON, err := json.Marshal(setup)
+	setupJSON, err := json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return err
 	}
@@ -181,7 +184,7 @@ func (c *Client) Initiate(ctx context.Context, setup driver.Setup, places []driv
 // Operate runs a maintenance operation on the node at endpoint, or on the whole cluster if
 // endpoint is empty. It may take until ctx's deadline.
 func (c *Client) Operate(ctx context.Context, setup driver.Setup, what driver.Capability, endpoint string) error {
-	setupJSON, err := json.Marshal(setup)
+	setupJSON, err := json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return err
 	}

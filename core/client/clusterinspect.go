@@ -41,7 +41,7 @@ func (c *Client) nameOtherStore(ctx context.Context, setup driver.Setup, endpoin
 
 func (c *Client) inspect(ctx context.Context, setup driver.Setup, otherData bool) (found protocol.Inspection, err error) {
 	request := &driverpb.InspectRequest{OtherData: otherData}
-	if request.SetupJson, err = json.Marshal(setup); err != nil {
+	if request.SetupJson, err = json.Marshal(c.forDriver(setup)); err != nil {
 		return found, err
 	}
 	ctx, cancel := context.WithTimeout(ctx, inspectWithin)

@@ -33,6 +33,7 @@ func (c *Client) Run(ctx context.Context, r protocol.RunRequest, sink protocol.S
 	if err != nil {
 		return err
 	}
+	r.Setup = c.forDriver(r.Setup)
 	request, err := r.Message()
 	if err != nil {
 		return err

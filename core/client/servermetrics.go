@@ -13,7 +13,7 @@ import (
 // description has ServerMetrics set.
 func (c *Client) ServerMetrics(ctx context.Context, setup driver.Setup, places []driver.Place) (metrics driver.ServerMetrics, err error) {
 	request := &driverpb.LocateRequest{}
-	if request.SetupJson, err = json.Marshal(setup); err != nil {
+	if request.SetupJson, err = json.Marshal(c.forDriver(setup)); err != nil {
 		return metrics, err
 	}
 	if request.PlacesJson, err = json.Marshal(places); err != nil {

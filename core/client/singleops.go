@@ -41,7 +41,7 @@ type Store struct {
 
 // Open asks the plugin to open a store.
 func (c *Client) Open(ctx context.Context, setup driver.Setup) (*Store, error) {
-	document, err := json.Marshal(setup)
+	document, err := json.Marshal(c.forDriver(setup))
 	if err != nil {
 		return nil, err
 	}

@@ -179,3 +179,10 @@ func (s Setup) CheckReads(store string, has ...Consistency) error {
 	}
 	return fmt.Errorf("%s supports %s reads, not %s", store, strings.Join(names, " and "), s.Reads)
 }
+
+// A DurabilityInspector is a Provisioner that can ask its running servers for their durability. benchctl does so
+// before the load if the user gave a program, a setting or a variable, and records an answer that is weaker than declared.
+type DurabilityInspector interface {
+	// InspectDurability sets only Durability, Window and HeldBy. After an error, the declared guarantees stand.
+	InspectDurability(ctx context.Context, setup Setup) (Guarantees, error)
+}

@@ -157,8 +157,8 @@ type Setup struct {
 	Reads Consistency `json:"reads"`
 	// Options has every option that the driver declares, defaults filled in.
 	Options map[string]string `json:"options,omitempty"`
-	// Env holds the extra environment variables of the plugin and of every deployed node.
-	// benchctl sets them, so a driver does not have to. Plugins and nodes inherit only a
+	// Env holds the extra environment variables of every deployed node. Those of --env, but not of STORE.env.NAME,
+	// are also set for the plugin. benchctl sets them, so a driver does not have to. Plugins and nodes inherit only a
 	// few other variables, which docs/reference/behaviour.md lists.
 	Env map[string]string `json:"env,omitempty"`
 	// Endpoints has one client address per node, taken from Node.Endpoint. If External is

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/serverenv"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -56,13 +57,13 @@ func (r Run) fillOptions(description protocol.Description, options []driver.Opti
 	if description.FindsServers && !r.Here() {
 		options = driver.WithoutLookup(options, r.Options)
 	}
-	filled, err := driver.FillOptions(description.Name, options, r.Options)
+	filled, err := serverenv.FillOptions(description.Name, options, r.Options)
 	if err == nil {
 		return filled, nil
 	}
 	// A misspelled name may also mean the option that benchctl adds.
 	description.Options = options
-	_, withAdded := driver.FillOptions(description.Name, libraryoption.AllOptions(description), r.Options)
+	_, withAdded := serverenv.FillOptions(description.Name, libraryoption.AllOptions(description), r.Options)
 	err = &Refused{cmp.Or(withAdded, err).Error()}
 	for name := range r.Options {
 		if !slices.ContainsFunc(options, func(o driver.Option) bool { return o.Name == name }) {

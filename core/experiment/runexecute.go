@@ -126,6 +126,9 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		}
 		p.setup.Servers = p.guarantees.Servers
 		p.setup.Endpoints, p.setup.Secret = r.deployment.cluster.Endpoints(), r.deployment.cluster.Secret()
+		if err := r.inspectDurability(ctx, &p); err != nil {
+			return err
+		}
 		if err := r.compareDisks(); err != nil {
 			return err
 		}

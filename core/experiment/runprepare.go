@@ -144,17 +144,21 @@ func (p prepared) capabilities() []string {
 
 func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warnings, warnings...) }
 
+// encodeGuarantees omits the fields that serve only the checks before a run.
+func encodeGuarantees(g driver.Guarantees) (json.RawMessage, error) {
+	g.Heap = nil
+	g.LeaseConnections = 0
+	g.WatchConnections = 0
+	return json.Marshal(g)
+}
+
 // beginRun archives the start of a prepared run.
 func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, plugin Identity) (RunWriter, error) {
 	setup, err := json.Marshal(p.setup)
 	if err != nil {
 		return nil, err
 	}
-	// These fields serve only the checks before a run.
-	p.guarantees.Heap = nil
-	p.guarantees.LeaseConnections = 0
-	p.guarantees.WatchConnections = 0
-	guarantees, err := json.Marshal(p.guarantees)
+	guarantees, err := encodeGuarantees(p.guarantees)
 	if err != nil {
 		return nil, err
 	}

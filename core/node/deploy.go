@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deployment/envvars"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/serverenv"
 )
 
 // Deployment describes a cluster to deploy.
@@ -116,7 +117,7 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 	if err != nil {
 		return nil, err
 	}
-	added := envvars.List(d.Setup.Env)
+	added := envvars.List(serverenv.Of(d.Setup))
 	for i, n := range nodes {
 		nodes[i].Env = slices.Concat(n.Env, added)
 		command := slices.Concat(n.Command, n.Finally)

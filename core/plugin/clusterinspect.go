@@ -19,11 +19,14 @@ const connectWithin = 30 * time.Second
 
 var errNotImplemented = errors.New("the driver cannot ask for it")
 
-// Inspect examines an existing cluster without changing it.
+// Inspect examines a cluster without changing it.
 func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) (*driverpb.InspectReply, error) {
 	setup, err := s.setup(request.SetupJson)
 	if err != nil {
 		return nil, err
+	}
+	if inspector, ok := s.driver.(driver.DurabilityInspector); ok && !setup.External {
+		return inspectDeployed(ctx, inspector, setup)
 	}
 	store, err := s.connect(ctx, setup)
 	if classed, ok := errors.AsType[*driver.Error](err); ok && classed.Err != nil {
@@ -56,6 +59,17 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 		} else {
 			found.OtherData = &other
 		}
+	}
+	document, err := json.Marshal(found)
+	return &driverpb.InspectReply{InspectionJson: document}, err
+}
+
+func inspectDeployed(ctx context.Context, inspector driver.DurabilityInspector, setup driver.Setup) (*driverpb.InspectReply, error) {
+	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
+	defer cancel()
+	var found protocol.Inspection
+	if writes, err := inspector.InspectDurability(ctx, setup); err == nil {
+		found.Writes = &writes
 	}
 	document, err := json.Marshal(found)
 	return &driverpb.InspectReply{InspectionJson: document}, err

@@ -48,6 +48,8 @@ type Description struct {
 	FindsDeployedLeader bool `json:"finds_deployed_leader,omitempty"`
 	// FindsServers means that the driver is a driver.ServerFinder.
 	FindsServers bool `json:"finds_servers,omitempty"`
+	// InspectsDurability means that the driver is a driver.DurabilityInspector.
+	InspectsDurability bool `json:"inspects_durability,omitempty"`
 	// PlacesClients means that the plugin's engine implements the fields Clients and ByRole of
 	// driver.Setup. Plugins of earlier releases omit it.
 	PlacesClients bool `json:"places_clients,omitempty"`
@@ -126,6 +128,7 @@ func Describe(d driver.Driver) Description {
 		description.Capabilities = append(description.Capabilities, driver.CapabilitySharedConnections)
 	}
 	_, description.FindsServers = d.(driver.ServerFinder)
+	_, description.InspectsDurability = d.(driver.DurabilityInspector)
 	_, description.FindsLeader = d.(driver.LeaderFinder)
 	description.FindsDeployedLeader = description.FindsLeader
 	_, description.ServerMetrics = d.(driver.MetricsProvider)

@@ -22,6 +22,8 @@ type Inspection struct {
 	Connections *driver.ConnectionLimit `json:"connections,omitempty"`
 	// Shortens means that the plugin's engine applies [StorageTerms.Allowance].
 	Shortens bool `json:"shortens,omitempty"`
+	// Writes is the answer of a [driver.DurabilityInspector], and all that such a driver reports about a deployed cluster.
+	Writes *driver.Guarantees `json:"writes,omitempty"`
 
 	// These fields say why the corresponding answer is missing.
 	MembersError   string `json:"members_error,omitempty"`

@@ -135,3 +135,14 @@ func (s *store) checkSeesAll(ctx context.Context) error {
 	}
 	return errors.New("other namespaces or partitions may hold data")
 }
+
+// InspectDurability implements driver.DurabilityInspector.
+func (consul) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g := driver.Guarantees{Durability: driver.DurableFsync, HeldBy: driver.Majority}
+	s, err := newStore(setup)
+	if err != nil {
+		return g, err
+	}
+	s.readSettings(ctx, &g, setup.Nodes)
+	return g, nil
+}

@@ -156,3 +156,9 @@ func singleNodeDurability(version *semver.Version) (durability driver.Durability
 	}
 	return driver.DurableFsync, ""
 }
+
+// InspectDurability implements driver.DurabilityInspector.
+func (etcd) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	durability, _, err := probeDurability(ctx, setup)
+	return driver.Guarantees{Durability: durability, HeldBy: driver.Majority}, err
+}

@@ -3,6 +3,7 @@ package kine
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -11,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -28,6 +30,13 @@ var features = driver.Features{
 	DefaultReads:   driver.Linearizable,
 }
 
+// serverFlags lists the flags that the user cannot set through kine's variables.
+var serverFlags = serverconfig.Family{Store: name, Refused: []serverconfig.Refusal{
+	serverconfig.Refuse(serverconfig.Addresses, `(listen|metrics-bind|peer-.*)-address`),
+	serverconfig.Refuse("benchctl creates the database; set kine.backend instead", `endpoint`),
+	serverconfig.Refuse("benchctl deploys kine without TLS", `.*(ca|cert|key)-file`),
+}}
+
 func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.NotKnown, HeldBy: driver.NotKnown, Reads: driver.Linearizable, Connections: 1, LargestValue: largestValue,
@@ -36,7 +45,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 		Features:      features,
 	}
 	_, err := setup.TLS()
-	err = cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379), sharedconn.Declare(&g, setup, name))
+	err = cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379), serverFlags.CheckVariables(setup), sharedconn.Declare(&g, setup, name))
 	if err != nil || setup.External {
 		return g, err
 	}
@@ -50,6 +59,9 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 		if !sync {
 			g.Durability = driver.DurableInterval
 			g.Window = asynchronousCommitWindow
+		}
+		if strings.Contains(strings.ToLower(setup.Env["PGOPTIONS"]), "synchronous") {
+			return g, errors.New("the variable PGOPTIONS cannot set synchronous_commit: set kine.sync instead")
 		}
 		if _, err := findPostgres(setup); err != nil && serverbinary.NeededHere(setup) {
 			return g, err

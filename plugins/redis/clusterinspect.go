@@ -131,3 +131,22 @@ func otherKeys(keyspace map[string]string, seen int64) (other bool, err error) {
 	}
 	return false, err
 }
+
+// InspectDurability implements driver.DurabilityInspector.
+func (redis) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g := driver.Guarantees{HeldBy: driver.Primary}
+	s, err := newStore(setup)
+	if err != nil {
+		return g, err
+	}
+	primary, replicas, err := s.survey(ctx)
+	if err != nil {
+		return g, err
+	}
+	servers := replicaSet{primary: primary.fsync(), online: int64(len(replicas))}
+	for _, replica := range replicas {
+		servers.replicas = append(servers.replicas, replica.fsync())
+	}
+	servers.declareWrites(setup, &g)
+	return g, nil
+}

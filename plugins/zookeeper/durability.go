@@ -55,7 +55,7 @@ func (s *store) metricsAfterWrite(ctx context.Context, endpoint string) (map[str
 		case m["cnt_fsynctime"] == "" || m["cnt_sync_processor_queue_flush_time_ms"] == "":
 			return nil, errors.New("the server publishes no transaction log metrics")
 		case m["cnt_sync_processor_queue_flush_time_ms"] != "0":
-			return m, nil
+			return s.metrics(ctx, endpoint) // the first answer may have counted the fsyncs just before the first flush
 		}
 		opened, err := s.session(ctx, 0)
 		if err != nil {
@@ -95,4 +95,15 @@ func deployedDurability(setup driver.Setup) (durability driver.Durability, notes
 		return driver.DurableFsync, nil
 	}
 	return driver.DurableMemory, nil
+}
+
+// InspectDurability implements driver.DurabilityInspector.
+func (zookeeper) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	g := driver.Guarantees{HeldBy: driver.Majority}
+	s, err := newStore(setup)
+	if err != nil {
+		return g, err
+	}
+	g.Durability, err = s.probeDurability(ctx)
+	return g, err
 }

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/values/serverenv"
 )
 
 const option = "heap"
@@ -24,10 +25,11 @@ func Size(setup *driver.Setup) string {
 	if size == "" || setup.External {
 		return ""
 	}
+	env := serverenv.Of(*setup)
 	// The last flag wins. The option's own -Xmx follows those of two variables, but `auto` has none.
-	flags := setup.Option("jvm-flags") + " " + setup.Env["_JAVA_OPTIONS"]
+	flags := setup.Option("jvm-flags") + " " + env["_JAVA_OPTIONS"]
 	if size == "auto" {
-		flags = setup.Env["JAVA_TOOL_OPTIONS"] + " " + setup.Env["JDK_JAVA_OPTIONS"] + " " + flags
+		flags = env["JAVA_TOOL_OPTIONS"] + " " + env["JDK_JAVA_OPTIONS"] + " " + flags
 	}
 	for flag := range strings.FieldsSeq(unquote.Replace(flags)) {
 		match := maxHeap.FindStringSubmatch(flag)
