@@ -62,6 +62,9 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 				if o.PacketsDropped != (o.Failure == comparison.LeaderSilence && mayDrop) || (o.Remedied != nil) != (name == "all writers hang") {
 					t.Errorf("%+v has the remedy %+v", o, o.Remedied)
 				}
+				if o.Loopback != (o.Failure == comparison.LeaderSilence) {
+					t.Errorf("%+v: only a silence should be marked as measured on loopback", o)
+				}
 				_, hasLibrary := c.driver.(driver.LibraryOpener)
 				if (o.Library != nil) != hasLibrary || hasLibrary && o.Library.Members != 6 || o.SessionTimeout == 0 {
 					t.Errorf("%+v has the library %+v", o, o.Library)

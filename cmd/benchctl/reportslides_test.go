@@ -76,7 +76,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
-	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "Local reads can be stale")
+	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "loopback", "Local reads can be stale")
 	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
 	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
 	orFatal(t, err)

@@ -63,6 +63,8 @@ type Outage struct {
 	PacketsDropped bool `json:"packets_dropped,omitempty"`
 	// LeaderAccepted means that such a frozen process is known to have accepted new connections too.
 	LeaderAccepted bool `json:"leader_accepted,omitempty"`
+	// Loopback means that the leader went silent on a loopback interface, whose large socket buffers can prolong the clients' recovery.
+	Loopback bool `json:"loopback,omitempty"`
 	// SessionTimeout is that of the members' ephemeral keys, or 0 if it is not known.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`
 }
@@ -177,6 +179,7 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 			}
 		}
 		o.PacketsDropped = f.Detail == sizing.PacketsDropped
+		o.Loopback = s.role.Silent && s.onLoopback()
 		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
 		c.Outages = append(c.Outages, o)
 	}

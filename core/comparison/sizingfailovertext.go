@@ -106,6 +106,7 @@ func (c *Candidate) recovery(failure LeaderFailure) *finding.Recovery {
 		}
 		r.Frozen = r.Frozen || failure == LeaderSilence && !repeat.PacketsDropped
 		r.LeaderAccepted = r.LeaderAccepted || repeat.LeaderAccepted
+		r.Loopback = r.Loopback || repeat.Loopback
 	}
 	r.Store.NoFailover = c.noFailover
 	r.Clients.NoFailover = c.noFailover
@@ -128,7 +129,7 @@ func libraryFinding(outage int, l *LibraryImpact) *finding.Library {
 		Settings:    l.Settings,
 		Remedy:      l.Remedy,
 		RemedyName:  failover.NameRemedy(l.RemedyOption),
-		Caveat:      phrase.If(l.Caveat != withdrawnCaveat, l.Caveat),
+		Caveat:      phrase.If(!slices.Contains(withdrawnCaveats, l.Caveat), l.Caveat),
 		Rate:        l.Rate,
 		Repeats:     1,
 		Back:        finding.Wait{Time: l.Back, AtLeast: l.AtLeast},

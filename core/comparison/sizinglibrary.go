@@ -17,9 +17,13 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// withdrawnCaveat is in the reports of older plugins. They did not measure it, and it is wrong for a frozen leader.
-// Only JSON still has it, as a part of the archived report.
-const withdrawnCaveat = "ZooKeeper's Java client recovers later"
+// withdrawnCaveats are in the reports of older plugins. Only JSON still has them, as a part of the archived report.
+var withdrawnCaveats = []string{
+	// This was not measured, and is wrong for a frozen leader.
+	"ZooKeeper's Java client recovers later",
+	// [Outage.Loopback] covers all stores.
+	"loopback's large socket buffers make NATS's reads fail longer after a silence than on a network",
+}
 
 // readLibraries reads the reports on the clients of the store's own library, by the number of their fault.
 func (r *targetRun) readLibraries(ctx context.Context, from TargetSource) error {

@@ -82,7 +82,7 @@ func failoverTables(s *comparison.Sizing, candidates []*comparison.Candidate, fu
 		return nil
 	}
 	last := &tables[len(tables)-1]
-	sentences := []string{last.Name, phrase.Capitalize(shown.Repeats()) + "."}
+	sentences := []string{last.Name, phrase.Capitalize(shown.WithLoopback(shown.Repeats())) + "."}
 	if full || examples.SessionsDiffer() {
 		sentences = append(sentences, examples.Sessions())
 	}

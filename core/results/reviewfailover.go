@@ -55,7 +55,7 @@ func describeFailureLoad(s *comparison.Sizing, f finding.LeaderFailures) string 
 	if f.LibraryRate() != "" {
 		load = " with " + f.NameClients() + f.LibraryRate() + " in addition to your load"
 	}
-	return phrase.If(f.Repeats() != "", f.Repeats()+","+load)
+	return phrase.If(f.Repeats() != "", f.WithLoopback(f.Repeats()+","+load))
 }
 
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.

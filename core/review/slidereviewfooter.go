@@ -59,7 +59,7 @@ func countAdapters(sources []*comparison.ReviewSource) (count int) {
 func describeRepeats(source *comparison.ReviewSource) string {
 	failures := failuresOf(source)
 	repeats := failures.Repeats()
-	return phrase.If(repeats != "", phrase.Capitalize(repeats)+failures.LibraryRate()+".")
+	return phrase.If(repeats != "", failures.WithLoopback(phrase.Capitalize(repeats)+failures.LibraryRate())+".")
 }
 
 // footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.

@@ -3,8 +3,6 @@ package nats
 import (
 	"context"
 	"fmt"
-	"net/netip"
-	"slices"
 	"strings"
 	"time"
 
@@ -22,23 +20,11 @@ const (
 	advisedPing  = 2 * time.Second
 )
 
-// The other servers send direct gets to a silent one until its route closes. That is 10 s after the route's send
-// buffer is full, or after 60 to 90 s of unanswered pings. Linux sizes that buffer by the MTU, which is 64 KiB on loopback.
-const loopbackCaveat = "loopback's large socket buffers make NATS's reads fail longer after a silence than on a network"
-
-func isLoopback(endpoint string) bool {
-	address, err := netip.ParseAddrPort(endpoint)
-	return err == nil && address.Addr().IsLoopback()
-}
-
 // Library describes nats.go.
 func (natsDriver) Library(setup driver.Setup) driver.Library {
 	l := driver.Library{Name: libraryName()}
 	if every := setup.Duration(optionPing); every > 0 {
 		l.Settings = fmt.Sprintf("pings every %v", every)
-		if slices.ContainsFunc(setup.Endpoints, isLoopback) {
-			l.Caveat = loopbackCaveat
-		}
 		return l
 	}
 	l.Remedy = fmt.Sprintf("PingInterval %v", advisedPing)

@@ -74,16 +74,3 @@ func expectReopeningKeepsTheBucket(t *testing.T, setup driver.Setup, client libr
 		}
 	}
 }
-
-func TestOnlyPingingClientsOnLoopbackHaveTheCaveat(t *testing.T) {
-	for _, c := range []struct{ endpoint, ping, want string }{
-		{"127.0.0.1:4222", "2s", loopbackCaveat},
-		{"10.0.0.1:4222", "2s", ""},
-		{"127.0.0.1:4222", "", ""}, // these stay with the silent server on any network
-	} {
-		got := natsDriver{}.Library(driver.Setup{Endpoints: []string{c.endpoint}, Options: map[string]string{optionPing: c.ping}}).Caveat
-		if got != c.want {
-			t.Errorf("%s with pings every %q: the caveat is %q", c.endpoint, c.ping, got)
-		}
-	}
-}

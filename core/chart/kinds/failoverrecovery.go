@@ -58,7 +58,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	if mixesClients(found) {
 		repeats = found.Repeats() + ", with " + found.NameClients() + found.LibraryRate()
 	}
-	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(repeats), found.Remedies()}
+	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.WithLoopback(repeats)), found.Remedies()}
 	if !brief || nothingToDraw {
 		method = slices.Concat(unmeasured, method)
 	}

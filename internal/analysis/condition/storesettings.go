@@ -134,6 +134,9 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 		}
 		settings = append(settings, text)
 	}
+	if slices.ContainsFunc(runs, (*comparison.Run).DefaultsToSerialGC) {
+		settings = append(settings, "the serial collector (Java's choice for 1 core)")
+	}
 	// Some stores skip the fsync by default, which no option would reveal.
 	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool {
 		return r.Guarantees.Durability != driver.DurableMemory && r.Guarantees.Durability != driver.DurableInterval

@@ -92,6 +92,7 @@ type Recovery struct {
 	LibraryError, RemedyError string
 	// Frozen means that a silent leader's packets were not dropped. It may then have accepted connections too.
 	Frozen, LeaderAccepted bool
+	Loopback               bool // the leader went silent on a loopback interface
 }
 
 // FailingStore is a store with its failovers. One that was not measured is nil.

@@ -72,6 +72,15 @@ func (f LeaderFailures) LibraryRate() string {
 	return phrase.If(rates != nil, " at "+List(rates)+" requests/s")
 }
 
+// WithLoopback adds a caveat to a clause if some clients had to recover from a silence on loopback. Linux sizes a send
+// buffer by the MTU, which is 64 KiB there, and some clients and servers leave a silent peer only when that buffer is full.
+func (f LeaderFailures) WithLoopback(clause string) string {
+	affected := func(s FailingStore) bool {
+		return s.Silence != nil && s.Silence.Loopback && !s.Silence.Store.NoFailover
+	}
+	return clause + phrase.If(slices.ContainsFunc(f.Stores, affected), " (loopback prolongs a silence for some clients)")
+}
+
 // Comparable reports whether the stores went through the same failure, undisturbed.
 func (f LeaderFailures) Comparable(silence bool) bool {
 	return !slices.ContainsFunc(f.Stores, func(s FailingStore) bool {

@@ -50,3 +50,20 @@ func TestAClientSettingIsNamedWithItsCondition(t *testing.T) {
 		}
 	}
 }
+
+func TestLoopbackIsNamedOnlyIfClientsRecoverFromASilenceThere(t *testing.T) {
+	for name, c := range map[string]struct {
+		silence *Recovery
+		want    bool
+	}{
+		"on loopback":  {&Recovery{Loopback: true}, true},
+		"on a network": {&Recovery{}, false},
+		"only a crash": {nil, false},
+		"no failover":  {&Recovery{Loopback: true, Store: Wait{NoFailover: true}}, false},
+	} {
+		got := LeaderFailures{Stores: []FailingStore{{}, {Silence: c.silence}}}.WithLoopback("once")
+		if !strings.HasPrefix(got, "once") || strings.Contains(got, "loopback") != c.want {
+			t.Errorf("%s: %s", name, got)
+		}
+	}
+}

@@ -40,8 +40,8 @@ func (c candidateChange) String() string {
 		if both.HasAdapters() {
 			kind = "Go"
 		}
-		return fmt.Sprintf("the %s clients of %s went from %q to %q in a failover",
-			kind, storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack())
+		return both.WithLoopback(fmt.Sprintf("the %s clients of %s went from %q to %q in a failover",
+			kind, storename.Label(c.after.Side), c.before.Clients.stateBack(), c.after.Clients.stateBack()))
 	}
 	return fmt.Sprintf("the headroom of %s went from %s to %s", storename.Label(c.after.Side), c.before.Cells.Headroom, c.after.Cells.Headroom)
 }
