@@ -46,8 +46,8 @@ func (zookeeper) Info() driver.Info {
 			},
 			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},
-			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "how long a server waits for more writes to share an fsync (flushDelay)"},
-			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "number of transactions between snapshots (snapCount)"},
+			{Name: "flush-delay", Type: driver.Duration, Default: "0s", Help: "longest wait for more writes to share an fsync (flushDelay)"},
+			{Name: "snap-count", Type: driver.Int, Default: "100000", Help: "upper bound on the transactions between snapshots (snapCount)"},
 			{Name: "tick-time", Type: driver.Duration, Default: "2s", Help: "base time unit of the servers' heartbeats and timeouts (tickTime)"},
 			sharedconn.Option(""),
 			{
