@@ -16,6 +16,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/deployment/tempdir"
 )
 
@@ -33,6 +34,8 @@ type local struct {
 	processes map[*process]bool
 	ports     map[int]bool
 	listeners map[int]net.Listener // test listeners, by port
+	// idleReapers maps each reaper without a tree to the janitor that waits for it, which may be nil.
+	idleReapers map[*proctree.Reaper]*janitor
 
 	usage struct { // state kept between Usage calls
 		sync.Mutex
@@ -43,7 +46,14 @@ type local struct {
 
 // NewLocal returns the local machine as a host with the given name and address.
 func NewLocal(about About) Host {
-	return &local{about: about, dirs: map[string]*managedDir{}, processes: map[*process]bool{}, ports: map[int]bool{}, listeners: map[int]net.Listener{}}
+	return &local{
+		about:       about,
+		dirs:        map[string]*managedDir{},
+		processes:   map[*process]bool{},
+		ports:       map[int]bool{},
+		listeners:   map[int]net.Listener{},
+		idleReapers: map[*proctree.Reaper]*janitor{},
+	}
 }
 
 func (l *local) About() About {
@@ -106,6 +116,7 @@ func (l *local) Close() error {
 	}
 	l.mu.Unlock()
 	Kill(processes...)
+	l.closeIdleReapers(nil)
 	var errs []error
 	for _, path := range dirs {
 		errs = append(errs, l.RemoveFolder(context.Background(), path))
@@ -179,6 +190,7 @@ func (l *local) RemoveFolder(_ context.Context, path string) error {
 	if mine == nil { // the directory was created with Folder.Keep
 		return os.RemoveAll(path)
 	}
+	l.closeIdleReapers(mine.janitor)
 	defer mine.janitor.dismiss()
 	return mine.Remove()
 }

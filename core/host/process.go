@@ -1,7 +1,6 @@
 package host
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -74,10 +73,11 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	started := make(chan error)
 	go func() {
 		runtime.LockOSThread() // never unlocked, so the thread exits with the goroutine
-		err := l.begin(p, c.Tree)
+		err := l.begin(p, c)
 		started <- err
 		if err == nil {
 			p.finish(c.Finally)
+			l.releaseReaper(p)
 			l.forget(p)
 		}
 		if p.janitor != nil {
@@ -93,17 +93,19 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 }
 
 // begin starts a process unless the host is closed.
-func (l *local) begin(p *process, tree bool) error {
+func (l *local) begin(p *process, c Command) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed {
 		return errClosed
 	}
-	start := p.startGroup
-	if tree && proctree.Visible() {
-		start = p.startTree
+	var err error
+	if c.Tree && proctree.Visible() {
+		err = l.startTree(p, c)
+	} else {
+		err = p.startGroup()
 	}
-	if err := start(); err != nil {
+	if err != nil {
 		return prereq.Exec(p.cmd.Path, err)
 	}
 	l.processes[p] = true
@@ -119,18 +121,6 @@ func (p *process) startGroup() error {
 	return err
 }
 
-func (p *process) startTree() (err error) {
-	var held []*os.File // a janitor acts only after the reaper has killed the tree
-	if j := cmp.Or(p.janitor, p.keeper); j != nil {
-		held = append(held, j.stdin)
-	}
-	p.reaper, err = proctree.StartReaper(p.cmd, held...)
-	if err == nil {
-		p.tree = p.reaper.Tree
-	}
-	return err
-}
-
 // finish waits for the process to exit, kills the rest of its tree, and runs the Finally command.
 func (p *process) finish(finally []string) {
 	if p.reaper != nil {
@@ -141,10 +131,6 @@ func (p *process) finish(finally []string) {
 	p.tidy(finally)
 	if p.survivor != nil && len(finally) > 0 { // the command may have more permissions
 		p.survivor = p.tree.Signal(syscall.SIGKILL)
-	}
-	if p.reaper != nil {
-		err := p.reaper.Close()
-		p.survivor = cmp.Or(p.survivor, err)
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"syscall"
+	"time"
 )
 
 // reaperArgs is a reaper's command line. It names neither benchctl nor the server, so that killing those by name spares it.
@@ -15,44 +16,48 @@ var reaperArgs = []string{"reaper", "--reap-node"}
 // reportDescriptor is the first of a reaper's extra files.
 const reportDescriptor = 3
 
-// request is the command that a reaper reads from stdin.
+// request is a command that a reaper reads from stdin.
 type request struct {
 	Path, Dir  string
 	Args, Env  []string
-	ExtraFiles int // of the reaper; the root inherits none
+	Log        string // replaces the reaper's own output, unless it is empty
+	ExtraFiles int    // of the reaper; the root inherits none
 }
 
-// report is a message from a reaper. The first has Root or Errno, and the second has the root's Status.
+// report is a reaper's answer to a request. The first has Root or Errno, the second has the root's Status, and
+// the third says that no member is left.
 type report struct {
 	Root   int
 	Errno  syscall.Errno
 	Status syscall.WaitStatus
 }
 
-// Reaper is a copy of this program that is the parent of a tree's root, and adopts the tree's orphans.
-// It exits after the last member, and kills all members if this process dies.
+// Reaper is a copy of this program that is the parent of a tree's root, and adopts the tree's orphans. It kills
+// all members if this process dies. It can run one tree after another, so that its own start delays no restart.
 type Reaper struct {
 	Tree  *Tree
-	Ended chan struct{} // closed once the reaper has exited
+	Ended chan struct{} // closed once the tree has no member, or the reaper has exited
 
-	cmd    *exec.Cmd
-	stdin  io.WriteCloser
-	status chan syscall.WaitStatus
+	cmd      *exec.Cmd
+	stdin    io.WriteCloser
+	pipe     *os.File
+	requests *gob.Encoder
+	reports  *gob.Decoder
+	status   chan syscall.WaitStatus
+	lost     error // why a report is missing; set before Ended is closed
 }
 
-// StartReaper starts a command below a reaper, which keeps the files `held` open while it lives. It needs [Visible].
-func StartReaper(root *exec.Cmd, held ...*os.File) (*Reaper, error) {
-	if root.Err != nil {
-		return nil, root.Err
-	}
+// NewReaper starts a reaper, which keeps the files `held` open while it lives. It needs [Visible].
+func NewReaper(stdout, stderr io.Writer, held ...*os.File) (*Reaper, error) {
 	pipe, theirs, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
-	r := &Reaper{Ended: make(chan struct{}), status: make(chan syscall.WaitStatus, 1)}
+	defer theirs.Close()
+	r := &Reaper{pipe: pipe, reports: gob.NewDecoder(pipe)}
 	r.cmd = &exec.Cmd{
 		Path: "/proc/self/exe", Args: reaperArgs, Env: append(os.Environ(), "GOMAXPROCS=1"),
-		Stdout: root.Stdout, Stderr: root.Stderr, WaitDelay: root.WaitDelay,
+		Stdout: stdout, Stderr: stderr, WaitDelay: time.Second,
 		ExtraFiles:  append([]*os.File{theirs}, held...),
 		SysProcAttr: &syscall.SysProcAttr{Setpgid: true},
 	}
@@ -60,43 +65,63 @@ func StartReaper(root *exec.Cmd, held ...*os.File) (*Reaper, error) {
 	if err == nil {
 		err = r.cmd.Start()
 	}
-	theirs.Close()
 	if err != nil {
 		pipe.Close()
-		return nil, fmt.Errorf("start the reaper of %s: %w", root.Path, err)
+		return nil, fmt.Errorf("start a reaper: %w", err)
 	}
-	// If the request cannot be sent, no report arrives.
-	_ = gob.NewEncoder(r.stdin).Encode(request{Path: root.Path, Dir: root.Dir, Args: root.Args, Env: root.Env, ExtraFiles: len(r.cmd.ExtraFiles)})
-	reports := gob.NewDecoder(pipe)
-	var started report
-	err = reports.Decode(&started)
-	go r.listen(reports, pipe)
-	if err != nil {
-		_ = r.Close()
-		return nil, fmt.Errorf("start the reaper of %s: %v", root.Path, r.cmd.ProcessState)
-	}
-	if started.Errno != 0 {
-		_ = r.Close()
-		return nil, &os.PathError{Op: "fork/exec", Path: root.Path, Err: started.Errno}
-	}
-	r.Tree = newTree(started.Root, r.cmd.Process.Pid)
-	open.Store(r.Tree, nil)
+	r.requests = gob.NewEncoder(r.stdin)
 	return r, nil
 }
 
-func (r *Reaper) listen(reports *gob.Decoder, pipe *os.File) {
+// Start starts a command below a new or idle reaper. If it fails, it closes the reaper.
+func (r *Reaper) Start(root *exec.Cmd, log string) error {
+	if root.Err != nil {
+		_ = r.Close()
+		return root.Err
+	}
+	// If the request cannot be sent, no report arrives.
+	_ = r.requests.Encode(request{Path: root.Path, Dir: root.Dir, Args: root.Args, Env: root.Env, Log: log, ExtraFiles: len(r.cmd.ExtraFiles)})
+	var started report
+	err := r.reports.Decode(&started)
+	if err != nil {
+		_ = r.Close()
+		return fmt.Errorf("start the reaper of %s: %v", root.Path, r.cmd.ProcessState)
+	}
+	if started.Errno != 0 {
+		_ = r.Close()
+		return &os.PathError{Op: "fork/exec", Path: root.Path, Err: started.Errno}
+	}
+	r.Tree = newTree(started.Root, r.cmd.Process.Pid)
+	r.Ended = make(chan struct{})
+	r.status = make(chan syscall.WaitStatus, 1)
+	open.Store(r, r.Tree)
+	go r.listen()
+	return nil
+}
+
+func (r *Reaper) listen() {
 	var exited report
-	err := reports.Decode(&exited)
+	err := r.reports.Decode(&exited)
 	if err != nil { // the root dies with its reaper
 		exited.Status = syscall.WaitStatus(syscall.SIGKILL)
 	}
 	r.status <- exited.Status
-	_, _ = io.Copy(io.Discard, pipe)
-	pipe.Close()
+	r.lost = r.reports.Decode(new(report))
 	close(r.Ended)
 }
 
-// AwaitRoot waits until the root has exited, and returns its status in the format of os.ProcessState. Call it once.
+// Idle reports whether a reaper whose tree was killed can start another. The former tree then stays empty.
+func (r *Reaper) Idle() bool {
+	select {
+	case <-r.Ended:
+		r.Tree.retire()
+		return r.lost == nil && !r.Tree.reaper.exited()
+	case <-time.After(stopWithin):
+		return false
+	}
+}
+
+// AwaitRoot waits until the root has exited, and returns its status in the format of os.ProcessState. Call it once for each tree.
 func (r *Reaper) AwaitRoot() string {
 	status := <-r.status
 	switch {
@@ -110,7 +135,8 @@ func (r *Reaper) AwaitRoot() string {
 
 // Close ends the reaper and its tree. It fails unless the kernel has told the reaper that no member is left.
 func (r *Reaper) Close() error {
-	open.Delete(r.Tree)
+	open.Delete(r)
+	defer r.pipe.Close()
 	r.stdin.Close()
 	err := r.cmd.Wait()
 	if r.cmd.ProcessState.ExitCode() != 0 {

@@ -20,33 +20,55 @@ func init() {
 	}
 }
 
-// reap starts the root and reaps the tree. It returns the exit code 0 once no process is left.
+// reap serves requests until stdin is closed. It returns the exit code 0 once no process is left.
 func reap() int {
 	for _, s := range []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM} {
 		if !signal.Ignored(s) {
 			signal.Notify(make(chan os.Signal, 1), s) // the root would inherit signal.Ignore
 		}
 	}
-	var r request
-	err := gob.NewDecoder(os.Stdin).Decode(&r)
-	if err != nil {
-		return 1
-	}
+	requests := make(chan request)
+	go func() {
+		readRequests(requests)
+		killAbandoned(newTree(0, os.Getpid()))
+	}()
 	reports := gob.NewEncoder(os.NewFile(reportDescriptor, "reports"))
+	for r := range requests {
+		r.serve(reports)
+	}
+	return 0
+}
+
+// readRequests returns once the parent has closed stdin or died.
+func readRequests(requests chan<- request) {
+	defer close(requests)
+	decoder := gob.NewDecoder(os.Stdin)
+	for {
+		var r request
+		err := decoder.Decode(&r)
+		if err != nil {
+			return
+		}
+		requests <- r
+	}
+}
+
+// serve starts the root and reaps its tree.
+func (r request) serve(reports *gob.Encoder) {
 	root, err := r.start()
 	if err != nil {
 		errno := syscall.EINVAL // exec rejects a NUL byte in the environment without a number
 		errors.As(err, &errno)
 		_ = reports.Encode(report{Errno: errno})
-		return 0
+		return
 	}
-	go killWhenAbandoned(newTree(root, os.Getpid()))
 	_ = reports.Encode(report{Root: root}) // the parent may have been killed
 	for {
 		var status syscall.WaitStatus
 		id, err := syscall.Wait4(-1, &status, syscall.WALL, nil)
 		if errors.Is(err, syscall.ECHILD) {
-			return 0
+			_ = reports.Encode(report{})
+			return
 		}
 		if id == root {
 			_ = reports.Encode(report{Status: status})
@@ -65,16 +87,24 @@ func (r request) start() (root int, err error) {
 	}
 	cmd := exec.Cmd{Path: r.Path, Args: r.Args, Env: r.Env, Dir: r.Dir, Stdout: os.Stdout, Stderr: os.Stderr}
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
+	if r.Log != "" {
+		log, err := os.OpenFile(r.Log, os.O_APPEND|os.O_WRONLY, 0)
+		if err != nil {
+			return 0, err
+		}
+		defer log.Close()
+		cmd.Stdout, cmd.Stderr = log, log
+	}
 	err = cmd.Start()
 	if err != nil {
 		return 0, err
 	}
-	return cmd.Process.Pid, nil
+	root = cmd.Process.Pid
+	return root, cmd.Process.Release()
 }
 
-// killWhenAbandoned waits until the parent has closed stdin or died. It then kills the tree until reap returns.
-func killWhenAbandoned(t *Tree) {
-	_, _ = os.Stdin.Read(make([]byte, 1))
+// killAbandoned kills the tree until reap returns.
+func killAbandoned(t *Tree) {
 	deadline := time.Now().Add(exitWithin)
 	for t.Signal(syscall.SIGKILL) == nil && time.Now().Before(deadline) {
 		time.Sleep(time.Millisecond)

@@ -36,7 +36,7 @@ type Tree struct {
 	searched  time.Time
 }
 
-// open holds the trees whose reaper is not yet closed.
+// open maps each reaper that is not yet closed to its newest tree.
 var open sync.Map
 
 // Visible reports whether Linux's /proc exists, and shows this process's PID namespace.
@@ -71,6 +71,14 @@ func (t *Tree) Release() {
 	t.reaped = true
 }
 
+// retire ends the searches, which would otherwise find the next tree of the same reaper.
+func (t *Tree) retire() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.visible = false
+	t.members = nil
+}
+
 // Find searches all processes, and returns the IDs of the members that have not exited.
 func (t *Tree) Find() []int {
 	t.mu.Lock()
@@ -92,8 +100,8 @@ const NoRoot = -1
 // Roots maps the processes below this process's reapers to their roots, which are omitted themselves.
 func Roots() map[int]int {
 	roots := map[int]int{}
-	for key := range open.Range {
-		t := key.(*Tree)
+	for _, tree := range open.Range {
+		t := tree.(*Tree)
 		t.mu.Lock()
 		t.search()
 		for id := range t.members {

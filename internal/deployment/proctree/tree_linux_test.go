@@ -62,7 +62,7 @@ func TestAReaperChangesNothingForItsRoot(t *testing.T) {
 			var got, want strings.Builder
 			direct := command(&want)
 			directErr := direct.Run()
-			r, err := StartReaper(command(&got), os.Stdin)
+			r, err := startBelowReaper(command(&got), os.Stdin)
 			if err != nil {
 				if err.Error() != fmt.Sprint(directErr) {
 					t.Errorf("got %v, want %v", err, directErr)
@@ -80,7 +80,7 @@ func TestAReaperChangesNothingForItsRoot(t *testing.T) {
 
 func TestOnlyAKilledReaperCannotVouchForItsTree(t *testing.T) {
 	for s, want := range map[syscall.Signal]error{syscall.SIGTERM: nil, syscall.SIGHUP: nil, syscall.SIGKILL: ErrSurvived} {
-		r, err := StartReaper(exec.Command("sleep", "600"))
+		r, err := startBelowReaper(exec.Command("sleep", "600"))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -90,4 +90,12 @@ func TestOnlyAKilledReaperCannotVouchForItsTree(t *testing.T) {
 			t.Errorf("%v: %s, %v", s, how, err)
 		}
 	}
+}
+
+func startBelowReaper(root *exec.Cmd, held ...*os.File) (*Reaper, error) {
+	r, err := NewReaper(root.Stdout, root.Stderr, held...)
+	if err != nil {
+		return nil, err
+	}
+	return r, r.Start(root, "")
 }
