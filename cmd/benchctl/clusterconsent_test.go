@@ -123,7 +123,7 @@ func TestKubernetesCompactsOnlyWithConsent(t *testing.T) {
 				t.Fatalf("reviews: %+v", plan.Clusters)
 			}
 			expectMentions(t, strings.Join(plan.Clusters[0].Effects, "\n"), load.EffectCompaction.Consequence())
-			expectMentions(t, c.runKubernetes().stderr.String(), "without compaction", "--allow compaction", c.store+", "+members+" node")
+			expectMentions(t, c.runKubernetes("-v").stderr.String(), "without compaction", "--allow compaction", c.store+", "+members+" node")
 			if got := c.checkCompaction(); got != conformance.Skipped {
 				t.Errorf("the conformance case without consent: %s", got)
 			}

@@ -24,6 +24,37 @@ func (s *started) expectResult() {
 	s.expect("select min(state = 'complete'), (select min(ops) > 0 from summaries where not warmup) from runs", "1,1")
 }
 
+func TestDefaultServersGetOneShortNotice(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		server               defaultServer
+		risk, review, stored string
+	}{
+		{defaultEtcd, "does not free", "etcdctl defrag", ""},
+		{defaultKine, "can fill", "unused-disk=SIZE", "cluster-size-unknown"},
+		{defaultZooKeeper, "can kill", "jcmd PID", "storage-budget"},
+		{defaultConsul, "can take down", "unused-memory=SIZE", "storage-budget"},
+		{defaultNATS, "can take down", "max_file_store=SIZE", "storage-budget"},
+		{defaultRedis, "can take down", "unused-memory=SIZE", "storage-budget"},
+	} {
+		t.Run(c.server.Info().Name, func(t *testing.T) {
+			t.Parallel()
+			cluster := c.server.start(t)
+			s := cluster.exits(exitDone, strings.Fields("run --repeat 2 --threads 1,2 --duration 50ms --warmup 10ms")...)
+			said := s.stderr.String()
+			before, _, _ := strings.Cut(said, "run 1 of")
+			expectMentions(t, before, c.risk, "--storage-limit")
+			if strings.Count(said, "--storage-limit") != 1 || strings.Contains(said, c.review) || strings.Contains(said, "[note:") {
+				t.Errorf("want one short notice:\n%s", said)
+			}
+			if c.stored != "" {
+				s.expectWarning(c.stored, true)
+			}
+			expectMentions(t, cluster.exits(exitDone, "run", "--dry-run").stdout.String(), c.review)
+		})
+	}
+}
+
 // TestBystanderOnDefaultServers runs the bare command, and workloads that hold many connections,
 // leases and watches. It then kills a run, and cleans up while another one is in progress.
 func TestBystanderOnDefaultServers(t *testing.T) {

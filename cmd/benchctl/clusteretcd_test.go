@@ -168,7 +168,7 @@ func TestEtcdBehindNginxIsNotFilled(t *testing.T) {
 	reading.begin()
 	eventually(t, "the notice of the budget", func() bool {
 		text, _ := os.ReadFile(log.Name())
-		return strings.Contains(string(text), "storage-budget")
+		return strings.Contains(string(text), "budget of 16.0 MiB")
 	})
 	if err := reading.cmd.Process.Signal(os.Interrupt); err != nil || reading.wait() != exitInterrupted {
 		text, _ := os.ReadFile(log.Name())

@@ -6,7 +6,38 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/plugin/quota"
+	"github.com/benchctl/benchctl/internal/values/hint"
 )
+
+// Notify prints the worst risk to a cluster and the bound on its storage, in two lines and once per command.
+func (p *progress) Notify(n quota.Notice) {
+	var risk string
+	switch {
+	case n.MemoryRisk:
+		risk = "any load can kill a server whose heap exceeds its container's memory"
+	case n.Policy.Budget > 0 && n.KeepsSpace:
+		risk = "the load can fill the storage, and removed keys keep their space"
+	case n.Policy.Budget > 0:
+		risk = "the load can take down a server that is short of memory or storage"
+	case n.KeepsSpace:
+		risk = "the load uses storage that removing its keys does not free"
+	default:
+		return
+	}
+	budget := format.Size(n.Policy.Budget)
+	bound := "Writes keep to a budget of " + budget
+	switch {
+	case n.Policy.Budget == 0:
+		bound = "A run stops before " + format.Size(int64(quota.StopAt*float64(n.Policy.Limit))) + " is in use"
+	case n.Unguarded:
+		bound = "This plugin may exceed the " + budget + " budget"
+	case n.SizesIgnored:
+		bound = "Your sizes did not raise the " + budget + " budget"
+	}
+	p.notices.once(fmt.Sprintf("%s: %s.\n%s (--storage-limit); see --dry-run.", n.Driver, risk, bound), p.Left)
+}
 
 // printSafetyReviews prints what an experiment will do to each existing cluster.
 func printSafetyReviews(w io.Writer, reviews []experiment.SafetyReview) {
@@ -19,6 +50,9 @@ func printSafetyReviews(w io.Writer, reviews []experiment.SafetyReview) {
 		line("members:", r.Members)
 		line("writes:", r.Writes)
 		line("storage:", r.Storage)
+		if r.StorageAdvice != "" {
+			line("", remedies[hint.GiveStorageLimit]+r.StorageAdvice)
+		}
 		if r.Connections != "" {
 			line("connections:", r.Connections)
 		}

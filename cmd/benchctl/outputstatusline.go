@@ -24,6 +24,7 @@ type console struct {
 	lead     string      // precedes the status: see console.animate
 	redraw   *time.Timer // nil unless the lead is animated
 	shown    string      // the line on the screen
+	notices  lineSet     // shared by all experiments of a command
 }
 
 func newConsole(text *output) *console {

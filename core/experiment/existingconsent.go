@@ -239,9 +239,11 @@ func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error
 	}
 	for _, w := range a.sizeWarnings() {
 		p.warn(w)
-		e.announce(warning.Line(w))
+		if w.Code != warning.ClusterSizeUnknown.Code { // which concerns only the results
+			e.announce(warning.Line(w))
+		}
 	}
-	e.announceBudget(p, a)
+	e.announceStorage(p, a)
 	return nil
 }
 

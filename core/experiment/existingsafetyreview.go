@@ -22,6 +22,8 @@ type SafetyReview struct {
 	Members    string   `json:"members"`
 	Writes     string   `json:"writes"`
 	Storage    string   `json:"storage"` // the limit at which the experiment stops
+	// StorageAdvice names the sizes that raise a default budget, and says how to look them up.
+	StorageAdvice string `json:"storage_advice,omitempty"`
 	// Connections is empty if the cluster has no known connection limit.
 	Connections string   `json:"connections,omitempty"`
 	Remains     string   `json:"remains"`
@@ -50,6 +52,9 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	}
 	if slices.ContainsFunc(admitted, func(a Admission) bool { return a.writer().Volume().Least > 0 }) && first.terms.Capacity == nil {
 		review.Storage += "; a timed phase ends early if it has used its part"
+	}
+	if policy := first.policy(); !policy.Given && policy.Limit == 0 {
+		review.StorageAdvice = first.resource().Advice(first.cluster.Space)
 	}
 	add := func(effect string) {
 		if !slices.Contains(review.Effects, effect) {

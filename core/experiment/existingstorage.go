@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -95,9 +96,23 @@ func (a Admission) budget(policy quota.Policy) string {
 	return text
 }
 
-// announceBudget warns that a budget applies to a run, if one does.
-func (e *execution) announceBudget(p *prepared, a Admission) {
+// notifier is an Observer that summarizes the risks to a cluster's storage. It is called before every run.
+type notifier interface{ Notify(notice quota.Notice) }
+
+// announceStorage shows the risks to the cluster's storage, and warns if a budget applies to the run.
+func (e *execution) announceStorage(p *prepared, a Admission) {
 	policy := a.policy()
+	observer, summarizes := e.executor.Observer.(notifier)
+	if summarizes {
+		observer.Notify(quota.Notice{
+			Driver:       storename.Driver(a.Run.Store),
+			Policy:       policy,
+			MemoryRisk:   a.resource().MemoryRisk(a.cluster.Space, a.terms.NamedLimits) != "",
+			KeepsSpace:   a.reclaim() != "",
+			Unguarded:    unguarded(a.cluster),
+			SizesIgnored: !policy.Given && (len(a.terms.NamedLimits) > 0 || a.terms.FreeSpace > 0 || a.terms.StorageLimit > 0),
+		})
+	}
 	if policy.Budget == 0 {
 		return
 	}
@@ -106,6 +121,8 @@ func (e *execution) announceBudget(p *prepared, a Admission) {
 	if policy.Given && policy.Free == 0 {
 		w = warning.StorageAssumedFree.New(warning.Size("limit_bytes", policy.Budget))
 		p.warn(w)
+	} else if summarizes {
+		return
 	}
 	e.advise(a.suggestLimit(errors.New(warning.Line(w))))
 }
@@ -215,9 +232,9 @@ func (s *storageSink) Finished(f protocol.Finished) error {
 	return s.sink.Finished(f)
 }
 
-// showShortened shows the first shortened phase of each series. The others are among the result's notes.
+// showShortened shows the first shortened phase of the experiment. The others are among the result's notes.
 func (s *storageSink) showShortened(w record.Warning) {
-	if _, shown := s.announced.LoadOrStore(w.Code+" "+s.run.String(), true); !shown {
+	if _, shown := s.announced.LoadOrStore(w.Code, true); !shown {
 		s.observer.Left(warning.Line(warning.Named(s.run.String(), w)))
 	}
 }

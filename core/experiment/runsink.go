@@ -196,13 +196,13 @@ func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 }
 
 // Incident archives an incident. If the incident is about space that a run left in use, it
-// is also shown to the user.
+// is also shown on request.
 func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 	if !s.side.keepsIncident(i) {
 		return nil
 	}
 	if i.Kind == protocol.SpaceLeft {
-		s.observer.Left(fmt.Sprintf("%s: %s", s.run, i.Detail))
+		showDetail(s.observer, fmt.Sprintf("%s: %s", s.run, i.Detail))
 	}
 	s.warmedUp(i)
 	s.metrics.incident(at, i)

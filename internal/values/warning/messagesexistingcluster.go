@@ -40,7 +40,7 @@ var (
 			"or the memory for its limit may not exist, so benchctl writes no more than a fixed number of bytes, its budget.",
 		Effect: "Phases are shortened to fit the budget, and a plan that cannot fit is rejected. " +
 			"A cluster with less free space than the budget can still fill up.",
-		Remedy: "State the store's own limit with `--storage-limit NAME=SIZE`. benchctl prints the name, and how to look up the size.",
+		Remedy: "State the store's own limit with `--storage-limit NAME=SIZE`. A dry run prints the name, and how to look up the size.",
 	})
 	StorageAssumedFree = define(Kind{
 		Code: "storage-assumed-free", Scope: run, Severity: note,
