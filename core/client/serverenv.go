@@ -30,7 +30,7 @@ func (c *Client) checkServerEnv(setup driver.Setup, guarantees driver.Guarantees
 			return fmt.Errorf("%s applies only to clusters that benchctl deploys: omit it", option)
 		case setup.OnNodeHost: // it has servers, but declares no guarantees if they are not installed
 		case transport.InProcess(&guarantees), !c.description().Has(driver.CapabilityProvision):
-			return fmt.Errorf("%s would have no effect, because this setup has no server process: use --env", option)
+			return fmt.Errorf("%s would have no effect, because this setup has no server process", option)
 		}
 	}
 	return nil

@@ -11,7 +11,7 @@ import (
 )
 
 // reaperArgs is a reaper's command line. It names neither benchctl nor the server, so that killing those by name spares it.
-var reaperArgs = []string{"reaper", "--reap-node"}
+var reaperArgs = []string{"reaper", "of-node"}
 
 // reportDescriptor is the first of a reaper's extra files.
 const reportDescriptor = 3
