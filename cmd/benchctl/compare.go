@@ -129,7 +129,7 @@ which an operation was due, and service time from the time at which it started.
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a difference is significantly beyond `THRESHOLD` (repeatable)")
 	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and profiled functions that changed most (needs 4 repeats)")
 	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
-	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
+	formatFlag(cmd, &layout)
 	requireFlag(cmd.Flags(), &require)
 	acceptFlag(cmd.Flags(), &accept)
 	inconclusiveFlag(cmd.Flags(), &strict)
@@ -257,7 +257,7 @@ func (a *app) printComparison(ctx context.Context, from *archive.Archive, q resu
 		}
 		return report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
 	}
-	_, err := a.leadWithWorkload(ctx, from, q, r, true)
+	_, err := a.leadWithWorkload(ctx, from, q, r, a.stdout, f.layout)
 	if err != nil {
 		return err
 	}

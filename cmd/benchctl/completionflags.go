@@ -89,6 +89,7 @@ var ownCompletions = map[string]completion{
 	"benchctl plot --format":          words("svg", "png", "pdf"),
 	"benchctl plot --server-metric":   nothing,
 	"benchctl report --output":        completeDirs,
+	"benchctl report --format":        words("text", "markdown"),
 	"benchctl bisect --format":        words("text", "markdown", "json"),
 	"benchctl bisect --metric":        words(metricNames()...),
 	"benchctl bisect --repo":          completeDirs,

@@ -18,6 +18,17 @@ func checkGateFlags(failOn, accept []string, strict bool, layout string, asJSON 
 		return usagef("--accept needs --fail-on")
 	case strict && len(failOn) == 0:
 		return usagef("--fail-on-inconclusive needs --fail-on")
+	}
+	return checkFormat(layout, asJSON)
+}
+
+// formatFlag adds the --format flag of a command that prints an answer.
+func formatFlag(cmd *cobra.Command, layout *string) {
+	cmd.Flags().StringVar(layout, "format", "", "output `FORMAT`: text or markdown")
+}
+
+func checkFormat(layout string, asJSON bool) error {
+	switch {
 	case asJSON && layout != "":
 		return usagef("--json cannot be used with --format")
 	case layout != "" && layout != "text" && layout != "markdown":

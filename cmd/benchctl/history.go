@@ -61,7 +61,7 @@ ratio to that setup.`,
 	}
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest level is significantly beyond `THRESHOLD` (repeatable)")
 	cmd.Flags().StringVar(&margin, "margin", "", "do not list changes smaller than `PERCENT`; print only their number (default 5%)")
-	cmd.Flags().StringVar(&layout, "format", "", "output `FORMAT`: text or markdown")
+	formatFlag(cmd, &layout)
 	acceptFlag(cmd.Flags(), &accept)
 	inconclusiveFlag(cmd.Flags(), &strict)
 	metricFlag(cmd, &metrics, "also search")

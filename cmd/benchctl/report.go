@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 	"strings"
@@ -19,10 +20,11 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 func (a *app) reportCommand() *cobra.Command {
-	var output, title, versus, margin string
+	var output, title, versus, margin, layout string
 	var metrics, require, sideNames []string
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -45,6 +47,12 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			postponeGC()
 			if err := checkOutput("-o", output); err != nil {
 				return err
+			}
+			if err := checkFormat(layout, asJSON); err != nil {
+				return err
+			}
+			if layout != "" && output != "" {
+				return usagef("--format cannot be used with -o, which writes both index.html and report.md")
 			}
 			from, err := a.readArchive(cmd.Context())
 			if err != nil {
@@ -83,7 +91,8 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if q.Criteria, err = criteriaOf(margin); err != nil {
 				return err
 			}
-			if q.Criteria.Metrics = names; output != "" || asJSON {
+			q.Criteria.Metrics = names
+			if output != "" || asJSON {
 				q.Needs = kinds.NeedsOf(kinds.All...)
 			}
 			q.Needs.Metrics = strings.Join(names, ",")
@@ -93,22 +102,25 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			}
 			a.warnOfUnmatched(cmd.Context(), from, r.Missing)
 			var missing []string
-			if !asJSON {
-				missing, err = a.leadWithWorkload(cmd.Context(), from, q, r, output == "")
-				if err != nil {
-					return err
-				}
+			if output != "" {
+				missing, err = a.leadWithWorkload(cmd.Context(), from, q, r, a.stderr, layout)
+			} else if !asJSON {
+				_, err = a.leadWithWorkload(cmd.Context(), from, q, r, a.stdout, layout)
 			}
 			switch {
+			case err != nil:
+				return err
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.Nothing())
 			case output != "":
 				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r, missing)
+			case asJSON:
+				err = report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: r.Comparison.Scorecard()})
 			default:
-				if !asJSON && len(args) > 0 && asksForOwnAnswers(r) {
+				if len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				err = a.printReport(cmd.Context(), from, q, r, asJSON)
+				err = a.printReport(cmd.Context(), from, q, r, layout)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -122,6 +134,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
 	cmd.Flags().StringVar(&versus, "vs", "",
 		"with -o, use the side with this `VALUE`, such as a store's name, as the baseline (default: the store that ranks first, or else the first side)")
+	formatFlag(cmd, &layout)
 	marginFlag(cmd, &margin)
 	metricFlag(cmd, &metrics, "also show")
 	nameFlag(cmd, &sideNames)
@@ -132,12 +145,11 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 }
 
 // leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
-func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, printed bool) ([]string, error) {
+func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) ([]string, error) {
 	a.noteOtherBuilds(ctx, from, q.Selection, q.Other)
 	missing, err := workloadchoice.Lead(ctx, from, q, r)
-	w := a.stderr
-	if printed {
-		w = a.stdout
+	if err == nil && layout == "markdown" && len(missing) > 0 {
+		return missing, document.Document{document.Warnings(missing...), document.Margin{}}.Write(w, document.Markdown)
 	}
 	report.Notes(w, "!", missing)
 	return missing, err
@@ -155,41 +167,43 @@ func asksForOwnAnswers(r *results.Result) bool {
 	return len(r.Review.LeftOut) > 0 || len(sources) != 2 || sources[0].Sizing == sources[1].Sizing
 }
 
-// printReport prints a comparison as tables or as JSON.
-func (a *app) printReport(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, asJSON bool) error {
+// printReport prints a comparison as text or as Markdown.
+func (a *app) printReport(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, layout string) error {
 	c := r.Comparison
-	if asJSON {
-		return report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: c.Scorecard()})
+	terminal, err := a.terminalFor(ctx, from, q, r)
+	if err != nil {
+		return err
+	}
+	if layout == "markdown" {
+		return terminal.MarkdownDifferences(a.stdout, nil, c)
 	}
 	page := a.page(a.allNotes)
 	if len(c.SelectedOf()) == 1 && c.Review == nil && !a.allNotes {
 		page.defaultWidth = usualWidth // as `run` printed it
-	}
-	terminal, err := a.terminalFor(ctx, from, q, r)
-	if err != nil {
-		return err
 	}
 	return terminal.PrintWithTargets(page, c)
 }
 
 // writeReport writes the report and its charts to a directory. The page opens with the `missing` sentences.
 func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result, missing []string) error {
-	c, versus, metrics := r.Comparison, q.Versus, strings.Join(q.Criteria.Metrics, ",")
+	c := r.Comparison
+	metrics := strings.Join(q.Criteria.Metrics, ",")
 	drawing := &review.Drawing{
 		From:       from,
 		Program:    program(),
 		Selection:  c.Selection,
-		Versus:     versus,
+		Versus:     q.Versus,
 		Margin:     margin,
 		Metric:     metrics,
 		Say:        hinted,
 		WithSlides: true,
 	}
-	again := a.reportAgain(dir, title, versus, margin, metrics, c.Selection, q.Require)
+	again := a.reportAgain(dir, title, q.Versus, margin, metrics, c.Selection, q.Require)
 	for _, rename := range display.From(ctx).Renames {
 		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
 	}
-	page, err := review.Page(ctx, from, c, r.Differences, review.Asked{Title: title, Versus: versus, Archive: a.archivePath, Command: again}, drawing)
+	asked := review.Asked{Title: title, Versus: q.Versus, Archive: a.archivePath, Command: again}
+	page, err := review.Page(ctx, from, c, r.Differences, asked, drawing)
 	if err != nil {
 		return err
 	}

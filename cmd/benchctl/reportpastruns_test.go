@@ -1,10 +1,13 @@
 package main
 
 import (
+	"encoding/json"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // threadSweep measures 9.83 operations per second with 1 thread, and 19.6 with 4, if it is the first experiment.
@@ -87,5 +90,60 @@ func TestCompareTakesTheStoresOfOneExperiment(t *testing.T) {
 		if err != nil || code != exitUsage {
 			t.Errorf("compare %s exits with %d, %v: %s", arguments, code, err, stderr)
 		}
+	}
+}
+
+func TestShowTakesARunOrAnExperiment(t *testing.T) {
+	t.Parallel()
+	s := shellAfter(t, threadSweep(), twoStores())
+	for command, same := range map[string]string{
+		"show run:2":                "show 2",
+		"show run:last --json":      "show last --json",
+		"show experiment:1":         "report 1",
+		"show experiment:last":      "report 2",
+		"show experiment:2 --notes": "report 2 --notes",
+	} {
+		got, want := s.unwrapped(t, command), s.unwrapped(t, same)
+		if got != want {
+			t.Errorf("%s printed\n%s\nwant the output of %s:\n%s", command, got, same, want)
+		}
+	}
+	expectMentions(t, s.unwrapped(t, "show 2"), "experiment 1, run 2, complete")
+	var shown report.Document
+	orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl show experiment:1 --json")), &shown))
+	if shown.Experiment != 1 || len(shown.Runs) != 2 {
+		t.Errorf("got %d runs of experiment %d, want 2 of experiment 1", len(shown.Runs), shown.Experiment)
+	}
+	s.expectExit(t, "benchctl show experiment:3", exitFailed)
+	s.expectExit(t, "benchctl show experiment:3 --json", exitFailed)
+	for _, argument := range []string{"experiment:", "experiment:0", "experiment:1,2", "experiment:run:1", "run:x", "nodes:1"} {
+		s.expectExit(t, "benchctl show "+argument, exitUsage)
+	}
+}
+
+func TestReportPrintsMarkdown(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	s := historyShell(t)
+	suites := " --archive " + unpackArchive(t, "archives/both-suites-5.db.gz")
+	others := " --archive " + releaseArchive(t, "fe603a43")
+	for kind, arguments := range map[string]string{
+		"review":    suites,
+		"notes":     "1 --notes" + suites,
+		"scorecard": "--notes" + others,
+		"sizing":    "2" + suites,
+		"capacity":  "14" + others,
+		"gate":      "7" + others,
+		"one run":   "run:1" + others,
+	} {
+		for format, want := range map[string]bool{"markdown": true, "text": false} {
+			out := s.must(t, "benchctl report --format "+format+" "+arguments)
+			if strings.Contains(out, "\n| ---") != want {
+				t.Errorf("%s is not printed as %s:\n%s", kind, format, out)
+			}
+		}
+	}
+	for _, flags := range []string{"html", "markdown --json", "markdown -o review", "text -o review"} {
+		s.expectExit(t, "benchctl report --format "+flags+suites, exitUsage)
 	}
 }

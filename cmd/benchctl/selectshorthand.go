@@ -70,7 +70,7 @@ func (a *app) shorthand(ctx context.Context) (_ selection.Shorthand, done func()
 	}
 }
 
-// expand expands the short forms in selections, and prints what numbers and `last` stood for.
+// expand expands the short forms in selections, and prints what `last` and `previous` stood for.
 func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...string) ([]selection.Expansion, error) {
 	shorthand, done := a.shorthand(ctx)
 	defer done()

@@ -34,7 +34,7 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 func Show(w io.Writer, r record.Account) error {
 	var names storename.Names
 	names.Add(r.Store, r.StoreVersion, false)
-	title := fmt.Sprintf("run %d of experiment %d, %s: %s on %s", r.ID, r.Experiment, r.State, r.Workload, names.Name(r.Store))
+	title := fmt.Sprintf("experiment %d, run %d, %s: %s on %s", r.Experiment, r.ID, r.State, r.Workload, names.Name(r.Store))
 	var invalid, others []record.Warning
 	for _, found := range warning.OfRun(&r.Run) {
 		if found.Severity == record.SeverityInvalid {

@@ -38,7 +38,7 @@ type Shorthand struct {
 // Expansion is a selection without short forms.
 type Expansion struct {
 	Text string
-	// Notes say which runs or experiments numbers and relative words stood for.
+	// Notes say which runs or experiments the relative words stood for.
 	Notes []string
 	// Lists holds the keys that got several values from words without a key.
 	Lists []string
@@ -302,7 +302,6 @@ func (x *expander) checkExperiment(word string) error {
 			return x.missingExperiment(n)
 		}
 	}
-	x.note(fmt.Sprintf("%s means experiment:%[1]s, not run:%[1]s", word))
 	return nil
 }
 
