@@ -33,7 +33,7 @@
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
 //     [MemberReplacer].
 //   - Deploying the store: [Provisioner] and, for a few stores,
-//     [ServerFinder], [Initiator], [NodeController] and [Commander].
+//     [ServerFinder], [DurabilityInspector], [Initiator], [NodeController] and [Commander].
 //   - Clients of the store's own library in a failover: [LibraryOpener].
 //   - Sharing connections among sessions: [ConnectionSharer].
 //   - Profiling the deployed nodes: [Profiler].
@@ -81,7 +81,7 @@ const SDKVersion = "0.13.0"
 
 // A Driver implements one kind of store. It lives as long as the plugin's process.
 //
-// Optional interfaces: Provisioner, ServerFinder, NodeController, Initiator, Commander, LeaderMover,
+// Optional interfaces: Provisioner, ServerFinder, DurabilityInspector, NodeController, Initiator, Commander, LeaderMover,
 // Compactor, Defragmenter, Snapshotter, EndpointChecker, LeaderFinder, LibraryOpener, ConnectionSharer.
 type Driver interface {
 	// Info describes the driver. It must work without a store.

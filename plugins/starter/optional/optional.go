@@ -235,6 +235,11 @@ func (mystore) FindServers(ctx context.Context, setup driver.Setup) []driver.Ins
 	return nil // for each program, its name and either its path and version or why it is missing
 }
 
+// DurabilityInspector: ask the deployed servers whether a user's binary or setting has turned fsync off.
+func (mystore) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
+	return driver.Guarantees{}, errors.ErrUnsupported
+}
+
 // Initiator: form a cluster from the nodes, once all of them are ready.
 func (mystore) Initiate(ctx context.Context, setup driver.Setup, places []driver.Place) error {
 	return errors.ErrUnsupported

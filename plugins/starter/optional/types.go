@@ -12,6 +12,7 @@ type (
 
 var (
 	_ interface {
+		driver.DurabilityInspector
 		driver.Initiator
 		driver.NodeController
 		driver.Commander
