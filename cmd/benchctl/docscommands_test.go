@@ -84,6 +84,7 @@ func allDocumented(t *testing.T) []documented {
 	var look func(cmd *cobra.Command)
 	look = func(cmd *cobra.Command) {
 		all = append(all, commandLines(cmd.CommandPath()+" --help", cmd.Long+"\n"+cmd.Example)...)
+		all = append(all, commandLines(cmd.CommandPath()+" -h", briefHelps[cmd.CommandPath()].examples)...)
 		for _, sub := range cmd.Commands() {
 			look(sub)
 		}

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 )
 
 // commandGroups lists the top-level commands by purpose. Every command belongs to one group.
@@ -45,30 +44,59 @@ var helpTopics = map[string]func(root *cobra.Command) string{
 	"exit-codes": func(*cobra.Command) string { return exitCodesHelp + "\n" },
 }
 
-// commonRunFlags lists the flags that `run -h` shows.
-const commonRunFlags = "store nodes threads param option duration repeat paired fault endpoints label plot dry-run"
-
 // flagSummaries describes flags in one line, for the output of -h.
 var flagSummaries = map[string]string{
-	"axis":      "limits to find: data, keys, clients or kubernetes",
-	"budget":    "time limit, such as 30m",
-	"dry-run":   "print the plan and its duration, and run nothing",
-	"duration":  "duration of each measured phase, such as 10s",
-	"endpoints": "use an existing cluster instead of deploying one",
-	"fault":     "kill:leader@5s kills and immediately restarts it",
-	"hardware":  "emulate local, cloud, slow-cloud or three-zones",
-	"label":     "label the runs, such as version=1.2",
-	"nodes":     "cluster sizes",
-	"option":    "set or sweep a driver option",
-	"paired":    "measure the stores in turns, which cancels noise",
-	"param":     "set or sweep a workload parameter",
-	"plot":      "write a chart (.svg, .png or .pdf)",
-	"repeat":    "run each combination N times; 6 for a comparison",
-	"report":    "where to write the report",
-	"require":   "a target to meet, such as 'p99<50ms'",
-	"store":     "stores to benchmark",
-	"thorough":  "run the longer form of the suite",
-	"threads":   "client thread counts",
+	"all":             "print the whole list on a terminal too",
+	"axis":            "limits to find: data, keys, clients or kubernetes",
+	"bad":             "the revision after the change",
+	"baseline":        "take the baseline from another archive",
+	"binaries":        "bisect these servers, oldest first, instead of commits",
+	"binary":          "the built server, relative to the work tree",
+	"brief":           "draw only the main setup",
+	"budget":          "time limit, such as 30m",
+	"build":           "the shell command that builds the server",
+	"by":              "group the runs by a key, such as nodes or label.build",
+	"case":            "run only these test cases",
+	"column":          "say what a column holds, such as tail=p99:ms",
+	"dark":            "use a dark background",
+	"dry-run":         "print the plan and its duration, and run nothing",
+	"duration":        "duration of each measured phase, such as 10s",
+	"endpoints":       "use an existing cluster instead of deploying one",
+	"fail-on":         "exit with 6 on a regression, such as 'p99>+10%'",
+	"fault":           "kill:leader@5s kills and immediately restarts it",
+	"format":          "text or markdown",
+	"good":            "the revision before the change",
+	"hardware":        "emulate local, cloud, slow-cloud or three-zones",
+	"json":            "print JSON",
+	"key-prefix":      "the prefix that the runs used",
+	"label":           "label the runs, such as version=1.2",
+	"margin":          "list only changes of at least this size",
+	"metric":          "add metrics, such as p95,error-rate",
+	"name":            "rename a side, such as etcd/old=Today",
+	"no-descriptions": "complete names without describing them",
+	"nodes":           "cluster sizes",
+	"notes":           "print every workload, metric and warning",
+	"of":              "summaries, seconds, samples, server-phases or server-seconds",
+	"option":          "set or sweep a driver option",
+	"over":            "the parameter or setting on the x axis of a sweep",
+	"paired":          "measure the stores in turns, which cancels noise",
+	"param":           "set or sweep a workload parameter",
+	"plot":            "write a chart (.svg, .png or .pdf)",
+	"preset":          "size the chart for a slide or a column",
+	"published":       "the results' source, or the name of a bundled set",
+	"reason":          "why the change is acceptable (required)",
+	"remove":          "remove the keys instead of listing them",
+	"repeat":          "run each combination N times; 6 for a comparison",
+	"repo":            "the server's git repository",
+	"report":          "where to write the report",
+	"require":         "a target to meet, such as 'p99<50ms'",
+	"retire":          "retire the series that the newest job lacks",
+	"set":             "give a value that the table lacks",
+	"store":           "stores to benchmark",
+	"thorough":        "run the longer form of the suite",
+	"threads":         "client thread counts",
+	"title":           "replace the title",
+	"vs":              "the value of --by that is the baseline",
 }
 
 // overview returns the help of the root command, which fits on one screen.
@@ -100,43 +128,6 @@ func describeCommands(root *cobra.Command) string {
 	return strings.Join(groups, "\n")
 }
 
-// briefRunHelp returns the output of `run -h`, which fits on one screen.
-func briefRunHelp(run *cobra.Command) string {
-	var b strings.Builder
-	fmt.Fprintf(&b, `%s.
-
-Usage:
-  %s
-
-Examples:
-  benchctl run put-then-get etcd --nodes 1 --warmup 1s --duration 3s  # in 10 s
-  benchctl run etcd,nats --nodes 3 --paired --repeat 6
-  benchctl run read-write --param reads=0,50,100 --plot reads.svg
-
-Common flags (benchctl run --help lists all):
-`, run.Short, run.UseLine())
-	writeBriefFlags(&b, run, commonRunFlags, map[string]string{"store": "raftembed", "nodes": "1,3, if supported", "threads": "10"})
-	return b.String()
-}
-
-// writeBriefFlags lists some flags of a command, whose names are separated by spaces.
-func writeBriefFlags(b *strings.Builder, cmd *cobra.Command, names string, defaults map[string]string) {
-	synopses := map[string]string{}
-	width := 0
-	for name := range strings.FieldsSeq(names) {
-		value, _ := pflag.UnquoteUsage(cmd.Flags().Lookup(name))
-		synopses[name] = "--" + name + " " + value
-		width = max(width, len(synopses[name]))
-	}
-	for name := range strings.FieldsSeq(names) {
-		summary := flagSummaries[name]
-		if defaults[name] != "" {
-			summary += " (default " + defaults[name] + ")"
-		}
-		writeHelpRow(b, fmt.Sprintf("  %-*s  ", width, synopses[name]), summary)
-	}
-}
-
 // writeHelpRow writes a label, and wraps a text in the columns to its right.
 func writeHelpRow(b *strings.Builder, label, text string) {
 	for _, line := range wrapHanging(text, usualWidth-len(label)) {
@@ -151,11 +142,12 @@ func withShortHelp(full func(*cobra.Command, []string)) func(*cobra.Command, []s
 	return func(cmd *cobra.Command, args []string) {
 		// The help command passes no arguments.
 		onlyShortFlag := len(args) > 0 && !slices.ContainsFunc(args, func(arg string) bool { return strings.HasPrefix(arg, "--help") })
+		brief, hasBrief := briefHelps[cmd.CommandPath()]
 		switch {
 		case !cmd.HasParent():
 			_, _ = io.WriteString(cmd.OutOrStdout(), overview(cmd)) // the output keeps its first error
-		case cmd.CommandPath() == "benchctl run" && onlyShortFlag:
-			_, _ = io.WriteString(cmd.OutOrStdout(), briefRunHelp(cmd))
+		case hasBrief && onlyShortFlag:
+			_, _ = io.WriteString(cmd.OutOrStdout(), brief.text(cmd))
 		case cmd.CommandPath() == "benchctl suite run" && (onlyShortFlag || cmd.Flags().NArg() > 0):
 			_, _ = io.WriteString(cmd.OutOrStdout(), briefSuiteHelp(cmd))
 		default:

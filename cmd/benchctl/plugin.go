@@ -22,9 +22,10 @@ func (a *app) pluginCommand() *cobra.Command {
 	var asJSON bool
 	var setup setupFlags
 	describe := &cobra.Command{
-		Use:   "describe NAME",
-		Short: "Show a plugin's capabilities and options, and the guarantees of a setup",
-		Args:  cobra.ExactArgs(1),
+		Use:     "describe NAME",
+		Short:   "Show a plugin's capabilities and options, and the guarantees of a setup",
+		Example: "  benchctl plugin describe etcd --nodes 3",
+		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			path, err := launch.NewSearch(a.getenv).Find(args[0])
 			if err != nil {

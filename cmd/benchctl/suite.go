@@ -39,9 +39,10 @@ func (a *app) suiteCommand() *cobra.Command {
 	jsonFlag(list, &asJSON)
 	var thorough bool
 	show := &cobra.Command{
-		Use:   "show SUITE[@VERSION]",
-		Short: "Print a suite's experiment file, which you can save and adapt",
-		Args:  cobra.ExactArgs(1),
+		Use:     "show SUITE[@VERSION]",
+		Short:   "Print a suite's experiment file, which you can save and adapt",
+		Example: "  benchctl suite show sizing",
+		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
 			_, spec, err := findSuite(args[0], thorough)
 			if err != nil {

@@ -37,13 +37,18 @@ func briefSuiteHelp(cmd *cobra.Command) string {
 	writeHelpRow(&b, suite.Ref()+": ", spec.Summary+".")
 	fmt.Fprintf(&b, "\nUsage and example:\n  %s %s\n", command, strings.Join(slices.Concat(suite.Arguments(), []string{"[flags]"}), " "))
 	fmt.Fprintf(&b, "  %s %s\n", command, guide.example)
-	writeSuiteParameters(&b, spec)
+	var parameters, rest strings.Builder
+	settings := writeSuiteParameters(&parameters, spec)
 	if suite.MixedWorkload != "" && cmd.Flags().NArg() == 1 {
-		writeHelpRow(&b, fmt.Sprintf("  %-18s  ", suites.MixParam), "measure one mix with this percentage of reads instead")
+		writeHelpRow(&rest, fmt.Sprintf("  %-18s  ", suites.MixParam), "measure one mix with this percentage of reads instead")
 	}
-	fmt.Fprintf(&b, "\nCommon flags (%s --help lists all):\n", cmd.CommandPath())
-	writeBriefFlags(&b, cmd, guide.flags+" thorough dry-run", map[string]string{"store": strings.Join(spec.Stores, ",")})
-	return b.String()
+	briefHelp{flags: guide.flags + " thorough dry-run", defaults: map[string]string{"store": strings.Join(spec.Stores, ",")}}.writeFlags(&rest, cmd)
+	if strings.Count(b.String()+parameters.String()+rest.String(), "\n") > briefHelpLines {
+		parameters.Reset()
+		parameters.WriteString("\nParameters (--param KEY=VALUE; benchctl workload show explains them):\n")
+		writeHelpRow(&parameters, "  ", strings.Join(settings, " "))
+	}
+	return b.String() + parameters.String() + rest.String()
 }
 
 func describeSuites(cmd *cobra.Command) string {
@@ -57,8 +62,9 @@ func describeSuites(cmd *cobra.Command) string {
 	return b.String()
 }
 
-// writeSuiteParameters lists the parameters that all workloads of a suite take, and those that it raises.
-func writeSuiteParameters(b *strings.Builder, spec experiment.Spec) {
+// writeSuiteParameters lists the parameters that all workloads of a suite take, and those that it raises. It also
+// returns them without their meanings.
+func writeSuiteParameters(b *strings.Builder, spec experiment.Spec) (settings []string) {
 	single := len(spec.Workloads) == 1
 	if single {
 		fmt.Fprintf(b, "\nParameters of %s (--param KEY=VALUE):\n", spec.Workloads[0].Definition.Ref())
@@ -83,6 +89,8 @@ func writeSuiteParameters(b *strings.Builder, spec experiment.Spec) {
 				meaning = "replaces the " + p.Name + " of every workload"
 			}
 			writeHelpRow(b, fmt.Sprintf("  %-18s  ", setting), meaning)
+			settings = append(settings, setting)
 		}
 	}
+	return settings
 }

@@ -26,9 +26,10 @@ func (a *app) workloadCommand() *cobra.Command {
 	var listJSON, showJSON, checkJSON bool
 	format := "table"
 	list := &cobra.Command{
-		Use:   "list",
-		Short: "List the built-in workloads and, with --store, the stores that support them",
-		Args:  cobra.NoArgs,
+		Use:     "list",
+		Short:   "List the built-in workloads and, with --store, the stores that support them",
+		Example: "  benchctl workload list --store etcd",
+		Args:    cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			if listJSON {
 				if cmd.Flags().Changed("format") {
@@ -45,17 +46,19 @@ func (a *app) workloadCommand() *cobra.Command {
 	setup.register(list.Flags())
 	jsonFlag(list, &listJSON)
 	show := &cobra.Command{
-		Use:   "show WORKLOAD[@VERSION] | FILE",
-		Short: "Show a workload's purpose, parameters and source",
-		Args:  cobra.ExactArgs(1),
-		RunE:  func(cmd *cobra.Command, args []string) error { return a.showWorkload(cmd.Context(), args[0], showJSON) },
+		Use:     "show WORKLOAD[@VERSION] | FILE",
+		Short:   "Show a workload's purpose, parameters and source",
+		Example: "  benchctl workload show read-write",
+		Args:    cobra.ExactArgs(1),
+		RunE:    func(cmd *cobra.Command, args []string) error { return a.showWorkload(cmd.Context(), args[0], showJSON) },
 	}
 	jsonFlag(show, &showJSON)
 	check := &cobra.Command{
-		Use:   "check FILE",
-		Short: "Validate a workload or experiment file",
-		Args:  cobra.ExactArgs(1),
-		RunE:  func(cmd *cobra.Command, args []string) error { return a.checkFile(cmd.Context(), args[0], checkJSON) },
+		Use:     "check FILE",
+		Short:   "Validate a workload or experiment file",
+		Example: "  benchctl workload check mine.yaml",
+		Args:    cobra.ExactArgs(1),
+		RunE:    func(cmd *cobra.Command, args []string) error { return a.checkFile(cmd.Context(), args[0], checkJSON) },
 	}
 	jsonFlag(check, &checkJSON)
 	var ofExperiments bool
