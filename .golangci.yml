@@ -107,7 +107,7 @@ linters:
           files: ["**/core/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deployment/storeprobe$]
+          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deployment/storeprobe$, github.com/benchctl/benchctl/internal/deployment/envvars$, github.com/benchctl/benchctl/internal/values/serverenv$, github.com/benchctl/benchctl/internal/values/transport$]
         conformance:
           list-mode: lax
           files: ["**/core/conformance/*.go", "!$test"]
