@@ -47,7 +47,7 @@ func TestEveryShortHelpFitsAndEveryLongHelpIsWhole(t *testing.T) {
 
 func TestASuitesHelpFitsWithManyParameters(t *testing.T) {
 	for _, suite := range []string{"sizing", "compare-stores"} {
-		help := helpOf(t, "suite", "run", suite, "kubernetes", "-h")
+		help := helpOf(t, "suite", "run", suite, "cache-directory", "-h")
 		expectFits(t, suite, help, briefHelpLines)
 		expectMentions(t, help, " duration=", "--store")
 	}

@@ -56,7 +56,7 @@ changes that other flags make. Without -o, it overwrites CHART.`,
   benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
   benchctl plot sweep workload:read-write --over reads -o reads.svg
   benchctl plot verdict --by store --vs etcd workload:create-set-delete
-  benchctl plot stores nats,etcd --name etcd=Today --title Options --preset slide
+  benchctl plot stores zookeeper,etcd --name etcd=Today --title Options --preset slide
   benchctl plot all -o charts
   benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
 		Annotations: map[string]string{selects: "yes"},

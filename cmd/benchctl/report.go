@@ -115,7 +115,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case output != "":
 				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r, missing)
 			case asJSON:
-				err = report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: r.Comparison.Scorecard()})
+				err = report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
 			default:
 				if len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
