@@ -27,7 +27,7 @@ experiment can then have at most three significant digits, unless the experiment
 had it in --require or a parameter. No other verdict changes.
 Commands that need the samples report that they were dropped.
 
-SELECT is a selection, as in ` + "`benchctl runs`" + `. Without it, --older-than alone
+SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
 selects the runs.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
