@@ -25,7 +25,7 @@ var (
 		length size count limit rate type mode method provider algorithm encryption policy enabled required name id prefix`)
 	passwordEndings = strings.Fields("password passwords passwd passphrase secret secrets requirepass storepass " +
 		"keypass sshpass masterauth apikey accesskey secretkey")
-	keyQualifiers = strings.Fields("api access private priv encrypt encryption signing master license auth account app shared gossip hmac")
+	keyQualifiers = strings.Fields("api access private priv encrypt encryption signing master license auth account app shared gossip hmac jetstream")
 	booleans      = strings.Fields("true false yes no on off")
 	methods       = strings.Fields(`none simple jwt basic password token tls mtls cert sasl digest kerberos scram md5 trust
 		need want optional required enabled disabled anonymous rbac acl oidc oauth oauth2 ldap x509 aescbc aesgcm secretbox kms`)

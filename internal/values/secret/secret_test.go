@@ -28,6 +28,7 @@ func check(t *testing.T, template string, mask func(string) string) {
 func TestValue(t *testing.T) {
 	for _, setting := range []string{
 		"PGPASSWORD=PW!", "MYSQL_PWD=PW!", "DB_PASS=PW!", "CONSUL_HTTP_TOKEN=PW!", "AWS_SECRET_ACCESS_KEY=PW!", "API_KEY=PW!", "REDISCLI_AUTH=PW!",
+		"nats.config.jetstream.key=PW!",
 		"PASSWORD_2=PW!", "apiKey=PW!", "config.requirepass=PW!", "config.masterauth=PW!", "config.ssl.keyStore.password=PW!", "flag.auth-token=PW!",
 		"credentials=bench:PW!", "ETCDCTL_USER=root:PW!", "config.DigestAuthenticationProvider.superDigest=PW!",
 		"jvm-flags=-Xmx1g -Dzookeeper.ssl.keyStore.password=PW! -Dx.token=PW! -Da=b", `jvm-flags=-Dx.password="PW!" -ea`, `jvm-flags="-Dx.password=PW!" -ea`,
