@@ -12,6 +12,7 @@ import (
 
 var (
 	endOfSentence  = regexp.MustCompile(`\.\s`)
+	dateOfChange   = regexp.MustCompile(` on \d+ [A-Z][a-z]{2} \d{4}.*`)
 	versionNumber  = regexp.MustCompile(`\d+(\.\d+){2,}`)
 	plainNumber    = regexp.MustCompile(`\b\d+([.,]\d+)*`)
 	conditionsLine = regexp.MustCompile(`: [\w-]+@\d+(,|$)`)
@@ -41,8 +42,9 @@ func expectShortAnswer(t *testing.T, archive, experiment string) bool {
 		firstLine = strings.Join(document.Workloads[0].Summary.Sentences, " ")
 	}
 	first := endOfSentence.Split(firstLine, 2)[0]
-	numbers := plainNumber.FindAllString(versionNumber.ReplaceAllString(first, ""), -1)
-	if len(numbers) > 2 || len(strings.Fields(first)) > 24 || driversWords.MatchString(first) {
+	finding := dateOfChange.ReplaceAllString(first, "") // a listed change goes on with its date, its cause and its control
+	numbers := plainNumber.FindAllString(versionNumber.ReplaceAllString(finding, ""), -1)
+	if len(numbers) > 2 || len(strings.Fields(finding)) > 24 || driversWords.MatchString(first) {
 		t.Errorf("experiment %s begins with %q", experiment, first)
 	}
 	t.Log(experiment, first)

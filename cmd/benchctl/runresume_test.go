@@ -116,8 +116,8 @@ func TestResumeAfterAnInterrupt(t *testing.T) {
 	}
 	for _, want := range []string{
 		fmt.Sprintf("experiment 1: cut-short, %d of %d runs, ", planned-len(strings.Split(before, "\n")), planned),
-		" 1  embedded ",
-		" 3  processes ",
+		"\nsetup embedded",
+		"\nsetup processes",
 		"Medians of 3 runs each",
 	} {
 		if !strings.Contains(string(out), want) {
