@@ -352,7 +352,10 @@ func TestReportLayoutInABrowser(t *testing.T) {
 	six := []string{"consul", "etcd", "nats", "raftembed", "redis", "zookeeper"}
 	t.Run("first screen", func(t *testing.T) {
 		open(t, "first-screen", reportOfStores(t, []string{"etcd", "nats", "zookeeper"}))
-		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table", ".slide .light circle")
+		expectOnFirstScreen(ctx, t, ".on-topic", ".slide .light circle") // a table of 48 rows follows the chart
+		expectTablesFit(ctx, t)
+		open(t, "first-screen-of-two", reportOfStores(t, []string{"etcd", "zookeeper"}))
+		expectOnFirstScreen(ctx, t, ".on-topic", ".ranking table")
 		expectTablesFit(ctx, t)
 	})
 	t.Run("first screen of a laptop", func(t *testing.T) {
