@@ -98,6 +98,10 @@ var briefHelps = map[string]briefHelp{
 		flags:     "case nodes option endpoints",
 		summaries: map[string]string{"nodes": "cluster size", "option": "set a driver option"},
 	},
+	"benchctl plugin describe": {
+		flags:     "nodes option endpoints json",
+		summaries: map[string]string{"nodes": "cluster size", "option": "set a driver option"},
+	},
 	"benchctl report": {
 		note:      selectionNote,
 		flags:     "output notes metric require title name format json",
@@ -119,6 +123,15 @@ var briefHelps = map[string]briefHelp{
 		note:      "The query is read-only. .tables and .schema describe the archive. Start with leads, sizings, results and samples.",
 		flags:     "format timeout",
 		summaries: map[string]string{"format": "table, csv, json or markdown", "timeout": "abort the query after this time"},
+	},
+	"benchctl workload list": {
+		flags: "store nodes option format",
+		summaries: map[string]string{
+			"store":  "show which workloads these stores can run",
+			"nodes":  "cluster size",
+			"option": "set a driver option",
+			"format": "table, markdown or json",
+		},
 	},
 }
 

@@ -3,10 +3,20 @@ package main
 import (
 	"strings"
 	"testing"
+	"unicode/utf8"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 )
+
+// terminalRows returns the height of a text on a terminal of the usual width, which wraps longer lines.
+func terminalRows(text string) (rows int) {
+	for line := range strings.Lines(text) {
+		columns := utf8.RuneCountInString(strings.TrimSuffix(line, "\n"))
+		rows += max(1, (columns+usualWidth-1)/usualWidth)
+	}
+	return rows
+}
 
 func TestEveryShortHelpFitsAndEveryLongHelpIsWhole(t *testing.T) {
 	briefs := 0
@@ -14,8 +24,8 @@ func TestEveryShortHelpFitsAndEveryLongHelpIsWhole(t *testing.T) {
 	check = func(cmd *cobra.Command) {
 		path := cmd.CommandPath()
 		short := helpOf(t, strings.Fields(path + " -h")[1:]...)
-		if lines := strings.Count(short, "\n"); lines > briefHelpLines {
-			t.Errorf("%s -h has %d lines: add it to briefHelps", path, lines)
+		if rows := terminalRows(short); rows > briefHelpLines {
+			t.Errorf("%s -h takes %d rows of a terminal: add it to briefHelps", path, rows)
 		}
 		if brief, found := briefHelps[path]; found {
 			briefs++
