@@ -51,7 +51,14 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 	cmd.Dir, cmd.Env = c.Dir, append(envvars.Make(nil), c.Env...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords
 	cmd.SysProcAttr = attributes()
-	p := &process{cmd: cmd, log: c.Log, keeper: l.janitorOf(c.Dir), gone: make(chan struct{}), ended: make(chan struct{}), killed: make(chan struct{})}
+	p := &process{
+		cmd:    cmd,
+		log:    c.Log,
+		keeper: l.janitorOf(c.Dir),
+		gone:   make(chan struct{}),
+		ended:  make(chan struct{}),
+		killed: make(chan struct{}),
+	}
 	if c.Log != "" {
 		log, err := os.OpenFile(c.Log, os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
 		if err != nil {

@@ -68,7 +68,8 @@ func inspectDeployed(ctx context.Context, inspector driver.DurabilityInspector, 
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
 	var found protocol.Inspection
-	if writes, err := inspector.InspectDurability(ctx, setup); err == nil {
+	writes, err := inspector.InspectDurability(ctx, setup)
+	if err == nil { // an unknown durability changes nothing
 		found.Writes = &writes
 	}
 	document, err := json.Marshal(found)
