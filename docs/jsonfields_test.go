@@ -93,7 +93,8 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 	}
 	subject, doc, _ := strings.Cut(p.source.types[object].doc, " ")
 	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(p.source.types[object].pkg, object, doc))
-	var names []string
+	var described []string
+	var plain plainFields
 	for i, field := range fields {
 		if slices.Contains(p.objects, field.embedded) {
 			if i == 0 || fields[i-1].embedded != field.embedded {
@@ -105,18 +106,43 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 		if field.optional {
 			name += "?"
 		}
-		names = append(names, name)
 		kind := p.typeName(field.pkg, field.expr)
-		// Adjacent fields of one type share a line if they have no comments.
-		if i+1 < len(fields) && !slices.Contains(p.objects, fields[i+1].embedded) {
-			next := fields[i+1]
-			if field.comment == "" && next.comment == "" && kind == p.typeName(next.pkg, next.expr) {
-				continue
-			}
+		meaning := p.meaning(object, field)
+		if meaning == "" {
+			plain.add(name, kind)
+			continue
 		}
-		fmt.Fprintf(b, "- %s (%s)%s\n", strings.Join(names, ", "), kind, p.meaning(object, field))
-		names = nil
+		described = append(described, fmt.Sprintf("- %s (%s)%s\n", name, kind, meaning))
 	}
+	b.WriteString(plain.line() + strings.Join(described, ""))
+}
+
+// plainFields are the fields of an object that have no comment of their own.
+type plainFields struct {
+	kinds []string            // in the order of their first fields
+	names map[string][]string // by kind
+}
+
+func (f *plainFields) add(name, kind string) {
+	if f.names == nil {
+		f.names = map[string][]string{}
+	}
+	if f.names[kind] == nil {
+		f.kinds = append(f.kinds, kind)
+	}
+	f.names[kind] = append(f.names[kind], name)
+}
+
+// line lists the fields in one list item, grouped by type.
+func (f *plainFields) line() string {
+	if len(f.kinds) == 0 {
+		return ""
+	}
+	var groups []string
+	for _, kind := range f.kinds {
+		groups = append(groups, fmt.Sprintf("%s (%s)", strings.Join(f.names[kind], ", "), kind))
+	}
+	return "- " + strings.Join(groups, "; ") + "\n"
 }
 
 // meaning returns the text that follows a field's name and type.

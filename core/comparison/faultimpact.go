@@ -41,7 +41,7 @@ type Fault struct {
 	LeaderChanges *int `json:"leader_changes,omitempty"`
 
 	FailureDetection string `json:"failure_detection,omitempty"` // the store's setting, if it is known
-	// OutageIsTimeout and the next field report whether Outage and OfThread reflect the operation
+	// OutageIsTimeout and OfThreadIsTimeout report whether Outage and OfThread reflect the operation
 	// timeout rather than the store: see [OutageSettings.IsTimeout].
 	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`

@@ -28,7 +28,7 @@ type History struct {
 	Values []string         `json:"values,omitempty"`
 	Notes  []string         `json:"notes,omitempty"`
 	Series []*HistorySeries `json:"series"`
-	// OverTime says what changed between experiments. Package results sets it unless thresholds apply.
+	// OverTime says what changed between experiments. It is set by package results unless thresholds apply.
 	OverTime overtime.Answer `json:"over_time,omitzero"`
 	// Verdict is set if thresholds apply.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
