@@ -57,6 +57,7 @@ func TestSettingsChangeGuarantees(t *testing.T) {
 }
 
 func TestSettingsReachTheServers(t *testing.T) {
+	drivertest.Needs(t, Driver())
 	t.Parallel()
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Options: map[string]string{"config.limits.kv_max_value_size": "4096"}})
 	var found agent

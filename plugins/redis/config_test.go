@@ -57,6 +57,7 @@ func TestSettingsChangeGuarantees(t *testing.T) {
 }
 
 func TestSettingsReachTheServers(t *testing.T) {
+	drivertest.Needs(t, Driver())
 	t.Parallel()
 	options := map[string]string{"config.io-threads": "2", "config.appendonly": "no", "config.save": "900 1"}
 	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 2, Options: options})
