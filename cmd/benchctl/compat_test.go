@@ -34,6 +34,7 @@ var releases = []string{
 	"edc2a411", // 0.10.0
 	"3ae56f03", // 0.11.0
 	"cc0754ce", // 0.12.0
+	"d5495f57", // 0.13.0
 }
 
 // releasesSince returns `first` and all later releases.

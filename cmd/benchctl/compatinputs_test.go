@@ -21,26 +21,31 @@ func releaseInput(t *testing.T, release, name string) string {
 func TestCompatRepeatedImportAddsNoRun(t *testing.T) {
 	t.Parallel()
 	for _, c := range []struct {
+		release    string
 		table      string
 		flags      string // as in experiments.command
 		experiment int64
 		runs       int
 	}{
-		{table: "redis.csv", flags: "--set store=redis --set threads=10", experiment: 6, runs: 1},
-		{table: "sizes.csv", experiment: 14, runs: 2},
+		{release: "cc0754ce", table: "redis.csv", flags: "--set store=redis --set threads=10", experiment: 6, runs: 1},
+		{release: "cc0754ce", table: "sizes.csv", experiment: 14, runs: 2},
 		{
-			table: "tails.csv",
+			release: "cc0754ce",
+			table:   "tails.csv",
 			flags: "--set nodes=3 --set failures=included --column tail=p99:us --column Date=started_at:dmy " +
 				"--column ratio=param.ratio --column param.release=text --column host=ignore",
 			experiment: 7,
 			runs:       3,
 		},
+		{release: "d5495f57", table: "nights.csv", flags: "--set workload=nightly --set nodes=3", experiment: 8, runs: 11},
+		{release: "d5495f57", table: "next.csv", flags: "--set workload=nightly --set nodes=3", experiment: 9, runs: 1},
+		{release: "d5495f57", table: "builds.csv", experiment: 10, runs: 8},
 	} {
-		t.Run(c.table, func(t *testing.T) {
+		t.Run(c.release+"/"+c.table, func(t *testing.T) {
 			t.Parallel()
-			args := append([]string{"import", releaseInput(t, "cc0754ce", c.table), "--json"}, strings.Fields(c.flags)...)
+			args := append([]string{"import", releaseInput(t, c.release, c.table), "--json"}, strings.Fields(c.flags)...)
 			var got imported
-			decodeExact(t, archiveOutput(t, releaseArchive(t, "cc0754ce"), args...), &got)
+			decodeExact(t, archiveOutput(t, releaseArchive(t, c.release), args...), &got)
 			if len(got.Runs) != 0 || got.Known != c.runs || !slices.Equal(got.KnownIn, []int64{c.experiment}) {
 				t.Errorf("got %#v, want only %d known runs in experiment %d", got, c.runs, c.experiment)
 			}

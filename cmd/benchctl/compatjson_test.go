@@ -36,6 +36,7 @@ func TestCompatJSONCommands(t *testing.T) {
 		"other.db":        releaseFile(t, "9202f77", "archive.db"),
 		"removed.db":      releaseFile(t, "cc0754ce", "inputs/removed.db"),
 		"sizes.csv":       releaseFile(t, "cc0754ce", "inputs/sizes.csv"),
+		"nights.csv":      releaseFile(t, "d5495f57", "inputs/nights.csv"),
 		"experiment.yaml": []byte("name: e\nstores: memory\nsetups: [{nodes: 1}]\nworkloads: [lock]\n"),
 	}
 	for _, release := range releasesSince("e1024905") {
@@ -125,6 +126,16 @@ func TestCompatJSONCommands(t *testing.T) {
 		"import sizes.csv --dry-run --archive cc0754ce.db",
 		"import sizes.csv --archive cc0754ce.db",
 		"archive merge removed.db --archive cc0754ce.db",
+		"experiments --archive d5495f57.db",
+		"show 5 --archive d5495f57.db",
+		"show 43 --archive d5495f57.db",
+		"report experiment:2 --archive d5495f57.db",
+		"report experiment:7 --archive d5495f57.db",
+		"compare 5 6 --archive d5495f57.db",
+		"compare etcd/old raftembed etcd --archive d5495f57.db",
+		"compare --by label.build --vs release experiment:10 --archive d5495f57.db",
+		"history workload:nightly --archive d5495f57.db",
+		"import nights.csv --set workload=nightly --set nodes=3 --dry-run --archive d5495f57.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
