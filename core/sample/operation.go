@@ -40,6 +40,7 @@ const (
 // kind of operation reads this table, so one row fully defines a new operation.
 type operation struct {
 	name    string
+	plural  string // if set, what its rate counts; such an operation is never just a read or a write
 	depends Dependency
 	origin  Origin
 	instead string // if set, why it cannot be part of a mix
@@ -88,20 +89,24 @@ var operations = [...]operation{
 	},
 	OpCreateEphemeral: {
 		name: "create-ephemeral", depends: OnWrites, target: TargetNewKey, requires: KeyAbsent, effect: EffectCreate, value: true, ephemeral: true,
-		needs: []Capability{CapabilityCreateEphemeral},
+		plural: "ephemeral keys",
+		needs:  []Capability{CapabilityCreateEphemeral},
 	},
 	OpCreateSequential: {
 		name: "create-sequential", depends: OnWrites, target: TargetPrefix, effect: EffectCreate, value: true, numbered: true,
-		needs: []Capability{CapabilityCreateSequential},
+		plural: "sequential keys",
+		needs:  []Capability{CapabilityCreateSequential},
 	},
 	OpCompareAndSet: {
 		name: "compare-and-set", depends: OnReads | OnWrites, target: TargetKey, requires: KeyPresent, effect: EffectWrite,
 		value: true, reads: true, recipe: true,
-		needs: []Capability{CapabilityCompareAndSet},
+		plural: "compare-and-sets",
+		needs:  []Capability{CapabilityCompareAndSet},
 	},
 	OpReadModifyWrite: {
 		name: "read-modify-write", depends: OnReads | OnWrites, target: TargetKey, requires: KeyPresent, effect: EffectWrite, value: true, reads: true,
-		needs: []Capability{CapabilityCompareAndSet},
+		plural: "read-modify-writes",
+		needs:  []Capability{CapabilityCompareAndSet},
 	},
 	OpTransaction: {
 		name: "transaction", depends: OnWrites, target: TargetSeveralKeys, requires: KeyPresent, effect: EffectWrite, value: true,
@@ -109,37 +114,46 @@ var operations = [...]operation{
 	},
 	OpOpenSession: {
 		name: "open-session", depends: OnWrites, recipe: true,
+		plural: "opened sessions",
 	},
 	OpCloseSession: {
 		name: "close-session", depends: OnWrites, origin: FromRecipe, instead: "open-session closes its own sessions",
+		plural: "closed sessions", ends: true,
 	},
 	OpExpire: {
 		name: "expire", depends: OnReads | OnWrites, target: TargetClient, requires: KeyAbsent, value: true, recipe: true, passing: true,
+		plural: "expired sessions", expires: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAbandon, CapabilityAwait},
 	},
 	OpWatch: {
 		name: "watch", depends: OnWrites, origin: FromWatcher, instead: "set `watchers` in the phase to the number of watching sessions",
-		needs: []Capability{CapabilityWatch},
+		plural: "watch events",
+		needs:  []Capability{CapabilityWatch},
 	},
 	OpLock: {
 		name: "lock", depends: OnReads | OnWrites, shares: "chooses from locks that the threads share", target: TargetLock, recipe: true, passing: true,
+		plural: "locks", locks: true,
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpUnlock: {
 		name: "unlock", depends: OnReads | OnWrites, origin: FromRecipe, instead: "lock releases the lock itself", passing: true,
+		plural: "unlocks", locks: true, ends: true,
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpElection: {
 		name: "election", depends: OnReads | OnWrites, target: TargetElection, recipe: true, passing: true,
+		plural: "elections", locks: true,
 		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait},
 	},
 	OpBarrierEnter: {
 		name: "barrier-enter", depends: OnReads | OnWrites, alone: meets, target: TargetBarrier, recipe: true, passing: true,
-		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
+		plural: "barrier entries",
+		needs:  []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpBarrierLeave: {
 		name: "barrier-leave", depends: OnReads | OnWrites, origin: FromRecipe,
 		instead: "barrier-enter leaves the barrier once all threads have entered", passing: true,
+		plural: "barrier exits", ends: true,
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpRange: {

@@ -87,3 +87,22 @@ func TestLookingUpAllocatesNothing(t *testing.T) {
 		t.Errorf("%v allocations", n)
 	}
 }
+
+func TestAnOperationThatEndsAnotherIsInNoMixAndHasAName(t *testing.T) {
+	var ending []Op
+	for _, op := range Ops() {
+		if op.Ends() {
+			ending = append(ending, op)
+		}
+		if op.Ends() != (op.Origin() == FromRecipe) {
+			t.Errorf("%s: Ends is %v, but its origin is %d", op, op.Ends(), op.Origin())
+		}
+		isPlain := !op.Ends() && !op.Recipe() && !op.Numbered() && !op.Expires() && !op.Locks()
+		if !isPlain && op.Plural() == "" {
+			t.Errorf("%s is no plain read or write, but has no plural", op)
+		}
+	}
+	if want := []Op{OpCloseSession, OpUnlock, OpBarrierLeave}; !slices.Equal(ending, want) {
+		t.Errorf("got %v, want %v", ending, want)
+	}
+}

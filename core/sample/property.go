@@ -116,6 +116,20 @@ func (o Op) Ephemeral() bool { return o.row().ephemeral }
 // Numbered reports whether the operation creates a sequential key.
 func (o Op) Numbered() bool { return o.row().numbered }
 
+// Plural returns what a rate of the operation counts, such as "locks". It is empty for a plain read or write.
+func (o Op) Plural() string { return o.row().plural }
+
+// Ends reports whether the operation ends what another one began, as an unlock does. A total
+// that includes it counts that work twice.
+func (o Op) Ends() bool { return o.row().ends }
+
+// Expires reports whether the operation lasts until a session has timed out, so that the session
+// timeout sets its latency.
+func (o Op) Expires() bool { return o.row().expires }
+
+// Locks reports whether the operation takes or releases a lock, which is also how a leader is elected.
+func (o Op) Locks() bool { return o.row().locks }
+
 // Capability is an optional feature of a driver's session, beyond creating, setting,
 // getting, deleting and listing keys.
 type Capability string
