@@ -54,6 +54,9 @@ type operation struct {
 	reads    bool // reads the value of its key
 	recipe   bool // consists of several requests, each with a sample
 	passing  bool // writes, but leaves no lasting change
+	ends     bool // ends what another operation began, so both are one unit of work
+	expires  bool // lasts until a session has timed out
+	locks    bool // takes or releases a lock
 
 	ephemeral bool // the created key is deleted with the session
 	numbered  bool // the created key is sequential
