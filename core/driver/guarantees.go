@@ -54,6 +54,11 @@ type Guarantees struct {
 	// most that a workload can use.
 	LargestTransaction int `json:"largest_transaction,omitempty"`
 
+	// NativeLocks says where the store keeps the locks of a [Locker] or an [Elector]. Leave it empty if the
+	// driver has neither, or if you do not know. Locks and elections of stores that differ in it are not
+	// like for like. Gates, targets, histories and sizings ignore it.
+	NativeLocks LockStorage `json:"native_locks,omitempty"`
+
 	// NoFailover means that no node takes over by itself if the leader or primary fails. Results then say so, and
 	// a sizing credits the setup with no spare node. Leave it false if that is unknown, as for an existing cluster
 	// that a separate tool may manage. It does not keep stores from being ranked.
@@ -172,6 +177,8 @@ func (g Guarantees) Check() error {
 	case (g.Durability == DurableInterval) != (g.Window > 0):
 		return fmt.Errorf("durability %s is declared with a window of %v: "+
 			"interval durability requires a window, and other kinds of durability must not have one", g.Durability, g.Window)
+	case g.NativeLocks != "" && g.NativeLocks != LocksStored && g.NativeLocks != LocksInMemory:
+		return fmt.Errorf("invalid native_locks %q: want %s or %s", g.NativeLocks, LocksStored, LocksInMemory)
 	case g.NoFailover && (g.FailureDetection != "" || g.FailureTimeout != 0):
 		return errors.New("no_failover contradicts failure_detection and failure_timeout_ns, which say how soon a leader is replaced")
 	}

@@ -8,6 +8,15 @@ const (
 	CapabilityNativeElection = Capability("native-election")
 )
 
+// LockStorage is where a store keeps its native locks: see Guarantees.NativeLocks.
+type LockStorage string
+
+// The values of LockStorage.
+const (
+	LocksStored   LockStorage = "stored" // a lock is a write, with the same durability and replication
+	LocksInMemory LockStorage = "memory" // a lock is held only in memory, and no log records it
+)
+
 // A Locker is a session that takes locks as the store's own client library does. Phases
 // with `native: true` use it. Other phases use the generic recipe, so the session must
 // also be an EphemeralSequentialCreator and an Awaiter.

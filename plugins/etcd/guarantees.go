@@ -60,6 +60,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 	}
 	g.ClientLibrary = libraryName()
 	g.Features = features
+	g.NativeLocks = driver.LocksStored
 	err = cmp.Or(sharedconn.Declare(&g, setup, name), clientlibrary.CheckSetting(setup, name, optionKeepAlive, shortestKeepAlive))
 	if err != nil {
 		return g, err

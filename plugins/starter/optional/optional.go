@@ -121,7 +121,8 @@ func (s *session) Abandon() error {
 	return errors.ErrUnsupported
 }
 
-// Locker: take a lock as the store's own client library does.
+// Locker: take a lock as the store's own client library does. Declare in Guarantees.NativeLocks
+// whether the store keeps it like a write, or only in memory.
 func (s *session) Lock(ctx context.Context, prefix []byte) (token int64, err error) {
 	return 0, errors.ErrUnsupported
 }
