@@ -217,7 +217,12 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
-	r, err = a.settleBaseline(ctx, baselinechoice.Comparison{From: from, Query: q, Result: r}, sides, f.asJSON)
+	sorted := baselinechoice.Comparison{From: from, Query: q, Result: r}
+	refusal, err := a.checkGuessedBaseline(ctx, sorted, sides)
+	if err != nil {
+		return err
+	}
+	r, err = a.settleBaseline(ctx, sorted, sides, f.asJSON)
 	if err != nil {
 		return err
 	}
@@ -232,9 +237,9 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 		a.warnOfThresholds(r.Verdict)
 	}
 	if f.asJSON || f.layout == "markdown" { // these usually go to a file, so the error is all that a log has
-		return r.Err()
+		return cmp.Or(refusal, r.Err())
 	}
-	return withoutResults(r)
+	return cmp.Or(refusal, withoutResults(r))
 }
 
 // withoutResults returns the error of a comparison. That of a regression names only the thresholds, because the table has the results.

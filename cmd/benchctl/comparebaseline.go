@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/report"
@@ -22,27 +23,36 @@ func (a *app) settleBaseline(ctx context.Context, c baselinechoice.Comparison, s
 		return c.Result, nil
 	case sides.listKey != "":
 		return c.FromNamed(ctx, sides.named[sides.listKey])
-	case len(c.Query.Criteria.Thresholds) > 0:
-		return c.Result, a.checkGuessedBaseline(ctx, c)
-	case asJSON:
+	case asJSON || len(c.Query.Criteria.Thresholds) > 0:
 		return c.Result, nil
 	}
 	return c.ForPeople(ctx, sides.named)
 }
 
-// checkGuessedBaseline rejects a gate whose exit code depends on a doubtful baseline, and warns of any other doubt.
-func (a *app) checkGuessedBaseline(ctx context.Context, c baselinechoice.Comparison) error {
+// checkGuessedBaseline says which baseline a gate took if the user named none. If the exit code depends on a doubtful
+// baseline, it withdraws the verdict, and returns the refusal with which the command must end after its output.
+func (a *app) checkGuessedBaseline(ctx context.Context, c baselinechoice.Comparison, sides sideArguments) (refusal, err error) {
+	if len(c.Query.By) == 0 || c.Query.Versus != "" || sides.listKey != "" || len(c.Query.Criteria.Thresholds) == 0 {
+		return nil, nil
+	}
 	doubt, err := c.CheckGate(ctx, func(err error) int { return exitCode(ctx, err) })
-	if err != nil || doubt == nil {
-		return err
+	if err != nil {
+		return nil, err
 	}
-	if doubt.Decisive {
-		return fmt.Errorf("%w: its outcome depends on the baseline, and %s came first but %s sorts first; choose one:\n  %s\n  %s",
-			results.ErrNotJudged, doubt.First, doubt.Guessed, a.commandWithBaseline(doubt.First), a.commandWithBaseline(doubt.Guessed))
+	taken := "the gate's baseline is " + strings.Join(c.Baselines(), " or, in other workloads, ") + ", which sorts first"
+	switch {
+	case doubt == nil:
+		report.Notes(a.stderr, "·", []string{taken + "; --vs chooses the baseline"})
+	case doubt.Decisive:
+		c.Result.Verdict = c.Unjudged(doubt)
+		remedy := fmt.Sprintf("to get a verdict, add `--vs %s` or `--vs %s`", escape.Shell(doubt.First), escape.Shell(doubt.Guessed))
+		c.Result.Verdict.Notes = append(c.Result.Verdict.Notes, remedy)
+		refusal = fmt.Errorf("%w: %s; choose one:\n  %s\n  %s",
+			results.ErrNotJudged, doubt.Reason(), a.commandWithBaseline(doubt.First), a.commandWithBaseline(doubt.Guessed))
+	default:
+		report.Notes(a.stderr, "!", []string{fmt.Sprintf("%s: add --vs %s to start from the side that came first", taken, escape.Shell(doubt.First))})
 	}
-	const swapped = "the gate's baseline is %[1]s, so every change is from %[1]s to the other side: add --vs %[2]s to start from %[3]s"
-	report.Notes(a.stderr, "!", []string{fmt.Sprintf(swapped, doubt.Guessed, escape.Shell(doubt.First), doubt.First)})
-	return nil
+	return refusal, nil
 }
 
 // commandWithBaseline returns the command line with --vs as its last flag.

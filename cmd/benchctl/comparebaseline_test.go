@@ -74,8 +74,8 @@ func TestAGateDoesNotJudgeFromAGuessedBaseline(t *testing.T) {
 		want              []int
 	}{
 		{"label.build", "label.build", "before:after old:new main:feature master:fix-42 release:new release:nightly stable:canary", rejected},
-		{"label.build", "label.build", "1.9:1.10 2.0.0-rc1:2.0.0 e41c9f2:7b03d5a", rejected},
-		{"label.build", "label.build", "main:pr-123 base:head baseline:candidate control:treatment current:next a:b v9:v10 9:10 v1.9.0:v1.10.0 :tuned", judged},
+		{"label.build", "label.build", "1.9:1.10 2.0.0-rc1:2.0.0 e41c9f2:7b03d5a 1024:256", rejected},
+		{"label.build", "label.build", "main:pr-123 base:head baseline:candidate control:treatment current:next a:b 9:10 v9:v10 v1.9.0:v1.10.0 :tuned", judged},
 		{"label.build", "label.build", "head:base candidate:baseline tuned:before treatment:control patched:old v10:v9", reversed},
 		{"store-version", "store_version", "1.0:1.1 3.5.9:3.5.10", judged},
 		{"store-version", "store_version", "3.9:3.10 2.0.0-rc1:2.0.0 e41c9f2:7b03d5a", rejected},
@@ -112,6 +112,58 @@ func TestAGuessedBaselineOffersBothCommands(t *testing.T) {
 	}
 	b.expectGate("--by label.build --vs main", exitThreshold)
 	b.expectGate("--by label.build --vs feature", exitDone)
+}
+
+func TestADoubtfulGatePrintsADocumentWithoutAVerdict(t *testing.T) {
+	t.Parallel()
+	for _, rate := range []int{slowRate, 5 * healthyRate} { // from 256, a pass and a regression
+		b := newGatedBuilds(t)
+		b.measure(b.archive, healthyRate, 6, columns{"label.build": "1024"})
+		b.measure(b.archive, rate, 6, columns{"label.build": "256"})
+		output := b.expectGate("--by label.build --json", exitFailed)
+		expectBaselines(t, output, "256")
+		var document struct {
+			Verdict  comparison.FinalVerdict
+			Compared struct{ Verdict comparison.FinalVerdict }
+		}
+		orFatal(t, json.NewDecoder(strings.NewReader(output)).Decode(&document))
+		for _, v := range []comparison.FinalVerdict{document.Verdict, document.Compared.Verdict} {
+			if v.Status != comparison.StatusNotJudged || len(v.Obstacles) != 1 || len(v.Regressions) > 0 {
+				t.Errorf("rate %d: got the verdict %+v", rate, v)
+			}
+		}
+		expectMentions(t, b.expectGate("--by label.build --format markdown", exitFailed), document.Verdict.Headline, "cannot be judged")
+	}
+}
+
+func TestDatesSayWhichRowsOfATableCameFirst(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		earlier, later string
+		want           int
+	}{{"release", "new", exitFailed}, {"main", "patched", exitThreshold}} {
+		rows := "store,op,ops,throughput,label.build,started_at\n"
+		for i := range 6 { // the newest rows are at the top
+			rows += fmt.Sprintf("a,put,1000,%d,%s,2026-03-02\na,put,1000,%d,%s,2026-03-01\n", slowRate+i, c.later, healthyRate+i, c.earlier)
+		}
+		b := newGatedBuilds(t)
+		orFatal(t, os.WriteFile(b.archive+".csv", []byte(rows), 0o600))
+		expectExit(t, exitDone, b.archive, "import", b.archive+".csv")
+		b.expectGate("--by label.build", c.want)
+	}
+}
+
+func TestAGateNamesTheBaselineThatItTook(t *testing.T) {
+	t.Parallel()
+	b := newGatedBuilds(t)
+	b.measure(b.archive, healthyRate, 6, columns{"label.build": "v10"})
+	b.measure(b.archive, slowRate, 6, columns{"label.build": "v9"})
+	for flags, want := range map[string]bool{"": true, "--vs v9": false} {
+		log, _, _ := strings.Cut(b.expectGate("--by label.build --json "+flags, exitDone), "{")
+		if named := strings.Contains(log, "v9") && strings.Contains(log, "--vs"); named != want {
+			t.Errorf("with %q, the log is %q", flags, log)
+		}
+	}
 }
 
 func TestTheBaselineOfDifferentDriversGetsAWarning(t *testing.T) {

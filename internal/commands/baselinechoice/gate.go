@@ -3,6 +3,7 @@ package baselinechoice
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -14,6 +15,33 @@ type Doubt struct {
 	Guessed, First string
 	// Decisive means that the gate must not judge: the sides share a driver, and give different exit codes.
 	Decisive bool
+}
+
+// Reason says why a decisive doubt prevents a verdict.
+func (d *Doubt) Reason() string {
+	return fmt.Sprintf("the outcome depends on the baseline, and %s came first but %s sorts first", d.First, d.Guessed)
+}
+
+// Baselines returns the names of the sides from which the workloads start.
+func (c Comparison) Baselines() (names []string) {
+	for _, d := range c.Result.Differences {
+		if !slices.Contains(names, d.Sides[0].Name) {
+			names = append(names, d.Sides[0].Name)
+		}
+	}
+	return names
+}
+
+// Unjudged returns the verdict of a gate with a decisive doubt. It has no gated result, because a pass or a
+// regression would hold for only one of the baselines.
+func (c Comparison) Unjudged(d *Doubt) *comparison.FinalVerdict {
+	gate := &comparison.Gate{Unjudged: []string{d.Reason()}}
+	for _, checked := range c.Result.Verdict.Gate.Checked {
+		gate.Checked = append(gate.Checked, comparison.Checked{Threshold: checked.Threshold, Unjudged: d.Reason()})
+	}
+	v := comparison.Judgement{Title: c.Result.Refs(), Gate: gate, Attempts: c.Result.Comparison.Attempts(0)}.Verdict()
+	v.Failures = c.Result.Verdict.Failures
+	return v
 }
 
 // CheckGate returns the most serious doubt about a gate's baseline, or nil. exitCode classifies the error of a result.

@@ -21,9 +21,12 @@ func isPlainlyEarlier(keys []string, sides []side, rival side) bool {
 		}
 		name := func(s side) string { return buildName(key, s.values[i]) }
 		own := name(sides[0])
+		if isQuantity(key, own) || isQuantity(key, name(rival)) {
+			return slices.Contains(baselineNames, own)
+		}
 		isLower := func(s side) bool { return versionPrecedes(name(s), own) }
 		isLowest := versionPrecedes(own, name(rival)) && !slices.ContainsFunc(sides, isLower)
-		return slices.Contains(baselineNames, own) || isLowest && !isQuantity(key, own)
+		return slices.Contains(baselineNames, own) || isLowest
 	}
 	return false
 }
@@ -36,11 +39,18 @@ func buildName(key, value string) string {
 	return strings.ToLower(value)
 }
 
-// isQuantity reports whether a value is a plain number of a setting, such as a thread count, and so no version.
+// versionKey matches a key with the word "version", such as label.app_version or label.appVersion, but not label.conversion.
+var versionKey = regexp.MustCompile(`((^|[^a-zA-Z])(?i:version)|[a-z]Version)([^a-z]|$)`)
+
+// isQuantity reports whether a value is a number that is no version, such as a thread count or a pull request.
+// Stores and labels often name builds, so in them only a whole number is a quantity.
 func isQuantity(key, value string) bool {
-	namesBuilds := key == "store" || strings.HasPrefix(key, selection.LabelPrefix) || strings.Contains(strings.ToLower(key), "version")
 	_, err := strconv.ParseFloat(value, 64)
-	return err == nil && !namesBuilds
+	if err != nil || versionKey.MatchString(key) {
+		return false
+	}
+	namesBuilds := key == "store" || strings.HasPrefix(key, selection.LabelPrefix)
+	return !namesBuilds || !strings.Contains(value, ".")
 }
 
 var versionPattern = regexp.MustCompile(`^([a-z][a-z _-]*[ _-])?v?(\d+(?:\.\d+)*)(?:[-.~]?(dev|alpha|beta|pre|rc)[-.]?(\d*))?([-+ ,].*)?$`)

@@ -50,12 +50,13 @@ func (c Comparison) firstSide(ctx context.Context, sides []side) (side, error) {
 }
 
 // firstRun returns the run that the newest experiment of both sides lists first, or else the one that was measured first.
+// An import lists nothing, because a table may be sorted in any way.
 func (c Comparison) firstRun(ctx context.Context, a, b side) (*comparison.Run, error) {
 	experiments := byExperiment(slices.Concat(a.runs, b.runs))
 	for _, runs := range slices.Backward(experiments) {
 		id := runs[0].Experiment
 		belongs := func(run *comparison.Run) bool { return run.Experiment == id }
-		if !slices.ContainsFunc(a.runs, belongs) || !slices.ContainsFunc(b.runs, belongs) {
+		if runs[0].Origin != nil || !slices.ContainsFunc(a.runs, belongs) || !slices.ContainsFunc(b.runs, belongs) {
 			continue
 		}
 		e, err := c.From.Experiment(ctx, id)
@@ -86,7 +87,7 @@ func byExperiment(runs []*comparison.Run) (groups [][]*comparison.Run) {
 }
 
 // listedFirst returns the run that an experiment lists first. Runs are executed in a shuffled order, so only the plan
-// knows it. Runs without a plan, such as imported ones, keep the order in which they were archived.
+// knows it. Runs without a plan, such as imported ones, keep the given order.
 func listedFirst(e record.Experiment, runs []*comparison.Run) (*comparison.Run, error) {
 	var ranks []int
 	plan, err := experimentplan.Decode(e.Plan)
@@ -102,5 +103,5 @@ func listedFirst(e record.Experiment, runs []*comparison.Run) (*comparison.Run, 
 		}
 		return ranks[run.Position]
 	}
-	return slices.MinFunc(runs, func(a, b *comparison.Run) int { return cmp.Or(rank(a)-rank(b), cmp.Compare(a.ID, b.ID)) }), nil
+	return slices.MinFunc(runs, func(a, b *comparison.Run) int { return rank(a) - rank(b) }), nil
 }
