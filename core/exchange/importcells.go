@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"crypto/sha256"
 	"encoding/json"
 	"fmt"
 	"maps"
@@ -191,5 +192,14 @@ func (r *cellReader) pairs(column string) map[string]string {
 		r.checkLookAlike(kind, key)
 		r.checkLookAlike(kind+"."+key, r.masker.Label(key, pairs[key]))
 	}
-	return r.sharedPairs.Get(r.row[column], func() map[string]string { return pairs })
+	shared := r.sharedPairs.Get(sha256.Sum256([]byte(r.row[column])), func() map[string]string {
+		r.heldPairs += int64(len(pairs))
+		return pairs
+	})
+	if r.heldPairs > limits.ImportPairs.Max {
+		r.fail(column, errTooManyPairs)
+	}
+	return shared
 }
+
+var errTooManyPairs = fmt.Errorf("%w; import fewer rows at a time, or ignore some columns", limits.ImportPairs.Exceeded())

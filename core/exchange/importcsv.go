@@ -2,6 +2,7 @@ package exchange
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -47,9 +48,16 @@ func (c *collector) readCSV(text []byte) error {
 	if !c.options.isEmpty() {
 		return c.readTable(header, allHeadings)
 	}
-	if err := c.trial().readTable(header, sameSeries); err != nil {
+	common := c.trial()
+	if err := common.readTable(header, sameSeries); err != nil {
 		c.warn("ignored columns", "%v; so only the columns with exact headings were read", err)
 		return c.readTable(header, exactOnly)
+	}
+	if common.once[roundedLatencies] { // up to 0.13.0, that was such an error
+		exact := c.trial()
+		if err := cmp.Or(exact.readTable(header, exactOnly), c.addReading(exact)); err != nil {
+			return err
+		}
 	}
 	return c.readTable(header, sameSeries)
 }
@@ -100,7 +108,9 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 	if err := t.findDecimalMark(); err != nil {
 		return err
 	}
-	t.findNumericParams()
+	if err := t.findNumericParams(); err != nil {
+		return err
+	}
 	t.watchUnknownColumns()
 	err := c.eachRow(header, t.width, func(values []string) error {
 		mark := t.decimal
@@ -124,6 +134,7 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 	if err != nil {
 		return err
 	}
+	t.adviseMix()
 	return t.reportSkipped()
 }
 

@@ -20,8 +20,8 @@ type csvTable struct {
 	*collector
 	header  csvHeader
 	reading csvReading
-	width   int        // the number of columns, up to the last one that has a heading
-	rows    [][]string // as written
+	width   int // the number of columns, up to the last one that has a heading
+	rows    []packedRow
 
 	columns  []csvColumn // those of the file, followed by those that the user gave a value
 	byName   map[string]*csvColumn
@@ -55,13 +55,13 @@ func (t *csvTable) survey() error {
 	}
 	t.scales, t.assumedUnit = map[string]float64{}, map[string]bool{}
 	return t.eachRow(t.header, t.width, func(values []string) error {
-		t.rows = append(t.rows, values)
+		t.rows = append(t.rows, packRow(t.line, values))
 		return nil
 	})
 }
 
 func (t *csvTable) haveSameCells(i, j int) bool {
-	return !slices.ContainsFunc(t.rows, func(row []string) bool { return row[i] != row[j] })
+	return !slices.ContainsFunc(t.rows, func(row packedRow) bool { return row.cell(i) != row.cell(j) })
 }
 
 // convert converts a number of the current row to its column's unit.
@@ -112,7 +112,7 @@ func (t *csvTable) takeRow(written []string) error {
 		return err
 	}
 	t.byLine[t.line].Spellings = t.spellingsIn(written)
-	t.guard.addCells(written)
+	t.guard.addCells(t.rowAt(t.line))
 	return nil
 }
 

@@ -146,7 +146,7 @@ func (t *csvTable) ignoreOwnInvalid() {
 			continue
 		}
 		for _, row := range t.rows {
-			cell := escape.FromCSVCell(row[i])
+			cell := escape.FromCSVCell(row.cell(i))
 			if _, isTruth := parseTruth(cell); !isTruth && !heading.IsMissing(cell) {
 				why := input.Quote(cell) + " is not a truth value, so this column marks no result as invalid"
 				t.columns[i] = csvColumn{title: c.title, omitted: true, skipped: why}
@@ -348,7 +348,9 @@ func (t *csvTable) report() {
 
 // warnAboutUnnamed names a column without a heading, unless it is empty or holds row numbers, such as those of pandas.
 func (t *csvTable) warnAboutUnnamed(i int) {
-	holdsData := func(row []string) bool { return row[i] != "" && (i > 0 || strings.Trim(row[i], "0123456789") != "") }
+	holdsData := func(row packedRow) bool {
+		return row.cell(i) != "" && (i > 0 || strings.Trim(row.cell(i), "0123456789") != "")
+	}
 	if slices.ContainsFunc(t.rows, holdsData) {
 		t.warn("ignored columns", "%s: ignored column %d, which has no heading", t.file, i+1)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // findDecimalMark decides how to read numbers such as 1.234.
@@ -19,7 +20,7 @@ func (t *csvTable) findDecimalMark() error {
 			continue
 		}
 		for _, row := range t.rows {
-			number, _ := heading.SplitCell(row[i])
+			number, _ := heading.SplitCell(row.cell(i))
 			t.decimal.Observe(number)
 		}
 	}
@@ -58,7 +59,8 @@ const (
 )
 
 // findNumericParams gives each number one spelling, in the parameters whose cells are all numbers.
-func (t *csvTable) findNumericParams() {
+func (t *csvTable) findNumericParams() error {
+	var values int64
 	for i := range t.width {
 		c := &t.columns[i]
 		if c.name != "params" || c.key == "" || c.keepsText || c.value != "" {
@@ -67,14 +69,20 @@ func (t *csvTable) findNumericParams() {
 		cells := map[string]bool{}
 		keepsMarks := t.isName(c, "-")
 		for _, row := range t.rows {
-			if row[i] != "" && (keepsMarks || !heading.IsMissing(row[i])) && (!heading.LabelsSummary(row[i]) || t.kindOf(row) != totalRow) {
-				cells[row[i]] = true
+			cell := row.cell(i)
+			if cell != "" && (keepsMarks || !heading.IsMissing(cell)) && (!heading.LabelsSummary(cell) || t.kindOf(t.unpack(row)) != totalRow) {
+				cells[cell] = true
 			}
 		}
-		c.plain = t.spellNumbers(cells)
-		numbers := slices.Compact(slices.Sorted(maps.Values(c.plain)))
-		areNames := len(numbers) < len(c.plain) // such as the releases 3.1 and 3.10
-		maps.DeleteFunc(c.plain, func(cell, plain string) bool { return cell == plain })
+		values += int64(len(cells))
+		if values > limits.ImportPairs.Max { // the rows would exceed it too, but the spellings take memory before they are read
+			return inFile(t.file, errTooManyPairs)
+		}
+		spellings := t.spellNumbers(cells)
+		numbers := slices.Compact(slices.Sorted(maps.Values(spellings)))
+		areNames := len(numbers) < len(spellings) // such as the releases 3.1 and 3.10
+		maps.DeleteFunc(spellings, func(cell, plain string) bool { return cell == plain })
+		c.plain = maps.Collect(maps.All(spellings)) // a map keeps the memory of deleted entries
 		switch {
 		case t.respelling == respellAll:
 			c.spellings = c.plain
@@ -84,6 +92,7 @@ func (t *csvTable) findNumericParams() {
 			maps.DeleteFunc(c.spellings, func(cell, _ string) bool { return t.archived[[2]string{"param." + c.key, cell}] })
 		}
 	}
+	return nil
 }
 
 // spellingsIn returns the written and the plain spelling of a row's parameters, where they differ.
@@ -123,14 +132,15 @@ func (t *csvTable) spellNumbers(cells map[string]bool) map[string]string {
 	return spellings
 }
 
-func significantDigits(number string) int {
-	digits := strings.Map(func(r rune) rune {
+func significantDigits(number string) int { return len(strings.Trim(digitsOf(number), "0")) }
+
+func digitsOf(number string) string {
+	return strings.Map(func(r rune) rune {
 		if r < '0' || r > '9' {
 			return -1
 		}
 		return r
 	}, number)
-	return len(strings.Trim(digits, "0"))
 }
 
 func (t *csvTable) reportSpellings() {

@@ -35,6 +35,7 @@ type Importer struct {
 	now         time.Time // the date of runs that have none
 	files       []importFile
 	size, lines int64
+	heldPairs   int64 // labels and parameters, without those that runs share
 	options     importOptions
 	readings    []string
 

@@ -42,7 +42,7 @@ func (in *cellReader) summary(threads int) (record.Summary, error) {
 	if in.table != nil {
 		mayLackCount = mayLackCount && in.table.reading != asReleased && in.row["ops"] == ""
 	}
-	err := cmp.Or(deriveThroughput(&s, threads), checkLatencies(&s, mayLackCount))
+	err := cmp.Or(deriveThroughput(&s, threads), in.checkLatencies(&s, mayLackCount))
 	return s, err
 }
 
@@ -66,22 +66,6 @@ func deriveThroughput(s *record.Summary, threads int) error {
 	}
 	if !inRange(s.Throughput) || s.Seconds > maxSeconds {
 		return fmt.Errorf("a throughput of %g per second over %g seconds is out of range", s.Throughput, s.Seconds)
-	}
-	return nil
-}
-
-func checkLatencies(s *record.Summary, mayLackCount bool) error {
-	last := int64(0)
-	for _, ns := range []int64{s.P50NS, s.P90NS, s.P95NS, s.P99NS, s.P999NS, s.MaxNS} {
-		switch {
-		case ns == 0:
-		case s.Ops == 0 && !mayLackCount:
-			return errors.New("the result has latencies, but no successful operation: give their number as ops")
-		case ns < last:
-			return errors.New("a higher latency percentile is smaller than a lower one")
-		default:
-			last = ns
-		}
 	}
 	return nil
 }

@@ -33,7 +33,7 @@ type collector struct {
 
 	// Runs share their equal values, to save memory.
 	commons         memo.Table[commonKey, *importedRun]
-	sharedPairs     memo.Table[string, map[string]string]
+	sharedPairs     memo.Table[[sha256.Size]byte, map[string]string]
 	sharedSpellings memo.Table[string, map[string][2]string]
 }
 

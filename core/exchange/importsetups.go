@@ -29,15 +29,32 @@ func (p partition) sizes() map[uint64]int {
 
 // splits reports whether two rows of one of the groups differ in the column.
 func (c *unknownCells) splits(groups partition) bool {
-	values := map[uint64]uint64{}
+	if !c.varies {
+		return false
+	}
+	values := map[uint64]string{}
 	for row, group := range groups {
+		cell := c.guard.rows[row].cell(c.index)
 		value, seen := values[group]
-		if seen && value != c.values[row] {
+		if seen && value != cell {
 			return true
 		}
-		values[group] = c.values[row]
+		values[group] = cell
 	}
 	return false
+}
+
+// values groups the rows by the column. Keeping that for every column of a wide table would take too much memory.
+func (c *unknownCells) values() partition {
+	type cell struct {
+		column int
+		text   string
+	}
+	values := make(partition, len(c.guard.rows))
+	for i, row := range c.guard.rows {
+		values[i] = maphash.Comparable(partitionSeed, cell{c.index, row.cell(c.index)})
+	}
+	return values
 }
 
 func (p partition) add(other partition) {
@@ -55,7 +72,8 @@ func (p partition) subtract(other partition) {
 // unknownCells summarizes a column that is not read, and that may hold a setting.
 type unknownCells struct {
 	index     int
-	values    partition
+	guard     *setupGuard
+	varies    bool
 	hasNumber bool
 	hasUneven bool // a number is neither round nor a power of two
 	score     int
@@ -64,6 +82,7 @@ type unknownCells struct {
 // setupGuard finds the unknown columns that tell apart rows which would count as repeats.
 type setupGuard struct {
 	unknown []*unknownCells
+	rows    []packedRow
 	runs    partition // by operation and everything that describes a run, including its time
 	setups  partition // by operation and setup
 }
@@ -72,7 +91,7 @@ type setupGuard struct {
 func (t *csvTable) watchUnknownColumns() {
 	for i, c := range t.columns {
 		if c.name == "" && c.title != "" && !c.omitted {
-			t.guard.unknown = append(t.guard.unknown, &unknownCells{index: i})
+			t.guard.unknown = append(t.guard.unknown, &unknownCells{index: i, guard: &t.guard})
 		}
 	}
 }
@@ -89,15 +108,16 @@ func (g *setupGuard) addRow(key rowKey, r *importedRun) {
 }
 
 // addCells completes the row that was added last.
-func (g *setupGuard) addCells(written []string) {
-	type cell struct {
-		column int
-		text   string
+func (g *setupGuard) addCells(row packedRow) {
+	if len(g.unknown) == 0 {
+		return
 	}
+	g.rows = append(g.rows, row)
 	for _, c := range g.unknown {
-		c.values = append(c.values, maphash.Comparable(partitionSeed, cell{c.index, written[c.index]}))
+		cell := row.cell(c.index)
+		c.varies = c.varies || cell != g.rows[0].cell(c.index)
 		if !c.hasUneven {
-			c.noteNumber(written[c.index])
+			c.noteNumber(cell)
 		}
 	}
 }
@@ -114,9 +134,9 @@ func (c *unknownCells) noteNumber(cell string) {
 }
 
 // hasEqualRepeats reports whether most setups would have the same number of repeats if the column were a setting.
-func (g *setupGuard) hasEqualRepeats(c *unknownCells) bool {
+func (g *setupGuard) hasEqualRepeats(column partition) bool {
 	groups := slices.Clone(g.setups)
-	groups.add(c.values)
+	groups.add(column)
 	rows := map[int]int{}
 	for _, size := range groups.sizes() {
 		rows[size] += size
@@ -127,9 +147,10 @@ func (g *setupGuard) hasEqualRepeats(c *unknownCells) bool {
 // settingScore counts the signs that a column's values were chosen, and not measured.
 func (t *csvTable) settingScore(c *unknownCells) int {
 	const shortSweep = 12
-	sizes := slices.Collect(maps.Values(c.values.sizes()))
-	recurs := 2*len(sizes) <= len(c.values)
-	isBalanced := (recurs || len(sizes) <= shortSweep) && 8*slices.Min(sizes) >= 7*slices.Max(sizes) && t.guard.hasEqualRepeats(c)
+	values := c.values()
+	sizes := slices.Collect(maps.Values(values.sizes()))
+	recurs := 2*len(sizes) <= len(values)
+	isBalanced := (recurs || len(sizes) <= shortSweep) && 8*slices.Min(sizes) >= 7*slices.Max(sizes) && t.guard.hasEqualRepeats(values)
 	precedesRate := !slices.ContainsFunc(t.columns[:c.index], func(other csvColumn) bool { return other.name == "throughput" })
 	score := heading.SettingScore(t.columns[c.index].title)
 	for _, sign := range []bool{recurs, isBalanced, precedesRate, !c.hasUneven, recurs && !c.hasNumber} {
@@ -155,16 +176,16 @@ func (t *csvTable) chooseSettings() (settings []heading.Answer, others []string)
 	for i, c := range candidates {
 		isBestGuess := i == 0 && c.score == possible && !t.options.ignoresOthers()
 		if (c.score >= likely || isBestGuess) && c.splits(groups) {
-			groups.add(c.values)
+			groups.add(c.values())
 			chosen = append(chosen, c)
 		}
 	}
 	needed := map[*unknownCells]bool{}
 	for _, c := range slices.Backward(chosen) {
-		groups.subtract(c.values)
+		groups.subtract(c.values())
 		needed[c] = c.splits(groups)
 		if needed[c] {
-			groups.add(c.values)
+			groups.add(c.values())
 		}
 	}
 	for _, c := range t.guard.unknown {

@@ -88,7 +88,7 @@ func (t *csvTable) kindOf(row []string) rowKind {
 			continue
 		}
 		hasStore = hasStore || c.name == "store"
-		hasOp = hasOp || c.name == "op" || c.name == "phase"
+		hasOp = hasOp || c.name == "op" || c.name == "phase" && (cell != c.value || !t.has("op")) // a total gets the given phase too
 		if cell == c.value {
 			continue
 		}

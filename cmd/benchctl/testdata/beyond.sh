@@ -75,6 +75,10 @@ case $1 in
 "import size") yes s,get,5 | head -c "$n" >in.csv && benchctl import in.csv ;;
 "number of imported lines") { echo store,op,throughput && repeat "$n" 's,get,%d\n'; } >in.csv && benchctl import in.csv ;;
 "length of an imported line") { echo 'store: s' && repeat "$n" x && echo; } >in.txt && benchctl import in.txt ;;
+"number of imported labels and parameters")
+	{ echo "store,op,throughput$(repeat 20 ',param.p%d')" && repeat $((n / 20 + 1)) '%d\n' | sed "s/.*/s,get,5$(repeat 20 ',x&')/"; } >in.csv &&
+		benchctl import in.csv
+	;;
 "imported operation count") printf 'store,op,throughput,ops\ns,get,5,%s\n' "$n" >in.csv && benchctl import in.csv ;;
 *) echo "beyond.sh has no case for the limit $1" >&2 && exit 99 ;;
 esac

@@ -193,7 +193,7 @@ func (im Import) reads(origin record.Origin) bool {
 func givenValues(command string) (pairs []string) {
 	for _, pair := range nextcommand.SetValues(command) {
 		name, _, _ := strings.Cut(strings.ReplaceAll(pair, "-", "_"), "=")
-		if !heading.TakesUnit(heading.Parse(name).Column) && !slices.Contains([]string{"store", "op", "latency_unit", "decimal"}, name) {
+		if !heading.TakesUnit(heading.Parse(name).Column) && !slices.Contains([]string{"store", "op", "phase", "latency_unit", "decimal"}, name) {
 			pairs = append(pairs, pair)
 		}
 	}
