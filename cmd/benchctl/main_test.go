@@ -253,7 +253,7 @@ func TestControllerKilledMidRun(t *testing.T) {
 	t.Parallel()
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", "--option", "raftembed.placement=processes", "--nodes", "3", "--threads", "2", "--duration", "2m", "--warmup", "100ms")
 	s.measuring()
-	if running := s.processes(); len(running) != 9 { // benchctl, the plugin, three nodes, their reapers and the janitor that cleans up their directory
+	if running := s.processes(); len(running) != 12 { // benchctl, the plugin, three nodes, their reapers and guards, and the janitor of their directory
 		t.Errorf("processes: %v", running)
 	}
 	if err := s.cmd.Process.Kill(); err != nil {

@@ -71,7 +71,7 @@ func TestServersDoNotInheritEnvironment(t *testing.T) {
 					}
 				}
 			}
-			if looked != 3 { // the plugin, the node, the janitor
+			if looked != 4 { // the plugin, the node, its guard, the janitor
 				t.Errorf("%d processes: %v", looked, s.processes())
 			}
 			if err := s.cmd.Process.Signal(os.Interrupt); err != nil {

@@ -250,7 +250,7 @@ func TestNodeWithCgroupLeavesItsProcessesToFinally(t *testing.T) {
 }
 
 func TestNoProcessSurvivesItsController(t *testing.T) {
-	for _, role := range []string{"running", "pausing", "keeping"} {
+	for _, role := range []string{"running", "pausing", "keeping", "with-reaper"} {
 		t.Run(role, func(t *testing.T) {
 			_, others := startTree(t, host.This, driver.Node{Command: []string{"/bin/sh", "-c", escaping}}, escapees)
 			dir := t.TempDir()
@@ -262,6 +262,10 @@ func TestNoProcessSurvivesItsController(t *testing.T) {
 			}
 			ids := make([]int, escapees)
 			_, err := fmt.Fscan(out, &ids[0], &ids[1], &ids[2])
+			if err == nil && role == "with-reaper" {
+				testenv.Suspend(t, controller.Process.Pid) // so that neither cleans up after the other
+				syscall.Kill(reaperOf(t, ids[0]), syscall.SIGKILL)
+			}
 			controller.Process.Kill()
 			controller.Wait()
 			if err != nil {
@@ -277,6 +281,22 @@ func TestNoProcessSurvivesItsController(t *testing.T) {
 			})
 		})
 	}
+}
+
+// reaperOf returns the nearest ancestor of a process that is a reaper.
+func reaperOf(t *testing.T, id int) int {
+	t.Helper()
+	for id > 1 && id != os.Getpid() {
+		args, _ := os.ReadFile(fmt.Sprintf("/proc/%d/cmdline", id))
+		if strings.HasPrefix(string(args), "reaper\x00") {
+			return id
+		}
+		_, parent, _ := strings.Cut(readStatus(id), "\nPPid:")
+		id = 0
+		fmt.Sscan(parent, &id)
+	}
+	t.Fatal("the process has no reaper")
+	return 0
 }
 
 func TestMemoryOfForksCountsOnce(t *testing.T) {

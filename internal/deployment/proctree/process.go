@@ -13,6 +13,9 @@ type process struct {
 	id, parent, group int
 	name              string
 	started           uint64 // in clock ticks since boot
+
+	// handle identifies a process that /proc hides, whose parent and start time are zero. It is nil for the others.
+	handle *os.Process
 }
 
 // listProcesses returns the IDs of all visible processes.
@@ -71,6 +74,9 @@ func (p process) is(other process) bool { return p.id == other.id && p.started =
 
 // exists reports whether the process still has its ID.
 func (p process) exists() bool {
+	if p.hidden() {
+		return p.holdsID()
+	}
 	now, found := readProcess(p.id)
 	return found && now.is(p)
 }
@@ -78,23 +84,31 @@ func (p process) exists() bool {
 // signal never reaches a later process with the same ID: the handle is a pidfd, and the
 // start time is checked after it was opened.
 func (p process) signal(s syscall.Signal) error {
-	handle, err := os.FindProcess(p.id)
-	if err != nil {
-		return err
+	handle := p.handle
+	if handle == nil {
+		handle, _ = os.FindProcess(p.id) // neither call can fail on Unix
+		defer func() { _ = handle.Release() }()
 	}
-	defer func() { _ = handle.Release() }() // cannot fail on Unix
 	if !p.exists() {
 		return os.ErrProcessDone
 	}
 	return handle.Signal(s)
 }
 
+// threads returns the IDs of the threads, or nil if the process has exited or is hidden.
+func (p process) threads() (ids []string) {
+	entries, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task")
+	for _, entry := range entries {
+		ids = append(ids, entry.Name())
+	}
+	return ids
+}
+
 // threadStates returns the state letter of each thread, as in proc(5).
 func (p process) threadStates() string {
-	threads, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task") // the process may have exited
 	var states strings.Builder
-	for _, thread := range threads {
-		_, fields := splitStat(readFile(p.id, "task/"+thread.Name()+"/stat"))
+	for _, thread := range p.threads() {
+		_, fields := splitStat(readFile(p.id, "task/"+thread+"/stat"))
 		if len(fields) > 0 {
 			states.WriteString(fields[0])
 		}
@@ -103,12 +117,21 @@ func (p process) threadStates() string {
 }
 
 // exited reports whether the process has released its ports and files.
-func (p process) exited() bool { return strings.Trim(p.threadStates(), "ZX") == "" }
+func (p process) exited() bool {
+	if p.hidden() {
+		return !p.exists() || p.isZombie()
+	}
+	return strings.Trim(p.threadStates(), "ZX") == ""
+}
 
 // stopped reports whether the process cannot run after SIGSTOP. The kernel delivers the signal
 // to one thread, and the others keep running until that one is scheduled. A blocked thread (D)
 // cannot return to its code if another thread has stopped, or if it is the only one.
+// The state of a hidden process is unknown, but no process can refuse a SIGSTOP that the kernel has accepted.
 func (p process) stopped() bool {
+	if p.hidden() {
+		return p.exited() || p.signal(syscall.SIGSTOP) == nil
+	}
 	states := p.threadStates()
 	if states == "D" {
 		return p.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet

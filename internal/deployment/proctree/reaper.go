@@ -13,8 +13,16 @@ import (
 // reaperArgs is a reaper's command line. It names neither benchctl nor the server, so that killing those by name spares it.
 var reaperArgs = []string{"reaper", "of-node"}
 
-// reportDescriptor is the first of a reaper's extra files.
-const reportDescriptor = 3
+// guardArgs is the command line of a guard until it has become a shell.
+var guardArgs = []string{"guard", "of-node"}
+
+const ownProgram = "/proc/self/exe"
+
+// The first of a reaper's extra files. The read end of the lifeline follows them.
+const (
+	reportDescriptor   = 3
+	lifelineDescriptor = 4 // a pipe to the guard, which the reaper's death closes
+)
 
 // request is a command that a reaper reads from stdin.
 type request struct {
@@ -24,21 +32,23 @@ type request struct {
 	ExtraFiles int    // of the reaper; the root inherits none
 }
 
-// report is a reaper's answer to a request. The first has Root or Errno, the second has the root's Status, and
+// report is a reaper's answer to a request. The first has Root and Reaper, or Errno. The second has the root's Status, and
 // the third says that no member is left.
 type report struct {
 	Root   int
+	Reaper int
 	Errno  syscall.Errno
 	Status syscall.WaitStatus
 }
 
 // Reaper is a copy of this program that is the parent of a tree's root, and adopts the tree's orphans. It kills
 // all members if this process dies. It can run one tree after another, so that its own start delays no restart.
+// Its own parent is a guard, which kills the members if the reaper dies, even together with this process.
 type Reaper struct {
 	Tree  *Tree
 	Ended chan struct{} // closed once the tree has no member, or the reaper has exited
 
-	cmd      *exec.Cmd
+	guard    *exec.Cmd // exits after the reaper, with its exit code
 	stdin    io.WriteCloser
 	pipe     *os.File
 	requests *gob.Encoder
@@ -54,16 +64,23 @@ func NewReaper(stdout, stderr io.Writer, held ...*os.File) (*Reaper, error) {
 		return nil, err
 	}
 	defer theirs.Close()
+	guardsEnd, reapersEnd, err := os.Pipe()
+	if err != nil {
+		pipe.Close()
+		return nil, err
+	}
+	defer guardsEnd.Close()
+	defer reapersEnd.Close()
 	r := &Reaper{pipe: pipe, reports: gob.NewDecoder(pipe)}
-	r.cmd = &exec.Cmd{
-		Path: "/proc/self/exe", Args: reaperArgs, Env: append(os.Environ(), "GOMAXPROCS=1"),
+	r.guard = &exec.Cmd{
+		Path: ownProgram, Args: guardArgs, Env: append(os.Environ(), "GOMAXPROCS=1"),
 		Stdout: stdout, Stderr: stderr, WaitDelay: time.Second,
-		ExtraFiles:  append([]*os.File{theirs}, held...),
+		ExtraFiles:  append([]*os.File{theirs, reapersEnd, guardsEnd}, held...),
 		SysProcAttr: &syscall.SysProcAttr{Setpgid: true},
 	}
-	r.stdin, err = r.cmd.StdinPipe()
+	r.stdin, err = r.guard.StdinPipe()
 	if err == nil {
-		err = r.cmd.Start()
+		err = r.guard.Start()
 	}
 	if err != nil {
 		pipe.Close()
@@ -80,18 +97,18 @@ func (r *Reaper) Start(root *exec.Cmd, log string) error {
 		return root.Err
 	}
 	// If the request cannot be sent, no report arrives.
-	_ = r.requests.Encode(request{Path: root.Path, Dir: root.Dir, Args: root.Args, Env: root.Env, Log: log, ExtraFiles: len(r.cmd.ExtraFiles)})
+	_ = r.requests.Encode(request{Path: root.Path, Dir: root.Dir, Args: root.Args, Env: root.Env, Log: log, ExtraFiles: len(r.guard.ExtraFiles)})
 	var started report
 	err := r.reports.Decode(&started)
 	if err != nil {
 		_ = r.Close()
-		return fmt.Errorf("start the reaper of %s: %v", root.Path, r.cmd.ProcessState)
+		return fmt.Errorf("start the reaper of %s: %v", root.Path, r.guard.ProcessState)
 	}
 	if started.Errno != 0 {
 		_ = r.Close()
 		return &os.PathError{Op: "fork/exec", Path: root.Path, Err: started.Errno}
 	}
-	r.Tree = newTree(started.Root, r.cmd.Process.Pid)
+	r.Tree = newTree(started.Root, started.Reaper)
 	r.Ended = make(chan struct{})
 	r.status = make(chan syscall.WaitStatus, 1)
 	open.Store(r, r.Tree)
@@ -138,8 +155,9 @@ func (r *Reaper) Close() error {
 	open.Delete(r)
 	defer r.pipe.Close()
 	r.stdin.Close()
-	err := r.cmd.Wait()
-	if r.cmd.ProcessState.ExitCode() != 0 {
+	_ = r.guard.Process.Signal(syscall.SIGCONT) // a stopped guard would never exit
+	err := r.guard.Wait()
+	if r.guard.ProcessState.ExitCode() != 0 {
 		return fmt.Errorf("%w, or may be: the node's reaper ended early: %w", ErrSurvived, err)
 	}
 	return nil

@@ -3,6 +3,7 @@ package proctree
 import (
 	"encoding/gob"
 	"errors"
+	"fmt"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -13,20 +14,35 @@ import (
 	"golang.org/x/sys/unix"
 )
 
-// init lets every program that can start a tree serve as its reaper, without a call in its main function.
+// endingSignals end neither a reaper nor its guard, which must outlive the tree.
+var endingSignals = []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM}
+
+// init lets every program that can start a tree serve as its reaper and guard, without a call in its main function.
 func init() {
-	if slices.Equal(os.Args, reaperArgs) {
-		syscall.Exit(reap()) // os.Exit would wait a second for the race detector
+	switch {
+	case slices.Equal(os.Args, guardArgs):
+		catchEndingSignals()
+		err := becomeGuard()
+		fmt.Fprintln(os.Stderr, "start the guard of a node:", err)
+		syscall.Exit(1)
+	case slices.Equal(os.Args, reaperArgs):
+		catchEndingSignals()
+		reap()
+		_, _ = syscall.Write(lifelineDescriptor, []byte("0\n")) // the guard may have been killed
+		syscall.Exit(0)                                         // os.Exit would wait a second for the race detector
 	}
 }
 
-// reap serves requests until stdin is closed. It returns the exit code 0 once no process is left.
-func reap() int {
-	for _, s := range []os.Signal{syscall.SIGHUP, syscall.SIGINT, syscall.SIGQUIT, syscall.SIGTERM} {
+func catchEndingSignals() {
+	for _, s := range endingSignals {
 		if !signal.Ignored(s) {
 			signal.Notify(make(chan os.Signal, 1), s) // the root would inherit signal.Ignore
 		}
 	}
+}
+
+// reap serves requests until stdin is closed, and returns once no process is left.
+func reap() {
 	requests := make(chan request)
 	go func() {
 		readRequests(requests)
@@ -36,7 +52,6 @@ func reap() int {
 	for r := range requests {
 		r.serve(reports)
 	}
-	return 0
 }
 
 // readRequests returns once the parent has closed stdin or died.
@@ -62,7 +77,7 @@ func (r request) serve(reports *gob.Encoder) {
 		_ = reports.Encode(report{Errno: errno})
 		return
 	}
-	_ = reports.Encode(report{Root: root}) // the parent may have been killed
+	_ = reports.Encode(report{Root: root, Reaper: os.Getpid()}) // the parent may have been killed
 	for {
 		var status syscall.WaitStatus
 		id, err := syscall.Wait4(-1, &status, syscall.WALL, nil)

@@ -21,13 +21,18 @@ var ErrSurvived = errors.New("a process is still running")
 
 // Signal sends a signal to every member. SIGSTOP and SIGKILL go to the known members before
 // the search for others. Signal then waits until all have stopped or exited, and fails if one has not.
+// SIGSTOP also fails if a member may not have been found. After SIGKILL, the reaper knows that.
 func (t *Tree) Signal(s syscall.Signal) error {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	switch s {
 	case syscall.SIGSTOP:
 		t.send(s)
-		return t.enforce(s, process.stopped, stopWithin)
+		err := t.enforce(s, process.stopped, stopWithin)
+		if err != nil {
+			return err
+		}
+		return t.checkComplete()
 	case syscall.SIGKILL:
 		t.send(s)
 		if t.reaper.id != 0 {

@@ -4,6 +4,7 @@
 // The command, the tree's root, runs below a [Reaper]. Linux makes that subreaper the parent of
 // every orphan, so a process belongs to the tree if its parent is the reaper or a member. It then
 // stays a member for life. Members are identified by process ID and start time, because IDs are reused.
+// A member that /proc hides is identified by a pidfd instead.
 //
 // Without a reaper, a tree is only the root's process group.
 package proctree
@@ -28,12 +29,14 @@ type Tree struct {
 	started uint64  // no member is older
 	reaper  process // zero if there is none
 	visible bool
+	hides   bool // /proc may hide members
 
 	mu        sync.Mutex
 	reaped    bool // the root's ID may belong to another process
 	members   map[int]process
 	unrelated map[int]bool
 	searched  time.Time
+	doubt     error // why the last search may have missed the child of a hidden process
 }
 
 // open maps each reaper that is not yet closed to its newest tree.
@@ -47,17 +50,18 @@ func Visible() bool {
 
 // Group returns the process group of a child that was just started, as a tree without a reaper.
 func Group(root int) *Tree {
-	leader, found := readProcess(root)
-	return &Tree{root: root, started: leader.started, visible: found && Visible()}
+	leader, found := findProcess(root)
+	return &Tree{root: root, started: leader.started, visible: found && Visible(), hides: leader.hidden() || hidesProcesses()}
 }
 
 func newTree(root, reaper int) *Tree {
-	parent, found := readProcess(reaper)
+	parent, found := findProcess(reaper)
 	t := &Tree{root: root, started: parent.started, reaper: parent, visible: found}
-	leader, _ := readProcess(root)
-	if leader.parent == reaper { // otherwise it is already reaped
+	leader, _ := findProcess(root)
+	if leader.parent == reaper || leader.hidden() && leader.leadsOwnGroup() { // otherwise it is already reaped
 		t.members = map[int]process{root: leader}
 	}
+	t.hides = leader.hidden() || hidesProcesses()
 	return t
 }
 
@@ -94,28 +98,47 @@ func (t *Tree) Find() []int {
 	return ids
 }
 
-// NoRoot is the value of a reaper in [Roots].
+// NoRoot is the value of a reaper and of its guard in [Roots].
 const NoRoot = -1
 
 // Roots maps the processes below this process's reapers to their roots, which are omitted themselves.
 func Roots() map[int]int {
 	roots := map[int]int{}
-	for _, tree := range open.Range {
+	for reaper, tree := range open.Range {
 		t := tree.(*Tree)
 		t.mu.Lock()
-		t.search()
+		t.searchVisible()
 		for id := range t.members {
 			roots[id] = t.root
 		}
 		t.mu.Unlock()
 		delete(roots, t.root)
 		roots[t.reaper.id] = NoRoot
+		roots[reaper.(*Reaper).guard.Process.Pid] = NoRoot
 	}
 	return roots
 }
 
 // search updates the members, and reports whether it found a new one.
 func (t *Tree) search() (grew bool) {
+	grew = t.searchVisible()
+	if !t.visible || !t.hides {
+		return grew
+	}
+	// Hidden and visible processes may be each other's parents. The limit is for a tree that keeps forking.
+	for range 8 {
+		foundHidden := t.addHidden()
+		foundVisible := foundHidden && t.searchVisible()
+		grew = grew || foundHidden
+		if !foundVisible {
+			break
+		}
+	}
+	return grew
+}
+
+// searchVisible is like search, but finds no new member that /proc hides.
+func (t *Tree) searchVisible() (grew bool) {
 	if !t.visible {
 		return false
 	}
@@ -123,6 +146,11 @@ func (t *Tree) search() (grew bool) {
 		t.unrelated = nil
 	}
 	members := map[int]process{}
+	for id, p := range t.members {
+		if p.hidden() && p.exists() {
+			members[id] = p.refreshed()
+		}
+	}
 	unrelated := map[int]bool{}
 	var candidates []process
 	for _, id := range listProcesses() {
@@ -132,7 +160,7 @@ func (t *Tree) search() (grew bool) {
 		}
 		p, found := readProcess(id)
 		switch {
-		case !found, p.is(t.reaper):
+		case !found, p.is(t.reaper), members[id].id != 0:
 		case p.is(t.members[id]):
 			members[id] = p
 		case p.started < t.started:

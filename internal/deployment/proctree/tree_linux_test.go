@@ -49,7 +49,7 @@ func TestAReaperChangesNothingForItsRoot(t *testing.T) {
 		"not executable":     {"/dev/null"},
 		"arguments":          {"echo", "\xff", ""},
 		"environment":        {"env"},
-		"descriptors":        {"sh", "-c", "cat; echo /proc/self/fd/[0-5]"},
+		"descriptors":        {"sh", "-c", "cat; echo /proc/self/fd/[0-9]"},
 		"signals and limits": {"grep", "-hE", "^(SigIgn|SigBlk|Max)", "/proc/self/status", "/proc/self/limits"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -84,7 +84,10 @@ func TestOnlyAKilledReaperCannotVouchForItsTree(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		r.cmd.Process.Signal(s)
+		r.Tree.reaper.signal(s)
+		if s != syscall.SIGKILL {
+			r.guard.Process.Signal(s)
+		}
 		err = r.Close()
 		if how := r.AwaitRoot(); !errors.Is(err, want) || how != "signal: killed" {
 			t.Errorf("%v: %s, %v", s, how, err)
