@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -28,7 +29,7 @@ had it in --require or a parameter. No other verdict changes.
 Commands that need the samples report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
-selects the runs.`,
+selects the runs. Nothing is deleted if a negated term matches no run.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
 		Args:        cobra.ArbitraryArgs,
@@ -80,6 +81,11 @@ func (a *app) prunable(ctx context.Context, from *archive.Archive, words []strin
 	ids, missing, err := comparison.Find(ctx, from, expression)
 	if err != nil {
 		return archive.Pruned{}, a.explainNoRuns(ctx, from, err)
+	}
+	negated := slices.DeleteFunc(slices.Clone(missing), func(m selection.Missing) bool { return !expression.Excludes(m) })
+	err = rejectUnmatched(ctx, from, expression, negated, matchesAnyRun(ctx, from))
+	if err != nil {
+		return archive.Pruned{}, err
 	}
 	a.warnOfUnmatched(ctx, from, missing)
 	return from.Prunable(ctx, before, ids...)

@@ -214,7 +214,7 @@ func (a *app) experimentsByNumber(ctx context.Context, from *archive.Archive, e 
 }
 
 // rejectUnmatched fails on a literal value or a negated condition that matches no run. After NOT, a typo would
-// select every experiment.
+// select the runs that the user wants to keep, so every command that deletes needs this check.
 func rejectUnmatched(ctx context.Context, from *archive.Archive, e *selection.Expression, missing []selection.Missing, matches matchTest) error {
 	if len(missing) == 0 {
 		exclusions, err := e.Exclusions()

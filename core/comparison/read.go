@@ -92,7 +92,7 @@ func (e *NoRuns) Error() string {
 // if it selects all runs. It also returns the terms whose values occur in no run. A run is
 // selected if any of its operations is selected.
 func Find(ctx context.Context, from Source, e *selection.Expression) ([]int64, []selection.Missing, error) {
-	if len(e.Keys()) == 0 && e.Last() == 0 {
+	if len(e.Keys()) == 0 && e.Last() == 0 && e.Match(nil) { // NOT * has no key either
 		return nil, nil, nil
 	}
 	if ids := findRecent(ctx, from, e); ids != nil {

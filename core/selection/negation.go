@@ -63,6 +63,11 @@ func (t *translation) classify(key string, values []value, text string) {
 // a list of values, and the groups in parentheses. Two negations cancel each other.
 func (e *Expression) Exclusions() ([]*Expression, error) { return parseConditions(e.exclusions) }
 
+// Excludes reports whether a missing value is negated, so that a typo in it selects more runs instead of fewer.
+func (e *Expression) Excludes(m Missing) bool {
+	return slices.ContainsFunc(e.choices, func(c choice) bool { return c.negated && c.text == m.Text })
+}
+
 // Inclusions returns the terms that are neither negated nor dates, and each pattern and range in their lists.
 func (e *Expression) Inclusions() ([]*Expression, error) { return parseConditions(e.inclusions) }
 

@@ -103,9 +103,13 @@ func (t *translation) term() error {
 		return err
 	}
 	addAliases(key, values)
+	first := len(t.choices)
 	parts, err := t.parts(key, values)
 	if err != nil {
 		return err
+	}
+	for i := first; i < len(t.choices); i++ {
+		t.choices[i].negated = t.excluded()
 	}
 	t.classify(key, values, text)
 	if t.negated {

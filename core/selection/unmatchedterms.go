@@ -18,6 +18,7 @@ type choice struct {
 	aliases []string // match like `value`
 	listed  bool     // already validated against ValuesOfKey, so it cannot be a typo
 	exact   bool     // a literal, not a range or regular expression
+	negated bool     // see translation.excluded
 
 	otherKeys []int // an item also matches if its value for one of these keys equals `value`
 }
