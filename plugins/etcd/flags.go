@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clustertls"
 	"github.com/benchctl/benchctl/plugins/internal/serverbinary"
 	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
@@ -27,6 +28,30 @@ var serverFlags = serverconfig.Family{Store: name, Option: optionFlags, Refused:
 	serverconfig.Refuse("set etcd.heartbeat instead", `heartbeat-interval`),
 	serverconfig.Refuse("set etcd.election instead", `election-timeout`),
 }}
+
+// checkVariables rejects the variables that would change what benchctl manages. A variable for a flag that
+// benchctl passes is never harmless, even with the same value, because etcd then refuses to start.
+func checkVariables(setup driver.Setup) error {
+	return serverFlags.CheckVariables(setup, func(flag, value string) bool {
+		on, err := strconv.ParseBool(value)
+		off := err == nil && !on
+		switch flag {
+		case "version", "help", "h": // etcd ignores these variables
+			return true
+		case "listen-metrics-urls": // the clients' address still serves the metrics
+			return true
+		case "force-new-cluster", "auto-tls", "peer-auto-tls":
+			return off
+		case "client-cert-auth", "peer-client-cert-auth":
+			return off && !clustertls.Enabled(setup)
+		case "proxy":
+			return value == "off"
+		case "discovery-srv", "discovery-endpoints", "discovery-token":
+			return false
+		}
+		return strings.HasPrefix(flag, "discovery-") // the others only tune a discovery that is off
+	})
+}
 
 // extraFlags returns the user's flags as arguments, sorted by name.
 func extraFlags(setup driver.Setup) (args []string) {

@@ -44,6 +44,28 @@ func TestFlagsAreCheckedAndChangeGuarantees(t *testing.T) {
 	}
 }
 
+func TestOnlyHarmfulVariablesAreRefused(t *testing.T) {
+	t.Parallel()
+	for variable, accepted := range map[string]bool{
+		"ETCD_VERSION=3.5": true, "ETCD_LISTEN_METRICS_URLS=http://127.0.0.1:2381": true, "ETCD_CLIENT_CERT_AUTH=false": true,
+		"ETCD_FORCE_NEW_CLUSTER=0": true, "ETCD_PEER_AUTO_TLS=False": true, "ETCD_PROXY=off": true, "ETCD_DISCOVERY_FALLBACK=proxy": true,
+		"ETCD_WAL_DIR=": true, "ETCD_wal_dir=log": true, "ETCD_SNAPSHOT_COUNT=5": true,
+
+		"ETCD_WAL_DIR=false": false, "ETCD_FORCE_NEW_CLUSTER=true": false, "ETCD_CLIENT_CERT_AUTH=no": false, "ETCD_PROXY=on": false,
+		"ETCD_DISCOVERY=x": false, "ETCD_DISCOVERY_SRV=x": false, "ETCD_INITIAL_CLUSTER_STATE=new": false, "ETCD_LISTEN_CLIENT_HTTP_URLS=x": false,
+	} {
+		key, value, _ := strings.Cut(variable, "=")
+		err := checkVariables(driver.Setup{Env: map[string]string{key: value}})
+		if (err == nil) != accepted {
+			t.Errorf("%s: %v", variable, err)
+		}
+	}
+	withTLS := driver.Setup{Options: map[string]string{"tls": "true"}, Env: map[string]string{"ETCD_CLIENT_CERT_AUTH": "false"}}
+	if checkVariables(withTLS) == nil {
+		t.Error("accepted a variable that conflicts with a flag of etcd.tls=true")
+	}
+}
+
 func TestDeployWithTLSAndFlags(t *testing.T) {
 	t.Parallel()
 	for server, binary := range map[string]string{"bundled": "", "installed": "etcd"} {

@@ -39,7 +39,7 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		checkSchemes(setup.Endpoints),
 		setup.CheckExternal(name),
 		clustertls.Check(name, setup),
-		serverFlags.CheckVariables(setup),
+		checkVariables(setup),
 		setup.CheckQuorum(name),
 		setup.CheckReads(name, driver.Linearizable, driver.Sequential),
 	)

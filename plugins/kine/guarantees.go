@@ -37,6 +37,11 @@ var serverFlags = serverconfig.Family{Store: name, Refused: []serverconfig.Refus
 	serverconfig.Refuse("benchctl deploys kine without TLS", `.*(ca|cert|key)-file`),
 }}
 
+// harmlessVariable accepts an address for metrics, and kine's default address for clients. benchctl's flags override both.
+func harmlessVariable(flag, value string) bool {
+	return flag == "metrics-bind-address" || flag == "listen-address" && value == "0.0.0.0:2379"
+}
+
 func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{
 		Durability: driver.NotKnown, HeldBy: driver.NotKnown, Reads: driver.Linearizable, Connections: 1, LargestValue: largestValue,
@@ -45,7 +50,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 		Features:      features,
 	}
 	_, err := setup.TLS()
-	err = cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379), serverFlags.CheckVariables(setup), sharedconn.Declare(&g, setup, name))
+	err = cmp.Or(err, checkSchemes(setup), setup.CheckEndpoints(2379), serverFlags.CheckVariables(setup, harmlessVariable), sharedconn.Declare(&g, setup, name))
 	if err != nil || setup.External {
 		return g, err
 	}

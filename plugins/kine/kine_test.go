@@ -179,3 +179,16 @@ func TestListensOnlyAtItsPlace(t *testing.T) {
 		}
 	}
 }
+
+func TestOnlyHarmfulVariablesAreRefused(t *testing.T) {
+	for variable, accepted := range map[string]bool{
+		"KINE_VERSION=0.17": true, "KINE_METRICS_BIND_ADDRESS=0": true, "KINE_LISTEN_ADDRESS=0.0.0.0:2379": true, "KINE_ENDPOINT=": true,
+		"KINE_LISTEN_ADDRESS=127.0.0.1:1": false, "KINE_ENDPOINT=sqlite://other.db": false, "KINE_SERVER_CERT_FILE=a.pem": false,
+	} {
+		key, value, _ := strings.Cut(variable, "=")
+		err := serverFlags.CheckVariables(driver.Setup{Env: map[string]string{key: value}}, harmlessVariable)
+		if (err == nil) != accepted {
+			t.Errorf("%s: %v", variable, err)
+		}
+	}
+}

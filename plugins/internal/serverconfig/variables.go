@@ -10,11 +10,20 @@ import (
 )
 
 // CheckVariables rejects the variables that stand for refused flags, as ETCD_WAL_DIR does for etcd's wal-dir.
-func (f Family) CheckVariables(setup driver.Setup) error {
+// It accepts those for which `harmless` reports that the flag's value changes nothing that benchctl manages.
+func (f Family) CheckVariables(setup driver.Setup, harmless func(flag, value string) bool) error {
+	if setup.External {
+		return nil
+	}
 	for _, variable := range slices.Sorted(maps.Keys(setup.Env)) {
-		flag, isFlag := strings.CutPrefix(variable, strings.ToUpper(f.Store)+"_")
-		reason := f.Reason(strings.ToLower(strings.ReplaceAll(flag, "_", "-")))
-		if isFlag && reason != "" && setup.Env[variable] != "" && !setup.External {
+		suffix, hasPrefix := strings.CutPrefix(variable, strings.ToUpper(f.Store)+"_")
+		value := setup.Env[variable]
+		if !hasPrefix || suffix != strings.ToUpper(suffix) || value == "" { // the server does not read it
+			continue
+		}
+		flag := strings.ToLower(strings.ReplaceAll(suffix, "_", "-"))
+		reason := f.Reason(flag)
+		if reason != "" && !harmless(flag, value) {
 			return fmt.Errorf("the variable %s cannot be set: %s", variable, reason)
 		}
 	}
