@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // checkGateFlags rejects combinations of the flags that `compare` and `history` share.
@@ -103,6 +104,14 @@ func (a *app) warnOfThresholds(v *comparison.FinalVerdict) {
 func requireFlag(flags *pflag.FlagSet, targets *[]string) {
 	flags.StringArrayVar(targets, "require", nil,
 		"exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
+}
+
+// warnOfTargetUnits checks the --require of a command that reads runs. A command that executes runs checks its plan instead.
+func (a *app) warnOfTargetUnits(cmd *cobra.Command) {
+	targets, err := cmd.Flags().GetStringArray("require")
+	if err == nil && cmd.Annotations[selects] != "" { // it fails if the command has no such flag
+		report.Notes(a.stderr, "!", target.UnitWarnings(targets))
+	}
 }
 
 // asRequireError turns the error for an invalid target into a usage error, and returns any other as it is.

@@ -6,11 +6,12 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // CheckWorkloads applies [workload.Definition.Check] to the parameters of every run. It also warns
-// of targets for which a run will have too few samples.
+// of targets for which a run will have too few samples, or whose unit may be wrong.
 func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 	var mistakes []*workload.Error
 	checked := map[string]bool{}
@@ -26,7 +27,7 @@ func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		for _, warning := range slices.Concat(more, p.warnOfFewSamples(run)) {
+		for _, warning := range slices.Concat(more, target.UnitWarnings(p.Require), p.warnOfFewSamples(run)) {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}

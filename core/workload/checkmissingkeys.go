@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // Check finds the operations that cannot succeed with the given parameters, because no phase
 // creates their keys. It fails if a measured phase has no other operations, and otherwise
-// returns warnings, after the definition's notes. Parse and Bind accept such a definition,
-// because an archive may hold it.
+// returns warnings, after the definition's notes and the warnings about its targets' units.
+// Parse and Bind accept such a definition, because an archive may hold it.
 func (d *Definition) Check(params map[string]string) (warnings []string, err error) {
 	l, _, err := d.Bind(params)
 	if err != nil {
@@ -23,7 +24,8 @@ func (d *Definition) Check(params map[string]string) (warnings []string, err err
 	}
 	l.Phases = slices.DeleteFunc(l.Phases, func(p load.Phase) bool { return strings.HasSuffix(p.Name, addedSuffix) })
 	fatal, partial := d.missingKeys(l)
-	warnings = slices.Clone(d.Notes)
+	targets, _ := d.Require(params) // these parameters are already bound
+	warnings = slices.Concat(d.Notes, target.UnitWarnings(targets))
 	for _, e := range partial {
 		warnings = append(warnings, e.Error())
 	}
