@@ -36,13 +36,15 @@ func (d indiscreet) Info() driver.Info {
 	info.Name, info.Session = d.name, (*indiscreetSession)(nil)
 	info.Options = append(driver.ExternalOptions(d.name), info.Options[0],
 		driver.Option{Name: "flag.*", Type: driver.String, Help: "any flag"}, driver.Option{Name: "jvm-flags", Type: driver.String, Help: "more flags"})
+	info.Secrets = []string{"flag.unlock", "env.SALT"}
 	return info
 }
 
 // passwords returns the passwords in the plugin's input, without their names.
 func passwords(setup driver.Setup) string {
 	all := append([]string{os.Getenv("PGPASSWORD"), os.Getenv("API_TOKEN"), os.Getenv("JAVA_TOOL_OPTIONS"), os.Getenv("DATABASE_URL"),
-		os.Getenv("BENCHCTL_INDISCREET_CREDENTIALS"), setup.Option("flag.requirepass"), setup.Option("jvm-flags")}, setup.Endpoints...)
+		os.Getenv("BENCHCTL_INDISCREET_CREDENTIALS"), setup.Option("flag.requirepass"), setup.Option("jvm-flags"),
+		setup.Option("flag.unlock"), os.Getenv("SALT")}, setup.Endpoints...)
 	var found []string
 	for _, word := range strings.FieldsFunc(strings.Join(all, " "), func(r rune) bool { return strings.ContainsRune(" =:@&", r) }) {
 		if strings.Contains(word, marked) || strings.Contains(word, secret.Mask) {
@@ -222,6 +224,19 @@ func (c leakCheck) age() {
 	if _, err := db.Exec(statements); err != nil {
 		c.Fatal(err)
 	}
+}
+
+func TestDeclaredSecretsStaySecret(t *testing.T) {
+	t.Parallel()
+	c := newLeakCheck(t)
+	file := filepath.Join(t.TempDir(), "e.yaml")
+	c.write(file, "name: e\nstores: [indiscreet]\nthreads: 1\nworkloads: ["+filepath.Join(c.dir, "w.yaml")+"]\n"+
+		"setups: [{name: a, nodes: 1, options: {indiscreet.flag.unlock: "+marked+"-option}}]\n")
+	c.run(exitFailed, nil, "run", file, "-v", "--env", "RECEIVED="+c.received, "--env", "SALT=PW-env")
+	c.write(c.received, "")
+	c.run(0, []string{"BENCHCTL_SECRET_INDISCREET_FLAG_UNLOCK=PW-option", "SALT=PW-env"}, "run", "--resume", "1", "-v")
+	c.expectReceived("PW-option PW-env")
+	c.searchFiles("")
 }
 
 func TestSecretsStaySecret(t *testing.T) {

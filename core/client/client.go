@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Client calls a plugin over a gRPC connection. Its errors distinguish a plugin that
@@ -101,6 +102,7 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 		return description, Failf(nil, "plugin %s reports the store name %.40q: its binary must be named %s%.40s",
 			c.store, description.Name, protocol.BinaryPrefix, description.Name)
 	}
+	secret.Declare(description.Name, description.Secrets)
 	description.Unsupported = c.unsupported(ctx)
 	c.described.Store(&description)
 	return description, nil
@@ -109,6 +111,8 @@ func (c *Client) Describe(ctx context.Context) (protocol.Description, error) {
 // Prepare asks whether a setup is possible, what it guarantees, and how many
 // TCP ports each of its nodes needs.
 func (c *Client) Prepare(ctx context.Context, setup driver.Setup) (driver.Guarantees, int, error) {
+	secret.Input.Values(setup.Options) // the plugin may repeat a value that only its description has made secret
+	secret.Input.Values(setup.Env)
 	var guarantees driver.Guarantees
 	document, err := json.Marshal(c.forDriver(setup))
 	if err != nil {

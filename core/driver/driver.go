@@ -258,6 +258,10 @@ type Info struct {
 	// to "PUT /v1/kv". Reports state the entry for "put" or, if the session is no [Putter], the
 	// entry for "set" or "create", whichever replaced it.
 	Requests map[string]string
+	// Secrets names the settings whose values benchctl must not archive or print: options such as
+	// "license" or "config.cipher-key", and variables such as "env.MYSTORE_SEED". A * stands for any
+	// text, as in "config.*.seed". benchctl also masks the settings whose names suggest a password.
+	Secrets []string
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"maps"
 	"os/exec"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -253,7 +254,7 @@ func (s Setup) Duration(name string) time.Duration {
 
 var namePattern = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
 
-// Check validates the driver's name, session type and option defaults.
+// Check validates the driver's name, session type, option defaults and secret settings.
 func (i Info) Check() error {
 	if !namePattern.MatchString(i.Name) {
 		return fmt.Errorf("invalid driver name %q: use lower-case letters, digits and hyphens, starting with a letter", i.Name)
@@ -268,5 +269,19 @@ func (i Info) Check() error {
 			}
 		}
 	}
+	for _, name := range i.Secrets {
+		if !i.hasSetting(name) { // a typo would leave the secret unmasked
+			return fmt.Errorf("driver %s: Info.Secrets names %q: want one of its options, a member of a family of options, or env.NAME", i.Name, name)
+		}
+	}
 	return nil
+}
+
+// hasSetting reports whether an entry of Secrets can match a setting.
+func (i Info) hasSetting(pattern string) bool {
+	return strings.HasPrefix(pattern, "env.") || slices.ContainsFunc(i.Options, func(o Option) bool {
+		_, inFamily := member(o.Name, pattern)
+		matches, _ := path.Match(pattern, o.Name) // an invalid pattern matches nothing
+		return inFamily || matches
+	})
 }

@@ -72,6 +72,7 @@ func (f *foreign) Info() driver.Info {
 		Options: append(slices.Clip(d.Options), aheadOption),
 		Session: &session{able: d.Capabilities}, MinWarmUp: d.MinWarmUp, MaxNodes: d.MaxNodes, TypicalWarmUp: d.TypicalWarmUp,
 		Requests: d.Requests,
+		Secrets:  d.Secrets,
 	}
 }
 

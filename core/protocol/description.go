@@ -39,6 +39,8 @@ type Description struct {
 	TypicalWarmUp time.Duration `json:"typical_warm_up_ns,omitempty"`
 	// Requests is driver.Info.Requests. Plugins of earlier releases omit it.
 	Requests map[string]string `json:"requests,omitempty"`
+	// Secrets is driver.Info.Secrets. Plugins of earlier releases omit it.
+	Secrets []string `json:"secrets,omitempty"`
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
@@ -105,6 +107,7 @@ func Describe(d driver.Driver) Description {
 		MaxNodes:        info.MaxNodes,
 		TypicalWarmUp:   info.TypicalWarmUp,
 		Requests:        info.Requests,
+		Secrets:         info.Secrets,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

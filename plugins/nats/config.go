@@ -32,6 +32,10 @@ var serverConfig = serverconfig.Family{Store: name, Option: "config.*", Nested: 
 	serverconfig.Refuse("set nats.sync-interval instead", `(jetstream\.)?sync(_interval)?`),
 }}
 
+// secretSettings has every name of JetStream's current and previous encryption key. It also covers a key that is
+// misplaced, or written inside its block, because a failed or skipped run is archived too.
+var secretSettings = []string{"config.key", "config.*.key", "config.*_key", "config.ek", "config.*.ek", "config.*_ek", "config.jetstream"}
+
 // checkConfig rejects the settings that are reserved for benchctl, or that would have no effect.
 func checkConfig(setup driver.Setup) error {
 	switch storage := setup.Option(optionStorage); {

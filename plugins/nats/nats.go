@@ -52,5 +52,6 @@ func (natsDriver) Info() driver.Info {
 		}, driver.ExternalOptions(name)...),
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "a JetStream publish"},
+		Secrets:  secretSettings,
 	}
 }

@@ -9,7 +9,7 @@ import (
 )
 
 var (
-	settingPattern = regexp.MustCompile(`^[\w.-]+=`)
+	settingPattern = regexp.MustCompile(`^([\w-]+/)?[\w.-]+=`)
 	shellWord      = regexp.MustCompile(`(?s)(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\])+`)
 	shellQuoted    = regexp.MustCompile(`(?s)'[^']*'|"(?:\\.|[^"\\])*"|\\.`)
 	// settingFlags are benchctl's flags whose value is NAME=VALUE.

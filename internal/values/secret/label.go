@@ -69,14 +69,15 @@ func (s *Set) maskLabel(name, value string) string {
 }
 
 // labelStart is the [rule] for labels and workload parameters. No server needs a password from
-// them, so it asks for more evidence than [start] does.
+// them, so it asks for more evidence than [start] does. It ignores the drivers' declarations, because
+// a label must be masked in the same way in every experiment.
 func labelStart(name, value string) (offset int, ok bool) {
-	offset, ok = start(name, value)
+	offset, ok = kindByWords(name).start(name, value)
 	switch {
 	case !ok, slices.Contains(methods, strings.ToLower(value)):
 		return 0, false
 	case namesCredential(name):
-		return offset, kindOf(name) == password || !countPattern.MatchString(value)
+		return offset, kindByWords(name) == password || !countPattern.MatchString(value)
 	}
 	return offset, !isDescriptive(value)
 }
@@ -92,7 +93,7 @@ func namesCredential(name string) bool {
 	case last == "pass":
 		return len(words) > 1
 	}
-	return meansPassword(last) || strings.HasSuffix(last, "token") || kindOf(name) == key || kindOf(name) == credentials
+	return meansPassword(last) || strings.HasSuffix(last, "token") || slices.Contains([]kind{key, credentials, confidential}, kindByWords(name))
 }
 
 // isDescriptive reports whether a value is a few words or numbers, unlike a generated secret.

@@ -1,7 +1,9 @@
 // Package secret recognizes and masks passwords and tokens.
 //
-// A secret is recognized by the name of its setting or by its place in a URL. Structured
-// data, such as a run's options, is masked by these rules alone, so that a secret that
+// A secret is recognized by its place in a URL, or by the name of its setting, which either
+// suggests a secret or was passed to [Declare].
+//
+// Structured data, such as a run's options, is masked by these rules alone, so that a secret that
 // equals an ordinary value cannot change that value. Free text, such as an error or a
 // server's log, can repeat a secret without its name, so a [Set] also remembers the secrets
 // that it has masked, and [Set.Hide] replaces them wherever they occur.
@@ -53,7 +55,7 @@ func (s *Set) Value(name, value string) string { return s.valueBy(start, name, v
 func (s *Set) valueBy(find rule, name, value string) string {
 	at, ok := find(name, value)
 	if !ok {
-		return s.nestedBy(find, value, false)
+		return s.nestedBy(find, value, settingText)
 	}
 	s.remember(cmp.Or(value[:at], name+"="), value[at:])
 	for _, part := range strings.FieldsFunc(value[at:], func(r rune) bool { return r == ',' || r == '\n' }) {
@@ -158,7 +160,7 @@ func (s *Set) size() int {
 }
 
 // Hide masks free text: the remembered secrets, and any others that it recognizes.
-func (s *Set) Hide(text string) string { return (*Set)(nil).nested(s.replace(text, true), true) }
+func (s *Set) Hide(text string) string { return (*Set)(nil).nested(s.replace(text, true), messageText) }
 
 // HideKnown masks only the remembered secrets. It suits text that quotes source code.
 func (s *Set) HideKnown(text string) string { return s.replace(text, true) }

@@ -28,7 +28,8 @@ func check(t *testing.T, template string, mask func(string) string) {
 func TestValue(t *testing.T) {
 	for _, setting := range []string{
 		"PGPASSWORD=PW!", "MYSQL_PWD=PW!", "DB_PASS=PW!", "CONSUL_HTTP_TOKEN=PW!", "AWS_SECRET_ACCESS_KEY=PW!", "API_KEY=PW!", "REDISCLI_AUTH=PW!",
-		"nats.config.jetstream.key=PW!",
+		"nats.config.jetstream.key=PW!", "config.jetstream.ek=PW!", "config.jetstream.prev_key=PW!", "config.JetStream.PREV_EK=PW!", "config.prev-ek=PW!",
+		"config.jetstream.prev_encryption_key=PW!", `config.jetstream={"ek":"PW!"}`, "WEEK=3", "config.jetstream.cipher=aes",
 		"PASSWORD_2=PW!", "apiKey=PW!", "config.requirepass=PW!", "config.masterauth=PW!", "config.ssl.keyStore.password=PW!", "flag.auth-token=PW!",
 		"credentials=bench:PW!", "ETCDCTL_USER=root:PW!", "config.DigestAuthenticationProvider.superDigest=PW!",
 		"jvm-flags=-Xmx1g -Dzookeeper.ssl.keyStore.password=PW! -Dx.token=PW! -Da=b", `jvm-flags=-Dx.password="PW!" -ea`, `jvm-flags="-Dx.password=PW!" -ea`,
@@ -49,6 +50,28 @@ func TestValue(t *testing.T) {
 	if got := Value("URL", "nats://t0ken@h"); got != "nats://"+Mask+"@h" {
 		t.Errorf("a token as the user: %s", got)
 	}
+}
+
+func TestKeyThatLooksLikeAFileName(t *testing.T) {
+	for _, name := range []string{"key", "ek", "encryption_key", "prev_key", "prev_ek", "prev_encryption_key"} {
+		if got := Value("config.jetstream."+name, "/k3+base64="); got != Mask {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+}
+
+func TestDeclare(t *testing.T) {
+	Declare("mine", []string{"unlock", "config.*.salt", "env.MINE_*"})
+	for name, secret := range map[string]bool{
+		"unlock": true, "config.a.b.SALT": true, "env.MINE_SEED": true, "MINE_SEED": true,
+		"config.unlock": false, "unlocked": false, "config.salt": false, "other.unlock": false, "SEED": false,
+	} {
+		if got := Value(name, "a.pem"); (got == Mask) != secret {
+			t.Errorf("%s: got %q", name, got)
+		}
+	}
+	check(t, "run --option 'mine.unlock=PW!' '--option=mine/b.unlock=PW!' --env 'MINE_SEED=PW!' --label unlock=Zq7x9Zq7x9", new(Set).Command)
+	check(t, "options: {mine.unlock: PW!, mine/b.unlock: PW!}\nenv:\n  MINE_SEED: PW!", func(text string) string { return new(Set).YAML(text) })
 }
 
 func TestCommand(t *testing.T) {
@@ -100,6 +123,11 @@ func TestHide(t *testing.T) {
 		{"a word", "dragon", "dragon, dragonfly", "(secret), dragonfly", "dragon, dragonfly"},
 		{"part of the mask", "secret", "TOKEN=secret", "TOKEN=(secret)", "TOKEN=(secret)"},
 		{"not remembered", "", `open "h?password=abc": no`, `open "h?password=(secret)": no`, `open "h?password=abc": no`},
+		{"a sentence", "Zq7-marked", "x.requirepass cannot be set", "x.requirepass cannot be set", "x.requirepass cannot be set"},
+		{"a sentence about a flag", "", "--password needs an argument", "--password needs an argument", "--password needs an argument"},
+		{"a word in a sentence", "dragon", "requirepass dragon is weak", "requirepass (secret) is weak", "requirepass dragon is weak"},
+		{"a word as an argument", "", "--password dragon --port 1", "--password (secret) --port 1", "--password dragon --port 1"},
+		{"no word in a sentence", "", "requirepass Zq7 is weak", "requirepass (secret) is weak", "requirepass Zq7 is weak"},
 		{"advice", "", "wrong password: write --option STORE.KEY=VALUE", "wrong password: write --option STORE.KEY=VALUE", "wrong password: write --option STORE.KEY=VALUE"},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -21,11 +21,23 @@ var (
 
 const spaces = " \t\r\n"
 
-// nested masks the secrets inside a text, such as a list of flags or a connection string. In
-// prose, punctuation after a secret is not part of it.
-func (s *Set) nested(text string, prose bool) string { return s.nestedBy(start, text, prose) }
+// textForm says what may surround a secret in a text.
+type textForm int
 
-func (s *Set) nestedBy(find rule, text string, prose bool) string {
+const (
+	settingText textForm = iota // one value, such as a list of flags or a connection string
+	fileText                    // punctuation after a secret is not part of it
+	messageText                 // like fileText, and a sentence may mention a setting without its value
+)
+
+// sentencePattern matches the words with which a sentence continues, as in "requirepass cannot be set".
+var sentencePattern = regexp.MustCompile(`^[a-z]{1,11}[,:;.]? +\pL`)
+
+// nested masks the secrets inside a text.
+func (s *Set) nested(text string, form textForm) string { return s.nestedBy(start, text, form) }
+
+func (s *Set) nestedBy(find rule, text string, form textForm) string {
+	prose := form != settingText
 	if strings.Contains(text, "@") {
 		text = s.addresses(s.urls(text))
 	}
@@ -44,8 +56,11 @@ func (s *Set) nestedBy(find rule, text string, prose bool) string {
 		}
 		begin, end := extent(text, nameAt, from, prose)
 		separator, value := text[nameAt+len(name):from], text[begin:end]
+		spaced := strings.TrimSpace(separator) == ""
 		switch {
-		case strings.TrimSpace(separator) == "" && strings.HasPrefix(text[from:], "-"): // the next flag
+		case spaced && strings.HasPrefix(text[from:], "-"): // the next flag
+			continue
+		case spaced && form == messageText && sentencePattern.MatchString(text[from:]): // a secret of the user's is already masked
 			continue
 		case separator[0] == '"' && begin == from: // not a JSON string
 			continue

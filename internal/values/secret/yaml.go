@@ -6,7 +6,7 @@ import (
 )
 
 var (
-	fieldPattern = regexp.MustCompile(`([\w.-]+)["']?[ \t]*:[ \t]*`)
+	fieldPattern = regexp.MustCompile(`((?:[\w-]+/)?[\w.-]+)["']?[ \t]*:[ \t]*`)
 	// headerPattern matches a value that continues on the following lines.
 	headerPattern = regexp.MustCompile(`^([|>][-+0-9]*)?$`)
 	itemPattern   = regexp.MustCompile(`^\s*(- +)?`)
@@ -51,7 +51,7 @@ func (s *Set) YAML(text string) string {
 			depth = max(depth+nesting(code), 0)
 		}
 	}
-	return s.nested(s.HideExact(strings.Join(lines, "\n")), true)
+	return s.nested(s.HideExact(strings.Join(lines, "\n")), fileText)
 }
 
 // wrappedValue is a secret inside braces that reaches the end of its line, so it may continue.

@@ -29,6 +29,7 @@ func Split(declared []driver.Option, given map[string]string) (options, variable
 // FillOptions is like [driver.FillOptions], but also accepts variables.
 func FillOptions(store string, declared []driver.Option, given map[string]string) (map[string]string, error) {
 	options, variables := Split(declared, given)
+	secret.Input.Values(given)     // an error may repeat an invalid value
 	secret.Input.Values(variables) // a server's log would name a secret without the prefix
 	filled, err := driver.FillOptions(store, declared, options)
 	if err != nil {
