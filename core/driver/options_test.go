@@ -57,7 +57,8 @@ func TestSecretsMustNameSettings(t *testing.T) {
 		"unlock": true, "un*": true, "config.a": true, "config.*.b": true, "env.SEED": true,
 		"unlcok": false, "config": false, "": false,
 	} {
-		info := Info{Name: "s", Session: struct{ Session }{}, Secrets: []string{name}, Options: []Option{{Name: "unlock", Type: String}, {Name: "config.*", Type: String}}}
+		info := Info{Name: "s", Session: struct{ Session }{}, Secrets: []string{name}}
+		info.Options = []Option{{Name: "unlock", Type: String}, {Name: "config.*", Type: String}}
 		err := info.Check()
 		if (err == nil) != valid {
 			t.Errorf("%q: %v", name, err)
