@@ -175,6 +175,12 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		*own = append(*own, &all[i])
 	}
+	peers := &selectedResults{all, ops}
+	for _, r := range runs {
+		if r.skipped() {
+			r.peers = peers
+		}
+	}
 	for i, g := range workloads {
 		narrowGuarantees(g.Rows, used[i])
 	}

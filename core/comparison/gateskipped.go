@@ -4,10 +4,15 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -15,51 +20,242 @@ import (
 
 func (r *Run) skipped() bool { return warning.IsSkipped(r.Run) }
 
-// likenesses returns keys that ever more results share with a row. Versions and labels may change with every import.
-func (r *Row) likenesses() [3]string {
-	setup := fmt.Sprintln(r.Workload, r.Store, r.Nodes, r.Threads, r.Params, r.Phase, r.part().Label())
-	return [3]string{fmt.Sprintln(setup, r.StoreVersion, r.Labels), setup, ""}
+// selectedResults holds what the selected runs measured, whether or not a gate goes on to judge it.
+type selectedResults struct {
+	rows []Row
+	ops  usages // also has the operations that the selection omits
 }
 
-// judgeSkipped returns a decision for each skipped result that a threshold covers, unless the most similar of the judged
-// results are newer. Within one import, only a history takes a later session for a newer result.
+// judgeSkipped returns a decision for each skipped row that a threshold covers, and that no newer result clears.
 func judgeSkipped(selected []*Run, judged []*Row, thresholds []Threshold, overTime bool) (decisions []gate.Decision) {
-	if !slices.ContainsFunc(selected, (*Run).skipped) {
-		return nil
-	}
-	newest := map[string]*Row{}
-	for _, r := range judged {
-		for _, key := range r.likenesses() {
-			known := newest[key]
-			if sideOf(r.ID) > 0 && (known == nil || r.StartedAt.After(known.StartedAt) || r.follows(known.Run)) {
-				newest[key] = r
-			}
-		}
-	}
+	const mostExclusions = 3
+	var newest *newestResults
+	var exclusions []string
 	for _, run := range selected {
 		if !run.skipped() || sideOf(run.ID) == 0 {
 			continue
 		}
 		w := run.storedWarnings[0]
-		row := Row{run, run.noteGroup(&record.Summary{Phase: w.Phase, Op: strings.Join(w.Ops, "")})}
-		covered := len(thresholds) == 0 || row.Op == "" || slices.ContainsFunc(thresholds, func(t Threshold) bool { return t.covers(row.part()) })
-		superseded := false
-		for _, key := range row.likenesses() {
-			if r := newest[key]; r != nil {
-				superseded = r.follows(run) || (overTime || r.Experiment != run.Experiment) && history.StartsSession(run.StartedAt, r.StartedAt)
-				break
-			}
+		row := &Row{run, run.noteGroup(&record.Summary{Phase: w.Phase, Op: strings.Join(w.Ops, "")})}
+		_, isUsed := run.peers.ops[row.Op] // tools also print the operations that their load does not use
+		covered := len(thresholds) == 0 || slices.ContainsFunc(thresholds, func(t Threshold) bool { return t.covers(row.part()) })
+		if row.Op != "" && (!isUsed || !covered) {
+			continue
 		}
-		if covered && !superseded {
-			decisions = append(decisions, gate.Judge(gate.Evidence{SkippedRow: w.Message}))
+		if newest == nil {
+			newest = indexNewest(selected, run.peers.rows, judged)
 		}
+		if slices.ContainsFunc(newest.like(row), func(r *Run) bool { return r.clears(run, overTime) }) {
+			continue
+		}
+		evidence := gate.Evidence{SkippedRow: w.Message}
+		exclusion := newest.exclusionOf(run)
+		if exclusion != "" && len(exclusions) < mostExclusions && !slices.Contains(exclusions, exclusion) {
+			exclusions = append(exclusions, exclusion)
+		}
+		if slices.Contains(exclusions, exclusion) {
+			evidence.Exclusion = exclusion
+		}
+		decisions = append(decisions, gate.Judge(evidence))
 	}
 	return decisions
 }
 
-// follows reports whether a run was archived after another, and was not measured before it.
-func (r *Run) follows(other *Run) bool {
-	return r.Experiment > other.Experiment && !r.StartedAt.Before(other.StartedAt)
+// clears reports whether a run is newer than a skipped row. The rows of one import are repeats in a comparison, so only a
+// history takes a later one for a retry.
+func (r *Run) clears(skipped *Run, overTime bool) bool {
+	switch {
+	case !r.mayFollow(skipped):
+		return false
+	case r.Experiment > skipped.Experiment:
+		return true
+	case overTime && warning.IsRetried(skipped.storedWarnings[0]):
+		return true
+	case overTime:
+		return r.StartedAt.After(skipped.StartedAt)
+	}
+	return r.Experiment != skipped.Experiment && history.StartsSession(skipped.StartedAt, r.StartedAt)
+}
+
+// mayFollow reports whether a run was not measured before another. A date without a time stands for its whole day.
+func (r *Run) mayFollow(other *Run) bool {
+	const day = 24 * time.Hour
+	if calendar.IsDate(r.StartedAt) {
+		return r.StartedAt.Add(day).After(other.StartedAt)
+	}
+	return !r.StartedAt.Before(other.StartedAt)
+}
+
+// newestResults indexes the newest results outside the baseline's archive.
+type newestResults struct {
+	varying     []string // the keys of describesSetup in which the runs differ
+	keys        []string // those that are not in a resultPlace
+	setups      map[*Run]string
+	bySetup     map[string]map[resultPlace]*newestOfPlace
+	last        *Run
+	hasBaseline bool
+}
+
+// resultPlace holds the part of a result's setup that the row of a crashed run may leave blank.
+type resultPlace struct {
+	nodes, threads int
+	machine        int64
+	filesystem     string
+	phase, op      string
+}
+
+// newestOfPlace holds the newest result of an operation in one setup.
+type newestOfPlace struct {
+	run     *Run
+	byBuild map[string]*Run
+	judged  map[string]bool // by build
+}
+
+func (r *Row) place() resultPlace {
+	return resultPlace{r.Nodes, r.Threads, r.machine, r.filesystem, r.Phase, r.part().Label()}
+}
+
+func (r *Run) versionAndLabels() string { return fmt.Sprintln(r.StoreVersion, r.Labels) }
+
+// describesSetup reports whether a result must share a key with a skipped row. Versions and labels may change with every
+// import, and the guarantees follow from the other keys.
+func describesSetup(key string) bool {
+	isBuild := strings.HasSuffix(key, "-version") && !strings.Contains(key, ".") || strings.HasPrefix(key, selection.LabelPrefix)
+	return runchoice.IsSetting(key) && !isBuild && !slices.Contains([]string{"durability", "held-by", "promised", selection.Origin}, key)
+}
+
+func indexNewest(selected []*Run, rows []Row, judged []*Row) *newestResults {
+	n := &newestResults{setups: map[*Run]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}}
+	n.hasBaseline = slices.ContainsFunc(selected, func(r *Run) bool { return sideOf(r.ID) == 0 })
+	distinct := onePerConfiguration(selected)
+	for _, key := range selection.KeysOf(distinct) {
+		if !describesSetup(key) || !selection.Varies(distinct, key) {
+			continue
+		}
+		n.varying = append(n.varying, key)
+		if !slices.Contains([]string{"nodes", "threads", "machine", "filesystem"}, key) {
+			n.keys = append(n.keys, key)
+		}
+	}
+	for i := range rows {
+		r := &rows[i]
+		if sideOf(r.ID) == 0 {
+			continue
+		}
+		setup := n.setupOf(r.Run)
+		if n.bySetup[setup] == nil {
+			n.bySetup[setup] = map[resultPlace]*newestOfPlace{}
+		}
+		p := n.bySetup[setup][r.place()]
+		if p == nil {
+			p = &newestOfPlace{byBuild: map[string]*Run{}, judged: map[string]bool{}}
+			n.bySetup[setup][r.place()] = p
+		}
+		build := r.versionAndLabels()
+		p.byBuild[build] = newerOf(p.byBuild[build], r.Run)
+		p.run = newerOf(p.run, r.Run)
+		n.last = newerOf(n.last, r.Run)
+	}
+	for _, r := range judged {
+		p := n.bySetup[n.setupOf(r.Run)][r.place()]
+		if p != nil && sideOf(r.ID) > 0 {
+			p.judged[r.versionAndLabels()] = true
+		}
+	}
+	return n
+}
+
+func newerOf(known, r *Run) *Run {
+	switch {
+	case known == nil:
+		return r
+	case r.mayFollow(known) && known.mayFollow(r) && r.Experiment != known.Experiment:
+		if r.Experiment > known.Experiment {
+			return r
+		}
+	case r.StartedAt.After(known.StartedAt):
+		return r
+	}
+	return known
+}
+
+func (n *newestResults) setupOf(r *Run) string {
+	setup, known := n.setups[r.configured()]
+	if known {
+		return setup
+	}
+	for _, key := range n.keys {
+		setup += fmt.Sprintf("%q", r.Value(key))
+	}
+	n.setups[r.configured()] = setup
+	return setup
+}
+
+// like returns the newest results that could clear a skipped row. If the gate judges results of the row's own version and
+// labels, no others count.
+func (n *newestResults) like(skipped *Row) (runs []*Run) {
+	places := n.bySetup[n.setupOf(skipped.Run)]
+	own := skipped.place()
+	if p := places[own]; p != nil {
+		return []*Run{p.newestFor(skipped.Run)}
+	}
+	for place, p := range places {
+		if own.nodes == 0 {
+			place.nodes = 0
+		}
+		if own.threads == 0 {
+			place.threads = 0
+		}
+		if own.filesystem == "" {
+			place.filesystem = ""
+		}
+		if *skipped.host == (history.Host{}) {
+			place.machine = own.machine
+		}
+		if own.op == "" {
+			place.phase, place.op = own.phase, own.op
+		}
+		if place == own {
+			runs = append(runs, p.newestFor(skipped.Run))
+		}
+	}
+	return runs
+}
+
+func (p *newestOfPlace) newestFor(skipped *Run) *Run {
+	if build := skipped.versionAndLabels(); p.judged[build] {
+		return p.byBuild[build]
+	}
+	return p.run
+}
+
+// exclusionOf returns a selection that omits a run's machine or setup, unless the newest result has the same.
+func (n *newestResults) exclusionOf(r *Run) string {
+	if n.last == nil {
+		return ""
+	}
+	var terms []string
+	differs := false
+	for _, key := range n.varying {
+		value := r.Value(key)
+		if key == "machine" || value == "" && (!slices.Contains(n.keys, key) || selection.ValuesOfKey(key) != nil) { // no term selects these
+			continue
+		}
+		terms = append(terms, history.QuotedWord(key)+":"+history.QuotedWord(value))
+		differs = differs || value != n.last.Value(key)
+	}
+	switch {
+	case r.machine != n.last.machine && n.hasBaseline: // that number may be another machine in the baseline's archive
+		terms = []string{"machine:" + r.Value("machine"), "state:failed"}
+	case r.machine != n.last.machine:
+		terms = []string{"machine:" + r.Value("machine")}
+	case !differs:
+		return ""
+	}
+	if len(terms) == 1 {
+		return "NOT " + escape.Shell(terms[0])
+	}
+	return "NOT " + escape.Shell("("+strings.Join(terms, " ")+")")
 }
 
 func (j Judgement) skippedResults() []gate.Decision {

@@ -76,6 +76,7 @@ type Run struct {
 	evidence    []record.PhaseValue // for Series.Limit; see Measured.readEvidence
 	invocation  *record.Invocation  // nil if unknown
 	acceptances []record.Acceptance // those that name the run, unless they were withdrawn
+	peers       *selectedResults    // nil unless the run is a skipped row
 	runDesign
 	displayCarrier
 }

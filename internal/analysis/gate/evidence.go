@@ -16,6 +16,7 @@ type Evidence struct {
 	Uncounted  bool     // a latency was imported without its number of requests, so chance could have decided it
 	Missing    string   // why a value is missing
 	SkippedRow string   // an import skipped the result's row
+	Exclusion  string   // a selection that omits that row's setup or machine, which may be retired
 	AtCeiling  bool     // a rate search ended at its ceiling
 	Pooled     []Pooled
 	Failures   []Failures

@@ -109,7 +109,11 @@ func checkMissing(e Evidence) (Obstacle, bool) {
 }
 
 func checkImported(e Evidence) (Obstacle, bool) {
-	return Obstacle{e.SkippedRow, "import a result for each skipped row, or " + narrowSelection}, e.SkippedRow != ""
+	remedy := "import a newer result for each skipped row, or " + narrowSelection
+	if e.Exclusion != "" {
+		remedy = "import a newer result of the same setup and machine; if they are retired, add `" + e.Exclusion + "` to the selection"
+	}
+	return Obstacle{e.SkippedRow, remedy}, e.SkippedRow != ""
 }
 
 func checkCeiling(e Evidence) (Obstacle, bool) {

@@ -110,15 +110,16 @@ func termOf(runs []Run, key string) string {
 	case key == KernelKey, unset && len(values) == 1:
 		return ""
 	case unset, len(values) > most:
-		return quotedWord(key) + ":/.*/"
+		return QuotedWord(key) + ":/.*/"
 	}
 	for i, v := range values {
-		values[i] = quotedWord(v)
+		values[i] = QuotedWord(v)
 	}
-	return quotedWord(key) + ":" + strings.Join(values, ",")
+	return QuotedWord(key) + ":" + strings.Join(values, ",")
 }
 
-func quotedWord(word string) string {
+// QuotedWord returns a key or a value as a selection must spell it.
+func QuotedWord(word string) string {
 	if plainValue.MatchString(word) && !strings.Contains(word, "..") {
 		return word
 	}

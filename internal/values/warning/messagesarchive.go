@@ -7,6 +7,12 @@ func IsSkipped(r *record.Run) bool {
 	return len(r.WarningDetails) > 0 && r.WarningDetails[0].Code == ResultSkipped.Code
 }
 
+// RetryLine names the number in [ResultSkipped] that is set if a later row of the file has a result for the same setup and time.
+const RetryLine = "retry_line"
+
+// IsRetried reports whether the warning of a skipped row has a [RetryLine].
+func IsRetried(w record.Warning) bool { return w.Numbers[RetryLine] > 0 }
+
 // Warnings about imported and corrupt runs.
 var (
 	Imported = define(Kind{
@@ -27,7 +33,7 @@ var (
 		Code: "result-skipped", Scope: run, Severity: note,
 		Template: "the import skipped line {line} of {source}, which has no rate[ for {ops}]",
 		Meaning:  "An imported row has neither a rate nor failed requests, and is recorded as a failed run.",
-		Effect:   "A gate that covers the row does not pass until there is a newer result.",
+		Effect:   "A gate that covers the row does not pass until the same setup has a newer result on the same machine.",
 		Remedy:   "Measure the setup again, and import its result.",
 	})
 	Published = define(Kind{
