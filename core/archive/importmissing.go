@@ -1,10 +1,16 @@
 package archive
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
-	"regexp"
+	"errors"
+	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/importnone"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // orSkipped is the SQL for a column of the summaries. The run of a row that an import skipped has no summary, so
@@ -14,26 +20,24 @@ func orSkipped(column, member string) string {
 		"where id = r.id and state = 'failed' and origin is not null))"
 }
 
-var namedColumn = regexp.MustCompile(`=((param|label)\.([^\s':]+))(?:[\s']|$)`)
+// namesColumns is the SQL condition that the experiment e may be an import that read a setting from a named column.
+const namesColumns = `(instr(e.command, '=param.') or instr(e.command, '=label.'))`
 
 // unsetNames reports the parameters and labels that imports read from a column, that some of their runs lack, and that never
 // have the value "none". Up to 0.12.0, that value was read as missing.
 func (a *Archive) unsetNames(ctx context.Context, take func(kind, name string)) error {
 	const query = `select distinct e.command, r.params, r.labels from experiments e join runs r on r.experiment = e.id
-		where (instr(e.command, '=param.') or instr(e.command, '=label.')) and r.origin is not null and r.state = 'complete'`
+		where ` + namesColumns + ` and r.origin is not null and r.state = 'complete'`
 	var command, params, labels string
 	unset, hasNone := map[string]bool{}, map[string]bool{}
 	err := eachRow(ctx, a.reader, query, nil, []any{&command, &params, &labels}, func() error {
-		for _, m := range namedColumn.FindAllStringSubmatch(command, -1) {
-			document := params
-			if m[2] == "label" {
-				document = labels
-			}
-			var pairs map[string]string
-			err := json.Unmarshal([]byte(document), &pairs)
-			if err == nil { // a corrupt run is reported when it is read
-				unset[m[1]] = unset[m[1]] || pairs[m[3]] == ""
-				hasNone[m[1]] = hasNone[m[1]] || strings.EqualFold(pairs[m[3]], "none")
+		var r record.Run
+		err := errors.Join(json.Unmarshal([]byte(params), &r.Params), json.Unmarshal([]byte(labels), &r.Labels))
+		if err == nil { // a corrupt run is reported when it is read
+			for _, key := range nextcommand.NamedSettings(command) {
+				value := importnone.Value(&r, key)
+				unset[key] = unset[key] || value == ""
+				hasNone[key] = hasNone[key] || importnone.Is(value)
 			}
 		}
 		return nil
@@ -44,4 +48,57 @@ func (a *Archive) unsetNames(ctx context.Context, take func(kind, name string)) 
 		}
 	}
 	return err
+}
+
+// readNones returns the settings "none" that imports omitted.
+func (a *Archive) readNones(ctx context.Context) (importnone.Omitted, error) {
+	const query = `with named as materialized (select id, command from experiments e where ` + namesColumns + `)
+		select r.id, r.experiment, e.command, r.store, r.workload, r.environment, r.started_at, r.params, r.labels
+		from named e cross join runs r on r.experiment = e.id
+		where r.origin is not null and exists (select 1 from runs where experiment in (select id from named) and params || labels like '%"none"%')`
+	var runs []importnone.Run
+	var r record.Run
+	var command string
+	fields := []any{
+		&r.ID, &r.Experiment, &command, &r.Store, &r.Workload, &r.Environment, moment{&r.StartedAt}, sharedIn(&r.Params), sharedIn(&r.Labels),
+	}
+	named := map[string][]string{}
+	err := eachRow(ctx, a.reader, query, nil, fields, func() error {
+		if _, known := named[command]; !known {
+			named[command] = nextcommand.NamedSettings(command)
+		}
+		runs = append(runs, importnone.RunOf(&r, named[command]))
+		return nil
+	})
+	if err != nil {
+		return nil, a.unlessCorrupt(err) // the intact runs stay readable, as they are stored
+	}
+	return importnone.Find(runs), nil
+}
+
+// restoreNones gives imported runs the settings "none" that their imports omitted.
+func (a *Archive) restoreNones(ctx context.Context, runs []record.Run) error {
+	if !slices.ContainsFunc(runs, func(r record.Run) bool { return r.Origin != nil }) {
+		return nil
+	}
+	omitted, err := a.readNones(ctx)
+	omitted.Restore(runs)
+	return err
+}
+
+// withNones is like restoreNones for the values of selection keys.
+func (a *Archive) withNones(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
+	if !slices.ContainsFunc(keys, func(key string) bool { return strings.HasPrefix(key, "param.") || strings.HasPrefix(key, "label.") }) {
+		return take, nil
+	}
+	omitted, err := a.readNones(ctx)
+	if len(omitted) == 0 {
+		return take, err
+	}
+	return func(run int64, values []string) {
+		for i, key := range keys {
+			values[i] = cmp.Or(values[i], omitted[run][key])
+		}
+		take(run, values)
+	}, nil
 }

@@ -10,20 +10,21 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/importspelling"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // spelledOrigin holds the members that runs.origin has in addition to those of record.Origin, if the file of a run
 // had numbers that were not spelled plainly. Package importspelling explains their use.
 type spelledOrigin struct {
-	Spellings map[string]importspelling.Number `json:"spellings"`         // by parameter
-	Aliases   []string                         `json:"aliases,omitempty"` // the run's UIDs with other spellings
+	Spellings map[string]importspelling.Number `json:"spellings,omitempty"` // by parameter
+	Aliases   []string                         `json:"aliases,omitempty"`   // the run's UIDs with other spellings, or those that 0.13.0 gave to a skipped row
 }
 
 const hasSpellings = `origin is not null and instr(origin, '"spellings":')`
 
 // recordSpellings must be called before the run is sealed.
 func (r External) recordSpellings(ctx context.Context, tx *sql.Tx, id int64) error {
-	if len(r.Spellings) == 0 {
+	if len(r.Spellings) == 0 && (len(r.Aliases) == 0 || !warning.IsSkipped(&r.Run)) {
 		return nil
 	}
 	origin := spelledOrigin{Spellings: map[string]importspelling.Number{}, Aliases: r.Aliases}

@@ -58,7 +58,7 @@ func (m Merged) Err() error {
 
 // Merge copies the runs that this archive lacks from another archive, along with all rows
 // that the runs refer to. The source is not modified. Runs and experiments are matched by
-// UID, bundled published results also by their source and setup, and workloads by SHA-256.
+// UID, bundled published results also by their source and setup, imported results also by their content, and workloads by SHA-256.
 // Each run is copied atomically, so an interrupted merge can be resumed by calling Merge
 // again. The progress callback receives the number of runs copied and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
@@ -148,7 +148,8 @@ type index struct {
 	workloads    map[string]int64              // by SHA-256; workloads have no ids
 	environments map[archivedEnvironment]int64 // ids, by all other fields
 	results      resultSet
-	imports      map[string]bool   // the UIDs and aliases of imported runs
+	imports      map[string]bool // the UIDs and aliases of imported runs
+	readings     readings
 	extensions   map[string]string // by the experiment's uid
 	removals     removalTimes
 	notes        noteIndex
@@ -162,6 +163,7 @@ func newIndex() *index {
 		environments: map[archivedEnvironment]int64{},
 		results:      resultSet{},
 		imports:      map[string]bool{},
+		readings:     readings{},
 		extensions:   map[string]string{},
 		removals:     removalTimes{},
 		notes:        noteIndex{},
@@ -175,8 +177,16 @@ func (x *index) read(ctx context.Context, from queryer) error {
 	for _, uids := range imports {
 		x.addImport(uids)
 	}
+	readings, readingsErr := readReadings(ctx, from)
+	if errors.Is(explain("", "read", readingsErr), ErrDamaged) { // a corrupt result must not prevent a merge
+		readingsErr = nil
+	}
+	for _, r := range readings {
+		x.readings.add(r)
+	}
 	return errors.Join(
 		err,
+		readingsErr,
 		foreignRunTable.each(ctx, from, "", nil, func(r *archivedRun) error { x.runs[r.UID] = *r; return nil }),
 		experimentTable.only("id", "uid", "extension").each(ctx, from, "", nil, func(e *archivedExperiment) error {
 			x.experiments[e.UID], x.extensions[e.UID] = e.ID, e.extension
@@ -241,8 +251,16 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) {
 		return m.theirs(err)
 	}
+	readings, err := readReadings(ctx, m.from.reader)
+	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) {
+		return m.theirs(err)
+	}
+	isImported := func(run int64) bool {
+		return slices.ContainsFunc(imports[run], func(uid string) bool { return here.imports[uid] })
+	}
+	reread := here.readings.match(readings, func(r *reading) bool { return isImported(r.id) })
 	isDuplicate := func(r *archivedRun) bool {
-		if slices.ContainsFunc(imports[r.ID], func(uid string) bool { return here.imports[uid] }) {
+		if isImported(r.ID) || reread[r.ID] {
 			return true // both archives imported the same rows, possibly into different experiments
 		}
 		result, isBundled := results[r.ID]
@@ -297,6 +315,11 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	}
 	for _, id := range m.lacking {
 		here.addImport(imports[id])
+	}
+	for _, r := range readings {
+		if _, isCopied := slices.BinarySearch(m.lacking, r.id); isCopied {
+			here.readings.add(r)
+		}
 	}
 	experiments, workloads, environments := m.sharedToCopy()
 	m.Experiments, err = bringShared(ctx, m, tx, experimentTable, experiments, here.experiments, m.experiments,

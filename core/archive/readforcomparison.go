@@ -2,6 +2,7 @@ package archive
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sort"
@@ -36,7 +37,7 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 		return nil, explain(a.path, doing, err)
 	}
 	runs := found.all()
-	err = a.respell(ctx, runs)
+	err = errors.Join(a.respell(ctx, runs), a.restoreNones(ctx, runs))
 	if err != nil {
 		return nil, err
 	}

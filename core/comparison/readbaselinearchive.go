@@ -11,6 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/execution/importnone"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // Archived is an archive and the name under which its runs appear in a comparison.
@@ -58,6 +60,10 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	if err != nil {
 		return nil, nil, err
 	}
+	err = of.restoreNones(ctx, planSources{from.Source, baseline.Source})
+	if err != nil {
+		return nil, nil, err
+	}
 	of.Latency, of.Lost = true, slices.Contains(e.Keys(), selection.Lost)
 	of.gated = k.Needs().gated
 	of.requested.Pooled = of.gated
@@ -75,6 +81,31 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 	}
 	all, err := c.between(baseline.Name, from.Name, builds(c), sideOf)
 	return all, c, err
+}
+
+// restoreNones does for the runs of two archives what each archive does for its own: see package importnone.
+func (m *Measured) restoreNones(ctx context.Context, from planSources) error {
+	var runs []importnone.Run
+	named := map[int64][]string{} // by experiment
+	for i := range m.Runs {
+		r := &m.Runs[i]
+		if r.Origin == nil {
+			continue
+		}
+		if _, known := named[r.Experiment]; !known {
+			found, err := from.Experiments(ctx, r.Experiment)
+			if err != nil {
+				return err
+			}
+			named[r.Experiment] = nil
+			for _, e := range found {
+				named[r.Experiment] = nextcommand.NamedSettings(e.Command)
+			}
+		}
+		runs = append(runs, importnone.RunOf(r, named[r.Experiment]))
+	}
+	importnone.Find(runs).Restore(m.Runs)
+	return nil
 }
 
 // forGateAgainst is [Comparison.forGate] for two archives.

@@ -195,7 +195,7 @@ func (im *Importer) SharedRuns() (runs []archive.External, warnings []string, er
 		if err != nil {
 			return nil, nil, cmp.Or(identifyText(f.name, f.text), err)
 		}
-		err = cmp.Or(c.readOtherSpellings(), c.readWithoutInnerUnits())
+		err = cmp.Or(c.readOtherSpellings(), c.readAsBefore(), c.identifyFailed())
 		if err != nil {
 			return nil, nil, err
 		}

@@ -25,6 +25,8 @@ type collector struct {
 	table         *csvTable        // nil unless the file is CSV
 	otherReadings map[int][]string // by line, the UIDs of a row's run as earlier releases or imports into other archives read the file
 	respelling    respelling
+	omitsNone     bool // the setting "none" is read as missing, as in 0.12.0
+	keptNone      bool // the file has such a setting, and it was kept
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows

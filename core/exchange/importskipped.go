@@ -2,20 +2,14 @@ package exchange
 
 import (
 	"cmp"
-	"crypto/sha256"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/importphases"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // rowKind says why a row is skipped.
@@ -33,21 +27,6 @@ type skippedRows struct {
 	meanings []string // by column; see csvTable.hasResult
 	lines    map[rowKind][]int
 	missing  []missingResult
-	seen     map[string]bool // the UIDs of their runs
-}
-
-// missingResult is a row without a rate. It is archived as a failed run, so that gates can account for it.
-type missingResult struct {
-	run       *pendingRun
-	line      int
-	phase, op string
-}
-
-func (t *csvTable) missingResults() []missingResult {
-	if t == nil {
-		return nil
-	}
-	return t.skipped.missing
 }
 
 // hasResult reports whether a row has a rate or failed requests. That must not depend on the reading, because the
@@ -119,7 +98,6 @@ func (t *csvTable) kindOf(row []string) rowKind {
 func (t *csvTable) skipRow(kind rowKind, row []string) error {
 	if t.skipped.lines == nil {
 		t.skipped.lines = map[rowKind][]int{}
-		t.skipped.seen = map[string]bool{}
 	}
 	t.skipped.lines[kind] = append(t.skipped.lines[kind], t.line)
 	for i, c := range t.columns[:t.width] {
@@ -140,70 +118,9 @@ func (t *csvTable) skipRow(kind rowKind, row []string) error {
 	return nil
 }
 
-// takeFailed records the setup and the operation of a row without a rate.
-func (t *csvTable) takeFailed(row cells) error {
-	in := &cellReader{collector: t.collector, row: row}
-	phase, op := in.name("phase"), in.name("op")
-	parts := []record.Summary{{Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup")}}
-	if group := in.name(groupColumn.name); group != "" {
-		parts[0].Op = group + "/" + parts[0].Op
-	}
-	r, err := in.run()
-	if err != nil || parts[0].Warmup {
-		return err
-	}
-	content, err := json.Marshal(r.Account)
-	r.UID = uidOf(fmt.Appendf(content, " skipped %q %q", parts[0].Phase, parts[0].Op), 1)
-	if err != nil || t.skipped.seen[r.UID] {
-		return err
-	}
-	t.skipped.seen[r.UID] = true
-	if r.Load.Version > 0 {
-		importphases.Complete(r.Load, r.Params, parts) // an unknown operation keeps its name
-	}
-	run, _, err := t.compact(*r)
-	t.skipped.missing = append(t.skipped.missing, missingResult{run, t.line, parts[0].Phase, parts[0].Op})
-	return err
-}
-
-// appendFailed appends a run for each missing result. Without a date, only the file's results tell one night's failure from the next.
-func (c *collector) appendFailed(runs, results []archive.External, origin record.Origin) []archive.External {
-	digest := sha256.New()
-	for i := range results {
-		digest.Write([]byte(results[i].UID))
-	}
-	source := map[string]string{"source": c.file}
-	missing := c.table.missingResults()
-	for i, m := range missing {
-		missing[i].run = nil // frees its memory
-		r := m.run.expand()
-		w := warning.ResultSkipped.New(warning.ID("line", m.line), warning.String("source", c.file), warning.Ops(m.op))
-		w.Phase = m.phase
-		w.Strings = source // shared by all runs
-		r.Warnings = nil
-		warning.Add(&r.Run, w)
-		if r.threadsUnknown {
-			warning.Add(&r.Run, warning.ThreadsUnknown.New())
-		}
-		r.State = record.Failed
-		r.Error = w.Message
-		r.Labels = c.masker.Labels(r.Labels)
-		if r.StartedAt.IsZero() {
-			r.UID = uidOf(digest.Sum([]byte(r.UID)), 1)
-			r.StartedAt = c.now
-		}
-		r.StartedAt = distinctFromDate(r.StartedAt)
-		r.EndedAt = r.StartedAt
-		r.Origin = cmp.Or(r.Origin, &origin)
-		runs = append(runs, r.External)
-	}
-	return runs
-}
-
 // reportSkipped lists the skipped rows, and fails if there are no others.
 func (t *csvTable) reportSkipped() error {
 	const most = 50
-	t.skipped.seen = nil
 	for _, kind := range []rowKind{failedRow, totalRow, noteRow} {
 		lines := slices.Compact(t.skipped.lines[kind])
 		if len(lines) == 0 {

@@ -16,34 +16,52 @@ func (t *csvTable) isName(c *csvColumn, cell string) bool {
 		return false
 	case c.source == exactly, c.keepsText:
 		return true
-	case !strings.EqualFold(cell, "none"), c.value != "":
+	case !strings.EqualFold(cell, "none"), c.value != "", t.omitsNone:
 		return false
 	case t.archived[[2]string{"unset", c.meaning()}]:
 		t.warnOnce("unset "+c.meaning(), "%s is read as empty, to continue the earlier imports that lack %s; to keep it, add `%s`",
 			input.Quote(cell), c.meaning(), nextcommand.ColumnFlag(c.title, c.meaning()+":text"))
 		return false
 	}
+	t.keptNone = t.keptNone || c.key != ""
 	return c.key != "" || c.name == "store" || c.name == "op" && !t.has("phase")
 }
 
-// readWithoutInnerUnits reads a table again as 0.12.0 did, which ignored headings such as latency_ms_p99. An archive may
-// have its runs in that form.
-func (c *collector) readWithoutInnerUnits() error {
+// readAsBefore reads a table again as 0.12.0 did, which ignored headings such as latency_ms_p99 and took the setting "none"
+// for a missing value. An archive may have its runs in that form, or with only one of these omissions.
+func (c *collector) readAsBefore() error {
 	if c.table == nil {
 		return nil
 	}
-	other := c.trial()
-	other.options = c.options
-	other.options.named = maps.Clone(c.options.named)
+	withoutInnerUnits := c.options
+	withoutInnerUnits.named = maps.Clone(c.options.named)
 	for _, column := range c.table.columns {
 		if column.source == vaguely && column.name != "" && heading.Parse(column.title).Unit != "" {
-			other.options.named[input.Fold(column.title)] = csvColumn{omitted: true, source: byUser}
+			withoutInnerUnits.named[input.Fold(column.title)] = csvColumn{omitted: true, source: byUser}
 		}
 	}
-	if len(other.options.named) == len(c.options.named) {
-		return nil
+	hasInnerUnits := len(withoutInnerUnits.named) > len(c.options.named)
+	for _, reading := range []struct {
+		applies   bool
+		options   importOptions
+		omitsNone bool
+	}{
+		{hasInnerUnits, withoutInnerUnits, false},
+		{c.keptNone, c.options, true},
+		{hasInnerUnits && c.keptNone, withoutInnerUnits, true},
+	} {
+		if !reading.applies {
+			continue
+		}
+		other := c.trial()
+		other.options = reading.options
+		other.omitsNone = reading.omitsNone
+		err := c.readAgain(other)
+		if err != nil {
+			return err
+		}
 	}
-	return c.readAgain(other)
+	return nil
 }
 
 // readAgain reads the table with another collector, and keeps the UIDs that its runs have there.

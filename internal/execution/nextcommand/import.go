@@ -26,3 +26,14 @@ func SetValues(command string) (pairs []string) {
 	}
 	return pairs
 }
+
+var settingColumn = regexp.MustCompile(`=((?:param|label)\.[^\s':]+)(?:[\s']|$)`)
+
+// NamedSettings returns the keys, such as param.size, that the command of an import gives to columns. It omits those that
+// are kept as text.
+func NamedSettings(command string) (keys []string) {
+	for _, match := range settingColumn.FindAllStringSubmatch(command, -1) {
+		keys = append(keys, match[1])
+	}
+	return keys
+}

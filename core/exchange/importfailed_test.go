@@ -1,0 +1,86 @@
+package exchange_test
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/core/record"
+)
+
+// readRows reads a table whose lines are separated by spaces.
+func readRows(t *testing.T, lines string, options ...string) []archive.External {
+	t.Helper()
+	runs, _, err := readTable(exchange.NewImporter(shipped), strings.ReplaceAll(lines, " ", "\n"), append(options, "store=s")...)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return runs
+}
+
+func TestOnlyNewFailuresAreStored(t *testing.T) {
+	const undated, dated = "op,rps ", "op,rps,date "
+	for name, c := range map[string]struct {
+		before, after string
+		want          int
+	}{
+		"the file grows":            {undated + "a,5 a,0", undated + "a,5 a,0 a,6", 0},
+		"a run gains an operation":  {undated + "a,5 x,0", undated + "a,5 x,0 a,6 x,7", 0},
+		"the first row failed":      {undated + "a,0 a,5", undated + "a,0 a,5 a,6", 0},
+		"a second failure":          {undated + "a,5 a,0 a,6", undated + "a,5 a,0 a,6 a,0", 1},
+		"a failure below the first": {undated + "a,0 a,5", undated + "a,0 a,5 a,0", 1},
+		"another night":             {undated + "a,5 x,0", undated + "a,6 x,0", 1},
+		"another night's first row": {undated + "a,0 x,5", undated + "a,0 x,6", 1},
+		"a new result above":        {undated + "a,5 a,0", undated + "a,4 a,5 a,0", 1},
+		"a retry":                   {dated + "x,5,2026-03-01 a,0,2026-03-01", dated + "x,5,2026-03-01 a,0,2026-03-01 a,6,2026-03-01", 0},
+		"a failure after a retry":   {dated + "a,0,2026-03-01 a,6,2026-03-01", dated + "a,0,2026-03-01 a,6,2026-03-01 a,0,2026-03-01", 1},
+	} {
+		known := map[string]bool{}
+		for _, r := range readRows(t, c.before) {
+			known[r.UID] = true
+		}
+		added := 0
+		for _, r := range readRows(t, c.after) {
+			if r.State == record.Failed && !known[r.UID] {
+				added++
+			}
+		}
+		if added != c.want {
+			t.Errorf("%s: %d new failures, want %d", name, added, c.want)
+		}
+	}
+}
+
+func TestUndatedFailureOfTheLastReleaseIsRecognized(t *testing.T) {
+	const released = "b1423694-60b5-8bfb-bafc-5b054b01a11a" // the UID that 0.13.0 gave to the failure in the first table
+	for _, table := range []string{"op,rps a,5 a,0", "op,rps a,5 a,0 a,6"} {
+		runs := readRows(t, table)
+		if aliases := runs[len(runs)-1].Aliases; !slices.Contains(aliases, released) {
+			t.Errorf("%s: the aliases are %q", table, aliases)
+		}
+	}
+}
+
+func TestMergeRecognizesAnotherReading(t *testing.T) {
+	const header = "op,ops,rps,p99_ms,zip,date "
+	// Each operation is one case. They have different dates or none, so that they are different runs.
+	old := header + "latency,10,5,,,2026-03-01 none,10,5,,,2026-03-02 undated,10,5,,, repeats,10,5,,,2026-03-03 " +
+		"slower,10,5,1,,2026-03-04 rate,10,5,,,2026-03-05 date,10,5,,,2026-03-06 setting,10,5,,,2026-03-08"
+	fresh := header + "latency,10,5,2,,2026-03-01 none,10,5,,none,2026-03-02 undated,10,5,2,none, repeats,10,5,2,,2026-03-03 repeats,10,5,3,,2026-03-03 " +
+		"slower,10,5,2,,2026-03-04 rate,10,6,2,,2026-03-05 date,10,5,2,,2026-03-07 setting,10,5,,lz4,2026-03-08"
+	a, b := opened(t), opened(t)
+	imported(t, a, readRows(t, old, "zip>param.zip"))
+	imported(t, b, readRows(t, fresh, "zip>param.zip"))
+	dry, err := archive.Lacking(t.Context(), nil, b, a)
+	if err != nil || dry[0].Runs != 9 || dry[1].Runs != 4 || dry[1].Present != 4 {
+		t.Errorf("dry run: %+v, %v", dry, err)
+	}
+	for _, want := range []int{5, 0} {
+		m, err := a.Merge(t.Context(), b, func(int, int) {})
+		if err != nil || m.Runs != want || m.Present != 9-want {
+			t.Errorf("merge: %+v, %v; want %d runs", m, err, want)
+		}
+	}
+}
