@@ -375,6 +375,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		unequal(distinct),
 		mixedTransports(distinct),
 		mixedTLS(distinct),
+		unequalPremises(l),
 		unequalEffects(distinct),
 		unlikeWork(l),
 		mixture,

@@ -88,6 +88,7 @@ type sampled struct {
 	fixed    bool // the workload's request rate determines the values
 	ceiling  ceiling
 	reserved reservation
+	premise  premise
 
 	reusing []*Run       // the run of each value; nil unless a cluster was reused
 	planned *plannedSide // set if a sequential test has analyzed the values
@@ -123,6 +124,8 @@ type Cell struct {
 	// ReservedBy names the options that reserve the memory of a side, if the cell compares the memory
 	// of different stores.
 	ReservedBy string `json:"reserved_by,omitempty"`
+	// SetBy is "unequal session timeouts" or "unequal lock storage" if that decides this result of different stores.
+	SetBy string `json:"set_by,omitempty"`
 
 	Primary       bool    `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
 	Outcome       Outcome `json:"outcome,omitempty"`
@@ -202,6 +205,9 @@ func compareSidesIn(l *Workload, metrics []Metric, sides []*Side, asked []string
 		// The guarantees differ only between setups that are not compared with each other.
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	}
+	if slices.ContainsFunc(d.Caveats, isOfPremise) && !d.comparesStores() {
+		d.Caveats = slices.DeleteFunc(d.Caveats, isOfPremise)
+	}
 	pools := func(c Compared) bool {
 		return selection.Varies(c.RowsOf(0), "experiment") || selection.Varies(c.RowsOf(c.Side), "experiment")
 	}
@@ -266,6 +272,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 	for side, own := range sides {
 		c.samples[side].under = own.under
 		c.samples[side].reserved = reservationOf(m.Name, own.rows)
+		c.samples[side].premise = premiseOf(m, own.rows)
 		values, some := m.repeatsAt(own.rows, func(i int) int { return int(own.blocks[i]) })
 		c.samples[side].values, c.samples[side].rows = values, own.rows
 		c.samples[side].fixed = m.Name == string(workload.FigureThroughput) && len(values) > 0 && achievedRate(own.rows)
@@ -294,6 +301,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
 	c.unknownGuarantees = baseline.under.unknown || side.under.unknown
 	c.ReservedBy = baseline.reserved.against(side.reserved)
+	c.SetBy = baseline.premise.against(side.premise)
 	if looks := looksAt(baseline.rows, side.rows, stats.Sizes{A: len(values[0]), B: len(values[1])}); len(looks) > 0 {
 		c.extended = new(looks)
 	}

@@ -152,8 +152,8 @@ func incomparable(guarantees, transports bool) string {
 	return ""
 }
 
-// Incomparable returns UnequalGuarantees, DifferentTransports or "reserved memory" if the cell's side
+// Incomparable returns UnequalGuarantees, DifferentTransports, SetBy or "reserved memory" if the cell's side
 // cannot be called better or worse than the baseline, and otherwise "".
 func (c Cell) Incomparable() string {
-	return cmp.Or(incomparable(c.Unequal, c.OtherTransport), phrase.If(c.ReservedBy != "", reservedMemory))
+	return cmp.Or(incomparable(c.Unequal, c.OtherTransport), c.SetBy, phrase.If(c.ReservedBy != "", reservedMemory))
 }

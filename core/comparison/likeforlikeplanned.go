@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"maps"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file applies the rule of comparability to runs that are only planned.
@@ -133,18 +135,38 @@ func fairestChoice(runs []*Run, sides int) (best []*conditions, outsiders int) {
 	return best, outsiders
 }
 
-// adviseFairSettings makes the next command the one that the experiment's plan found to be fair.
-func (s *Summary) adviseFairSettings(id int64, experiments []record.Experiment) {
-	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == id })
-	if !s.unlike || i < 0 {
+// adviseFairSettings makes the next command the one that the experiment's plan found to be fair, with equal
+// session timeouts. It advises nothing if that would leave the sides unlike.
+func (s *Summary) adviseFairSettings(l *Workload, experiments []record.Experiment) {
+	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == l.Runs[0].Experiment })
+	if i < 0 || s.Differences == nil {
 		return
 	}
-	plan, err := experimentplan.Decode(experiments[i].Plan)
-	if err != nil || plan.FairSettings == nil {
+	warns := func(kind *warning.Kind) bool {
+		return slices.ContainsFunc(s.Differences.Caveats, func(c Caveat) bool { return c.Code == kind.Code })
+	}
+	found := finding.Of(s)
+	if warns(warning.UnequalLockStorage) && len(found.Conditions.Premises) > 0 {
 		return
 	}
-	s.Command = nextcommand.WithSettings(experiments[i].Command, string(plan.FairSettings.Reads), plan.FairSettings.Options)
-	s.makesFair = s.Command != ""
+	var reads string
+	options := map[string]string{}
+	if s.unlike && !found.Conditions.OnlyPremises() {
+		plan, err := experimentplan.Decode(experiments[i].Plan)
+		if err != nil || plan.FairSettings == nil {
+			return
+		}
+		reads = string(plan.FairSettings.Reads)
+		maps.Copy(options, plan.FairSettings.Options)
+	}
+	if warns(warning.UnequalSessionTimeouts) {
+		maps.Copy(options, l.equalTimeouts())
+	}
+	if reads == "" && len(options) == 0 {
+		return
+	}
+	s.Command = nextcommand.WithSettings(experiments[i].Command, reads, options)
+	found.MakesFair = s.Command != ""
 }
 
 // ranksNoStores reports whether the sides are stores of which no two are like for like in any case.

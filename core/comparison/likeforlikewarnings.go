@@ -156,8 +156,8 @@ func nodes(numbers []string) string {
 	return strings.Join(numbers, " or ") + " nodes"
 }
 
-// primaryConditions compares the guarantees and transports of the sides in their primary results.
-func (d *Differences) primaryConditions() finding.Conditions {
+// primaryConditions compares the guarantees, transports and premises of the sides in their primary results.
+func (d *Differences) primaryConditions(rankings []Ranking) finding.Conditions {
 	var cases [][]*conditions
 	// Sides without a value count too, because the conclusion names them.
 	for _, row := range d.table(d.Primary).Rows {
@@ -177,8 +177,17 @@ func (d *Differences) primaryConditions() finding.Conditions {
 		if warning.UnlikeWork(w.Code) {
 			c.UnlikeWork = append(c.UnlikeWork, w.Message)
 		}
+		if isOfPremise(w) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
+			c.Premises = append(c.Premises, w.Message)
+		}
 	}
 	return c
+}
+
+func (r Ranking) hasUnequalPremises() bool {
+	return slices.ContainsFunc(r.row.samples, func(a sampled) bool {
+		return slices.ContainsFunc(r.row.samples, func(b sampled) bool { return a.premise.against(b.premise) != "" })
+	})
 }
 
 // compareConditions compares the sides within each case. A case has the conditions of each side,

@@ -33,6 +33,8 @@ func (l *Workload) matrixInput(m metric.Metric, margin float64) (matrix.Input, b
 	}
 	in := matrix.Input{HigherIsBetter: m.Better == metric.Higher, Margin: margin, Looks: valuesAtLooks(l.Rows)}
 	rounds, cells := map[block]int{}, map[finding.Position]*conditions{}
+	premises := map[finding.Position]premise{}
+	ranked := l.rankedParts()
 	for _, s := range l.Series {
 		runs, values := l.overOperations(s, workload.Figure(m.Name))
 		if len(runs) == 0 || m.Group == metric.Throughput && slices.ContainsFunc(s.Rows, func(r *Row) bool { return r.fixedRate(r.Phase, r.Group) > 0 }) {
@@ -40,6 +42,7 @@ func (l *Workload) matrixInput(m metric.Metric, margin float64) (matrix.Input, b
 		}
 		at, under := positionOf(runs[0]), &conditions{}
 		cells[at] = under
+		premises[at] = runs[0].premise(metricOf(workload.Figure(m.Name)), ranked...)
 		for i, r := range runs {
 			if _, known := rounds[r.block()]; !known {
 				rounds[r.block()] = len(rounds)
@@ -53,11 +56,13 @@ func (l *Workload) matrixInput(m metric.Metric, margin float64) (matrix.Input, b
 	}
 	in.Incomparable = func(a, b []finding.Position) string {
 		var guarantees, transports bool
+		var setBy string
 		for i := range a {
 			unequal, other := cells[a[i]].differ(*cells[b[i]])
 			guarantees, transports = guarantees || unequal, transports || other
+			setBy = cmp.Or(setBy, premises[a[i]].against(premises[b[i]]))
 		}
-		return incomparable(guarantees, transports)
+		return cmp.Or(incomparable(guarantees, transports), setBy)
 	}
 	return in, true
 }

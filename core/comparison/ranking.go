@@ -129,22 +129,25 @@ func (d *Differences) rankRows(t *Table, rows []*Cells) []Ranking {
 	return all
 }
 
-// comparableGroups groups the sides that have a value by their guarantees and transport.
+// comparableGroups groups the sides that have a value by their guarantees, transport and premise.
 // The largest group comes first, and the best side comes first in each group.
 func comparableGroups(row *Cells, m Metric) [][]int {
 	var groups [][]int
-	known := map[string]int{}
+	known := map[string][]int{} // the groups with the same conditions
 	for _, side := range bestFirst(row, m) {
 		under := row.samples[side].under
 		id := fmt.Sprintf("%q %t %t %t %s", under.promises, under.inProcess, under.sockets, under.tls, row.samples[side].reserved.group())
 		if under.unknown { // unknown guarantees count as equal only within one store
 			id += fmt.Sprint(under.drivers)
 		}
-		g, is := known[id]
-		if !is || under.unknown && len(under.drivers) != 1 {
-			g, known[id] = len(groups), len(groups)
+		unlike := func(other int) bool { return row.samples[side].premise.against(row.samples[other].premise) != "" }
+		i := slices.IndexFunc(known[id], func(g int) bool { return !slices.ContainsFunc(groups[g], unlike) })
+		if i < 0 || under.unknown && len(under.drivers) != 1 {
+			i = len(known[id])
+			known[id] = append(known[id], len(groups))
 			groups = append(groups, nil)
 		}
+		g := known[id][i]
 		groups[g] = append(groups[g], side)
 	}
 	slices.SortStableFunc(groups, func(a, b []int) int { return len(b) - len(a) })

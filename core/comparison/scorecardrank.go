@@ -32,7 +32,8 @@ func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 	}
 	whyApart := func(a, b Entry) string {
 		reservedBy := reservationOf(m.Name, rows[of[a.side]]).against(reservationOf(m.Name, rows[of[b.side]]))
-		return cmp.Or(incomparable(under(a).differ(under(b))), phrase.If(reservedBy != "", reservedMemory))
+		setBy := premiseOf(m, rows[of[a.side]]).against(premiseOf(m, rows[of[b.side]]))
+		return cmp.Or(incomparable(under(a).differ(under(b))), setBy, phrase.If(reservedBy != "", reservedMemory))
 	}
 	invalid, undecided := map[int]bool{}, map[int]bool{} // by group
 	for _, e := range entries {

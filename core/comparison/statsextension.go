@@ -130,7 +130,7 @@ func (l *Workload) AdviseExtension(e Extension) {
 
 func (l *Workload) adviseExtension() {
 	s, e := l.Summary, l.extension
-	if s == nil || e == nil || s.Command == "" || s.makesFair || s.usesSuite {
+	if s == nil || e == nil || s.Command == "" || finding.Of(s).MakesFair || s.usesSuite {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none

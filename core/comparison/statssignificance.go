@@ -124,6 +124,9 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 	for _, d := range all {
 		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
 		d.askedMargin, d.gated = k.Margin, len(k.Thresholds) > 0
+		if d.gated || len(k.ByWorkload[d.Ref]) > 0 {
+			d.ignorePremises()
+		}
 		if l := d.Workload; l != nil && l.Summary != nil && l.Summary.asked == d {
 			l.Summary.asked = nil // it is outdated
 		}

@@ -121,10 +121,11 @@ func (d Deciding) addLooks(l *Workload, m Metric, part Part, decided []Decided) 
 	}
 }
 
-// noteIncomparable marks the pairs whose two sides differ in their transport, or in the
+// noteIncomparable marks the pairs whose two sides differ in their transport, their premise, or the
 // guarantees that the workload depends on.
 func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 	sides := map[int]*conditions{}
+	premises := map[int]premise{}
 	for _, r := range l.Runs {
 		if r.Position < 0 || r.Position >= len(d.Sides) {
 			continue
@@ -132,12 +133,14 @@ func (d Deciding) noteIncomparable(l *Workload, decided []Decided) {
 		side := d.Sides[r.Position]
 		if sides[side] == nil {
 			sides[side] = &conditions{}
+			premises[side] = r.premise(l.Primary(), l.rankedParts()...)
 		}
 		sides[side].add(r)
 	}
 	for i, p := range d.Pairs {
 		if a, b := sides[p.A], sides[p.B]; a != nil && b != nil {
-			decided[i].Incomparable, decided[i].Unsettled = incomparable(a.differ(*b)), a.unsettled || b.unsettled
+			decided[i].Incomparable = cmp.Or(incomparable(a.differ(*b)), premises[p.A].against(premises[p.B]))
+			decided[i].Unsettled = a.unsettled || b.unsettled
 		}
 	}
 }

@@ -68,12 +68,11 @@ type Summary struct {
 	carrier
 	of     *Workload    // the basis
 	asked  *Differences // over all selected runs; nil for a default summary
-	unlike bool         // some sides differ in guarantees or transport
+	unlike bool         // some sides differ in guarantees, transport or premise
 
 	mainTests []pairTest // behind the headline, if it describes the main setup
 
 	unfinished    *Unfinished
-	makesFair     bool // Command makes the sides like for like
 	usesSuite     bool // Command runs the suite that repeats until the headline is decided
 	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
@@ -86,7 +85,8 @@ func (s *Summary) Text() string {
 	return strings.TrimSpace(s.Targets + " " + strings.Join(s.Sentences, " ") + " " + s.Guarantees)
 }
 
-// LikeForLike reports whether the sides of every case have the same guarantees and transport.
+// LikeForLike reports whether the sides of every case have the same guarantees and transport, and
+// the same session timeout and lock storage where these decide the result.
 func (s *Summary) LikeForLike() bool {
 	return !s.unlike
 }
@@ -121,7 +121,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 			continue
 		}
 		if !slices.ContainsFunc(used.Runs, other) {
-			l.Summary.adviseFairSettings(used.Runs[0].Experiment, experiments)
+			l.Summary.adviseFairSettings(used, experiments)
 		}
 		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
 			longer := nextcommand.WithoutShort(command, used.tooShort()...)

@@ -16,7 +16,7 @@ func (s *Summary) Advice() string {
 	switch {
 	case s.unfinished != nil:
 		return s.unfinished.Advice()
-	case s.makesFair:
+	case finding.Of(s).MakesFair:
 		return "To compare like for like:"
 	case s.usesSuite:
 		return "This suite repeats a comparison of writes until it is decided:"
@@ -36,7 +36,7 @@ func (s *Summary) Advice() string {
 // needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
 // decided, that holds only if few repeats would settle another case of two sides.
 func (s *Summary) needsAdvice() bool {
-	if s.makesFair || s.ranksNoStores() {
+	if finding.Of(s).MakesFair || s.ranksNoStores() {
 		return false
 	}
 	found := finding.Of(s)

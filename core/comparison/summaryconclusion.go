@@ -87,9 +87,10 @@ func (s *Summary) claimRanking(l *Workload, found *finding.Summary) {
 		main = claim.Main(found)
 	}
 	found.Concerns.Regressions = s.hiddenRegressions(allMetrics, found.Claim, main)
-	under := d.primaryConditions()
-	found.Unlike = found.Obstacle(under)
-	s.Guarantees, s.unlike = found.StateConditions(under, stated), under.Unequal || under.Transports
+	found.Conditions = d.primaryConditions(s.Ranking)
+	found.Unlike = found.Obstacle(found.Conditions)
+	s.Guarantees = found.StateConditions(found.Conditions, stated)
+	s.unlike = found.Unlike != ""
 }
 
 // ranked returns the claim that goes case by case.

@@ -6,8 +6,11 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -19,12 +22,111 @@ func unlikeWork(l *Workload) []Caveat {
 	if stores, affects := l.onlySome(driver.NoteSyncedReads, reads); len(affects) > 0 {
 		caveats = caveat(warning.SyncedReads.New(warning.String("stores", stores)), affects...)
 	}
-	for _, ops := range [][]string{{sample.OpLock.String(), sample.OpUnlock.String()}, {sample.OpElection.String()}} {
-		if stores, affects := l.onlySome(warning.NativeNote(ops[0]), func(op string) bool { return slices.Contains(ops, op) }); len(affects) > 0 {
-			caveats = append(caveats, caveat(warning.NativeLock.New(warning.String("stores", stores), warning.String("primitive", ops[0])), affects...)...)
+	return append(caveats, substitutes(l)...)
+}
+
+// substitutes warns of the operations that a driver or the recipe builds, if another series has them natively.
+func substitutes(l *Workload) (caveats []Caveat) {
+	type provision struct {
+		locks         bool
+		native, built []string // stores
+		affects       []Affected
+	}
+	var features []string
+	provisions := map[string]*provision{}
+	for _, part := range l.Parts {
+		op, err := sample.ParseOp(part.Op)
+		if err != nil {
+			continue
+		}
+		var feature string
+		bySupport := map[driver.Support][]*Series{}
+		for _, s := range l.Series {
+			var support driver.Support
+			feature, support = s.Rows[0].featureOf(op, part)
+			if support != "" && s.Operation(part) != nil {
+				bySupport[support] = append(bySupport[support], s)
+			}
+		}
+		if len(bySupport[driver.BuiltIn]) == 0 || len(bySupport[driver.ByDriver]) == 0 {
+			continue
+		}
+		if provisions[feature] == nil {
+			features = append(features, feature)
+			provisions[feature] = &provision{locks: op.Locks()}
+		}
+		p := provisions[feature]
+		for _, s := range bySupport[driver.BuiltIn] {
+			p.native = append(p.native, s.Rows[0].Store)
+		}
+		for _, s := range bySupport[driver.ByDriver] {
+			p.built = append(p.built, s.Rows[0].Store)
+			p.affects = append(p.affects, Affected{Series: s.Name, Phase: part.Phase, Group: part.Group, Op: part.Op})
 		}
 	}
+	list := func(stores []string) string {
+		return finding.List(slices.Compact(slices.Sorted(slices.Values(stores))))
+	}
+	for _, feature := range features {
+		p := provisions[feature]
+		w := warning.BuiltByDriver.New(warning.String("feature", feature), warning.String("stores", list(p.built)))
+		if p.locks {
+			w = warning.NativeLock.New(warning.String("primitive", feature), warning.String("stores", list(p.native)), warning.String("others", list(p.built)))
+		}
+		caveats = append(caveats, caveat(w, p.affects...)...)
+	}
 	return caveats
+}
+
+// featureOf names the feature that an operation measures, and says who provided it in the run.
+func (r *Run) featureOf(op sample.Op, part Part) (string, driver.Support) {
+	if op.Locks() {
+		return primitiveOf(op), r.lockSupport(op, part)
+	}
+	return provenance.FeatureOf(op, provenance.Features(r.Run, r.Guarantees.Features))
+}
+
+// primitiveOf returns the name of the operation that takes the lock which `op` takes or releases.
+func primitiveOf(op sample.Op) string {
+	if op.Ends() {
+		op = sample.OpLock
+	}
+	return op.String()
+}
+
+// lockSupport says whether a lock or an election was native or the recipe. Runs from before the notes
+// could only use the recipe, but an imported result may have used anything.
+func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
+	native := slices.Contains(r.Guarantees.Notes, warning.NativeNote(primitiveOf(op)))
+	recipe := slices.Contains(r.Guarantees.Notes, warning.RecipeNote(primitiveOf(op)))
+	switch {
+	case native && recipe:
+		return r.lockSupportIn(part)
+	case native:
+		return driver.BuiltIn
+	case recipe || r.Origin == nil:
+		return driver.ByDriver
+	}
+	return ""
+}
+
+// lockSupportIn asks the workload's definition, for a run that used both kinds of locks.
+func (r *Run) lockSupportIn(part Part) driver.Support {
+	if r.workload == nil || r.workload.definition == nil {
+		return ""
+	}
+	bound, _, err := r.workload.definition.Bind(r.Params)
+	if err != nil {
+		return ""
+	}
+	i := slices.IndexFunc(bound.Phases, func(p load.Phase) bool { return p.Name == part.Phase })
+	switch {
+	case i < 0:
+		return ""
+	case bound.Phases[i].Native:
+		return driver.BuiltIn
+	}
+	return driver.ByDriver
 }
 
 // onlySome returns the stores whose runs have a note in their guarantees, and their results

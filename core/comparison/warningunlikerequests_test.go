@@ -52,7 +52,11 @@ func TestUnlikeWorkIsMarked(t *testing.T) {
 				runs.add(workload, "b", 500, func(r *comparisontest.Record) { r.Op, r.Notes = c.op, []string{c.b} })
 			}
 			compared := comparisontest.Compare(t, runs)
-			if cells := compared.Scorecard().Rows[0].Cells; cells[0].Caution != c.want || cells[1].Caution != "" {
+			marked := 0
+			if c.want == "native-lock" { // the recipe is the substitute
+				marked = 1
+			}
+			if cells := compared.Scorecard().Rows[0].Cells; cells[marked].Caution != c.want || cells[1-marked].Caution != "" {
 				t.Errorf("the scorecard's cautions are %q and %q", cells[0].Caution, cells[1].Caution)
 			}
 			l := compared.Workloads[0]

@@ -5,8 +5,8 @@ import (
 	"slices"
 )
 
-// Features describes the store itself, whatever the setup. Reports print it, but comparisons and
-// histories ignore it. Leave a field empty if the driver lacks the feature, or if you do not know.
+// Features describes the store itself, whatever the setup. Reports print it and mark the operations that
+// a driver builds, but it changes no verdict. Leave a field empty if the driver lacks the feature, or if you do not know.
 type Features struct {
 	EphemeralKeys  Support `json:"ephemeral_keys,omitempty"`
 	SequentialKeys Support `json:"sequential_keys,omitempty"`

@@ -84,7 +84,7 @@ type Guarantees struct {
 	// ClientLibrary names the library that the sessions use, with its version, such as "clientv3 3.7.4".
 	// It only describes a run: comparisons and histories ignore it.
 	ClientLibrary string `json:"client_library,omitempty"`
-	// Features describes the store, and is ignored in the same way.
+	// Features describes the store, and changes no verdict.
 	Features Features `json:"features,omitzero"`
 
 	// Notes are one-line remarks that are shown with every comparison.

@@ -1,7 +1,6 @@
 package experiment
 
 import (
-	"fmt"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -25,7 +24,7 @@ func lockNotes(l *load.Load, plugin protocol.Description) []string {
 			if !ok {
 				continue
 			}
-			note := fmt.Sprintf("%ss use the generic recipe (a queue of ephemeral sequential keys)", share.Op)
+			note := warning.RecipeNote(share.Op.String())
 			if phase.Native && plugin.Has(primitive) {
 				note = warning.NativeNote(share.Op.String())
 			}

@@ -125,6 +125,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	unlike := g.addWarnings(&s, shown, b.More)
 	s.Tables = g.tables(b.namedMetrics())
 	s.Alerts = append(s.Alerts, g.stateUnlike(unlike)...)
+	s.Warnings = without(s.Warnings, g.explainsNoCell)
 	s.Finding = b.finding(g)
 	var facts []string
 	if !g.statesFinding() { // which has the anomalies
@@ -251,7 +252,7 @@ func (b *builder) nextSteps(grids []*grid) (steps []answer.Command) {
 		isUseful := s.Command != "" || g.shown.tested || b.detailed()
 		if len(steps) == 0 && s.Advice() != "" && isUseful && g.sides != nil && (g.isSummarized() || !ranksAxis(s)) {
 			steps = append(steps, command(s.Advice(), s.Command))
-			if !g.shown.tested && s.LikeForLike() && !b.detailed() {
+			if !g.shown.tested && s.LikeForLike() && !finding.Of(s).MakesFair && !b.detailed() {
 				steps[0].Label = "For a verdict:"
 			}
 		}

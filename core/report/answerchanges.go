@@ -64,7 +64,7 @@ func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (c
 		change.Effect = phrase.If(g.asLeads, g.names[side]+" ") + change.Effect
 	}
 	change.Tested = c.Verdict != comparison.TooFew
-	change.Unlike = c.Unequal || c.OtherTransport
+	change.Unlike = c.Unequal || c.OtherTransport || c.SetBy != ""
 	switch {
 	case c.ReservedBy != "":
 		change.Verdict = "set by " + c.ReservedBy

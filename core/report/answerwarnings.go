@@ -24,6 +24,7 @@ type footnote struct {
 	mark     string
 	worst    comparison.Caveat
 	bySeries map[string]comparison.Caveat // the part of the warning that names each series, or "" for none
+	used     bool                         // some cell has the mark
 }
 
 func (f footnote) affects(series string, part comparison.Part) bool {
@@ -35,7 +36,7 @@ func (f footnote) affects(series string, part comparison.Part) bool {
 
 func (g *grid) marks(at position, side int) (marks string) {
 	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
-	for _, f := range g.notes {
+	for i, f := range g.notes {
 		hasWarning := func(r *comparison.Row) bool {
 			return slices.ContainsFunc(warning.OfRun(r.Run.Run), func(w record.Warning) bool {
 				return w.Code == f.worst.Code && warning.Weight(w.Severity) >= warning.Weight(f.worst.Severity)
@@ -45,15 +46,25 @@ func (g *grid) marks(at position, side int) (marks string) {
 			onOtherSide := g.hasCells[s] > 1 && f.worst.Runs > 0 && judged.Row != nil && !slices.ContainsFunc(judged.RowsOf(side), hasWarning)
 			return f.affects(s.Name, at.Part) && !onOtherSide
 		}
-		marks += phrase.If(slices.ContainsFunc(at.setup.series[side], affected), f.mark)
+		if slices.ContainsFunc(at.setup.series[side], affected) {
+			marks += f.mark
+			g.notes[i].used = true
+		}
 	}
 	return marks
+}
+
+// explainsNoCell reports whether a note only explains the mark of an operation that the finished tables omit.
+func (g *grid) explainsNoCell(n answer.Note) bool {
+	return !g.detailed && slices.ContainsFunc(g.notes, func(f footnote) bool {
+		return f.mark == n.Mark && !f.used && warning.KindOf(f.worst.Warning).Prominence == warning.Marked
+	})
 }
 
 // mark gives a warning the next mark. A mark on every cell would tell the reader nothing, unless they are invalid.
 func (g *grid) mark(n note, shown []*comparison.Series, invalid bool) string {
 	const mostMarks = 9
-	f := footnote{raised.Replace(strconv.Itoa(len(g.notes) + 1)), n.caveats[0], map[string]comparison.Caveat{}}
+	f := footnote{mark: raised.Replace(strconv.Itoa(len(g.notes) + 1)), worst: n.caveats[0], bySeries: map[string]comparison.Caveat{}}
 	for _, caveat := range n.caveats {
 		for _, a := range caveat.Affects {
 			f.bySeries[a.Series] = comparison.Caveat{Affects: append(f.bySeries[a.Series].Affects, a)}
@@ -61,6 +72,9 @@ func (g *grid) mark(n note, shown []*comparison.Series, invalid bool) string {
 	}
 	var affected, spared bool
 	parts := slices.Concat(g.Answering(), g.Faults)
+	if warning.KindOf(f.worst.Warning).Prominence == warning.Marked {
+		parts = g.Parts
+	}
 	for _, s := range shown {
 		for _, part := range parts {
 			affected = affected || f.affects(s.Name, part)
@@ -95,7 +109,7 @@ func (g *grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 
 // addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
 // warnings, which the option `more` shows, and returns those on sides that are not like for like.
-func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more string) (unlike []string) {
+func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more string) (unlike []comparison.Caveat) {
 	notes := merged(g.caveats(shown.Series))
 	main := g.mainCaveat(notes)
 	isAlert := func(n note) bool {
@@ -112,7 +126,10 @@ func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more s
 		case alert != "":
 			s.Alerts = append(s.Alerts, answer.Note{Mark: g.mark(n, shown.Series, invalid), Text: alert, Invalid: worst.Severity == record.SeverityInvalid})
 		case prominence == warning.Unlike:
-			unlike = append(unlike, worst.Text)
+			unlike = append(unlike, worst)
+		case prominence == warning.Marked:
+			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: worst.String()})
+			continue
 		case g.detailed:
 		case prominence == warning.Essential || worst.Code == main:
 			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: n.line()})
@@ -132,9 +149,21 @@ func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more s
 }
 
 // stateUnlike says why the sides of the finished tables are not like for like, unless only omitted setups are.
-func (g *grid) stateUnlike(reasons []string) []answer.Note {
-	if g.isSummarized() && finding.Of(g.summary).Unlike != "" {
-		reasons = []string{finding.Of(g.summary).Unlike}
+func (g *grid) stateUnlike(caveats []comparison.Caveat) []answer.Note {
+	found := finding.Of(g.summary)
+	var reasons []string
+	summarized := g.isSummarized() && found.Unlike != ""
+	if summarized {
+		reasons = []string{found.Unlike}
+	}
+	for _, c := range caveats {
+		stated := summarized
+		if warning.UnequalPremise(c.Code) { // it concerns only some results, which the summary or the tables may omit
+			stated = summarized && len(found.Conditions.Premises) > 0 || !g.shown.unlike
+		}
+		if !stated {
+			reasons = append(reasons, c.Text)
+		}
 	}
 	if g.shown.unlike && len(reasons) == 0 {
 		reasons = []string{"the guarantees or the transports differ, or are unknown"}

@@ -2,7 +2,9 @@ package report
 
 import (
 	"regexp"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
@@ -47,5 +49,31 @@ func TestAWarningThatChangesTheMeaningOfValuesIsAnAlert(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestOnlyTheRowsThatASettingOrASubstituteDecidesAreMarked(t *testing.T) {
+	var records []comparisontest.Record
+	for i, store := range []string{"etcd", "zookeeper"} {
+		for _, op := range []string{"set", "expire", "create-sequential"} {
+			records = append(records, comparisontest.Record{
+				Run: int64(i + 1), Experiment: 1, Store: store, Nodes: 3, Threads: 10, Connections: 1, Phase: op, Op: op, Ops: 10_000,
+				Throughput: float64(1000 * (i + 1)), P50: time.Millisecond, P99: time.Millisecond,
+				Options: map[string]string{"session-timeout": []string{"5s", "10s"}[i]},
+			})
+		}
+	}
+	text := printPlain(t, records)
+	for op, want := range map[string]string{"set": "", "expire": "†", "create-sequential": "¹"} {
+		_, rest, found := strings.Cut(text, "\n"+op+" ")
+		row, _, _ := strings.Cut(rest, "\n")
+		if !found || strings.Contains(row, "†") != (want == "†") || strings.Contains(row, "¹") != (want == "¹") {
+			t.Errorf("the row of %s should have the mark %q:\n%s", op, want, text)
+		}
+	}
+	for _, want := range []string{warning.BuiltByDriver.Code, "--option etcd.session-timeout=10s"} {
+		if !strings.Contains(text, want) {
+			t.Errorf("%q is missing:\n%s", want, text)
+		}
 	}
 }

@@ -20,7 +20,7 @@ func merged(caveats []comparison.Caveat) []note {
 	known := map[string]int{}
 	for _, c := range caveats {
 		kind := c.Code
-		if kind == warning.Unclassified.Code {
+		if kind == warning.Unclassified.Code || warning.KindOf(c.Warning).Prominence == warning.Marked {
 			kind += c.Message
 		}
 		if _, is := known[kind]; !is {

@@ -53,7 +53,19 @@ func resultOf(l *comparison.Workload, environments []record.Environment) *overti
 		b.addRankings()
 	}
 	b.addSetupsClaim()
+	if finding.Of(s).Conditions.OnlyPremises() {
+		b.ignorePremises()
+	}
 	return b.Result
+}
+
+func (b *resultBuilder) ignorePremises() {
+	for _, c := range b.Cases {
+		for i := range c.Leads {
+			c.Leads[i].UnequalPremise = c.Leads[i].Incomparable
+			c.Leads[i].Incomparable = false
+		}
+	}
 }
 
 // newResult returns a result with the settings that all runs of a workload share.

@@ -205,7 +205,7 @@ func (s speedRows) addDoubts() {
 // explainUnlike names a difference that the conditions do not state, after a colon.
 func (s speedRows) explainUnlike() string {
 	for _, c := range s.part.Workload.Caveats {
-		if c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code {
+		if c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code || warning.UnequalPremise(c.Code) {
 			return ": " + c.Text
 		}
 	}

@@ -161,7 +161,7 @@ func leadRows(r *overtime.Result) (rows []derived.Lead) {
 				Nodes: c.Nodes, Threads: c.Threads, Settings: c.Settings, MainSetup: c.Setup == main.Setup,
 				Phase: c.Phase, Group: c.Group, Op: c.Op, OpName: c.Name,
 				Ahead: leadSide(c, l.Ahead), Behind: leadSide(c, l.Behind), Outcome: string(l.Ratio.Outcome),
-				Paired: r.Paired, Invalid: r.Invalid != "", Incomparable: l.Incomparable,
+				Paired: r.Paired, Invalid: r.Invalid != "", Incomparable: l.Incomparable || l.UnequalPremise,
 			}
 			if l.Ratio.Known() {
 				row.Ratio = l.Ratio.Value

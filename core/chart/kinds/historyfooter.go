@@ -21,12 +21,13 @@ var (
 	ofPooledRuns = []string{
 		warning.FewRepeats.Code, warning.FewClusters.Code, warning.MixedExperiments.Code, warning.Drift.Code, warning.Confounded.Code,
 		warning.NotInterleaved.Code, warning.StoppedEarly.Code, warning.WorkloadVersion.Code,
+		warning.UnequalSessionTimeouts.Code, warning.UnequalLockStorage.Code,
 		warning.Imported.Code, // each imported file has one, and the subtitle stands for them all
 	}
 	// A reader may still compare the lines of different stores.
 	ofUnequalStores = []string{
 		warning.UnequalGuarantees.Code, warning.DifferentTransports.Code, warning.MixedTLS.Code, warning.UnequalEffects.Code,
-		warning.SyncedReads.Code, warning.NativeLock.Code,
+		warning.SyncedReads.Code, warning.NativeLock.Code, warning.BuiltByDriver.Code,
 	}
 )
 

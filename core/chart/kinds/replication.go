@@ -96,7 +96,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 				if remark == "" && values.isSparse(s) {
 					remark = tooFewSamples
 				}
-				addBar(&bars, i, estimates[i][size], remark, values.trouble(s))
+				addBar(&bars, i, estimates[i][size], joinWords(remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
 			}
 		}
 		panel := b.panel(of, values, bars)

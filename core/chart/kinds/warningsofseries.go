@@ -54,6 +54,8 @@ func concerns(c comparison.Caveat, shown, all []*comparison.Row) bool {
 		return differIn(func(r *comparison.Row) bool { return transport.Encrypted(r.Setup, r.Guarantees) })
 	case warning.DifferentTransports.Code:
 		return differIn(func(r *comparison.Row) bool { return transport.InProcess(r.Guarantees) })
+	case warning.UnequalSessionTimeouts.Code, warning.UnequalLockStorage.Code:
+		return selection.Varies(shown, "store")
 	case warning.UnequalEffects.Code:
 		return selection.Varies(shown, selection.Without)
 	case warning.UnequalGuarantees.Code:

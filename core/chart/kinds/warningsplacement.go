@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -90,16 +91,35 @@ func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
 	if c.Code == warning.LeasesNotMeasured.Code {
 		return k.drawsFaults()
 	}
+	if warning.UnequalPremise(c.Code) {
+		only := c.Strings["metric"]
+		return k.drawsFaults() || only != "" && !hasPanelOn(f, metric.Of(only).Label)
+	}
 	return isUnshownTail(f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages
 }
 
 // isUnshownTail reports whether a caveat is about a percentile that the figure does not show.
 func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
-	percentile := c.Strings["percentile"]
-	shows := func(p chart.Panel) bool {
-		return strings.Contains(p.Title+p.YLabel+strings.Join(p.Groups, " "), percentile)
+	return c.Code == warning.FewTailSamples.Code && !hasPanelOn(f, c.Strings["percentile"])
+}
+
+func hasPanelOn(f chart.Figure, label string) bool {
+	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool {
+		return strings.Contains(strings.ToLower(p.Title+p.YLabel+strings.Join(p.Groups, " ")), label)
+	})
+}
+
+// nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
+func nameSubstitute(l *comparison.Workload, s *comparison.Series, parts []comparison.Part) string {
+	var remarks []string
+	for _, c := range l.Caveats {
+		remark := warning.KindOf(c.Warning).Remark
+		affects := func(p comparison.Part) bool { return c.SeverityFor("", s.Name, p) != "" }
+		if s != nil && remark != "" && slices.ContainsFunc(parts, affects) {
+			remarks = appendOnce(remarks, remark)
+		}
 	}
-	return c.Code == warning.FewTailSamples.Code && !slices.ContainsFunc(f.Panels, shows)
+	return joinWords(remarks...)
 }
 
 // claim is what the title and the findings of a figure rest on.
@@ -178,6 +198,8 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.RunsLostNodes:           ofLostRuns,
 	warning.UnequalGuarantees:       ofUnequal,
 	warning.DifferentTransports:     ofUnequal,
+	warning.UnequalSessionTimeouts:  ofUnequal,
+	warning.UnequalLockStorage:      ofUnequal,
 	warning.MixedTLS:                ofUnequal,
 	warning.DurabilityContradicted:  ofUnequal,
 	warning.ReplicationContradicted: ofUnequal,
@@ -191,6 +213,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.UnequalEffects:          ofDoubt,
 	warning.SyncedReads:             ofDoubt,
 	warning.NativeLock:              ofDoubt,
+	warning.BuiltByDriver:           ofDoubt,
 	warning.RunsIncomplete:          ofDoubt,
 }
 

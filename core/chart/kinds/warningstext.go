@@ -37,6 +37,12 @@ func (cl claim) topicOf(c comparison.Caveat, l *comparison.Workload) topic {
 	if t.concern == ofWarmUp {
 		t.code = ""
 	}
+	if warning.UnequalPremise(c.Code) {
+		t.code = warning.UnequalGuarantees.Code
+	}
+	if warning.KindOf(c.Warning).Prominence == warning.Marked { // each explains its own remark
+		t.code += c.Message
+	}
 	return t
 }
 
@@ -82,8 +88,8 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + rename(worst.Strings["first"]) + "."
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
-	case kind == warning.UnequalGuarantees:
-		return "Not like for like: " + describeUnequal(drawn) + "."
+	case t.code == warning.UnequalGuarantees.Code:
+		return "Not like for like: " + describeObstacles(drawn, caveats) + "."
 	case kind == warning.OperationsFailed && affected == nil:
 		return "Some requests failed."
 	case kind == warning.OperationsFailed:
@@ -124,6 +130,19 @@ func describeFailures(who string, series []*comparison.Series) string {
 		text += " in the worst case"
 	}
 	return "of the requests to " + who + ", " + cmp.Or(text, "some failed") + "."
+}
+
+// describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.
+func describeObstacles(l *comparison.Workload, caveats []comparison.Caveat) string {
+	var premises, guarantees []string
+	for _, c := range caveats {
+		if warning.UnequalPremise(c.Code) {
+			premises = append(premises, storename.Of(l.Runs).Renamer()(c.Message))
+		} else {
+			guarantees = []string{describeUnequal(l)}
+		}
+	}
+	return strings.Join(append(premises, guarantees...), "; ")
 }
 
 // describeUnequal names every side with the part of its guarantees in which the sides differ.

@@ -15,11 +15,15 @@ type Conditions struct {
 	BySide     map[int]string // the guarantees of each side; nil if they depend on the store of each case
 	InProcess  []int          // the sides that are called in-process
 	UnlikeWork []string       // the warnings about sides that send different requests
+	Premises   []string       // the warnings about settings that decide some ranked results
 
 	Unknown, Unequal bool // guarantees
 	Transports       bool // the transports differ
 	AnyInProcess     bool
 }
+
+// OnlyPremises reports whether nothing but Premises keeps the sides from being like for like.
+func (c Conditions) OnlyPremises() bool { return len(c.Premises) > 0 && !c.Unequal && !c.Transports }
 
 // StateGuarantees returns the sentence on the distinct guarantees of setups that are not ranked.
 func StateGuarantees(distinct []string) string {
@@ -37,7 +41,11 @@ func (s *Summary) StateConditions(c Conditions, cases []Case) string {
 
 // Obstacle returns the clause that says why sides are not like for like, or "" if they are.
 func (s *Summary) Obstacle(c Conditions) string {
-	w := writer{Summary: s}
+	clauses := append(slices.Clone(c.Premises), writer{Summary: s}.stateUnequal(c))
+	return strings.Join(slices.DeleteFunc(clauses, func(clause string) bool { return clause == "" }), ", and ")
+}
+
+func (w writer) stateUnequal(c Conditions) string {
 	switch {
 	case c.Unknown && c.Unequal:
 		return "some guarantees are unknown"

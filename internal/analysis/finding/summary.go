@@ -67,8 +67,10 @@ type Summary struct {
 	// OfOneRun has the codes of the cautions that concern one run of a series. An interval includes their effect.
 	OfOneRun []string
 
-	MoreThreads string // the command that goes on where [Setups.Rising] ends, or ""
-	Unlike      string // the result of [Summary.Obstacle]
+	MoreThreads string     // the command that goes on where [Setups.Rising] ends, or ""
+	Unlike      string     // the result of [Summary.Obstacle]
+	Conditions  Conditions // of the primary results
+	MakesFair   bool       // the advised command makes the sides like for like
 }
 
 // Claim is the main finding: [Setups] or [Results].

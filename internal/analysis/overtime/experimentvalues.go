@@ -104,6 +104,8 @@ type Lead struct {
 	Ahead, Behind string
 	Ratio         finding.Ratio // at least 1
 	Incomparable  bool          // the sides are not like for like
+	// UnequalPremise means that only a session timeout or the storage of locks sets the sides apart. Histories ignore that.
+	UnequalPremise bool
 }
 
 // MarshalJSON omits the numbers that are not finite.

@@ -33,6 +33,22 @@ var (
 		Effect:     "TLS costs CPU time in every request, and a handshake for every connection.",
 		Remedy:     "Use TLS in all setups or in none, unless its cost is what you measure.",
 	})
+	UnequalSessionTimeouts = define(Kind{
+		Code: "unequal-session-timeouts", Scope: operation, Severity: caution,
+		Prominence: Unlike,
+		Template:   "the session timeouts differ ({timeouts})",
+		Meaning:    "Different stores ran with different values of the option `session-timeout`, and are compared in expiry or lost leases.",
+		Effect:     "The timeout sets those results, so neither side is called better in them.",
+		Remedy:     "Give the stores the same `session-timeout` option.",
+	})
+	UnequalLockStorage = define(Kind{
+		Code: "unequal-lock-storage", Scope: operation, Severity: caution,
+		Prominence: Unlike,
+		Template:   "the locks are kept differently ({storage})",
+		Meaning:    "One store holds its native locks only in memory, and another stores each lock like a write.",
+		Effect:     "A lock in memory is faster, but does not survive its server, so neither side is called better in locks or elections.",
+		Remedy:     "Run `lock@1` or `election@1`, which use the recipe, if every store supports it.",
+	})
 	UnequalEffects = define(Kind{
 		Code: "unequal-effects", Scope: run, Severity: caution,
 		Prominence: Essential,
@@ -52,11 +68,20 @@ var (
 	})
 	NativeLock = define(Kind{
 		Code: "native-lock", Scope: operation, Severity: caution,
-		Template: "the native {primitive} of {stores} is compared with the generic recipe",
+		Prominence: Marked, Remark: "recipe",
+		Template: "the {primitive} of {others} is benchctl's recipe, a queue of ephemeral sequential keys, but that of {stores} is native",
 		Meaning: "Some of the compared runs use their store's own lock or election. The others use the generic recipe, " +
 			"which benchctl builds from simple key operations. A difference may therefore come from the algorithms rather than from the stores.",
-		Effect: "The store's native lock or election is a different algorithm from the generic recipe that others use.",
+		Effect: "The result measures the generic recipe, which is a different algorithm from the native lock or election that others use.",
 		Remedy: "Run the workloads `lock@1` or `election@1` (version 1), which use the recipe on every store.",
+	})
+	BuiltByDriver = define(Kind{
+		Code: "built-by-driver", Scope: operation, Severity: caution,
+		Prominence: Marked, Remark: "built by the driver",
+		Template: "the {feature} of {stores} are not native, so benchctl measured how the driver builds them from other requests",
+		Meaning:  "A store lacks a feature that another compared store has, such as sequential keys. Its driver builds the feature, as an application would have to.",
+		Effect:   "The result measures the driver's substitute for a feature that others have natively.",
+		Remedy:   "Read in the store's page how its driver builds the feature, and whether your application would do the same.",
 	})
 	RunsIncomplete = define(Kind{
 		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
@@ -135,6 +160,18 @@ var (
 // change.
 func NativeNote(op string) string { return op + "s use the store's native " + op }
 
+// RecipeNote is the counterpart of [NativeNote] for the generic recipe.
+func RecipeNote(op string) string {
+	return op + "s use the generic recipe (a queue of ephemeral sequential keys)"
+}
+
 // UnlikeWork reports whether a code means that the compared results did different work.
 // Such a warning accompanies every ranking, whichever other warnings there are.
-func UnlikeWork(code string) bool { return code == SyncedReads.Code || code == NativeLock.Code }
+func UnlikeWork(code string) bool {
+	return code == SyncedReads.Code || code == NativeLock.Code || code == BuiltByDriver.Code
+}
+
+// UnequalPremise reports whether a code means that only some results of a workload are not like for like.
+func UnequalPremise(code string) bool {
+	return code == UnequalSessionTimeouts.Code || code == UnequalLockStorage.Code
+}

@@ -24,7 +24,8 @@ type Kind struct {
 	Grade         Grade
 	Rank          string // name of the number that ranks warnings of this kind; may be empty
 	Prominence    Prominence
-	FollowsFaults bool // an injected fault explains it
+	FollowsFaults bool   // an injected fault explains it
+	Remark        string // if the prominence is Marked, the words beside a drawn value
 
 	// Template is the message, with the names of values in braces. A part in square
 	// brackets is omitted if one of its values is missing or empty.
@@ -41,6 +42,7 @@ const (
 	Ordinary   Prominence = iota // shown if it is the main caveat, and otherwise named by its code
 	Stated                       // the answer's tables or its footer say the same
 	Essential                    // always shown, because it explains a missing result or certainly biases one
+	Marked                       // always shown with a mark on its results, because they measure something else than their rivals
 	Unlike                       // an alert, because the sides are not like for like
 	NotAsAsked                   // an alert, because something else was measured than the user asked for
 )
