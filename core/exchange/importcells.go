@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 	"time"
+	"unique"
 
 	"golang.org/x/text/unicode/norm"
 
@@ -188,6 +189,7 @@ func (r *cellReader) pairs(column string) map[string]string {
 		if _, twice := pairs[key]; twice {
 			r.fail(column, fmt.Errorf("%s %s appears twice", kind, input.Quote(key)))
 		}
+		key = unique.Make(key).Value() // each row has decoded its own copy
 		pairs[key] = norm.NFC.String(written[raw])
 		r.checkLookAlike(kind, key)
 		r.checkLookAlike(kind+"."+key, r.masker.Label(key, pairs[key]))

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -65,11 +66,14 @@ func (in *cellReader) describe(p percentile) string {
 	return in.table.titleOf(p.column) + " " + input.Quote(in.row[p.column])
 }
 
+// zeroFraction matches the end of a whole number that was saved as 3.0. Three zeros may be thousands.
+var zeroFraction = regexp.MustCompile(`[.,](00?|0{4,})$`)
+
 // roundingMargin returns half a unit of a number's last digit, in nanoseconds. Trailing zeros after the second digit do
 // not count, because load tools such as Locust round 147 to 150.
 func roundingMargin(written string, ns int64) float64 {
 	mantissa, _, _ := strings.Cut(strings.ToLower(written), "e")
-	digits := strings.TrimLeft(digitsOf(mantissa), "0")
+	digits := strings.TrimLeft(digitsOf(zeroFraction.ReplaceAllString(mantissa, "")), "0")
 	for len(digits) > 2 && strings.HasSuffix(digits, "0") {
 		digits = digits[:len(digits)-1]
 	}

@@ -17,6 +17,7 @@ func TestRoundingMayPutPercentilesOutOfOrder(t *testing.T) {
 		"2.4,2,9":          "2400 2400 9000",
 		"1,2.4,2":          "1000 2400 2400",
 		"0.003 s,,2600 us": "2600 0 2600",
+		"3.0,,2.9":         "2900 0 2900",
 		"1,2,3":            "1000 2000 3000",
 		"3,,2.4":           "rejected",
 		"3,,2":             "rejected",

@@ -32,25 +32,27 @@ func Fold(s string) string {
 // LookAlikes finds names that differ but look alike (see Fold). The zero value
 // is ready to use.
 type LookAlikes struct {
-	seen  map[string]bool
+	seen  map[string]bool   // without the names that are their own key in first, which saves memory
 	first map[string]string // by folded name
 }
 
 // Add records a name. If the name is new and looks like an earlier one, Add
 // returns the earlier one.
 func (l *LookAlikes) Add(name string) (earlier string, found bool) {
-	if l.seen[name] {
+	if first, known := l.first[name]; known && first == name || l.seen[name] {
 		return "", false
 	}
 	if l.seen == nil {
 		l.seen = map[string]bool{}
 		l.first = map[string]string{}
 	}
-	l.seen[name] = true
 	key := Fold(name)
 	earlier, found = l.first[key]
 	if !found {
 		l.first[key] = name
+	}
+	if found || key != name {
+		l.seen[name] = true
 	}
 	return earlier, found
 }
