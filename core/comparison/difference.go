@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -89,6 +90,7 @@ type sampled struct {
 	ceiling  ceiling
 	reserved reservation
 	premise  premise
+	flaw     finding.Flaw
 
 	reusing []*Run       // the run of each value; nil unless a cluster was reused
 	planned *plannedSide // set if a sequential test has analyzed the values
@@ -137,12 +139,16 @@ type Cell struct {
 	// AtCeiling is set if a rate search of this side or of the baseline ended at its ceiling,
 	// and that limits the metric.
 	AtCeiling bool `json:"at_ceiling,omitempty"`
+	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back" or "mostly failed".
+	NoLead string `json:"no_lead,omitempty"`
 
 	values    *[2][]stats.Value // the values of the baseline and of this side
 	ceilings  [2]ceiling        // of the baseline and of this side
 	fixed     bool              // the workload's request rate determines the value on both sides
 	ran, some bool              // ran: the side has runs in this row; some: at least one of those runs has a value
 
+	flaws             [2]finding.Flaw // of the baseline and of this side
+	hasThreshold      bool
 	unknownGuarantees bool // of either side, which is enough to stop a gate
 
 	merged     bool              // the runs of a reused cluster count as one value
@@ -281,6 +287,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 		c.samples[side].reusing = m.reusingRuns(own.rows)
 		c.samples[side].noteSequential(m)
 		estimate := averageOfRuns(numbers(values), c.samples[side].reusing, m.usesGeometricMean(own.rows))
+		c.samples[side].flaw = flawOf(m, own.rows, estimate.Value)
 		cell := Cell{Estimate: c.samples[side].ceiling.bound(m, estimate), ran: len(own.rows) > 0, some: some}
 		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
 			cell.between(m.Unit, c.samples[0], c.samples[side])
@@ -297,6 +304,7 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	c.compare(unit, Significance)
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.under.unsettled || side.under.unsettled
 	c.fixed = baseline.fixed && side.fixed
+	c.flaws = [2]finding.Flaw{baseline.flaw, side.flaw}
 	c.ceilings, c.AtCeiling = [2]ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.reached || side.ceiling.reached
 	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
 	c.unknownGuarantees = baseline.under.unknown || side.under.unknown

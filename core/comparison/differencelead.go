@@ -22,6 +22,9 @@ func (c Compared) Ratio() Ratio { return ratioOf(c.Cell, c.Table.Metric) }
 // Lead is like [Cell.Change], in the form of [Metric.Lead]. A difference of fractions stays in
 // percentage points.
 func (c Compared) Lead() (effect, interval string) {
+	if c.NoLead != "" {
+		return finding.Flaw(c.NoLead).NoLead(), ""
+	}
 	if c.Absolute != nil {
 		return c.Change()
 	}

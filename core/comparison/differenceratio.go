@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"encoding/json"
+	"math"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -17,14 +18,18 @@ type Ratio struct {
 	Confidence float64 `json:"confidence"`
 	Outcome    Outcome `json:"outcome"`
 
-	repeats   int  // see Cell.RepeatsNeeded
-	atCeiling bool // see Cell.AtCeiling
+	repeats   int          // see Cell.RepeatsNeeded
+	atCeiling bool         // see Cell.AtCeiling
+	flaw      finding.Flaw // see Cell.NoLead
 }
 
 // ratioOf converts a judged cell to the ratio of its side to its baseline.
 func ratioOf(c *Cell, m Metric) Ratio {
 	d := c.Difference
-	r := Ratio{max(0, 1+d.Effect), max(0, 1+d.Low), max(0, 1+d.High), c.Confidence, c.Outcome, c.RepeatsNeeded, c.AtCeiling}
+	r := Ratio{max(0, 1+d.Effect), max(0, 1+d.Low), max(0, 1+d.High), c.Confidence, c.Outcome, c.RepeatsNeeded, c.AtCeiling, finding.Flaw(c.NoLead)}
+	if r.flaw != "" {
+		r.Low, r.High = 0, math.Inf(1)
+	}
 	if m.Better == metric.Higher {
 		return r.Inverse()
 	}
@@ -40,11 +45,12 @@ func (r Ratio) plain() finding.Ratio {
 		Outcome:    finding.Outcome(r.Outcome),
 		Repeats:    r.repeats,
 		AtCeiling:  r.atCeiling,
+		Flaw:       r.flaw,
 	}
 }
 
 func publicRatio(r finding.Ratio) Ratio {
-	return Ratio{r.Value, r.Low, r.High, r.Confidence, Outcome(r.Outcome), r.Repeats, r.AtCeiling}
+	return Ratio{r.Value, r.Low, r.High, r.Confidence, Outcome(r.Outcome), r.Repeats, r.AtCeiling, r.Flaw}
 }
 
 // Inverse returns the ratio with its two sides exchanged.

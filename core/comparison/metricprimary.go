@@ -108,6 +108,12 @@ func (r *Run) noteThroughput(s *record.Summary) {
 	r.achieved[Part{Phase: s.Phase, Group: s.Group}] += s.Throughput
 }
 
+// KeptRate reports whether the phase or client group of a part ran at a fixed rate, and achieved it.
+func (s *Series) KeptRate(of Part) bool {
+	rows := slices.DeleteFunc(slices.Clone(s.inPhase(of.Phase)), func(r *Row) bool { return r.Group != of.Group })
+	return len(rows) > 0 && achievedRate(rows)
+}
+
 // achievedRate reports whether the rows ran at a fixed rate and the median run achieved that
 // rate. If a store falls behind, its throughput is a real result and must be tested.
 func achievedRate(rows []*Row) bool {

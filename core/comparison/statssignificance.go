@@ -140,7 +140,9 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 			if t.threshold.implied || gated[c.Cell] {
 				continue
 			}
-			gated[c.Cell], c.Adjusted = true, math.NaN()
+			gated[c.Cell] = true
+			c.hasThreshold = true
+			c.Adjusted = math.NaN()
 			tested := c.concludeGated(t.threshold, t.levelOf(c, level))
 			if c.Difference.Enough {
 				c.Adjusted = min(1, c.Difference.P*Significance/tested)
@@ -281,6 +283,7 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 		}
 	}
 	c.respectCeilings()
+	c.withholdLead()
 }
 
 // Significance is the significance level: the accepted false positive rate.

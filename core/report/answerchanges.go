@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -22,10 +23,12 @@ const (
 	mayBeChance = "may be chance" // only the correction for many tests withholds a verdict
 )
 
+const noLead = "none"
+
 // change returns a side's change from the baseline. It is that of the gate, or else that of the summary's pair of
 // stores, or else that of the cell. Their intervals differ, because they allow for different tests.
 func (g *grid) change(at position, side int, m metric.Metric) (change answer.Change) {
-	if side == 0 {
+	if side == 0 || g.repeatsLead(at, m) {
 		return change
 	}
 	c := at.setup.judged[keyOf(m, at.Part)]
@@ -34,7 +37,7 @@ func (g *grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	switch {
 	case isRanked:
 		change = g.lead(pair.Ratio, m, side)
-		change.Unlike = pair.Incomparable != ""
+		change.Unlike = pair.Incomparable != "" && pair.Ratio.Flaw == ""
 		g.shown.addChange(change, pair.Ratio.Confidence, false)
 		return change
 	case c.Row == nil || c.Row.Cells[side].Difference == nil || !appliesAt(at, m):
@@ -54,14 +57,26 @@ func (g *grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	return change
 }
 
+// repeatsLead reports whether a line's throughput follows from that of the first line of its mix, whose shares
+// are fixed. Its own lead would add only the noise of those shares. An import may come from separate clients.
+func (g *grid) repeatsLead(at position, m metric.Metric) bool {
+	isShare := m.Additive && at.Op != "" && !at.opensGroup
+	return g.asLeads && isShare && !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return r.Origin != nil })
+}
+
 func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (change answer.Change) {
+	if c.NoLead != "" {
+		return g.withoutLead(finding.Flaw(c.NoLead))
+	}
 	if g.asLeads && c.Absolute == nil {
 		r := c.Ratio()
 		change = g.lead(finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), AtCeiling: c.AtCeiling}, m, side)
+	} else if g.asLeads {
+		change = g.leadInPoints(*c.Absolute, m, side)
+		change.Verdict = verdictOnChange(*c.Cell)
 	} else {
 		effect, interval := finding.SignedChange(c.Difference, c.Absolute)
 		change = answer.Change{Effect: cmp.Or(effect, unknownCell), Interval: interval, Verdict: verdictOnChange(*c.Cell)}
-		change.Effect = phrase.If(g.asLeads, g.names[side]+" ") + change.Effect
 	}
 	change.Tested = c.Verdict != comparison.TooFew
 	change.Unlike = c.Unequal || c.OtherTransport || c.SetBy != ""
@@ -98,6 +113,9 @@ func verdictOnChange(c comparison.Cell) string {
 // lead names the side that is ahead. The ratio says how many times worse `side` is than the baseline. A clear
 // lead needs no word beside its interval.
 func (g *grid) lead(r finding.Ratio, m metric.Metric, side int) answer.Change {
+	if r.Flaw != "" {
+		return g.withoutLead(r.Flaw)
+	}
 	ahead, behind := g.names[0], g.names[side]
 	if r.Value < 1 {
 		r = r.Inverse()
@@ -107,6 +125,8 @@ func (g *grid) lead(r finding.Ratio, m metric.Metric, side int) answer.Change {
 	change.Effect = ahead + " " + phrase.If(r.AtCeiling && r.Outcome == finding.Differs, answer.AtLeast) + r.Factor()
 	if !r.Known() {
 		change.Effect, _ = finding.StateRatio(m, r, behind, ahead)
+	} else if r.IsEven() {
+		change.Effect = noLead
 	}
 	switch {
 	case r.Outcome == finding.Equivalent:
@@ -120,6 +140,32 @@ func (g *grid) lead(r finding.Ratio, m metric.Metric, side int) answer.Change {
 		change.Tested = true
 	}
 	return change
+}
+
+// leadInPoints names the side that is ahead in a fraction. `d` is the difference of `side` from the baseline.
+func (g *grid) leadInPoints(d stats.Difference, m metric.Metric, side int) answer.Change {
+	ahead := g.names[0]
+	if d.Effect > 0 == (m.Better == metric.Higher) {
+		ahead = g.names[side]
+	}
+	if d.Effect < 0 {
+		d.Effect = -d.Effect
+		d.Low, d.High = -d.High, -d.Low
+	}
+	size, interval := finding.SignedChange(nil, &d)
+	if d.Effect == 0 {
+		return answer.Change{Effect: noLead, Interval: interval}
+	}
+	return answer.Change{Effect: ahead + " by " + strings.TrimPrefix(size, "+"), Interval: interval}
+}
+
+// withoutLead stands for a change that a flaw of one side's value withholds.
+func (g *grid) withoutLead(flaw finding.Flaw) answer.Change {
+	word := "not compared"
+	if g.asLeads {
+		word = noLead
+	}
+	return answer.Change{Verdict: word + " (" + string(flaw) + ")"}
 }
 
 // gateStatus returns the status of a cell for each of its thresholds, and those thresholds without their metric.

@@ -32,7 +32,7 @@ type shownValues struct {
 	unlike           bool
 	timeouts         bool
 	paired           bool
-	lacksSamples     bool
+	keptRate         bool     // the table omits throughput, because every run reached the offered rate
 	alsoWorse        []string // the metrics that are worse in a result without a row
 }
 
@@ -129,6 +129,7 @@ func (g *grid) describeChanges() (sentences []string) {
 func (g *grid) legends(tables []answer.Table) (legends []string) {
 	var metrics []metric.Metric
 	hasMean := false
+	lacksSamples := false
 	for _, t := range tables {
 		for i, c := range t.Beside {
 			if t.IsFilled(i) {
@@ -137,6 +138,7 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 		}
 		for _, row := range t.Rows {
 			hasMean = hasMean || row.Op == meanLine.Name
+			lacksSamples = lacksSamples || slices.ContainsFunc(row.Cells, hasTooFewSamples)
 			if len(metrics) == 0 || metrics[len(metrics)-1].Name != row.Metric.Name {
 				metrics = append(metrics, row.Metric)
 			}
@@ -162,9 +164,14 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 	return append(legends,
 		phrase.If(g.shown.timeouts, "a time marked"+timeoutMark+" reflects benchctl's timeout, and not the store"),
 		phrase.If(hasMean, "the mean stands for operations that agree"),
-		phrase.If(g.shown.lacksSamples, "a latency of – had too few samples"),
+		phrase.If(lacksSamples, "a latency of – had too few samples"),
+		phrase.If(g.shown.keptRate, "throughput reached the offered rate"),
 		describePipelining(g.Workload),
 	)
+}
+
+func hasTooFewSamples(c answer.Cell) bool {
+	return slices.ContainsFunc(append([]answer.Value{c.Value}, c.Beside...), func(v answer.Value) bool { return v.Instead == unknownCell })
 }
 
 // describeChecks states the failed requests and the result of the verification. It claims nothing about runs that

@@ -59,6 +59,10 @@ func (c lawCase) checkJSONAgrees(t *testing.T, query string, r reply) {
 			if r.Sections[0].Tables[0].Leads && judged.Absolute == nil {
 				agrees = leadAgrees(cell.Change, side, l.ratio(row, side, *judged))
 			}
+			isShareOfMix := c.main.phase != groupedPhase && row.Op != "all" && row.Metric.Additive
+			if r.Sections[0].Tables[0].Leads && isShareOfMix {
+				agrees = cell.Change == answer.Change{}
+			}
 			if !agrees {
 				t.Fatalf("%s: %s %s of side %d has %+v, but JSON has %+v, %s", query, row.Op, row.Metric.Name, side, cell.Change, *judged.Difference, judged.Verdict)
 			}
@@ -160,6 +164,9 @@ func leadAgrees(c answer.Change, side int, r comparison.Ratio) bool {
 	}
 	isClear := c.Tested && (c.Verdict == "" || c.Verdict == "significant")
 	sameVerdict := isClear == (r.Outcome == comparison.Differs) && (c.Verdict == "equivalent") == (r.Outcome == comparison.Equivalent)
+	if c.Effect == noLead {
+		return sameVerdict && roundsTo(r.Value, "1.00")
+	}
 	return sameVerdict && roundsTo(r.Value, strings.TrimSuffix(strings.TrimPrefix(c.Effect, ahead+" "), "×"))
 }
 

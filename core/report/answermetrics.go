@@ -20,6 +20,8 @@ type metricChoice struct {
 	further []metric.Metric // these have a row only where it is gated, is primary, or alone has clearly changed
 	beside  []answer.Column
 	valueAt int
+
+	omitsKeptRates bool // a throughput that reached the offered rate has no row
 }
 
 // These results are shown like metrics, but never compared.
@@ -95,10 +97,14 @@ func (g *grid) operationMetrics(named []workload.Figure) metricChoice {
 			all = append(all, answer.Column{Metric: g.metricOf(f), Need: need})
 		}
 	}
+	// A throughput that reached the offered rate only repeats the workload's setting.
+	g.shown.keptRate = g.omitsKeptRates(named) && primary != workload.FigureThroughput && g.keptEveryRate()
+	asked := g.askedFigures()
+	needOf := func(f workload.Figure, otherwise answer.Need) answer.Need { return max(asked[f], otherwise) }
 	add(workload.FigureRate, answer.Kept, g.Answers.Has(workload.FigureRate))
 	rateIsKey := slices.Contains(slices.Concat(g.keys, g.namedBy), selection.ParamPrefix+"rate") && !g.Grouped()
-	add(workload.FigureOffered, answer.Usual, g.Answers.Has(workload.FigureOffered) && !rateIsKey)
-	add(workload.FigureThroughput, answer.Usual, true)
+	add(workload.FigureOffered, answer.Usual, g.Answers.Has(workload.FigureOffered) && !rateIsKey && !g.shown.keptRate)
+	add(workload.FigureThroughput, needOf(workload.FigureThroughput, answer.Usual), !g.shown.keptRate)
 	add(workload.FigurePerThread, answer.Kept, g.Answers.Has(workload.FigurePerThread) && g.Answers.Declared)
 	add(workload.FigurePerThread, answer.Spare, g.Answers.Has(workload.FigurePerThread) && g.sides == nil)
 	if g.failed() > 0 {
@@ -107,13 +113,86 @@ func (g *grid) operationMetrics(named []workload.Figure) metricChoice {
 	wanted := slices.Concat(declared, named, []workload.Figure{primary, workload.FigureP50})
 	for _, m := range metric.All() {
 		f := workload.Figure(m.Name)
-		add(f, answer.Usual, f == workload.FigureP99)
+		if f == workload.FigureThroughput || m.AnswerOnly {
+			continue
+		}
+		add(f, asked[f], asked[f] > answer.Spare)
 		add(f, answer.Spare, slices.Contains(wanted, f) || f == workload.FigureMax && len(g.Series) == 1 && len(g.Faults) == 0 && g.sides == nil)
 	}
-	for _, f := range wanted { // those of servers
-		add(f, answer.Spare, true)
+	for _, f := range wanted {
+		add(f, asked[f], metric.Of(f).Server != nil)
 	}
-	return g.choose(all, compared)
+	choice := g.choose(all, compared)
+	choice.omitsKeptRates = g.omitsKeptRates(named)
+	return choice
+}
+
+// askedFigures returns how long a narrow table keeps the p99 and the first two of the workload's `answers`. Rates
+// that were only offered, or that every run reached, do not count.
+func (g *grid) askedFigures() map[workload.Figure]answer.Need {
+	const mostAsked = 2
+	needs := map[workload.Figure]answer.Need{}
+	figures := without(g.Answers.Figures, func(f workload.Figure) bool {
+		return f == workload.FigureOffered || f == workload.FigureThroughput && g.shown.keptRate
+	})
+	for i, f := range figures[:min(mostAsked, len(figures))] {
+		needs[f] = answer.Kept
+		// Beside the p99, a p50 is not worth a row for each side of each setup, unless it leads the list.
+		if f == workload.FigureP50 && i > 0 && (len(g.setups) > 1 || !g.Answers.Declared) {
+			needs[f] = answer.Usual
+		}
+	}
+	if g.gate != nil { // its thresholds ask the question
+		clear(needs)
+	}
+	needs[workload.FigureP99] = answer.Kept
+	return needs
+}
+
+// omitsKeptRates reports whether the table may omit a throughput that reached the offered rate.
+func (g *grid) omitsKeptRates(named []workload.Figure) bool {
+	return !g.detailed && g.gate == nil && !slices.Contains(named, workload.FigureThroughput)
+}
+
+// keptEveryRate reports whether every line of every setup ran at a fixed rate, and reached it.
+func (g *grid) keptEveryRate() bool {
+	for _, setup := range g.setups {
+		for _, line := range g.lines {
+			at := position{setup: setup, Part: line}
+			if g.isAskedAbout(at) && !keptRate(at) {
+				return false
+			}
+		}
+	}
+	return len(g.setups) > 0
+}
+
+// keptRate reports whether no side fell behind the fixed rate of a line.
+func keptRate(at position) bool {
+	return !slices.ContainsFunc(slices.Concat(at.setup.series...), func(s *comparison.Series) bool { return !s.KeptRate(at.Part) })
+}
+
+// withoutBeside gives a row to each column that must be kept, and drops the other metrics beside the value. In a table
+// of several metrics, a row holds only the metric that it names.
+func (c metricChoice) withoutBeside() metricChoice {
+	own := c
+	own.rows = slices.Clone(c.rows)
+	own.beside = nil
+	own.valueAt = 0
+	for i, column := range c.beside {
+		isCondition := column.Name == failedRequests.Name || column.Name == string(workload.FigureOffered)
+		switch {
+		case isCondition:
+			own.beside = append(own.beside, column)
+			if i < c.valueAt {
+				own.valueAt++
+			}
+		case column.Need == answer.Kept:
+			own.rows = append(own.rows, column.Metric)
+			own.further = without(own.further, func(m metric.Metric) bool { return m.Name == column.Name })
+		}
+	}
+	return own
 }
 
 // comparesProducts reports whether the sides get leads, and are not all versions of one store.

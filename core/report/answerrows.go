@@ -20,13 +20,48 @@ import (
 
 // This file decides which rows a table has, and in which order.
 
-// tables returns the table of faults and that of operations, as far as they have rows.
+// tables returns the table of faults and that of operations, as far as they have rows. The one with the primary
+// metric comes first.
 func (g *grid) tables(named []workload.Figure) (tables []answer.Table) {
 	if len(g.faults) > 0 {
 		tables = append(tables, g.table(g.faultMetrics()))
 	}
-	tables = append(tables, g.table(g.operationMetrics(named)))
+	tables = append(tables, g.operationsTable(g.operationMetrics(named)))
+	if !g.Primary().OfFaults() && g.Answers.Declared {
+		slices.Reverse(tables)
+	}
 	return without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+}
+
+// operationsTable has metrics beside the value only if all rows have the same metric, which then heads its column.
+func (g *grid) operationsTable(choice metricChoice) answer.Table {
+	before := g.shown
+	t := g.table(choice)
+	if g.detailed || t.HasOneMetric() {
+		return t
+	}
+	g.shown = before
+	return g.table(choice.withoutBeside())
+}
+
+// withoutEmptyRows omits a row without any value, unless its operation would then have no row in that setup.
+func withoutEmptyRows(rows []answer.Row) []answer.Row {
+	lineOf := func(r answer.Row) string { return strings.Join(r.Setup, "\x00") + "\x00" + r.Op }
+	hasRow := map[string]bool{}
+	for _, r := range rows {
+		hasRow[lineOf(r)] = hasRow[lineOf(r)] || !isEmpty(r)
+	}
+	return without(rows, func(r answer.Row) bool {
+		omitted := isEmpty(r) && hasRow[lineOf(r)]
+		hasRow[lineOf(r)] = true
+		return omitted
+	})
+}
+
+// isEmpty reports whether a row has nothing but dashes, and counts of no failed request.
+func isEmpty(r answer.Row) bool {
+	hasValue := func(v answer.Value) bool { return v.IsFilled() && v.Instead != unknownCell && v.Instead != "0" }
+	return !slices.ContainsFunc(r.Cells, func(c answer.Cell) bool { return hasValue(c.Value) || slices.ContainsFunc(c.Beside, hasValue) })
 }
 
 // table returns rows by title, metric and line, and then by the key with the most values.
@@ -59,12 +94,18 @@ func (g *grid) table(choice metricChoice) answer.Table {
 			for _, at := range positionsOf(lines) {
 				for _, setup := range setups {
 					at.setup = setup
-					if g.hasRow(at, m, i < len(choice.rows), choice.rows) {
+					// A row of its own for throughput adds nothing if it is the offered rate, or a share of the total.
+					isShare := i > 0 && at.Op != "" && !at.opensGroup && g.asLeads
+					repeatsRate := choice.omitsKeptRates && m.Additive && len(beside) == 0 && (isShare || keptRate(at))
+					if !repeatsRate && g.hasRow(at, m, i < len(choice.rows), choice.rows) {
 						t.Rows = g.appendRow(t.Rows, keys, at, m, beside)
 					}
 				}
 			}
 		}
+	}
+	if !g.detailed && g.gate == nil {
+		t.Rows = withoutEmptyRows(t.Rows)
 	}
 	return t
 }
@@ -162,9 +203,12 @@ func (g *grid) hasRow(at position, m metric.Metric, isMain bool, main []metric.M
 	return false
 }
 
-// isAskedAbout reports whether the workload's primary metrics cover a line, or requests failed there.
+// isAskedAbout reports whether the workload's `answers` cover a line, or requests failed there. A workload
+// without `answers` asks about every line.
 func (g *grid) isAskedAbout(at position) bool {
-	covers := func(p comparison.Part) bool { return totalOf(p) == totalOf(at.Part) && g.Answers.Of(p.Phase, p.Op) }
+	covers := func(p comparison.Part) bool {
+		return totalOf(p) == totalOf(at.Part) && (g.Answers.Of(p.Phase, p.Op) || !g.Answers.Declared && g.gate == nil)
+	}
 	fails := func(s *comparison.Series) bool { return s.Operation(at.Part) != nil && s.Operation(at.Part).Errors > 0 }
 	if at.Op == "" {
 		return slices.ContainsFunc(g.Parts, covers)

@@ -129,6 +129,7 @@ func (g *grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 		v.Remark = phrase.If(f.OfThreadIsTimeout && whole, timeoutMark[1:])
 	case string(workload.FigureRecovery):
 		v.Instead = phrase.If(v.N == 0 && f.NotBack > 0 && f.LostOps.N > 0, "not recovered")
+		v.Remark = phrase.If(f.OutageIsTimeout && v.Value == f.Outage.Value, timeoutMark[1:])
 	case faultCount.Name:
 		v.Instead = phrase.If(whole && f.Faults > 0, format.Integer(f.Faults))
 	case leaderChanges.Name:
@@ -143,6 +144,5 @@ func (g *grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	o := s.Operation(at.Part)
 	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {
 		v.Instead = unknownCell
-		g.shown.lacksSamples = true
 	}
 }

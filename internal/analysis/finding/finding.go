@@ -131,6 +131,18 @@ func (f Finding) atCeiling() bool {
 	return slices.ContainsFunc(f.Cases, func(c Case) bool { return slices.ContainsFunc(c.Rivals, capped) })
 }
 
+// flaw returns the first flaw that withholds a lead in some of the cases, or "".
+func flaw(cases ...Case) Flaw {
+	for _, c := range cases {
+		for _, r := range c.Rivals {
+			if r.Ratio.Flaw != "" {
+				return r.Ratio.Flaw
+			}
+		}
+	}
+	return ""
+}
+
 // RepeatsNeeded estimates the repeats that would decide the inconclusive cases, or returns 0.
 func RepeatsNeeded(cases []Case) (n int) {
 	for _, c := range cases {

@@ -213,6 +213,9 @@ func (w writer) obstacle(f Finding) string {
 	if f.atCeiling() {
 		return "the search's ceiling is too low to decide"
 	}
+	if flaw(f.Cases...) != "" {
+		return "there is " + flaw(f.Cases...).NoLead()
+	}
 	var runs []int // of the sides whose ratio has no confidence interval
 	for _, r := range f.Cases {
 		for _, e := range r.Rivals {

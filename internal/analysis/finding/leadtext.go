@@ -49,6 +49,9 @@ func (r Ratio) ShortInterval() string {
 	return phrase.If(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
 }
 
+// NoLead stands in place of a lead that the flaw withholds.
+func (f Flaw) NoLead() string { return "no lead (" + string(f) + ")" }
+
 // FormatLead names the leader with its lead over the runner-up, or else the contenders. Tables and slides
 // both print it. A narrow text has no confidence interval.
 func (c *Case) FormatLead(stores []string, narrow bool) string {
@@ -68,6 +71,8 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 	switch open := len(contenders) > len(c.Rivals); {
 	case c.Outcome() == Differs && next.Known():
 		return contenders[0] + " " + next.Factor() + phrase.If(!narrow, next.ShortInterval())
+	case open && flaw(*c) != "":
+		return flaw(*c).NoLead()
 	case !open && (!narrow || len(contenders) == 1 || len(names) <= narrowWidth):
 		return names
 	case open && c.Outcome() == Equivalent:

@@ -19,6 +19,16 @@ const (
 	NotTested    Outcome = "not tested"   // the workload fixes the metric
 )
 
+// Flaw is the reason why a side's value cannot give a lead. Its text is stored in JSON.
+type Flaw string
+
+// The flaws.
+const (
+	Timeout      Flaw = "timeout"         // the value is benchctl's own timeout
+	NeverBack    Flaw = "never came back" // the side acknowledged no write after a fault
+	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
+)
+
 // Ratio says how many times worse a side is than another. A value below 1 means that it is ahead.
 type Ratio struct {
 	Value      float64 // 0, infinite or NaN if a side measured zero
@@ -27,6 +37,7 @@ type Ratio struct {
 	Outcome    Outcome
 	Repeats    int  // the estimated repeats that would decide an inconclusive ratio
 	AtCeiling  bool // a rate search ended at its ceiling
+	Flaw       Flaw // if set, the ratio is inconclusive and must not be shown
 }
 
 // Inverse returns the ratio with its two sides exchanged.
@@ -64,4 +75,6 @@ func allKnown(ratios []Ratio) bool {
 }
 
 // lacksRepeats reports whether there are too few repeats for a confidence interval.
-func (r Ratio) lacksRepeats() bool { return !r.AtCeiling && !r.Bounded() && r.Outcome == Inconclusive }
+func (r Ratio) lacksRepeats() bool {
+	return !r.AtCeiling && r.Flaw == "" && !r.Bounded() && r.Outcome == Inconclusive
+}

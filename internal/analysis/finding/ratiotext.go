@@ -16,6 +16,9 @@ import (
 // Factor formats the ratio, such as "1.38×".
 func (r Ratio) Factor() string { return r.format(r.Value) + "×" }
 
+// IsEven reports whether the ratio rounds to 1, so that it names no leader.
+func (r Ratio) IsEven() bool { return r.Factor() == Ratio{Value: 1}.Factor() }
+
 // Interval formats the confidence interval, such as "1.13 to 1.68". It returns "" if the
 // interval is unbounded, and "not enough data" if it is too wide. Of a wide interval that excludes
 // a loss, it gives only the lower bound.
@@ -109,6 +112,8 @@ func StateRatio(m metric.Metric, r Ratio, side, versus string) (string, Ratio) {
 		r, side, versus = r.Inverse(), versus, side
 	}
 	switch {
+	case r.Flaw != "":
+		return r.Flaw.NoLead(), r
 	case math.IsNaN(r.Value):
 		return "no ratio", r
 	case r.Known():

@@ -20,7 +20,7 @@ func (s *Summary) Provisional() string {
 // stateProvisional returns a clause for each result of a setup, or "" if some result gives no order.
 func (w writer) stateProvisional(setup Setup) (text string) {
 	for _, r := range setup.Results {
-		if r.Case == nil || r.Case.Incomparable || len(setup.Results) > 1 && !setup.SplitsWritesAndReads() {
+		if r.Case == nil || r.Case.Incomparable || flaw(*r.Case) != "" || len(setup.Results) > 1 && !setup.SplitsWritesAndReads() {
 			return ""
 		}
 		w.bare = r.Case.Rivals[0].Ratio.lacksRepeats()

@@ -26,7 +26,7 @@ type Section struct {
 	Differs  []Setting
 	Alerts   []Note // what is violated, invalid, unlike, anomalous or not as the user asked
 	Finding  []string
-	Tables   []Table        // of faults, and then of operations
+	Tables   []Table        // of faults and of operations
 	Appendix document.Block // the tables of other questions, such as targets
 	Warnings []Note
 	Further  string // names the warnings that are not shown

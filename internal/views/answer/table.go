@@ -16,7 +16,8 @@ type layout struct {
 	flat    bool // every key has a column, and every row is complete in itself
 	stacked bool // each side has a row
 	terse   bool // a lead that has a verdict in words has no interval
-	wrapped bool // each row has a title, and its change is one text that can be wrapped
+	titled  bool // each row has a title instead of a name
+	wrapped bool // a change is one text that can be wrapped
 	least   Need // of the columns that are shown
 	bars    int  // their width
 }
@@ -34,7 +35,7 @@ func (t Table) Flat() document.Table {
 }
 
 // Block returns the table for a terminal or for Markdown. A narrow terminal loses the columns beside the value.
-// Then each side gets a row, then all keys become titles, and at last each column that must be kept gets a row.
+// Then each side gets a row, then all keys and the names of the rows become titles, and at last each column that must be kept gets a row.
 func (t Table) Block() document.Block {
 	const longBar, shortBar = 12, 5
 	var steps []layout
@@ -60,14 +61,23 @@ func (t Table) Block() document.Block {
 			return y.text()
 		}))
 	}
+	if len(t.Sides) > 1 {
+		layouts = append(layouts, document.Lazy(func() document.Table {
+			return layout{Table: t.withKeysAsTitles(), stacked: true, titled: true, least: Kept}.text()
+		}))
+	}
 	layouts = append(layouts, document.Lazy(func() document.Table {
-		return layout{Table: t.withKeptAsRows().withKeysAsTitles(), stacked: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}.text()
+		return layout{Table: t.withKeptAsRows().withKeysAsTitles(), stacked: len(t.Sides) > 1, titled: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}.text()
 	}))
 	return document.Alternative{Text: layouts, Markdown: document.Lazy(t.Flat)}
 }
 
 func (y layout) text() document.Table {
-	return y.columns().Text(func(l line) string { return phrase.JoinNames(l.Title, phrase.If(y.wrapped, l.result())) })
+	name := Row.result
+	if y.soleMetric() != "" && !y.wrapped {
+		name = func(r Row) string { return r.Op }
+	}
+	return y.columns().Text(func(l line) string { return phrase.JoinNames(l.Title, phrase.If(y.titled, name(*l.Row))) })
 }
 
 func (t Table) withKeysAsTitles() Table {
@@ -121,6 +131,9 @@ func (y layout) lines() (lines []line) {
 	var previous *Row
 	for i := range y.Rows {
 		r := &y.Rows[i]
+		if !slices.ContainsFunc(r.Cells, y.showsAnything) {
+			continue
+		}
 		for side, c := range r.Cells {
 			if y.stacked && c.Ran || !y.stacked && side == len(r.Cells)-1 {
 				lines = append(lines, line{r, side, previous})
@@ -131,9 +144,24 @@ func (y layout) lines() (lines []line) {
 	return lines
 }
 
+// showsAnything reports whether a cell has a value in a column that the layout keeps.
+func (y layout) showsAnything(c Cell) bool {
+	for i, column := range y.Beside {
+		if column.Need >= y.least && c.beside(i).IsFilled() {
+			return true
+		}
+	}
+	return c.Value.Applies || c.Value.Instead != ""
+}
+
+// HasOneMetric reports whether no two rows differ in their metric.
+func (t Table) HasOneMetric() bool {
+	return !slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Metric.Name != t.Rows[0].Metric.Name })
+}
+
 // soleMetric returns the heading of the metric that all rows have, or "".
 func (t Table) soleMetric() string {
-	if len(t.Rows) == 0 || slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Metric.Name != t.Rows[0].Metric.Name }) {
+	if len(t.Rows) == 0 || !t.HasOneMetric() {
 		return ""
 	}
 	return Heading(t.Rows[0].Metric)
@@ -149,7 +177,7 @@ func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.least
 
 func (y layout) columns() *document.Columns[line] {
 	t := document.ColumnsOf(y.lines())
-	if !y.wrapped {
+	if !y.titled {
 		y.addNames(t)
 	}
 	hasBeside := false
