@@ -118,6 +118,9 @@ func newResult() *benchfmt.Result {
 
 // match is Match with a scratch result, which may be reused for the same expression.
 func (e *Expression) match(result *benchfmt.Result, values []string) bool {
+	if e.filter == nil { // the zero expression selects everything
+		return true
+	}
 	for i, key := range e.keys {
 		result.SetConfig(key, values[i])
 	}
