@@ -245,3 +245,15 @@ func TestSeveralReadModesAreNamedInFull(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestOnlyTheBarOfASubstituteHasARemark(t *testing.T) {
+	var all []record
+	for i, store := range []string{"etcd", "zookeeper"} {
+		all = append(all, record{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 10, Connections: 1,
+			Phase: "load", Op: "create-sequential", Ops: 1000, Throughput: float64(100 * (i + 1))})
+	}
+	remarks := figureOf(t, "answers", all).Panels[0].Marks[0].(chart.Bars).Remarks
+	if remarks[0][0] != warning.BuiltByDriver.Remark || remarks[1][0] != "" {
+		t.Errorf("remarks: %q", remarks)
+	}
+}
