@@ -80,6 +80,9 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		fmt.Fprintln(a.stdout, "faults in", faults)
 	}
 	fmt.Fprintf(a.stdout, "\n%s: %s\n", plan.Title(), describePlannedRuns(plan, job.Runs))
+	if warmUps := describeWarmUps(plan, job.Runs); warmUps != "" {
+		fmt.Fprintln(a.stdout, warmUps)
+	}
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.stdout, rule)
 	}

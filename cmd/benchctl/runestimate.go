@@ -3,6 +3,7 @@ package main
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
@@ -155,6 +156,27 @@ func slowestRepeat(plan *experiment.Plan, runs []experiment.Run) (slowest time.D
 		slowest = max(slowest, takes[runs[i].Repeat])
 	}
 	return slowest
+}
+
+// describeWarmUps says which automatic warm-ups will probably reach their maximum, and how long the
+// needed runs take if all do. It returns "" if there is nothing to add to the estimate.
+func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
+	expected := expectedRuns(plan, needed)
+	var stores, lines []string
+	for i, e := range plan.Estimates(expected) {
+		if e.FullWarmUp && !slices.Contains(stores, expected[i].Store) {
+			stores = append(stores, expected[i].Store)
+		}
+	}
+	if len(stores) > 0 {
+		lines = append(lines, "the warm-up will probably reach its maximum on "+strings.Join(stores, ", "))
+	}
+	total := totalEstimate(plan, expected)
+	longest := roughly(total.Longest)
+	if budgetOf(plan) == 0 && total.Known() && longest != roughly(total.Typical) { // a budget is announced as the limit
+		lines = append(lines, "it takes up to "+longest+" if every warm-up reaches its maximum")
+	}
+	return strings.Join(lines, "\n")
 }
 
 // longestDuration returns how long the expected runs take if every automatic warm-up runs to its maximum.

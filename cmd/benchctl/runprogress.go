@@ -62,6 +62,9 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	defer p.mu.Unlock()
 	fmt.Fprintf(p, "experiment %d: %s, %s, archived in %s\n",
 		id, p.plan.Title(), describePlannedRuns(p.plan, runs), p.archive)
+	if warmUps := describeWarmUps(p.plan, runs); warmUps != "" {
+		fmt.Fprintln(p, warmUps)
+	}
 	if p.plan.Budget > 0 {
 		fmt.Fprintln(p, describeStoppingRule(p.plan))
 	}

@@ -20,6 +20,7 @@ const (
 	typicalDecision  = time.Second             // from the minimum of a brief warm-up until it ends
 	typicalLatency   = 500 * time.Microsecond  // of an operation on an idle store
 	typicalOpsPerSec = 2500                    // of a closed loop that warms up a cluster
+	typicalHandOvers = 500                     // operations per second of threads that wait for each other, as for one lock
 	typicalKeysPerS  = 20_000                  // of a bulk load
 	typicalBytesPerS = 100e6                   // of a bulk load, in addition to the time for its keys
 )
@@ -41,6 +42,8 @@ type RunEstimate struct {
 	// Guessed is the part of Typical for closed loops that end after a count, and that no similar
 	// run has measured. Their duration depends on the store's speed, and may be ten times as long.
 	Guessed time.Duration
+	// FullWarmUp means that an automatic warm-up is expected to run to its maximum.
+	FullWarmUp bool
 }
 
 // Add returns the estimate for both runs together.
@@ -49,6 +52,7 @@ func (e RunEstimate) Add(other RunEstimate) RunEstimate {
 	e.Longest += other.Longest
 	e.Guessed += other.Guessed
 	e.Archived = e.Archived || other.Archived
+	e.FullWarmUp = e.FullWarmUp || other.FullWarmUp
 	return e
 }
 
@@ -89,7 +93,8 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 				e.Guessed += guessedPart(run, phase, took)
 			}
 			e.Typical, e.Archived = e.Typical+took, e.Archived || archived
-			if phase.Auto != nil {
+			if phase.Auto != nil && (!described || plugin.AutoWarmUp) {
+				e.FullWarmUp = e.FullWarmUp || !run.Guest && phase.For > phase.Auto.Least && took >= phase.For
 				took = phase.For
 			}
 			e.Longest += took
@@ -197,9 +202,26 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		typical = 0
 	}
 	if fresh {
-		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.load.Offered(phase, run.Threads), typicalOpsPerSec)))
+		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.load.Offered(phase, run.Threads), closedLoopRate(run, phase))))
 	}
 	return min(max(least, typical), phase.For)
+}
+
+// closedLoopRate returns the typical operations per second of a closed loop. They are fewer if the
+// threads pause, or wait for each other.
+func closedLoopRate(run Run, phase load.Phase) float64 {
+	rate := float64(typicalOpsPerSec)
+	switch {
+	case len(phase.Groups) > 0: // one fast group is enough
+	case phase.Has(sample.OpElection, sample.OpBarrierEnter):
+		rate = typicalHandOvers
+	case phase.Has(sample.OpLock):
+		rate = min(rate, typicalHandOvers*float64(max(run.load.Keys.Count, 1)))
+	}
+	if phase.Think > 0 {
+		rate = min(rate, float64(run.Threads)/phase.Think.Seconds())
+	}
+	return rate
 }
 
 // typicalWarmUpRate returns the operations per second of a closed loop that warms up a JIT-compiled store.

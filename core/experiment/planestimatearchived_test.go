@@ -58,7 +58,11 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		plan.NotePlugin(c.plugin)
 		plan.NoteArchived(runs, phases)
 		const rest = 3*typicalPerNode + 6*s + 3*s // three phases, and their read-backs
-		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{Typical: rest + c.want, Longest: rest + 90*s, Archived: c.archived}); got != want {
+		longest := 90 * s
+		if !c.plugin.AutoWarmUp {
+			longest = c.want
+		}
+		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{Typical: rest + c.want, Longest: rest + longest, Archived: c.archived}); got != want {
 			t.Errorf("%s: %+v, want %+v", name, got, want)
 		}
 	}
@@ -72,5 +76,41 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 	plan.NotePlugin(compiled)
 	if got, want := plan.Estimates(plan.Runs)[1].Typical, typicalPerGuest+typicalWarmUp+9*s; got != want {
 		t.Errorf("a run on a reused cluster takes %v, want %v", got, want)
+	}
+}
+
+func TestEstimateForeseesAFullWarmUp(t *testing.T) {
+	plain := protocol.Description{Name: "a", AutoWarmUp: true, Capabilities: []driver.Capability{driver.CapabilityProvision}}
+	compiled := plain
+	compiled.MinWarmUp = driver.WarmUp{Ops: 50_000}
+	for name, c := range map[string]struct {
+		workload string
+		params   map[string][]string
+		plugin   protocol.Description
+		full     bool
+	}{
+		"one lock":          {"lock@2", nil, compiled, true},
+		"an election":       {"election@2", nil, compiled, true},
+		"many locks":        {"lock@2", map[string][]string{"locks": {"100"}}, compiled, false},
+		"a higher maximum":  {"lock@2", map[string][]string{"warmup": {"auto:4s-5m"}}, compiled, false},
+		"no minimum of ops": {"lock@2", nil, plain, false},
+		"independent ops":   {"create-set-delete@2", nil, compiled, false},
+	} {
+		d, err := workloads.Find(c.workload)
+		if err != nil {
+			t.Fatal(err)
+		}
+		spec := Defaults()
+		spec.Stores = []string{"a"}
+		spec.Workloads = []Workload{{Definition: d, Params: c.params}}
+		plan, err := NewPlan(spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		plan.NotePlugin(c.plugin)
+		e := plan.Estimates(plan.Runs)[0]
+		if e.FullWarmUp != c.full || (e.Typical == e.Longest) != c.full {
+			t.Errorf("%s: %+v, want a full warm-up: %v", name, e, c.full)
+		}
 	}
 }
