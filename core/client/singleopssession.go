@@ -239,6 +239,30 @@ func (s *Session) CompactHistory(ctx context.Context, prefix []byte) (compacted 
 	return o.GetCompacted(), err
 }
 
+// Lock takes a native lock, and returns the fencing token.
+func (s *Session) Lock(ctx context.Context, prefix []byte) (int64, error) {
+	o, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_LOCK, Key: prefix})
+	return o.GetVersion(), err
+}
+
+// Unlock releases a native lock, or leaves its queue.
+func (s *Session) Unlock(ctx context.Context, prefix []byte) error {
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_UNLOCK, Key: prefix})
+	return err
+}
+
+// Campaign wins a native election, and returns the fencing token.
+func (s *Session) Campaign(ctx context.Context, prefix []byte) (int64, error) {
+	o, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_CAMPAIGN, Key: prefix})
+	return o.GetVersion(), err
+}
+
+// Resign ends the session's leadership or candidacy.
+func (s *Session) Resign(ctx context.Context, prefix []byte) error {
+	_, err := s.ask(ctx, &driverpb.Instruction{Verb: driverpb.Instruction_VERB_RESIGN, Key: prefix})
+	return err
+}
+
 // Share opens a handle that uses the session's connection.
 func (s *Session) Share(ctx context.Context) (*Session, error) {
 	handle := &Session{store: s.store, number: s.store.opened.Add(1) - 1}

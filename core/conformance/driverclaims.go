@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 )
@@ -84,6 +86,11 @@ func (c claims) flaw() (field, flaw string) {
 		}
 	}
 	return "", ""
+}
+
+// tooOldFor reports whether the plugin does not know the verbs that test a function.
+func (c claims) tooOldFor(f Function) bool {
+	return (f == NativeLock || f == NativeElection) && !slices.Contains(c.description.LoadFeatures, load.FeatureNativeLocks)
 }
 
 // promise returns a short summary of the guarantees.

@@ -36,7 +36,7 @@ const (
 	Passed  Verdict = "passed"
 	Failed  Verdict = "failed"
 	Lacking Verdict = "lacking" // the plugin does not support the tested feature
-	Skipped Verdict = "skipped" // the case could harm an existing cluster
+	Skipped Verdict = "skipped" // the case could harm an existing cluster, or the plugin is too old for it
 )
 
 // Result is the result of one case.
@@ -76,6 +76,8 @@ const (
 	Multi          Function = "multi"
 	Compaction     Function = "compaction"
 	InFlight       Function = "in-flight"
+	NativeLock     Function = "native-lock"
+	NativeElection Function = "native-election"
 	Reads          Function = "reads"
 	Conduct        Function = "conduct" // sessions, cancellation, counting
 )
@@ -84,7 +86,7 @@ const (
 func Functions() []Function {
 	return []Function{
 		Create, Set, Delete, List, Ephemeral, Sequence, Watch, Get, Put, CompareAndSet, Transaction,
-		Range, VersionedWrite, Lease, Multi, Compaction, InFlight, Reads, Conduct,
+		Range, VersionedWrite, Lease, Multi, Compaction, InFlight, NativeLock, NativeElection, Reads, Conduct,
 	}
 }
 
@@ -222,6 +224,11 @@ func (s *Suite) Try(ctx context.Context, name string) (result Result) {
 	result = Result{Case: c.name, Function: c.function, Verdict: Passed}
 	if c.needs != nil && !c.needs(s.claims) {
 		result.Verdict = Lacking
+		return result
+	}
+	if s.claims.tooOldFor(c.function) {
+		result.Verdict = Skipped
+		result.Detail = "the plugin is too old for this case: rebuild it with the current SDK"
 		return result
 	}
 	began := time.Now()

@@ -47,6 +47,14 @@ func TestCorrectDriverPasses(t *testing.T) {
 	group.Wait()
 }
 
+func TestLockNeedsNoFencingTokens(t *testing.T) {
+	t.Parallel()
+	results := drivertest.Results(t, wholeDriver("has no fencing tokens"), driver.Setup{}, "native-lock")
+	if len(results) != 1 || results[0].Verdict != conformance.Passed {
+		t.Errorf("got %+v", results)
+	}
+}
+
 // faults lists, for each case, the driver bugs that it must detect.
 var faults = map[string][]fault{
 	"create":                    {"creates what is present", "classes an error wrongly"},
@@ -99,6 +107,13 @@ var faults = map[string][]fault{
 	"clean":               {"cleans nothing", "cleans neighbours"},
 	"guarantees":          {"declares no durability", "does not say what it is"},
 	"counting":            {"loses an acknowledged create"},
+
+	"native-lock":               {"locks nothing", "admits all waiters", "repeats a fencing token", "releases the lock of another session"},
+	"native-lock-cancelled":     {"grants a cancelled lock", "waits on when it is cancelled"},
+	"native-lock-scope":         {"has one lock for all prefixes", "leaves ephemeral keys behind"},
+	"native-election":           {"elects everyone"},
+	"native-election-cancelled": {"grants a cancelled lock"},
+	"native-election-scope":     {"leaves ephemeral keys behind"},
 }
 
 func TestBrokenDriverFailsMatchingCase(t *testing.T) {

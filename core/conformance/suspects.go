@@ -19,6 +19,8 @@ var suspects = map[Function]string{
 	Multi:          "MultiWriter.Multi",
 	Compaction:     "HistoryCompactor.CompactHistory",
 	InFlight:       "Sharer.Share",
+	NativeLock:     "Locker.Lock and Unlock",
+	NativeElection: "Elector.Campaign and Resign",
 }
 
 const awaiter = "Awaiter.AwaitAbsent and AwaitPresent"

@@ -18,8 +18,11 @@ const (
 )
 
 // A Locker is a session that takes locks as the store's own client library does. Phases
-// with `native: true` use it. Other phases use the generic recipe, so the session must
-// also be an EphemeralSequentialCreator and an Awaiter.
+// with `native: true` use it, and need no other optional interface. Other phases use the
+// generic recipe, which needs an EphemeralSequentialCreator and an Awaiter.
+//
+// The lock must exclude every other session, even one on the same connection. If a setup
+// cannot ensure that, list CapabilityNativeLock in Guarantees.Lacks.
 //
 // A lock is named by a prefix, and the driver writes only below that prefix.
 type Locker interface {

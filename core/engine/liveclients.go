@@ -172,8 +172,8 @@ func (e *engine) connectLiveClient(run, opening context.Context, number int) (dr
 }
 
 func (e *engine) createLiveKey(ctx context.Context, session driver.Session, key []byte) error {
-	if err := check(session, []sample.Op{sample.OpCreateEphemeral}); err != nil {
-		return err
+	if !slices.Contains(e.offeredBy(session), driver.CapabilityCreateEphemeral) { // a native lock needs no ephemeral keys
+		return fmt.Errorf("the driver's sessions do not support the operation %s", sample.OpCreateEphemeral)
 	}
 	guard := e.workers[0].guard
 	if guard == nil {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
 // meeting is the state that the threads of a phase share for locks, elections and
@@ -22,15 +23,16 @@ type meeting struct {
 	lastRound atomic.Int64 // the barrier round after which all threads end the phase; 0 if not decided
 	ending    atomic.Bool  // the phase must end early
 
-	nativeLock, nativeElection bool       // use the store's native implementation, if the driver has one
+	nativeLock, nativeElection bool       // use the store's native implementation
 	exclusion                  *exclusion // nil if mutual exclusion is not verified
 }
 
 func (e *engine) newMeeting(phase load.Phase) *meeting {
+	offered := e.offeredBy(e.Driver.Info().Session)
 	m := &meeting{
 		threads:        e.Threads,
-		nativeLock:     phase.Native && !slices.Contains(e.guarantees.Lacks, driver.CapabilityNativeLock),
-		nativeElection: phase.Native && !slices.Contains(e.guarantees.Lacks, driver.CapabilityNativeElection),
+		nativeLock:     nativelock.Used(phase, sample.OpLock, offered),
+		nativeElection: nativelock.Used(phase, sample.OpElection, offered),
 	}
 	if phase.Native && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
 		m.exclusion = &exclusion{locks: map[string]holder{}}

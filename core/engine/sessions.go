@@ -11,6 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
 const openAtOnce = 32 // sessions that are opened concurrently
@@ -158,12 +160,25 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
 	}
-	if err := check(session, e.Load.Ops()); err != nil || !paced(e.Load.Of(w.group.Group)) {
+	if err := check(session, e.nonNativeOps(session)); err != nil || !paced(e.Load.Of(w.group.Group)) {
 		return w, err
 	}
 	var err error
 	w.alarm, err = newAlarm()
 	return w, err
+}
+
+// nonNativeOps returns the load's operations, without the locks and elections that a session always
+// executes natively. The driver must also declare them, because the run's note relies on that.
+func (e *engine) nonNativeOps(session driver.Session) []sample.Op {
+	return slices.DeleteFunc(e.Load.Ops(), func(op sample.Op) bool {
+		return nativelock.Throughout(e.Load, op, e.offeredBy(session)) && nativelock.Throughout(e.Load, op, e.offeredBy(e.Driver.Info().Session))
+	})
+}
+
+// offeredBy returns the capabilities of a session, without those that the setup lacks.
+func (e *engine) offeredBy(session driver.Session) []driver.Capability {
+	return slices.DeleteFunc(driver.CapabilitiesOf(session), func(c driver.Capability) bool { return slices.Contains(e.guarantees.Lacks, c) })
 }
 
 func (e *engine) newWatcher(number int, a *audience, session driver.Session) *watcher {

@@ -3,12 +3,14 @@ package experiment
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
 // Lack is an operation that a load needs but that a setup cannot execute.
@@ -34,7 +36,7 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 	}
 	here := plugin.Of(g)
 	for _, op := range l.Ops() {
-		if detail, ok := checkOp(op, l, here); !ok {
+		if detail, ok := checkOp(op, l, plugin, here); !ok {
 			add(op, "", "does not support it; "+detail)
 		}
 	}
@@ -57,6 +59,42 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 		tooLarge(own, g, add)
 	}
 	return lacks
+}
+
+// lockInterfaces names the interfaces behind the capabilities of locks and elections.
+var lockInterfaces = map[driver.Capability]string{
+	driver.CapabilityNativeLock:          "Locker",
+	driver.CapabilityNativeElection:      "Elector",
+	driver.CapabilityEphemeralSequential: "EphemeralSequentialCreator",
+	driver.CapabilityAwait:               "Awaiter",
+}
+
+// checkNative is checkOp for a lock or an election whose generic recipe is not supported.
+func checkNative(op sample.Op, l *load.Load, plugin, here protocol.Description) (detail string, ok bool) {
+	if nativelock.Throughout(l, op, here.Capabilities) {
+		if plugin.Can(op) || slices.Contains(plugin.LoadFeatures, load.FeatureNativeLocks) {
+			return "", true
+		}
+		return "rebuild the plugin with the current SDK, in which a native " + op.String() + " needs no other interface", false
+	}
+	name := func(c driver.Capability) string {
+		if plugin.Has(c) {
+			return "driver." + lockInterfaces[c] + " (unavailable in this setup)"
+		}
+		return "driver." + lockInterfaces[c]
+	}
+	var missing []string
+	for _, c := range op.Needs() {
+		if !here.Has(c) {
+			missing = append(missing, name(c))
+		}
+	}
+	recipe := strings.Join(missing, " and ")
+	native := nativelock.Capability(op)
+	if nativelock.Throughout(l, op, []driver.Capability{native}) {
+		return "it needs " + name(native) + ", or " + recipe + " for the generic recipe", false
+	}
+	return "a phase without `native: true` uses the generic recipe, which needs " + recipe, false
 }
 
 // tooLarge calls the function `add` for each operation that exceeds the store's size

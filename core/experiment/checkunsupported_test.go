@@ -1,6 +1,9 @@
 package experiment
 
 import (
+	"fmt"
+	"regexp"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -8,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 const manyAtOnce = `name: many
@@ -76,5 +80,68 @@ func TestOpenSessionNeedsItsOwnConnection(t *testing.T) {
 	}
 	if lacks := Lacking(l, plugin, driver.Guarantees{SharedConnections: 3}); len(lacks) != 1 || lacks[0].What != "open-session" {
 		t.Errorf("with shared connections: %v", lacks)
+	}
+}
+
+func TestSetupAcceptsAPluginWithOnlyANativeLock(t *testing.T) {
+	plugin := protocol.Description{Name: "a", Capabilities: []driver.Capability{driver.CapabilityNativeLock}, LoadFeatures: load.Features}
+	for ref, accepted := range map[string]bool{"lock@2": true, "lock@1": false, "election@2": false} {
+		d, err := workloads.Find(ref)
+		if err != nil {
+			t.Fatal(err)
+		}
+		spec := Defaults()
+		spec.Stores = []string{"a"}
+		spec.Workloads = []Workload{{Definition: d}}
+		plan, err := NewPlan(spec)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, err = plan.DriverSetup(plugin, plan.Runs[0])
+		if (err == nil) != accepted {
+			t.Errorf("%s: %v", ref, err)
+		}
+	}
+}
+
+func TestNativeLocksNeedNoRecipe(t *testing.T) {
+	type capabilities = []driver.Capability
+	const lock, election = driver.CapabilityNativeLock, driver.CapabilityNativeElection
+	locker := protocol.Description{Capabilities: capabilities{lock}, LoadFeatures: load.Features}
+	elector := protocol.Description{Capabilities: capabilities{election, driver.CapabilityAwait}, LoadFeatures: load.Features}
+	old := protocol.Description{Capabilities: capabilities{lock}}
+	both := protocol.Description{Ops: []sample.Op{sample.OpLock}, Capabilities: append(sample.OpLock.Needs(), lock)}
+	for name, c := range map[string]struct {
+		op     sample.Op
+		native []bool // by phase
+		plugin protocol.Description
+		lacks  capabilities
+		names  string // the interfaces and remedies in the refusal
+		note   string // a word of the run's note, if the run is accepted
+	}{
+		"only a native lock":     {sample.OpLock, []bool{true}, locker, nil, "", "native"},
+		"only a native election": {sample.OpElection, []bool{true}, elector, nil, "", "native"},
+		"the other primitive":    {sample.OpLock, []bool{true}, elector, nil, "Locker EphemeralSequentialCreator", ""},
+		"no election":            {sample.OpElection, []bool{true}, locker, nil, "Elector EphemeralSequentialCreator Awaiter", ""},
+		"one phase with recipe":  {sample.OpLock, []bool{true, false}, locker, nil, "EphemeralSequentialCreator Awaiter", ""},
+		"withheld":               {sample.OpLock, []bool{true}, locker, capabilities{lock}, "Locker setup EphemeralSequentialCreator Awaiter", ""},
+		"withheld, with recipe":  {sample.OpLock, []bool{true}, both, capabilities{lock}, "", "recipe"},
+		"the recipe is withheld": {sample.OpLock, []bool{true}, both, sample.OpLock.Needs(), "", "native"},
+		"an old plugin":          {sample.OpLock, []bool{true}, old, nil, "rebuild", ""},
+	} {
+		l := &load.Load{}
+		for _, native := range c.native {
+			l.Phases = append(l.Phases, load.Phase{Native: native, Mix: []load.Share{{Op: c.op, Weight: 1}}})
+		}
+		g := driver.Guarantees{Lacks: c.lacks}
+		lacks := Lacking(l, c.plugin, g)
+		named := regexp.MustCompile(`Locker|Elector|Ephemeral\w+|Awaiter|setup|rebuild`).FindAllString(fmt.Sprint(lacks), -1)
+		if strings.Join(named, " ") != c.names || (len(lacks) == 0) != (c.names == "") {
+			t.Errorf("%s: %v, want %q", name, lacks, c.names)
+		}
+		notes := lockNotes(l, c.plugin.Of(g))
+		if c.note != "" && (len(notes) != 1 || !strings.Contains(notes[0], c.note)) {
+			t.Errorf("%s: the notes are %q, want %q", name, notes, c.note)
+		}
 	}
 }

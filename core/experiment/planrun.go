@@ -220,7 +220,7 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 		return driver.Setup{}, err
 	}
 	for _, op := range run.load.Ops() {
-		if detail, ok := checkOp(op, run.load, description); !ok {
+		if detail, ok := checkOp(op, run.load, description, description); !ok {
 			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; %s",
 				run.Workload, op, description.Name, detail)}
 		}

@@ -26,7 +26,8 @@ func TestLockNotes(t *testing.T) {
 		"no locks":               {sample.OpGet, false, locker, ""},
 	} {
 		phase := load.Phase{Native: c.native, Mix: []load.Share{{Op: c.op, Weight: 1}}}
-		if got := strings.Join(lockNotes(&load.Load{Phases: []load.Phase{phase, phase}}, c.plugin), "; "); got != c.want {
+		warmUp := load.Phase{Warmup: true, Native: !c.native, Mix: phase.Mix}
+		if got := strings.Join(lockNotes(&load.Load{Phases: []load.Phase{warmUp, phase, phase}}, c.plugin), "; "); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
 	}

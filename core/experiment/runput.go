@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deployment/upsert"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
 // sentAs returns the operation that a plugin is asked to execute for an operation of a load.
@@ -19,16 +20,18 @@ func sentAs(op sample.Op, l *load.Load, plugin protocol.Description) (sample.Op,
 }
 
 // checkOp reports whether a plugin can execute an operation of a load. If not, `detail` is a
-// clause that explains the refusal.
-func checkOp(op sample.Op, l *load.Load, plugin protocol.Description) (detail string, ok bool) {
-	sent, err := sentAs(op, l, plugin)
+// clause that explains the refusal. `here` describes the plugin in the run's setup.
+func checkOp(op sample.Op, l *load.Load, plugin, here protocol.Description) (detail string, ok bool) {
+	sent, err := sentAs(op, l, here)
 	switch {
 	case err != nil:
 		return err.Error(), false
-	case !plugin.Can(sent):
-		return "it supports " + names(plugin.Ops), false
+	case here.Can(sent):
+		return "", true
+	case nativelock.Capability(op) != "":
+		return checkNative(op, l, plugin, here)
 	}
-	return "", true
+	return "it supports " + names(here.Ops), false
 }
 
 // putRequest names the request that a plugin sends for the puts of a load, or returns "" if it

@@ -29,6 +29,10 @@ const (
 	// FeaturePools covers [Group.Pooled] and [Load.Clients]. [Load.Features] omits it, because a
 	// plugin without it still offers the same rates and operations.
 	FeaturePools Feature = "pools"
+	// FeatureNativeLocks means that native locks and elections need none of the recipe's capabilities,
+	// and that the conformance suite can call them. [Load.Features] omits it, because older plugins
+	// execute them too if they also support the recipe.
+	FeatureNativeLocks Feature = "native-locks"
 )
 
 // Features lists the features that this version implements.
@@ -45,6 +49,7 @@ var Features = []Feature{
 	FeatureUntilRecovered,
 	FeatureFailover,
 	FeaturePools,
+	FeatureNativeLocks,
 }
 
 // Features returns the features that the load uses.

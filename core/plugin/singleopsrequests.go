@@ -59,6 +59,20 @@ func do(ctx context.Context, s driver.Session, i *driverpb.Instruction, outcome 
 		return with(s, func(s driver.Awaiter) error { return s.AwaitPresent(ctx, i.Key) })
 	case driverpb.Instruction_VERB_AWAIT_ABSENT:
 		return with(s, func(s driver.Awaiter) error { return s.AwaitAbsent(ctx, i.Key) })
+	case driverpb.Instruction_VERB_LOCK:
+		return with(s, func(s driver.Locker) (err error) {
+			outcome.Version, err = s.Lock(ctx, i.Key)
+			return err
+		})
+	case driverpb.Instruction_VERB_UNLOCK:
+		return with(s, func(s driver.Locker) error { return s.Unlock(ctx, i.Key) })
+	case driverpb.Instruction_VERB_CAMPAIGN:
+		return with(s, func(s driver.Elector) (err error) {
+			outcome.Version, err = s.Campaign(ctx, i.Key)
+			return err
+		})
+	case driverpb.Instruction_VERB_RESIGN:
+		return with(s, func(s driver.Elector) error { return s.Resign(ctx, i.Key) })
 	case driverpb.Instruction_VERB_ABANDON:
 		return with(s, func(s driver.Abandoner) error { return s.Abandon() })
 	case driverpb.Instruction_VERB_CLOSE_SESSION:

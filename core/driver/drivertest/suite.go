@@ -81,7 +81,7 @@ var (
 	EveryRequest = []string{
 		"create", "set", "delete", "list", "put", "compare-and-set", "transaction-contended", "ephemeral-vanishes",
 		"ephemeral-sequence", "abandon", "sequence", "watch", "await", "sync", "cancellation", "close-twice",
-		"range", "versioned-write", "multi", "share",
+		"range", "versioned-write", "multi", "share", "native-lock", "native-election",
 	}
 	// EveryRead lists the cases that depend on read consistency. Use it for a store's
 	// other read modes.

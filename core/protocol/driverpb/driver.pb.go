@@ -106,6 +106,10 @@ const (
 	Instruction_VERB_COMPACT_HISTORY             Instruction_Verb = 22  // session, key (the run's prefix)
 	Instruction_VERB_SHARE                       Instruction_Verb = 23  // session, target: opens a handle of the session, as the session with that number
 	Instruction_VERB_UPDATE_LEASED               Instruction_Verb = 24  // session, key, value, version, ttl_ns
+	Instruction_VERB_LOCK                        Instruction_Verb = 25  // session, key (the prefix); this verb and the next three need the load feature native-locks
+	Instruction_VERB_UNLOCK                      Instruction_Verb = 26  // session, key (the prefix)
+	Instruction_VERB_CAMPAIGN                    Instruction_Verb = 27  // session, key (the prefix)
+	Instruction_VERB_RESIGN                      Instruction_Verb = 28  // session, key (the prefix)
 	Instruction_VERB_CLEAN                       Instruction_Verb = 300 // key (a prefix that ends in a slash): removes all keys that begin with it
 )
 
@@ -137,6 +141,10 @@ var (
 		22:  "VERB_COMPACT_HISTORY",
 		23:  "VERB_SHARE",
 		24:  "VERB_UPDATE_LEASED",
+		25:  "VERB_LOCK",
+		26:  "VERB_UNLOCK",
+		27:  "VERB_CAMPAIGN",
+		28:  "VERB_RESIGN",
 		300: "VERB_CLEAN",
 	}
 	Instruction_Verb_value = map[string]int32{
@@ -165,6 +173,10 @@ var (
 		"VERB_COMPACT_HISTORY":             22,
 		"VERB_SHARE":                       23,
 		"VERB_UPDATE_LEASED":               24,
+		"VERB_LOCK":                        25,
+		"VERB_UNLOCK":                      26,
+		"VERB_CAMPAIGN":                    27,
+		"VERB_RESIGN":                      28,
 		"VERB_CLEAN":                       300,
 	}
 )
@@ -2888,7 +2900,7 @@ type Outcome struct {
 	Error         string                 `protobuf:"bytes,3,opt,name=error,proto3" json:"error,omitempty"`                               // error message, if the status is not ok
 	Value         []byte                 `protobuf:"bytes,4,opt,name=value,proto3" json:"value,omitempty"`                               // of get and GET_VERSION
 	Keys          []string               `protobuf:"bytes,5,rep,name=keys,proto3" json:"keys,omitempty"`                                 // of list and RANGE, or the new key of a sequential create
-	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`                          // of GET_VERSION, or the new version after a conditional write; with a conflict of UPDATE, UPDATE_LEASED or DELETE_VERSION, the current version
+	Version       int64                  `protobuf:"varint,6,opt,name=version,proto3" json:"version,omitempty"`                          // of GET_VERSION, or the new version after a conditional write; with a conflict of UPDATE, UPDATE_LEASED or DELETE_VERSION, the current version; of LOCK and CAMPAIGN, the fencing token
 	Change        *Change                `protobuf:"bytes,7,opt,name=change,proto3" json:"change,omitempty"`                             // of a watch
 	Last          bool                   `protobuf:"varint,8,opt,name=last,proto3" json:"last,omitempty"`                                // no other outcome of this instruction follows
 	Values        [][]byte               `protobuf:"bytes,9,rep,name=values,proto3" json:"values,omitempty"`                             // of RANGE, one for each key
@@ -3964,7 +3976,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x0eProceedRequest\"\x0e\n" +
 	"\fProceedReply\"\r\n" +
 	"\vStopRequest\"\v\n" +
-	"\tStopReply\"\xf7\a\n" +
+	"\tStopReply\"\xbb\b\n" +
 	"\vInstruction\x12\x0e\n" +
 	"\x02id\x18\x01 \x01(\x03R\x02id\x128\n" +
 	"\x04verb\x18\x02 \x01(\x0e2$.benchctl.driver.v1.Instruction.VerbR\x04verb\x12\x18\n" +
@@ -3985,7 +3997,7 @@ const file_driver_proto_rawDesc = "" +
 	"\x05kinds\x18\x0e \x03(\x05R\x05kinds\x12\x14\n" +
 	"\x05limit\x18\x0f \x01(\x03R\x05limit\x12\x1b\n" +
 	"\tpage_size\x18\x10 \x01(\x03R\bpageSize\x12\x15\n" +
-	"\x06ttl_ns\x18\x11 \x01(\x03R\x05ttlNs\"\xb1\x04\n" +
+	"\x06ttl_ns\x18\x11 \x01(\x03R\x05ttlNs\"\xf5\x04\n" +
 	"\x04Verb\x12\x14\n" +
 	"\x10VERB_UNSPECIFIED\x10\x00\x12\x13\n" +
 	"\x0fVERB_OPEN_STORE\x10\x01\x12\x15\n" +
@@ -4016,7 +4028,11 @@ const file_driver_proto_rawDesc = "" +
 	"\x14VERB_COMPACT_HISTORY\x10\x16\x12\x0e\n" +
 	"\n" +
 	"VERB_SHARE\x10\x17\x12\x16\n" +
-	"\x12VERB_UPDATE_LEASED\x10\x18\x12\x0f\n" +
+	"\x12VERB_UPDATE_LEASED\x10\x18\x12\r\n" +
+	"\tVERB_LOCK\x10\x19\x12\x0f\n" +
+	"\vVERB_UNLOCK\x10\x1a\x12\x11\n" +
+	"\rVERB_CAMPAIGN\x10\x1b\x12\x0f\n" +
+	"\vVERB_RESIGN\x10\x1c\x12\x0f\n" +
 	"\n" +
 	"VERB_CLEAN\x10\xac\x02\"\xaa\x02\n" +
 	"\aOutcome\x12\x0e\n" +

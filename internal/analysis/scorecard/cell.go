@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
 // Cell is a column's entry in a row, without a number.
@@ -43,8 +44,12 @@ func allFailed(runs []*Run) Cell {
 func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) Cell {
 	if len(attempts) == 0 {
 		for _, name := range ops {
-			// A store without put can execute most workloads that have it.
-			if op, err := sample.ParseOp(name); err == nil && op != sample.OpPut && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
+			op, err := sample.ParseOp(name)
+			if err != nil || op == sample.OpPut { // a store without put can execute most workloads that have it
+				continue
+			}
+			native := nativelock.Capability(op)
+			if (native == "" || c.lacks(column)(native)) && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
 				return Empty(NotSupported)
 			}
 		}

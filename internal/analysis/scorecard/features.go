@@ -98,8 +98,10 @@ func (c *Columns) Capabilities(uses []Use) (rows []Property) {
 // cell describes the feature in a column. One run that has it is enough, because a setup may lack a
 // feature of its store. `used` are runs that executed it.
 func (f feature) cell(runs, used []*Run) Cell {
-	offered := func(r *Run) bool { return slices.Contains(r.Capabilities, string(f.capability)) }
-	withheld := func(r *Run) bool { return slices.Contains(r.Guarantees.Lacks, f.capability) }
+	offered := func(r *Run) bool {
+		return slices.ContainsFunc(r.Capabilities, func(c string) bool { return f.comesWith(driver.Capability(c)) })
+	}
+	withheld := func(r *Run) bool { return slices.ContainsFunc(r.Guarantees.Lacks, f.comesWith) }
 	described := func(r *Run) bool { return r.Capabilities != nil }
 	switch {
 	case used != nil:
@@ -114,6 +116,11 @@ func (f feature) cell(runs, used []*Run) Cell {
 		return Cell{State: NotSupported, Text: "not in this driver"}
 	}
 	return Empty(NotMeasured)
+}
+
+// comesWith reports whether a capability provides the feature. A native lock replaces the recipe's keys.
+func (f feature) comesWith(c driver.Capability) bool {
+	return c == f.capability || f.capability == driver.CapabilityEphemeralSequential && c == driver.CapabilityNativeLock
 }
 
 // describe words a feature that the driver offers. Only a built-in one begins with "yes".

@@ -53,6 +53,8 @@ func TestFeatureCells(t *testing.T) {
 		"an old run of etcd":      {[]*Run{runOf("etcd", g{}, "create-sequential")}, "Sequential keys", "built by the driver"},
 		"a declaration prevails":  {[]*Run{runOf("etcd", byDriver, ephemeral)}, "Ephemeral keys", "built by the driver"},
 		"a lock recipe":           {[]*Run{runOf("zookeeper", g{}, "ephemeral-sequential")}, "Locks", "by a client recipe"},
+		"only a native lock":      {[]*Run{runOf("a", g{Features: driver.Features{Locks: driver.BuiltIn}}, "native-lock")}, "Locks", "yes"},
+		"a withheld native lock":  {[]*Run{runOf("a", g{Lacks: []driver.Capability{"native-lock"}}, "put")}, "Locks", "not in this setup"},
 		"one setup coalesces":     {[]*Run{runOf("nats", g{}, "watch"), runOf("nats", g{WatchCoalesces: true}, "watch")}, "Watches", "yes, may skip changes"},
 		"strongest reads":         {[]*Run{runOf("consul", local)}, "Strongest read consistency", "linearizable"},
 		"default reads":           {[]*Run{runOf("consul", local)}, "Default read consistency", "sequential"},
