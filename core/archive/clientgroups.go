@@ -84,7 +84,7 @@ func (a *Archive) readGroupSummaries(ctx context.Context, ids ...int64) ([]recor
 			return nil, a.disagree(doing, "run %d has %d samples in client groups, but its group summaries count %d", c.run, c.samples, sums[c.run])
 		}
 	}
-	return found, nil
+	return a.omitCleanups(ctx, ids, found)
 }
 
 type runSamples struct{ run, samples int64 }

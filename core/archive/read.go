@@ -98,7 +98,11 @@ func (a *Archive) runs(ctx context.Context, doing, rest string, args []any) ([]r
 		found.add(r.Run)
 		return nil
 	})
-	return found.all(), explain(a.path, doing, err)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	runs := found.all()
+	return runs, a.rewordCleanups(ctx, runs)
 }
 
 // Experiment returns one experiment, or ErrNoExperiment.
@@ -220,7 +224,10 @@ func (a *Archive) readSummaries(ctx context.Context, ids ...int64) ([]record.Sum
 			return nil, explain(a.path, doing, err)
 		}
 	}
-	return found, a.agree(ctx, doing, said, operations(found), all)
+	if err := a.agree(ctx, doing, said, operations(found), all); err != nil {
+		return nil, err
+	}
+	return a.omitCleanups(ctx, ids, found)
 }
 
 // Histograms calls take for each summary of the given runs, or of all runs, in the same

@@ -41,6 +41,10 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 	if err != nil {
 		return nil, err
 	}
+	err = a.rewordCleanups(ctx, runs)
+	if err != nil {
+		return nil, err
+	}
 	return runs, check(len(runs))
 }
 
@@ -101,7 +105,10 @@ func (a *Archive) readFigures(ctx context.Context, more table[record.Summary], i
 	figures := found.all()
 	renamed.applyToSummaries(figures)
 	sort.Sort(byRowid{figures, rowids.all()}) // "order by rowid" would bypass the index
-	return figures, a.agree(ctx, doing, said, operations(figures), measured)
+	if err := a.agree(ctx, doing, said, operations(figures), measured); err != nil {
+		return nil, err
+	}
+	return a.omitCleanups(ctx, ids, figures)
 }
 
 // measuredSummaries returns the FROM and WHERE clauses for the summaries of measured phases. The

@@ -36,7 +36,7 @@ func (a *Archive) UnderWay(ctx context.Context) (int64, error) {
 // `from` is the first second to return. The last second is incomplete while the run is in progress.
 func (a *Archive) LoadSeconds(ctx context.Context, run int64, from int) ([]record.LoadSecond, error) {
 	const doing = "read the per-second metrics of a run"
-	const query = "select second, sum(iif(" + isWatchEvent + ", 0, ops)), sum(errors) from thread_seconds " +
+	query := "select second, sum(iif(" + isUncounted + ", 0, ops)), sum(errors) from thread_seconds " +
 		"where run_id = ? and second >= ? group by second order by second"
 	rows, err := a.reader.QueryContext(ctx, query, run, from)
 	if err != nil {

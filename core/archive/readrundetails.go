@@ -107,6 +107,11 @@ func (a *Archive) Account(ctx context.Context, id int64) (record.Account, error)
 	if account.Failures, err = a.Failures(ctx, id); err != nil {
 		return account, err
 	}
+	c, err := a.readCleanups(ctx, []int64{id})
+	if err != nil {
+		return account, err
+	}
+	account.Failures = slices.DeleteFunc(account.Failures, func(f record.Failure) bool { return c.has(id, f.Phase, "", f.Op) })
 	if account.Events, err = a.Events(ctx, id); err != nil {
 		return account, err
 	}

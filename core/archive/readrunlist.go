@@ -62,15 +62,19 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 	if err != nil {
 		return nil, err
 	}
+	c, err := a.readCleanups(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
 	// Read the runs first, so that a run that ends meanwhile is not listed as complete without results.
-	entries, err := a.entriesWithoutResults(ctx, ids, before)
+	entries, err := a.entriesWithoutResults(ctx, ids, before, c)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	if err := check(len(entries)); err != nil {
 		return nil, err
 	}
-	if err := a.addOperations(ctx, doing, entries, ids); err != nil {
+	if err := a.addOperations(ctx, doing, entries, ids, c); err != nil {
 		return nil, err
 	}
 	find := entryFinder(entries)
@@ -82,10 +86,11 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 }
 
 // entriesWithoutResults reads the fields of the runs table.
-func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expected int) ([]listEntry, error) {
+func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expected int, c cleanups) ([]listEntry, error) {
 	columns := `id, experiment, started_at, case state when 'running' then owner else '' end, state, store, nodes, coalesce(` + knownThreads + `, 0),
 		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup,
-		coalesce(instr(warning_details, '"severity":"` + string(record.SeverityInvalid) + `"'), 0) > 0`
+		iif(instr(warning_details, '"severity":"` + string(record.SeverityInvalid) + `"'),
+			exists (select 1 from json_each(r.warning_details) where ` + c.invalidWarning() + `), 0)`
 	var common commonFields
 	var e listEntry
 	var started time.Time
@@ -157,25 +162,29 @@ func (c commonFields) line() *record.Line {
 }
 
 // addOperations adds up the summaries of each entry, and checks the sums against the phases.
-func (a *Archive) addOperations(ctx context.Context, doing string, entries []listEntry, ids []int64) error {
+func (a *Archive) addOperations(ctx context.Context, doing string, entries []listEntry, ids []int64, c cleanups) error {
 	find := entryFinder(entries)
 	var s record.Summary
 	var totals runTotals
 	var previous int64
-	var isEvent, failed int64   // 0 or 1
-	events := map[int64]int64{} // by run
+	var uncounted, isCleanup, failed int64 // 0 or 1
+	omitted := map[int64]int64{}           // samples, by run
 	p99 := figureTable.only("p99_ns")
-	fields := append([]any{&s.RunID, &s.Phase, &isEvent, &failed, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
-	query := "select run_id, phase, " + isWatchEvent + ", " + anyGroupMostlyFailed + ", ops, errors, seconds, throughput, " +
-		p99.names() + measuredSummaries(ids) + " order by run_id"
+	fields := append([]any{&s.RunID, &s.Phase, &uncounted, &isCleanup, &failed, &s.Ops, &s.Errors, &s.Seconds, &s.Throughput}, p99.fields(&s)...)
+	query := "select run_id, phase, " + isUncounted + ", not (1" + c.unless("run_id", "phase", "''", "op") + "), " + c.anyGroupMostlyFailed() +
+		", ops, errors, seconds, throughput, " + p99.names() + measuredSummaries(ids) + " order by run_id"
 	err := eachRow(ctx, a.reader, query, values(ids), fields, func() error {
 		if s.RunID != previous {
 			previous = s.RunID
 			totals.reset()
 		}
 		requests := s.Ops
-		if isEvent != 0 {
-			events[s.RunID] += s.Ops
+		if isCleanup != 0 {
+			omitted[s.RunID] += s.Ops + s.Errors
+			return plausible(&s)
+		}
+		if uncounted != 0 {
+			omitted[s.RunID] += s.Ops
 			requests = 0
 			totals.addLatency(&s)
 		} else {
@@ -202,7 +211,7 @@ func (a *Archive) addOperations(ctx context.Context, doing string, entries []lis
 	})
 	for i := 0; err == nil && i < len(entries); i++ {
 		e, c := &entries[i], said[i]
-		if err = a.noPhaseMissing(doing, e.id, c); err == nil && (c.phases == 0 || c.measured != e.ops+e.errors+events[e.id]) {
+		if err = a.noPhaseMissing(doing, e.id, c); err == nil && (c.phases == 0 || c.measured != e.ops+e.errors+omitted[e.id]) {
 			err = a.agreed(ctx, doing, e.id)
 		}
 	}

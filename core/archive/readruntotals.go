@@ -1,13 +1,27 @@
 package archive
 
 import (
+	"strings"
+
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 )
 
 // isWatchEvent is the SQL condition for a row of events that watchers received. No total of operations
 // includes them, because one write causes an event for each watcher.
 const isWatchEvent = "(op = 'watch')"
+
+// isUncounted is the SQL condition for a row that no displayed total includes: see also [sample.Op.Ends].
+var isUncounted = func() string {
+	names := []string{sample.OpWatch.String()}
+	for _, op := range sample.Ops() {
+		if op.Ends() {
+			names = append(names, op.String())
+		}
+	}
+	return "(op in ('" + strings.Join(names, "', '") + "'))"
+}()
 
 // runTotals reduces the measured summaries of one run to the throughput and p99 of a record.Line.
 type runTotals struct {

@@ -47,7 +47,7 @@ var resultsView = sync.OnceValue(func() string {
 		"{dimensions}", strings.Join(dimensions, ","+newLine),
 		"{conditions}", strings.Join(conditions, newLine+"|| "),
 		"{metrics}", strings.Join(metrics, ","+newLine),
-		"{invalid}", invalidResult,
+		"{invalid}", cleanups(nil).invalidResult(),
 		"{given connections}", givenConnections,
 		"{connections}", keyColumns[transport.SharingKey],
 	).Replace(strings.TrimSpace(resultsTemplate))

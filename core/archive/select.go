@@ -61,6 +61,13 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		if err != nil {
 			return err
 		}
+		if key == "invalid" {
+			c, err := a.readCleanups(ctx, ids)
+			if err != nil {
+				return err
+			}
+			column = c.invalidKey()
+		}
 		columns, fields = append(columns, "coalesce("+column+", '')"), append(fields, &row[i])
 		args = append(args, path...)
 		if strings.HasPrefix(strings.TrimPrefix(column, "coalesce("), "s.") {

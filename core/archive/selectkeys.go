@@ -35,7 +35,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"phase":              orSkipped("phase", "phase"),
 	"op":                 orSkipped("op", "ops[0]"),
 	"group":              "g.client_group",
-	"invalid":            "iif(iif(s.warmup, " + hasInvalidResult + ", " + invalidResult + "), 'true', 'false')",
+	"invalid":            cleanups(nil).invalidKey(),
 	"fault": `(select group_concat(kind, ' ') from
 		(select distinct coalesce(action || ':' || target, action) as kind from faults where run_id = r.id order by kind))`,
 

@@ -65,6 +65,13 @@ func (f *failures) add(more failures) {
 	}
 }
 
+func (f failures) count() (n int64) {
+	for _, one := range f {
+		n += one.count
+	}
+	return n
+}
+
 // first returns the earliest failure, or nil if there is none.
 func (f failures) first() *failure {
 	var first *failure
@@ -84,11 +91,13 @@ func (f failure) String() string {
 // failed sends the failures of a phase to the outbox and returns them. It skips hung
 // threads, which may still be writing their failures.
 func (e *engine) failed(index int, phase string) (failures, error) {
-	var all failures
+	var all, cleanups failures
 	var worked uint64
 	for thread, w := range e.workers {
 		if !slices.Contains(e.hung, thread) {
 			all.add(w.failed)
+			cleanups.add(w.failedCleanups)
+			w.failedCleanups = nil
 			worked |= w.worked
 		}
 	}
@@ -104,6 +113,9 @@ func (e *engine) failed(index int, phase string) (failures, error) {
 		if err := e.outbox.Put(protocol.Failure(index, f.op, f.status, record.Failure{Count: f.count, First: f.at, Error: f.text})); err != nil {
 			return all, err
 		}
+	}
+	if first := cleanups.first(); first != nil {
+		e.warn(warning.CleanupFailed.New(warning.Phase(phase), warning.Count("times", int(cleanups.count()), "time"), warning.Detail(first.String())))
 	}
 	if worked != 0 { // if nothing succeeded, benchctl itself reports that the whole phase failed
 		e.warn(neverWorked(phase, all, worked)...)

@@ -48,8 +48,8 @@ func (r *recipe) elect(ctx context.Context, prefix []byte) {
 		return
 	}
 	r.meeting.resigned.Store(int64(time.Since(r.zero)))
-	if err := r.release(ctx, c); err != nil && r.run.Err() == nil {
-		r.part(sample.OpDelete, err)
+	if err := r.release(ctx, c); err != nil {
+		r.noteCleanup(step("resign", err))
 	}
 }
 
@@ -71,7 +71,7 @@ func (r *recipe) release(ctx context.Context, c claim) error {
 }
 
 // withdraw leaves the queue after a failed attempt. If leaving fails too, the other
-// threads are blocked until this session ends, so that second failure is recorded as well.
+// threads are blocked until this session ends, so the run gets a warning.
 func (r *recipe) withdraw(c claim) {
 	if r.run.Err() != nil {
 		return
@@ -80,7 +80,15 @@ func (r *recipe) withdraw(c claim) {
 	defer cancel()
 	if err := c.release(ctx, []byte(c.prefix)); err != nil && driver.Classify(err) != sample.NotFound {
 		r.meeting.exclusion.releaseFailed()
-		r.part(sample.OpDelete, step("leave the queue", err))
+		r.noteCleanup(err)
+	}
+}
+
+// noteCleanup records a failure to leave a queue. It has no sample, because the workload asked for no such operation.
+func (r *recipe) noteCleanup(err error) {
+	if r.run.Err() == nil {
+		r.end = time.Since(r.zero)
+		r.failedCleanups.note(0, driver.Classify(err), r.end, err)
 	}
 }
 

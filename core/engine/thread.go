@@ -50,13 +50,14 @@ type worker struct {
 	writes []write     // of the current operation; only with a guard
 
 	// State of the current phase.
-	phase     load.Phase // as the thread's group executes it
-	conflicts int64      // versioned writes that were repeated
-	worked    uint64     // a bit for each kind of operation that has succeeded
-	failed    failures
-	backlog   *backlog
-	bulk      bulkFill
-	onFailure func(error) // may be nil
+	phase          load.Phase // as the thread's group executes it
+	conflicts      int64      // versioned writes that were repeated
+	worked         uint64     // a bit for each kind of operation that has succeeded
+	failed         failures
+	failedCleanups failures // see recipe.noteCleanup
+	backlog        *backlog
+	bulk           bulkFill
+	onFailure      func(error) // may be nil
 
 	priming priming
 

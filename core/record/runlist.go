@@ -13,7 +13,7 @@ type Line struct {
 	Threads         int
 	Workload        string
 	WorkloadVersion int
-	Ops             int64      // successful operations in the measured phases, without watch events
+	Ops             int64      // successful operations in the measured phases, without watch events and those that end others
 	Errors          int64      // failed operations in the measured phases
 	Uncounted       bool       // no totals yet, because the run is in progress or its process was killed
 	Verified        Result     // overall verification result; empty if verification was absent or incomplete

@@ -40,6 +40,14 @@ var (
 		Effect:   "That operation has no throughput or latency, and the others ran under a different mix than planned.",
 		Remedy:   "Fix the cause of the error, such as a size limit or a missing permission.",
 	})
+	CleanupFailed = define(Kind{
+		Code: "cleanup-failed", Scope: phase, Severity: caution, Rank: "times",
+		FollowsFaults: true,
+		Template:      "leaving the queue of a lock or an election failed {times}, first with {detail}",
+		Meaning:       "A thread could not withdraw after a failed attempt, or could not resign as the leader. This is not counted as a failed operation.",
+		Effect:        "Other threads may have waited behind it until its session ended.",
+		Remedy:        "Unless a fault was injected, fix the cause of the error.",
+	})
 	FillIncomplete = define(Kind{
 		Code: "fill-incomplete", Scope: phase, Severity: caution, Rank: "missing",
 		Prominence: NotAsAsked,
