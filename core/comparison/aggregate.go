@@ -349,7 +349,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		s.summarize(l.Phases, m.Latency)
 	}
 	if l.Mixed() {
-		l.totals = Totals(rows)
+		l.totals = sampleTotals(rows)
 		totals := make([][]*Row, len(l.Series))
 		for _, r := range l.totals {
 			totals[r.group] = append(totals[r.group], r)

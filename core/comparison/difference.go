@@ -79,7 +79,13 @@ type Cells struct {
 
 	partly  bool      // only some runs of a side have a value
 	samples []sampled // one per side
+
+	repeatsOp bool
 }
+
+// RepeatsOperation reports whether the row is a total that counts a single operation, as that of locks and
+// unlocks does. Only JSON and gates have a use for such a row.
+func (c *Cells) RepeatsOperation() bool { return c.repeatsOp }
 
 // sampled holds what is needed to compare one side of a row with any other.
 type sampled struct {
@@ -147,8 +153,11 @@ type Cell struct {
 	fixed     bool              // the workload's request rate determines the value on both sides
 	ran, some bool              // ran: the side has runs in this row; some: at least one of those runs has a value
 
-	flaws             [2]finding.Flaw // of the baseline and of this side
-	hasThreshold      bool
+	flaws        [2]finding.Flaw // of the baseline and of this side
+	hasThreshold bool
+
+	sampleTotal *stats.Estimate // replaces Estimate in JSON; see Cells.countOnce
+
 	unknownGuarantees bool // of either side, which is enough to stop a gate
 
 	merged     bool              // the runs of a reused cluster count as one value
@@ -168,6 +177,9 @@ func (c Cell) MarshalJSON() ([]byte, error) {
 		plain
 		Adjusted *float64 `json:"p_adjusted,omitempty"`
 	}{plain: plain(c)}
+	if c.sampleTotal != nil {
+		document.Estimate = *c.sampleTotal
+	}
 	if c.Difference != nil && !math.IsNaN(c.Adjusted) {
 		document.Adjusted = &c.Adjusted
 	}

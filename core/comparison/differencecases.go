@@ -255,6 +255,9 @@ func (d *Differences) addTables(metrics []Metric) {
 				if c.fill(t.Metric, sides) {
 					t.Rows = append(t.Rows, c)
 				}
+				if part.Op == "" && t.Name == string(workload.FigureThroughput) {
+					c.countOnce(d.Workload, t.Metric)
+				}
 				for side := 1; side < len(c.Cells); side++ {
 					c.Cells[side].Primary = t.primary(part)
 				}
@@ -272,10 +275,30 @@ func (d *Differences) addTables(metrics []Metric) {
 	}
 }
 
-// phaseTotals returns Totals(l.Rows).
+// countOnce gives the row of a total the estimates of [Totals]. Its differences stay, because gates judge
+// them, and because the fixed shares of a mix make both totals proportional.
+func (c *Cells) countOnce(l *Workload, m Metric) {
+	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != c.Phase || p.Group != c.Group })
+	counted := countedParts(parts)
+	if len(counted) == len(parts) {
+		return
+	}
+	c.repeatsOp = len(counted) == 1
+	for side := range c.Cells {
+		runs := runsOf(c.samples[side].rows)
+		rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *Row) bool {
+			return r.Phase != c.Phase || r.Group != c.Group || !slices.Contains(runs, r.Run)
+		})
+		cell := &c.Cells[side]
+		cell.sampleTotal = new(cell.Estimate)
+		cell.Estimate = m.Estimate(Totals(rows))
+	}
+}
+
+// phaseTotals returns sampleTotals(l.Rows).
 func (l *Workload) phaseTotals() []*Row {
 	if l.totals == nil {
-		return Totals(l.Rows)
+		return sampleTotals(l.Rows)
 	}
 	return l.totals
 }

@@ -83,7 +83,7 @@ func (r *targetRun) outageValue(f record.Fault) targetValue {
 		v.cutShort = gate.NoFailover(float64(f.Lifted - f.Injected))
 	}
 	v.value = float64(f.Recovery.Outage)
-	if r.outageSettings().IsTimeout(f.Phase, f.Recovery.Outage) {
+	if r.outageSettings().isOperationTimeout(f.Phase, f.Recovery.Outage) {
 		v.excuse = gate.OutageIsTimeout(float64(r.Setup.Timeout))
 		v.excused = float64(r.Setup.Timeout)
 	}

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
@@ -20,6 +21,7 @@ type OutageSettings struct {
 
 	timeout  time.Duration // the operation timeout
 	timedOut []string      // the phases in which operations timed out
+	waited   []string      // those in which a recipe, such as a lock, timed out
 }
 
 // OutageSettingsOf returns the settings of an archived run. They are empty if its documents
@@ -36,20 +38,40 @@ func OutageSettingsOf(r record.Run, failures []record.Failure) OutageSettings {
 }
 
 func (r *Run) noteTimeout(f record.Failure) {
-	if f.Status == sample.Timeout.String() {
-		r.timedOut = append(r.timedOut, f.Phase)
+	if f.Status != sample.Timeout.String() {
+		return
+	}
+	r.timedOut = append(r.timedOut, f.Phase)
+	op, err := sample.ParseOp(f.Op)
+	if err == nil && (op.Recipe() || op.Ends()) {
+		r.recipeTimedOut = append(r.recipeTimedOut, f.Phase)
 	}
 }
 
 func (r *Run) outageSettings() OutageSettings {
-	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.timedOut}
+	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.timedOut, r.recipeTimedOut}
 }
 
-// IsTimeout reports whether an outage reflects the operation timeout rather than the
-// store. This is the case if operations of the phase timed out, and the outage lasted
+// IsTimeout reports whether an outage reflects a timeout of benchctl rather than the store:
+// the operation timeout, or the longer one of a recipe such as a lock.
+func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
+	return s.isOperationTimeout(phase, outage) || s.isRecipeTimeout(phase, outage)
+}
+
+// isRecipeTimeout reports whether a recipe timed out in the phase, and the outage lasted about one or two
+// of its timeouts. The requests before it and its cleanup can each add an operation timeout.
+func (s OutageSettings) isRecipeTimeout(phase string, outage time.Duration) bool {
+	limit := protocol.RecipeTimeouts * s.timeout
+	near := func(limits time.Duration) bool {
+		return outage >= limits-limit/50 && outage <= limits+limit/5
+	}
+	return s.timeout > 0 && slices.Contains(s.waited, phase) && (near(limit) || near(2*limit))
+}
+
+// isOperationTimeout reports whether operations of the phase timed out, and the outage lasted
 // about one or two timeouts. The outage can be a little shorter than that, because the
 // operation may start before the fault.
-func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
+func (s OutageSettings) isOperationTimeout(phase string, outage time.Duration) bool {
 	near := func(timeouts time.Duration) bool {
 		return outage >= timeouts-s.timeout/50 && outage <= timeouts+s.timeout/10
 	}

@@ -3,7 +3,6 @@ package comparison
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -14,14 +13,13 @@ import (
 
 // splitsWritesAndReads reports whether the workload measures one phase of writes, and then one of reads.
 func (l *Workload) splitsWritesAndReads(units []resultUnit) bool {
-	only := func(unit resultUnit, kind sample.Dependency) bool {
-		op, err := sample.ParseOp(unit[0].Op)
-		return len(unit) == 1 && err == nil && op.DependsOn() == kind && op.Writes() == (kind == sample.OnWrites)
+	only := func(unit resultUnit, access string) bool {
+		return len(unit) == 1 && finding.AccessOf(unit[0].Op) == access
 	}
 	if len(units) != 2 || l.Mixed() {
 		return false
 	}
-	return only(units[0], sample.OnWrites) && only(units[1], sample.OnReads)
+	return only(units[0], finding.Writes) && only(units[1], finding.Reads)
 }
 
 // labelWritesAndReads gives the two results of such a workload their names for people.

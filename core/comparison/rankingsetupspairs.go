@@ -24,7 +24,11 @@ type resultUnit []finding.Operation
 
 func (l *Workload) resultUnits(m Metric) (units []resultUnit) {
 	summed := m.definition().Additive
-	for _, p := range l.rankedParts() {
+	parts := l.rankedParts()
+	if summed {
+		parts = countedParts(parts)
+	}
+	for _, p := range parts {
 		op := finding.Operation{Phase: p.Phase, Op: p.Op, Name: p.Name}
 		switch last := len(units) - 1; {
 		case summed && watched(p.Op):

@@ -66,6 +66,7 @@ type Run struct {
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
 
+	recipeTimedOut []string              // the phases in which recipes timed out
 	leaderChanges  record.ServerReadings // empty unless the run has faults
 	impliedOptions map[string]string     // by key, the defaults of options that the driver gained later
 	renamings      importrenames.Renamings

@@ -22,9 +22,11 @@ func (l *Workload) perSecond(ctx context.Context, from Detailed) (map[int64]map[
 		if len(counters) == 0 {
 			continue
 		}
+		var counted []sample.Sample
 		count := func(h sample.Header, samples []sample.Sample) {
 			if c := counters[h.Phase]; c != nil {
-				c.Add(h.Thread, samples)
+				counted = append(counted[:0], samples...)
+				c.Add(h.Thread, slices.DeleteFunc(counted, func(s sample.Sample) bool { return s.Op.Ends() && s.Status == sample.OK }))
 			}
 		}
 		err := from.Scan(ctx, run.ID, []func(sample.Header, []sample.Sample){count})

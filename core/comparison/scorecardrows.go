@@ -111,7 +111,7 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 	case scoreRecipe:
 		parts = slices.DeleteFunc(parts, func(p Part) bool { return scoreRecipes[p.Op] == "" })
 	case scoreThroughput:
-		parts = scoreTotals(slices.DeleteFunc(parts, func(p Part) bool { return watched(p.Op) }))
+		parts = scoreTotals(slices.DeleteFunc(countedParts(parts), func(p Part) bool { return watched(p.Op) }))
 	default:
 		if m.phase {
 			parts = slices.DeleteFunc(m.Parts(l.Workload), func(p Part) bool { return !l.coversPart(m)(p) })

@@ -203,7 +203,7 @@ func (r *targetRun) sampledOutage(f record.Fault) (o Outage, known bool) {
 	}
 	ended := f.Recovery.FirstAck != nil
 	o = Outage{Run: r.ID, Duration: f.Recovery.Outage}
-	o.IsTimeout = ended && !r.noFailover() && r.outageSettings().IsTimeout(f.Phase, o.Duration)
+	o.IsTimeout = ended && !r.noFailover() && r.outageSettings().isOperationTimeout(f.Phase, o.Duration)
 	o.AtLeast = !ended || r.noFailover() || r.neededLeader(f) && !o.IsTimeout
 	if o.AtLeast && f.Lifted > 0 { // the rest is the time that the node took to restart
 		o.Duration = min(o.Duration, f.Lifted-f.Injected)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/display"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -215,11 +216,15 @@ func (s *Summary) primaryGaps(l *Workload) (gaps []finding.Omission) {
 // phase share one throughput, so only their total is described or, if the table has none, the
 // most frequent operation.
 func (s *Summary) statedCases(l *Workload) []Ranking {
-	if !s.Metric.definition().Additive || !l.Mixed() {
+	if !s.Metric.definition().Additive {
 		return s.Ranking
 	}
+	counted := opname.Counted(s.Ranking, func(r Ranking) string { return r.Op })
+	if !l.Mixed() {
+		return counted
+	}
 	var cases []Ranking
-	for rest := s.Ranking; len(rest) > 0; {
+	for rest := counted; len(rest) > 0; {
 		n := 1
 		for n < len(rest) && slices.Equal(rest[n].Values, rest[0].Values) {
 			n++
@@ -228,7 +233,7 @@ func (s *Summary) statedCases(l *Workload) []Ranking {
 		rest = rest[n:]
 		most := mostFrequent(slices.Concat(mix, s.Differences.rankTotal(mix[0])))
 		if n == 1 || slices.ContainsFunc(mix, func(r Ranking) bool { return !r.agrees(most) }) {
-			return s.Ranking
+			return counted
 		}
 		most.Name = "the mixed load"
 		cases = append(cases, most)

@@ -268,6 +268,7 @@ func (l *Workload) TargetLimits(f workload.Figure, of Part) (limits []TargetLimi
 // limits reports whether a target judges the value of a part. A limit on a total says nothing about
 // one of its operations, nor the other way round.
 func (l *Workload) limits(t scopedTarget, of Part) bool {
+	counted := l.Counted()
 	shown := slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool {
 		switch {
 		case of.Phase != "" && p.Phase != of.Phase, of.Group != "" && p.Group != of.Group:
@@ -275,7 +276,7 @@ func (l *Workload) limits(t scopedTarget, of Part) bool {
 		case t.Metric.Scope != metric.Operation:
 			return false
 		case of.Op == "":
-			return watched(p.Op) && isTotal(t.Metric)
+			return isTotal(t.Metric) && !slices.Contains(counted, p)
 		}
 		return p.Op != of.Op
 	})

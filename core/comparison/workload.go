@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/values/opname"
 )
 
 // Workload holds the results of one workload version. Results of different versions are not
@@ -107,6 +108,13 @@ func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 // per-thread throughput.
 func (l *Workload) Executed() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return watched(p.Op) })
+}
+
+// Counted returns the parts that [Totals] adds up.
+func (l *Workload) Counted() []Part { return countedParts(l.Executed()) }
+
+func countedParts(parts []Part) []Part {
+	return opname.Counted(parts, func(p Part) string { return p.Op })
 }
 
 // Ref returns name@version. It appends the hash if another workload in the comparison has

@@ -58,7 +58,7 @@ func keyOf(m metric.Metric, line comparison.Part) resultKey {
 
 // newGrid arranges a subject. With `all`, it also has the setups in which nothing can be compared.
 func newGrid(s subject, all bool) *grid {
-	g := &grid{subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
+	g := &grid{subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
 	d := s.sides
 	if d == nil {
 		g.names = []string{""}
@@ -188,10 +188,15 @@ func (g *grid) unsharedSetups() (setups []*gridSetup) {
 	return setups
 }
 
-// linesOf returns the operations of a workload. A mixed phase or client group begins with its total.
-func linesOf(l *comparison.Workload) (lines []comparison.Part) {
+// linesOf returns the operations of a workload. A mixed phase or client group begins with its total. Locks and
+// their unlocks are no mix, but a gate judges their total.
+func linesOf(l *comparison.Workload, gated bool) (lines []comparison.Part) {
+	summed := l.Counted()
+	if gated {
+		summed = l.Executed()
+	}
 	operations := map[comparison.Part]int{}
-	for _, part := range l.Executed() {
+	for _, part := range summed {
 		operations[totalOf(part)]++
 	}
 	kinds := map[string]string{sample.OpPut.String(): finding.Writes, sample.OpGet.String(): finding.Reads}

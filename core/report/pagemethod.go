@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -204,6 +203,10 @@ func (r Review) failures() Section {
 	var counted []string
 	for _, l := range r.Workloads {
 		counted = append(counted, l.Ref())
+		summed := map[comparison.Part]bool{}
+		for _, part := range l.Counted() {
+			summed[part] = true
+		}
 		for _, s := range l.Series {
 			for _, part := range l.Parts {
 				o := s.Operation(part)
@@ -211,7 +214,7 @@ func (r Review) failures() Section {
 					continue
 				}
 				of := o.Ops + o.Errors
-				if part.Op != sample.OpWatch.String() {
+				if summed[part] {
 					all += of
 				}
 				if o.Errors > 0 {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -65,7 +66,7 @@ var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete
 // highestRates states the highest throughput of each operation in some series.
 func highestRates(l *comparison.Workload, series []*comparison.Series) string {
 	var rates []string
-	for _, part := range l.Answering() {
+	for _, part := range opname.Counted(l.Answering(), func(p comparison.Part) string { return p.Op }) {
 		var values []float64
 		for _, s := range series {
 			op := s.Operation(part)
@@ -77,7 +78,7 @@ func highestRates(l *comparison.Workload, series []*comparison.Series) string {
 		if len(values) > 0 {
 			rate = format.Number(slices.Max(values))
 		}
-		rates = append(rates, rate+" "+cmp.Or(requestNouns[part.Name], part.Name+" operations"))
+		rates = append(rates, rate+" "+cmp.Or(requestNouns[part.Name], opname.Plural(part.Name), part.Name+" operations"))
 	}
 	return phrase.If(len(series) > 1, "up to ") + finding.List(rates) + " per second"
 }
@@ -87,14 +88,15 @@ func ratesByStore(l *comparison.Workload) string {
 	var texts, totals []string
 	names := storename.Of(l.Runs)
 	stores := selection.ValuesOf(l.Runs, "store")
-	isMix := len(l.Answering()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts) && !l.Grouped()
+	isMix := l.Mixed() && len(l.Counted()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts)
 	for _, store := range stores {
 		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
 		texts = append(texts, names.Name(store)+": "+highestRates(l, own))
 		var values []float64
 		for _, s := range own {
-			if s.All != nil && s.All.Throughput.N > 0 {
-				values = append(values, s.All.Throughput.Value)
+			total := s.Load(comparison.Part{Phase: l.Phases[0]}).Throughput
+			if total.N > 0 {
+				values = append(values, total.Value)
 			}
 		}
 		if len(values) > 0 {

@@ -204,7 +204,7 @@ func (b *resultBuilder) operationsOf(p comparison.Part) []comparison.Part {
 	if !b.figure.OfPhase() {
 		return []comparison.Part{p}
 	}
-	return slices.DeleteFunc(b.workload.Executed(), func(op comparison.Part) bool {
+	return slices.DeleteFunc(b.workload.Counted(), func(op comparison.Part) bool {
 		return op.Phase != p.Phase || p.Group != "" && op.Group != p.Group
 	})
 }

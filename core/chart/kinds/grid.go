@@ -315,10 +315,10 @@ func leadLabel(lead comparison.Ratio) string {
 // Throughput is the total of all operations of the phase or client group.
 func (g plane) covers(row *comparison.Cells, part comparison.Part) bool {
 	other := func(p comparison.Part) bool { return p.Phase == part.Phase && p.Group == part.Group && p.Op != part.Op }
-	if row.Group != part.Group {
+	if row.Group != part.Group || row.RepeatsOperation() {
 		return false
 	}
-	if groupOf(g.of) == metric.Throughput && slices.ContainsFunc(g.l.Executed(), other) {
+	if groupOf(g.of) == metric.Throughput && slices.ContainsFunc(g.l.Counted(), other) {
 		return row.Op == ""
 	}
 	return row.Op == "" || row.Op == part.Op

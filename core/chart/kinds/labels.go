@@ -7,13 +7,13 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -75,34 +75,51 @@ func setupLabel(s finding.Setup) string {
 // joinWords joins the non-empty words with commas.
 func joinWords(words ...string) string { return chart.Series{Words: words}.Name() }
 
-// nameOperations names the operations of a panel, as in "writes" or "local reads". It names them one by one
-// if other panels have writes or reads too. A part without an operation stands for its phase.
+// nameOperations names the operations of a panel, as in "writes", "local reads" or, for a rate, "locks". It lists
+// them as the workload does if one has no such noun, for example because other panels have writes too. A part
+// without an operation stands for its phase.
 func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
-	var names []string
 	all := b.l.Parts
 	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
 		all = b.l.Answering()
 	}
+	counted := b.l.Counted()
+	var names, nouns []string
 	for _, p := range all {
 		covers := func(own comparison.Part) bool {
 			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
-			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op || ofPhase && p.Op != sample.OpWatch.String())
+			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op && !ofPhase || ofPhase && slices.Contains(counted, p))
 		}
-		access := finding.AccessOf(p.Op)
-		alike := func(other comparison.Part) bool { return other != p && finding.AccessOf(other.Op) == access }
-		switch {
-		case !slices.ContainsFunc(parts, covers):
-		case access == "" || p.Group != "" || slices.ContainsFunc(all, alike):
+		if slices.ContainsFunc(parts, covers) {
 			names = append(names, p.Name)
-			plural = false
-		default:
-			names = append(names, phrase.If(access == finding.Reads, condition.ReadMode(b.shown.Runs))+access)
-			plural = true
+			nouns = append(nouns, b.pluralOf(of, p, all))
 		}
 	}
 	const mostNamed = 3
-	if len(names) == 0 || len(parts) == 1 && (len(names) > mostNamed || parts[0].Group != "") {
+	switch {
+	case len(names) == 0:
 		return parts[0].Name, false
+	case len(parts) == 1 && parts[0].Group != "":
+		return parts[0].Name, false
+	case len(names) > mostNamed && isThroughput(of) && len(b.l.Phases) == 1:
+		return "requests", true
+	case len(names) > mostNamed && len(parts) == 1:
+		return parts[0].Name, false
+	case slices.Contains(nouns, ""):
+		return finding.List(names), false
 	}
-	return finding.List(names), plural
+	return finding.List(nouns), true
+}
+
+// pluralOf returns the noun that tells an operation from all others, or "".
+func (b *briefing) pluralOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
+	access := finding.AccessOf(p.Op)
+	alike := func(other comparison.Part) bool { return other != p && finding.SharesAccess(p.Op, other.Op) }
+	switch {
+	case access == "":
+		return phrase.If(isThroughput(of), opname.Plural(p.Name))
+	case p.Group != "" || slices.ContainsFunc(all, alike):
+		return ""
+	}
+	return phrase.If(access == finding.Reads, condition.ReadMode(b.shown.Runs)) + access
 }

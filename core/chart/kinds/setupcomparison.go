@@ -222,7 +222,9 @@ func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark
 	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
 	switch {
 	case isThroughput(of):
-		unit := phrase.If(values.parts[0].Group != "", ":") + " requests" // a client group's name may be a plural
+		isOperation := slices.ContainsFunc(b.l.Parts, func(p comparison.Part) bool { return p.Name == title })
+		ofClients := values.parts[0].Group != "" || title == values.parts[0].Phase && !isOperation
+		unit := phrase.If(ofClients, ":") + " requests" // the name of a client group or a phase is no adjective
 		p.Title += phrase.If(!plural, unit) + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
 	case of.OfFaults():
 		p.Title = phrase.Capitalize(values.parts[0].Name)

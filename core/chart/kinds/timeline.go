@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
@@ -93,7 +94,7 @@ var (
 
 func isWrite(operation string) bool {
 	op, err := sample.ParseOp(operation)
-	return err == nil && op.Writes()
+	return err == nil && op.Writes() && !op.Ends()
 }
 
 // flowsOf adds up the operations of a run. Each keeps its own line if a sum would mislead: client groups have
@@ -108,6 +109,9 @@ func flowsOf(l *comparison.Workload) (flows []flow) {
 	}
 	if len(flows) > 1 && (l.Grouped() || len(l.Executed()) < len(l.Parts) || hasTarget(targets)) {
 		return flows
+	}
+	if len(l.Counted()) < len(l.Executed()) {
+		return []flow{{allRequests.name, func(p comparison.Part) bool { return !opname.Ends(p.Op) }}}
 	}
 	return []flow{allRequests}
 }

@@ -4,12 +4,15 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/protocol"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -22,11 +25,16 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 	for _, p := range t.runTimeline.Parts {
 		total = summed(append([]comparison.Tally{total}, p.Columns...))
 	}
+	var completed int64
+	for _, p := range opname.Counted(t.runTimeline.Parts, func(p comparison.CoursePart) string { return p.Op }) {
+		sum := summed(p.Columns)
+		completed += sum.Latency.N()
+	}
 	store := storename.Label(run.Store)
 	failed := cmp.Or(phrase.If(total.Errors > 0, format.Integer(total.Errors)), "none")
 	claims := t.stateOutage(l, store)
 	if len(t.faults) == 0 {
-		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(total.Latency.N()), "operation"), failed)}
+		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(completed), "operation"), failed)}
 	}
 	if run.State != measured.Complete {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
@@ -39,7 +47,7 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 	if recovered {
 		f.Subtitle += " Throughput was back after " + formatNanoseconds(back)
 		timedOut := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
-		f.Subtitle += phrase.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(run.Setup.Timeout)) + "."
+		f.Subtitle += phrase.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(waitedFor(run, t.faults[0]))) + "."
 	}
 	if len(t.faults) > 0 && total.Errors > 0 {
 		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
@@ -50,6 +58,15 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 		phrase.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
 		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
 	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
+}
+
+// waitedFor returns the timeout that explains a fault's outages.
+func waitedFor(run *comparison.Run, f measured.Fault) time.Duration {
+	ofRecipe := protocol.RecipeTimeouts * run.Setup.Timeout
+	if f.Recovery.ThreadOutage > ofRecipe/2 {
+		return ofRecipe
+	}
+	return run.Setup.Timeout
 }
 
 // recoveryTime returns the recovery time of a run's only fault, if that fault stopped the writes.

@@ -87,7 +87,7 @@ func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 	parts := l.ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
 		executed := map[comparison.Part]bool{}
-		for _, p := range l.Executed() {
+		for _, p := range l.Counted() {
 			executed[p] = true
 		}
 		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })

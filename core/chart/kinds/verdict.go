@@ -234,7 +234,7 @@ func shownCells(d *comparison.Differences, requested []string) (groups [][]compa
 		return nil
 	}
 	of := func(name string) []comparison.Compared {
-		return slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return c.Table.Name != name })
+		return slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return c.Table.Name != name || c.Row.RepeatsOperation() })
 	}
 	first := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return !c.Primary })
 	if len(first) == 0 {

@@ -6,13 +6,24 @@ import (
 )
 
 // AccessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
+// An operation with a name of its own, such as a sequential key, is neither.
 func AccessOf(operation string) string {
 	op, err := sample.ParseOp(operation)
-	switch {
-	case err != nil || op.Recipe() || op == sample.OpWatch || op == sample.OpExpire:
+	if err != nil || op.Plural() != "" {
 		return ""
-	case op.DependsOn() == sample.OnReads:
+	}
+	return accessOf(op)
+}
+
+// SharesAccess reports whether a reader could take [AccessOf] an operation to include another one too.
+func SharesAccess(operation, other string) bool {
+	op, err := sample.ParseOp(other)
+	return err == nil && accessOf(op) == AccessOf(operation)
+}
+
+func accessOf(op sample.Op) string {
+	if op.DependsOn() == sample.OnReads {
 		return Reads
 	}
-	return phrase.If(op.Writes() && !op.Reads(), Writes)
+	return phrase.If(op.Effect() != sample.EffectNone && !op.Reads(), Writes)
 }

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -245,9 +246,13 @@ func formatRange(shifts []*Shift) string {
 }
 
 // Operation names the line's part. It is "writes" or "reads" if the series has only one operation of that kind.
+// A throughput is named by what it counts, such as "locks".
 func (l *Line) Operation() string {
+	if plural := opname.Plural(l.Part.Name); plural != "" && l.Metric.Name == "throughput" {
+		return plural
+	}
 	access := finding.AccessOf(l.Part.Op)
-	isRival := func(other *Line) bool { return other.Part != l.Part && finding.AccessOf(other.Part.Op) == access }
+	isRival := func(other *Line) bool { return other.Part != l.Part && finding.SharesAccess(l.Part.Op, other.Part.Op) }
 	if access == "" || slices.ContainsFunc(l.Series.Lines, isRival) {
 		return l.Part.Name
 	}

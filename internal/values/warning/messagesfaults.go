@@ -95,7 +95,8 @@ var (
 		Prominence: Stated,
 		Template:   "these outages measure the operation timeout, not the store's recovery: {outages}",
 		Meaning: "An outage is the longest time after a fault in which no write was acknowledged. " +
-			"Here, operations timed out, and the outage lasted about one or two operation timeouts.",
+			"Here, operations timed out, and the outage lasted about one or two operation timeouts. " +
+			"The timeout of a lock, an election or a barrier is 12 operation timeouts.",
 		Effect: "The store may have recovered much sooner, while clients were still waiting.",
 		Remedy: "Shorten the operation timeout.",
 	})
