@@ -229,6 +229,9 @@ func (a *app) writeReport(ctx context.Context, from *archive.Archive, dir, title
 		}
 	}
 	a.noteMissingSlides(c)
+	for _, reason := range drawing.MissingSlides() {
+		fmt.Fprintln(a.stderr, reason)
+	}
 	relink(page, addresses)
 	page.Deck = addresses[page.Deck]
 	markdown, err := out.write("report.md", page.WriteMarkdown)

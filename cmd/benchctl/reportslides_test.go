@@ -198,3 +198,16 @@ func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
 		t.Errorf("the values begin at %g and %g, and the line is at %g", far, near, line)
 	}
 }
+
+// The review has no room for experiment 1 in its table.
+func TestEveryListedExperimentHasASlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const own = "stores-put-then-get-2-experiment-1"
+	for selection, want := range map[string]bool{"1,2,3,9,10": true, "9,10": false} {
+		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
+		if (deck[own] != nil) != want {
+			t.Errorf("%s: the slide of experiment 1 is %q", selection, deck[own])
+		}
+	}
+}

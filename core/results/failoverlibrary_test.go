@@ -166,7 +166,11 @@ func TestEachAdapterHasARow(t *testing.T) {
 	brief := kinds.OfSizing()[2:]
 	brief[0].Options.Brief = true
 	f := drawSlidesOf(t, compared.Workloads[0], brief)[0]
-	expectFacts(t, append(slices.Concat(f.Brief.Labels...), f.Conditions...), facts...)
+	labels := slices.Concat(f.Brief.Labels...)
+	expectFacts(t, slices.Concat(labels, f.Notes, f.Conditions), facts...)
+	if strings.Contains(strings.Join(labels, " "), "status 3") {
+		t.Errorf("an error stands in place of a bar: %q", labels)
+	}
 	expectFacts(t, []string{f.Title}, "etcd's Go clients need keep-alive")
 }
 

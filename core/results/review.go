@@ -54,7 +54,7 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if err != nil {
 		return err
 	}
-	b := reviewBuilder{Review: &comparison.Review{Listed: listsExperiments(q.Selection)}}
+	b := reviewBuilder{Review: &comparison.Review{Listed: reviewfacts.ListsExperiments(q.Selection)}}
 	chosen, err := choice.choose(ctx, b.Listed)
 	if err != nil {
 		return err

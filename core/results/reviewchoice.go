@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -44,12 +43,6 @@ func (e *reviewedExperiment) precedence() int {
 		return 1
 	}
 	return 2
-}
-
-func listsExperiments(e *selection.Expression) bool {
-	return slices.ContainsFunc(e.Terms(), func(term *selection.Expression) bool {
-		return namesRuns(term.Keys()) && !strings.HasPrefix(term.String(), "NOT ")
-	})
 }
 
 // reviewChoice holds the selected experiments.

@@ -47,6 +47,9 @@ type Drawing struct {
 	files      []*namedFile
 	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
 	background *errgroup.Group
+
+	withoutSlide map[int64]string // the listed experiments that have no slide so far, with the reason
+	ownSlides    int              // the number of slides that show one listed experiment by itself
 }
 
 func (d *Drawing) errorText(err error) string {

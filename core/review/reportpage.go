@@ -60,7 +60,11 @@ func (d *Drawing) page(
 	d.compared = c
 	d.review = c.Review
 	d.stores = c.Stores()
-	first, err := d.drawReview(ctx, c)
+	d.withoutSlide = map[int64]string{}
+	for _, id := range listedExperiments(c) {
+		d.withoutSlide[id] = "none of its selected runs has a result"
+	}
+	first, err := d.drawReview(ctx, from, c)
 	if err != nil {
 		return report.Page{}, err
 	}
@@ -92,7 +96,12 @@ func (d *Drawing) page(
 			if d.onlyDeck && c.Review != nil { // these would be in the appendix
 				return nil, nil
 			}
-			return d.drawSlides(ctx, l, nil, suffix)
+			slides, err := d.drawSlides(ctx, l, nil, suffix)
+			if err != nil || c.Review != nil {
+				return slides, err
+			}
+			listed, err := d.drawListed(ctx, from, l, slides)
+			return append(slides, listed...), err
 		},
 	})
 	if err == nil && d.WithSlides && !d.onlyDeck {

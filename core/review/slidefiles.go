@@ -132,8 +132,8 @@ func sizingSlides() (slides []kinds.Slide, numbers map[string]int) {
 	return slides, numbers
 }
 
-// drawSlides draws the slides of a workload, and returns those that apply. Each has a file for every suffix.
-// `distrust` precedes their warnings.
+// drawSlides draws the slides of a workload, and returns those that apply, or else the [resultsSlide].
+// Each has a file for every suffix. `distrust` precedes their warnings.
 func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distrust []string, suffixes ...string) (links []report.Slide, _ error) {
 	if !d.WithSlides {
 		return nil, nil
@@ -142,7 +142,11 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distru
 	if !l.AboutSizing() {
 		slides = kinds.SlidesOf(l)
 	}
-	for _, slide := range slides {
+	var omitted []string
+	for i, slide := range append(slides, resultsSlide()) {
+		if i == len(slides) && (len(links) > 0 || l.AboutSizing()) {
+			break
+		}
 		var stems []string
 		for _, suffix := range suffixes {
 			stems = append(stems, "slides/"+slide.Topic+suffix)
@@ -154,14 +158,18 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distru
 		pages, err := d.drawSlide(ctx, l, slide, distrust, stems)
 		switch {
 		case isOmitted(err):
-			d.omit(stems...)
+			omitted = append(omitted, stems...)
 		case err != nil:
 			return nil, err
 		case numbers[slide.Topic] > 0 && !slide.Options.Brief: // this slide is the kind's only chart
 			d.files = append(d.files, &namedFile{names: []string{slide.Topic + last + ".svg"}, content: pages[0].Figure.SVG})
 		}
+		if err == nil {
+			omitted = slices.DeleteFunc(omitted, func(stem string) bool { return slices.Contains(stems, stem) })
+		}
 		links = append(links, pages...)
 	}
+	d.omit(omitted...)
 	return links, nil
 }
 

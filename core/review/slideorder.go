@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
@@ -20,7 +21,7 @@ type opening struct {
 }
 
 // drawReview draws the slides in the order of the table's rows.
-func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o opening, err error) {
+func (d *Drawing) drawReview(ctx context.Context, from *archive.Archive, c *comparison.Comparison) (o opening, err error) {
 	r := c.Review
 	o.slidesOf = map[*comparison.ReviewSource][]report.Slide{}
 	o.timeline = map[*comparison.ReviewSource][]report.Figure{}
@@ -34,6 +35,13 @@ func (d *Drawing) drawReview(ctx context.Context, c *comparison.Comparison) (o o
 				return o, err
 			}
 		}
+	}
+	for i := 0; r != nil && i < len(c.Workloads); i++ {
+		listed, err := d.drawListed(ctx, from, c.Workloads[i], o.slides)
+		if err != nil {
+			return o, err
+		}
+		o.slides = append(o.slides, listed...)
 	}
 	results, err := d.drawTable(ctx, r, "the results", "review")
 	if err != nil {

@@ -156,7 +156,9 @@ func (d *Drawing) addSlide(to *report.Section, figure chart.Figure, name string)
 	if !d.WithSlides {
 		return d.addChart(to, figure, name)
 	}
-	var err error
-	to.Conclusion.Slides, err = d.publish(figure, "what changed", "slides/"+name)
+	slides, err := d.publish(figure, "what changed", "slides/"+name)
+	if !figure.Placeholder { // it only keeps its file
+		to.Conclusion.Slides = slides
+	}
 	return err
 }

@@ -26,7 +26,7 @@ func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string 
 	}
 	stated := condition.OfSource(r, source)
 	size := cmp.Or(condition.Of(&main).Phrase(condition.Nodes, condition.Threads), stated.Phrase(condition.Nodes, condition.Threads))
-	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Mix, condition.Values, condition.Emulated))
+	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated))
 }
 
 // kindsOfLoad returns the conditions that describeLoad states.

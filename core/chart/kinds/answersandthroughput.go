@@ -8,22 +8,24 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // answers draws bars of a workload's primary metrics. The slide has the main setup, also with shared connections.
 func answers(b *briefing, f *chart.Figure) error {
-	if !selection.Varies(b.l.Runs, "store") {
-		if b.o.inDeck && (b.comparesSetups() || !ofComparisonSuite(b.l)) {
-			return errkind.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", b.l.Runs[0].Store)
-		}
-		b.question = slideTitle(b.l, finding.AskOfOneStore(b.l.Runs[0].Store)...)
+	if b.o.inDeck && !selection.Varies(b.l.Runs, "store") && (b.comparesSetups() || !ofComparisonSuite(b.l)) {
+		return errkind.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", b.l.Runs[0].Store)
 	}
+	b.question = askOfStores(b.l)
 	change, err := b.findChange()
 	if err != nil {
 		return err
@@ -44,6 +46,7 @@ func answers(b *briefing, f *chart.Figure) error {
 	default:
 		b.choose(withMainSetup(b.l), b.l)
 	}
+	b.question = askOfStores(b.shown)
 	if !b.comparesSetups() && len(b.slide.Series) == len(b.l.Series) {
 		b.claims = []string{decidedHeadline(b.l.Summary)}
 		differs := func(c comparison.Compared) bool { return c.Table.Name == string(b.primary) && differsFromBars(c) }
@@ -63,6 +66,9 @@ func answers(b *briefing, f *chart.Figure) error {
 		b.addBars(f, rows, of)
 		noteWorstRun(f, b.shown, of, partsOf(b.l, of))
 	}
+	if b.o.Brief && len(b.requested) == 0 && !slices.ContainsFunc(f.Estimates(), isFinite) { // every run has a throughput
+		b.addBars(f, rows, workload.FigureThroughput)
+	}
 	switch {
 	case b.o.Brief || len(f.Panels) <= 1:
 	case !rows.hasOneBar():
@@ -70,25 +76,34 @@ func answers(b *briefing, f *chart.Figure) error {
 	case len(figures) > 1:
 		f.Subtitle = joinSentences(f.Subtitle, "each metric has its own scale")
 	}
-	b.explain(f, figures, b.l.Answering())
+	b.explain(f, figures, withAllOperations(b.l).Answering())
 	if b.o.Published {
 		return b.addPublished(f, rows)
 	}
 	return nil
 }
 
-// primaryMetrics returns the metric that ranks the stores. The full chart adds the workload's other `answers`.
+// askOfStores returns the title of a chart that claims nothing. It names the stores and the workload, as far as they fit.
+func askOfStores(l *comparison.Workload) string {
+	stores := storename.Of(l.Runs).Each(display.Of(l.Runs).Stores(selection.ValuesOf(l.Runs, "store")))
+	named := "How do " + finding.List(stores) + " compare"
+	counted := "How do " + format.Count(len(stores), "store") + " compare"
+	if len(stores) == 1 {
+		named = "How does " + stores[0] + " perform"
+		counted = "How does the store perform"
+	}
+	return slide.Title(named+" in the "+l.Name+" workload?", named+" in "+l.Name+"?", counted+" in "+l.Name+"?", named+"?", counted+"?")
+}
+
+// primaryMetrics returns the metric that ranks the stores, and the workload's other `answers`.
 func (b *briefing) primaryMetrics() []workload.Figure {
-	figures := []workload.Figure{b.primary}
-	if b.o.Brief && len(b.l.Faults) > 0 && b.Metric.Actions == nil && !b.l.AboutAnomalies() {
-		return []workload.Figure{workload.FigureOutage}
+	if b.o.Brief {
+		return b.briefMetrics()
 	}
-	if b.o.Published && b.l.Answers.Has(workload.FigurePerThread) {
-		figures[0] = workload.FigurePerThread
-	}
-	for _, of := range b.l.Answers.Figures {
+	figures := []workload.Figure{b.leadingMetric()}
+	for _, of := range answersOf(b.l) {
 		configured := groupOf(of) == metric.Arrivals
-		if !b.o.Brief && of != figures[0] && !configured {
+		if of != figures[0] && !configured {
 			figures = append(figures, of)
 		}
 	}

@@ -88,7 +88,7 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		"closed":     {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p99 latency; Linearizable reads, p99 latency"},
 		"open":       {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p50 latency; Linearizable reads, p50 latency; Writes, p99 latency; Linearizable reads, p99 latency"},
 		"search":     {[]string{"set"}, "Writes, highest sustainable requests/s; Writes, p50 latency; Writes, p99 latency; Writes, p99.9 latency"},
-		"watchers":   {[]string{"set", "watch"}, "Watch, p50 latency; Watch, p99 latency; Watch, maximum latency"},
+		"watchers":   {[]string{"set", "watch"}, "Writes per second; Writes, p50 latency; Watch, p50 latency; Writes, p99 latency; Watch, p99 latency"},
 		"expiry":     {[]string{"expire"}, "Expire, p50 latency; Expire, maximum latency"},
 		"throughput": {[]string{"get", "set"}, "Writes and linearizable reads per second; Linearizable reads, p99 latency"},
 		"per thread": {[]string{"set", "watch"}, "Writes per second and thread; Writes, maximum latency; Watch, maximum latency"},

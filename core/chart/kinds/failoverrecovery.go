@@ -25,8 +25,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)
 	unmeasured := found.Unmeasured()
-	nothingToDraw := !found.HasFigures()
-	if nothingToDraw {
+	if !found.HasFigures() {
 		found = found.WithOwnClients()
 	}
 	var sizes []string
@@ -59,9 +58,7 @@ func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
 		repeats = found.Repeats() + ", with " + found.NameClients() + found.LibraryRate()
 	}
 	method := []string{phrase.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.WithLoopback(repeats)), found.Remedies()}
-	if !brief || nothingToDraw {
-		method = slices.Concat(unmeasured, method)
-	}
+	method = slices.Concat(unmeasured, method)
 	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
 		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
 	}
@@ -145,7 +142,7 @@ func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*c
 		panel.Groups = append(panel.Groups, phrase.Capitalize(failure)+phrase.If(powerLoss, ", as in a power loss"))
 		for i, line := range found.Lines(silence) {
 			var back stats.Estimate
-			label := phrase.If(!line.Remedied || line.Attempted, line.StateUnmeasured())
+			label := phrase.If(!line.Remedied || line.Attempted, finding.NotMeasured)
 			lost := ""
 			if line.Recovery != nil && (silence || !line.Remedied) {
 				back = singleValue(float64(line.Back().Time))

@@ -67,6 +67,7 @@ func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.F
 	b.Figure, _ = b.WithoutEmpty()
 	if !lines.HasHistory() && filter.Over == "" {
 		b.Trellises[0].Title, b.Subtitle = stateNoHistory(l)
+		b.Placeholder = true
 	}
 	b.Title = b.Trellises[0].Title
 	b.describe(h, slices.Concat(parts...))

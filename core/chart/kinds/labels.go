@@ -81,7 +81,7 @@ func joinWords(words ...string) string { return chart.Series{Words: words}.Name(
 func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
 	all := b.l.Parts
 	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
-		all = b.l.Answering()
+		all = withAllOperations(b.l).Answering()
 	}
 	counted := b.l.Counted()
 	var names, nouns []string

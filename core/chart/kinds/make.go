@@ -158,6 +158,9 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 // build builds the figure of all runs of a workload.
 func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
+	if k.Name == "answers" && o.Brief && o.Metric == "" {
+		return k.buildOneSlide(l, o)
+	}
 	if k.compare != nil {
 		return k.buildComparison(l, o)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -47,7 +48,7 @@ var costsOfFaults = []faultCost{
 	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
 	{worstThread, "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
 	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
-		if f.LostOps.N == 0 { // without a pre-fault throughput, recovery is undefined
+		if f.LostOps.N == 0 && f.Silent == 0 { // without a pre-fault throughput, recovery is undefined
 			return f.Recovered, 0
 		}
 		return f.Recovered, f.NotBack
@@ -61,13 +62,22 @@ func leadingCosts(l *comparison.Workload) (costs []faultCost) {
 		return nil
 	}
 	for _, period := range impact.Periods {
-		m := period.Metric
-		costs = append(costs, faultCost{m.Label, workload.Figure(m.Name), func(f *comparison.Fault) (stats.Estimate, int) {
-			unended := slices.DeleteFunc(slices.Clone(f.All), func(one measured.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
-			return f.Period(m.Name), len(unended)
-		}})
+		costs = append(costs, costOf(workload.Figure(period.Metric.Name)))
 	}
 	return costs
+}
+
+// costOf returns the duration behind a metric of faults.
+func costOf(of workload.Figure) faultCost {
+	i := slices.IndexFunc(costsOfFaults, func(c faultCost) bool { return c.figure == of })
+	if i >= 0 {
+		return costsOfFaults[i]
+	}
+	m := metric.Of(of)
+	return faultCost{m.Label, of, func(f *comparison.Fault) (stats.Estimate, int) {
+		unended := slices.DeleteFunc(slices.Clone(f.All), func(one measured.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
+		return f.Period(m.Name), len(unended)
+	}}
 }
 
 // bar returns the duration after a fault, which may be nil, and any reason not to take it at face value.
@@ -82,8 +92,9 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 	case open > 0 && !math.IsInf(e.Value, 1):
 		remark = format.Integer(open) + " unended"
 	}
-	if c.figure == workload.FigureOutage && f.OutageIsTimeout || c.name == worstThread && f.OfThreadIsTimeout {
-		remark = joinWords("client timeout", remark)
+	endsWithOutage := c.figure == workload.FigureOutage || c.figure == workload.FigureRecovery && e.N > 0 && e.Value <= f.Outage.Value
+	if endsWithOutage && f.OutageIsTimeout || c.name == worstThread && f.OfThreadIsTimeout {
+		remark = joinWords(clientTimeout, remark)
 	}
 	return e, remark
 }

@@ -12,6 +12,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -78,7 +79,7 @@ func (t trouble) serious() bool {
 
 // trouble describes the requests behind a series' value in a panel.
 func (v panelValues) trouble(s *comparison.Series) trouble {
-	if v.marked {
+	if v.marked || metric.Of(v.figure).Anomaly { // a share of failed requests would read as one of lost leases
 		return trouble{}
 	}
 	return troubleOf(s, v.parts...)
@@ -159,17 +160,39 @@ func failingSeries(l *comparison.Workload) (failing []*comparison.Series) {
 	return failing
 }
 
+// clientTimeout marks a value that benchctl's timeout has set, and not the store.
+const clientTimeout = "client timeout"
+
+// isTimeout reports whether a latency is about as long as the timeout in a phase with failures.
+func isTimeout(s *comparison.Series, phase string, latency stats.Estimate) bool {
+	return isNearTimeout(latency.Value, float64(s.Rows[0].Setup.Timeout)) && troubleOf(s, comparison.Part{Phase: phase}).failed > 0
+}
+
+func isNearTimeout(duration, timeout float64) bool {
+	const tolerance = 0.1
+	return math.Abs(duration-timeout) < tolerance*timeout
+}
+
+// remark returns any reason not to take a series' value at face value, or "".
+func (v panelValues) remark(s *comparison.Series) (text string) {
+	switch {
+	case s == nil:
+	case v.figure.OfFaults():
+		_, text = costOf(v.figure).bar(s.Fault(v.parts[0]))
+	case v.figure.OfLatency() && isTimeout(s, v.parts[0].Phase, v.of(s)):
+		text = clientTimeout
+	}
+	return text
+}
+
 // stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
 func stateTimeout(l *comparison.Workload, figures []workload.Figure, parts []comparison.Part) string {
-	const tolerance = 0.1
 	var timeouts []string
 	for _, s := range l.Series {
 		timeout := s.Rows[0].Setup.Timeout
 		for _, part := range parts {
-			isNear := func(of workload.Figure) bool {
-				return of.OfLatency() && math.Abs(s.Answer(of, part).Value-float64(timeout)) < tolerance*float64(timeout)
-			}
-			if troubleOf(s, comparison.Part{Phase: part.Phase}).failed > 0 && slices.ContainsFunc(figures, isNear) {
+			isNear := func(of workload.Figure) bool { return of.OfLatency() && isTimeout(s, part.Phase, s.Answer(of, part)) }
+			if slices.ContainsFunc(figures, isNear) {
 				timeouts = appendOnce(timeouts, format.ExactDuration(timeout))
 			}
 		}

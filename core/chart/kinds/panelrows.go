@@ -156,7 +156,7 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 		case store >= 0 && result.SetsApart(store):
 			remark = "not like for like"
 		}
-		addBar(bars, i, value, joinWords(remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
+		addBar(bars, i, value, joinWords(values.remark(s), remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
 	}
 	bars.Leads = append(bars.Leads, b.lead(ranked, values, better))
 }

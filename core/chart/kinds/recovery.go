@@ -51,11 +51,18 @@ func drawEachFault(f *chart.Figure, l *comparison.Workload, o Options) {
 	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []measured.Fault {
 		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
 	})
+	timeouts := inPartRows(rows, func(s *comparison.Series, part comparison.Part) float64 {
+		fault := s.Fault(part)
+		if fault == nil || !fault.OutageIsTimeout {
+			return 0
+		}
+		return fault.Outage.Value
+	})
 	for _, span := range spans {
 		panel := rows.panel(phrase.Capitalize(span.name), chart.Time)
 		names := panel.Groups
 		panel.Groups = nil
-		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults))}
+		bars := chart.Bars{Estimates: make(chart.Estimates, len(faults)), Remarks: make([][]string, len(faults))}
 		var parts []comparison.Part
 		for row, name := range names {
 			most := 0
@@ -66,7 +73,9 @@ func drawEachFault(f *chart.Figure, l *comparison.Workload, o Options) {
 				panel.Groups = append(panel.Groups, joinWords(name, phrase.If(most > 1, "fault "+format.Integer(n+1))))
 				parts = append(parts, rows.parts[row/len(rows.names)])
 				for i, own := range faults {
-					bars.Estimates[i] = append(bars.Estimates[i], nthDuration(own[row], n, span.figure, span.of))
+					e := nthDuration(own[row], n, span.figure, span.of)
+					bars.Estimates[i] = append(bars.Estimates[i], e)
+					bars.Remarks[i] = append(bars.Remarks[i], phrase.If(isNearTimeout(e.Value, timeouts[i][row]), clientTimeout))
 				}
 			}
 		}

@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"errors"
+	"math"
 	"slices"
 	"strings"
 
@@ -144,7 +145,11 @@ func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 func shareScale(panels []chart.Panel) {
 	highest := 0.0
 	for _, e := range (chart.Figure{Panels: panels}).Estimates() {
-		highest = max(highest, e.Value, e.Max)
+		for _, value := range []float64{e.Value, e.Max} {
+			if !math.IsInf(value, 0) {
+				highest = max(highest, value)
+			}
+		}
 	}
 	for i := range panels {
 		panels[i].Y.High = highest

@@ -220,15 +220,15 @@ func (b *briefing) panel(of workload.Figure, values panelValues, mark chart.Mark
 	title, plural := b.nameOperations(of, values.parts)
 	p := chart.Panel{Title: phrase.Capitalize(title), Set: string(of), Marks: []chart.Mark{mark}}
 	p.Y.Unit = scaleOf(definitionOf(b.l, of).Unit).Unit
+	heading := headingWithoutOperation(b.l, of, values.parts[0])
 	switch {
+	case heading != "":
+		p.Title = heading
 	case isThroughput(of):
 		isOperation := slices.ContainsFunc(b.l.Parts, func(p comparison.Part) bool { return p.Name == title })
 		ofClients := values.parts[0].Group != "" || title == values.parts[0].Phase && !isOperation
 		unit := phrase.If(ofClients, ":") + " requests" // the name of a client group or a phase is no adjective
 		p.Title += phrase.If(!plural, unit) + " per second" + phrase.If(of == workload.FigurePerThread, " and thread")
-	case of.OfFaults():
-		p.Title = phrase.Capitalize(values.parts[0].Name)
-		p.YLabel = label(b.l, of)
 	default:
 		p.YLabel = label(b.l, of)
 	}

@@ -32,7 +32,7 @@ type storeResults struct {
 type panelValues struct {
 	combined bool // a value stands for several operations that agree
 	marked   bool // an earlier row has the marks of the same requests
-	latency  bool // the values are latencies, which need enough samples
+	figure   workload.Figure
 	of       func(*comparison.Series) stats.Estimate
 	parts    []comparison.Part // that each value is of, or is combined from
 }
@@ -120,9 +120,10 @@ func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figur
 		v.combined = append(v.combined, of)
 		parts := partsOfResult(v.bySeries[slide[0].Name].results[0])
 		value := func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }
-		panels = []panelValues{{combined: true, latency: of.OfLatency(), parts: parts, of: value}}
+		panels = []panelValues{{combined: true, figure: of, parts: parts, of: value}}
 		if !slices.ContainsFunc(shown, v.disagrees) {
-			return panels
+			unranked := slices.DeleteFunc(partsOf(v.l, of), func(p comparison.Part) bool { return v.l.Answers.Of(p.Phase, p.Op) })
+			return append(panels, v.separately(of, unranked)...)
 		}
 	}
 	return append(panels, v.separately(of, partsOf(v.l, of))...)
@@ -132,7 +133,7 @@ func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figur
 func (v *setupValues) separately(of workload.Figure, parts []comparison.Part) (panels []panelValues) {
 	for _, part := range parts {
 		value := func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }
-		panels = append(panels, panelValues{latency: of.OfLatency(), parts: answered(of, part), of: value})
+		panels = append(panels, panelValues{figure: of, parts: answered(of, part), of: value})
 	}
 	return panels
 }

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-var loadInSubtitle = []condition.Kind{condition.Connections, condition.Mix, condition.Values, condition.Emulated}
+var loadInSubtitle = []condition.Kind{condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated}
 
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
 // share and any further `facts`. The `method` precedes the figure's notes.

@@ -66,7 +66,7 @@ func sweep(b *briefing, f *chart.Figure) error {
 	for _, of := range figures {
 		b.addLines(f, over, of, b.split(of))
 	}
-	b.explain(f, figures, b.l.Answering())
+	b.explain(f, figures, withAllOperations(b.l).Answering())
 	b.noteSharedCores(f)
 	return err
 }
@@ -79,7 +79,7 @@ func sweptMetrics(l *comparison.Workload) (figures []workload.Figure) {
 	}
 	var latencies []workload.Figure
 	panels := 0
-	for _, of := range l.Answers.Figures {
+	for _, of := range answersOf(l) {
 		switch {
 		case groupOf(of) == metric.Arrivals:
 			continue // the offered rate is configured, not measured

@@ -74,7 +74,7 @@ func (b *briefing) drawSettings(f *chart.Figure, v *finding.Variation) {
 func (b *briefing) drawOptions(f *chart.Figure, keys []string) {
 	b.choose(withMainSetup(b.l, keys...), b.l)
 	b.question = askOfSettings(keys)
-	figures := b.metrics(b.primaryMetrics()...)
+	figures := b.metrics(b.leadingMetric())
 	for _, of := range figures {
 		b.addBars(f, setupRowsOf(b.shown), of)
 		noteWorstRun(f, b.shown, of, partsOf(b.l, of))

@@ -27,10 +27,10 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		want    string
 	}{
 		"different":   {at("90"), "ZooKeeper leads by 2.00×"},
-		"unequal":     {unequal, "How do the stores compare?"},
+		"unequal":     {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"equivalent":  {at("10"), "No store has a clear lead"},
 		"noisy":       {at("50"), "No store has a clear lead"},
-		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "How do the stores compare?"},
+		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"partly sure": {at("50", "90"), "ZooKeeper leads with reads 90"},
 	} {
 		for _, kind := range []string{"throughput", "answers"} {

@@ -81,10 +81,27 @@ func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
 
 func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
 
+// withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
+func withAllOperations(l *comparison.Workload) *comparison.Workload {
+	if l.Answers.Declared || len(l.Answers.Ops) == 0 || len(l.Answering()) == len(l.Parts) {
+		return l
+	}
+	widened := *l
+	widened.Answers.Ops = nil
+	widened.Answers.Phases = nil
+	if !l.Answers.Has(workload.FigureThroughput) {
+		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, l.Answers.Figures)
+	}
+	return &widened
+}
+
+// answersOf returns the metrics that a chart of a workload has by default.
+func answersOf(l *comparison.Workload) []workload.Figure { return withAllOperations(l).Answers.Figures }
+
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
 func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
-	parts := l.ResultsOf(of)
+	parts := withAllOperations(l).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
 		executed := map[comparison.Part]bool{}
 		for _, p := range l.Counted() {
@@ -96,11 +113,21 @@ func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
 }
 
 // answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
-// such as a percentile with too few samples or a search that found no rate.
+// such as a percentile with too few samples or a search that found no rate. An outage or a recovery that
+// never ended is [chart.Endless].
 func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
 	e := s.Answer(f, of)
 	if groupOf(f) == metric.Search && e.Value == 0 {
 		return stats.Estimate{}
 	}
+	if e.N == 0 && f.OfFaults() {
+		e, _ = costOf(f).bar(s.Fault(of))
+	}
+	const year = 365 * 24 * time.Hour
+	if f.OfFaults() && e.Max > float64(year) { // it stands for a repeat that never ended, and must not set the scale
+		e.Max = math.Inf(1)
+	}
 	return e
 }
+
+func isFinite(e stats.Estimate) bool { return !math.IsInf(e.Value, 0) }

@@ -21,29 +21,30 @@ type Kind string
 
 // The kinds, each with an example.
 const (
-	Version     Kind = "version"     // etcd 3.7.4
-	Settings    Kind = "settings"    // etcd with sync=false
-	Options     Kind = "options"     // ZooKeeper with heap=512m: the Settings, and the defaults that can decide a result
-	Members     Kind = "members"     // ZooKeeper: 3 voters and 2 observers
-	Guarantees  Kind = "guarantees"  // writes acknowledged after fsync on a majority, sequential reads
-	Failover    Kind = "failover"    // PostgreSQL does not fail over by itself
-	Tuning      Kind = "tuning"      // Consul's election timeout is tuned to 1 s from its default of 5 s
-	Reads       Kind = "reads"       // local reads can be stale
-	Load        Kind = "load"        // put-then-get@2 with keys=250
-	LoadName    Kind = "load-name"   // put-then-get with keys=250: the Load without its version
-	Origin      Kind = "origin"      // imported from runs.csv
-	Mix         Kind = "mix"         // 90 % reads
-	Values      Kind = "values"      // values of 100 B
-	Nodes       Kind = "nodes"       // 3 nodes
-	Threads     Kind = "threads"     // 64 threads
-	Connections Kind = "connections" // 3 shared connections
-	Clients     Kind = "clients"     // Go clients
-	Time        Kind = "time"        // measured 3 s per run
-	Emulated    Kind = "emulation"   // on emulated 1.4 ms disks
-	Placement   Kind = "placement"   // all nodes and the load shared 2 Xeon cores
-	Machine     Kind = "machine"     // Intel Xeon, 2 cores, 24 GiB of memory
-	Memory      Kind = "memory"      // data in memory
-	Disk        Kind = "disk"        // fsync 157 µs
+	Version      Kind = "version"      // etcd 3.7.4
+	Settings     Kind = "settings"     // etcd with sync=false
+	Options      Kind = "options"      // ZooKeeper with heap=512m: the Settings, and the defaults that can decide a result
+	Members      Kind = "members"      // ZooKeeper: 3 voters and 2 observers
+	Guarantees   Kind = "guarantees"   // writes acknowledged after fsync on a majority, sequential reads
+	Failover     Kind = "failover"     // PostgreSQL does not fail over by itself
+	Tuning       Kind = "tuning"       // Consul's election timeout is tuned to 1 s from its default of 5 s
+	Reads        Kind = "reads"        // local reads can be stale
+	Load         Kind = "load"         // put-then-get@2 with keys=250
+	LoadName     Kind = "load-name"    // put-then-get with keys=250: the Load without its version
+	Origin       Kind = "origin"       // imported from runs.csv
+	Mix          Kind = "mix"          // 90 % reads
+	Values       Kind = "values"       // values of 100 B
+	Nodes        Kind = "nodes"        // 3 nodes
+	Threads      Kind = "threads"      // 64 threads
+	Connections  Kind = "connections"  // 3 shared connections
+	Coordination Kind = "coordination" // 10 watchers, 1 lock
+	Clients      Kind = "clients"      // Go clients
+	Time         Kind = "time"         // measured 3 s per run
+	Emulated     Kind = "emulation"    // on emulated 1.4 ms disks
+	Placement    Kind = "placement"    // all nodes and the load shared 2 Xeon cores
+	Machine      Kind = "machine"      // Intel Xeon, 2 cores, 24 GiB of memory
+	Memory       Kind = "memory"       // data in memory
+	Disk         Kind = "disk"         // fsync 157 µs
 )
 
 // Fact is one condition.
@@ -113,6 +114,7 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 	add(Nodes, describeNodes(l.Runs))
 	add(Threads, countOf(l.Runs, "threads"))
 	add(Connections, commonSharing(l.Runs))
+	add(Coordination, describeCoordination(l))
 	add(Clients, describeClients(l.Runs))
 	add(Time, phrase.If(len(l.Series) > 0, describeTime(l)))
 	add(Emulated, describeEmulation(l))

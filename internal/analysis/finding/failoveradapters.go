@@ -90,12 +90,6 @@ func (f LeaderFailures) Adapters() string {
 	return phrase.If(each != nil, "Other libraries: "+List(each)+".")
 }
 
-// StateUnmeasured says that a line has no figures. If they were attempted, it adds the first clause of the cause.
-func (l FailoverLine) StateUnmeasured() string {
-	cause, _, _ := strings.Cut(l.Unmeasured, "; ")
-	return NotMeasured + phrase.If(l.Attempted, ": "+shortLine(cause, 100))
-}
-
 // Unmeasured returns a sentence with the cause for each group of clients that lacks the figures of a failover.
 func (f LeaderFailures) Unmeasured() (sentences []string) {
 	state := func(line FailoverLine, failure string) {

@@ -3,8 +3,10 @@ package reviewfacts
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
@@ -19,6 +21,14 @@ func Source(r *comparison.Review, l *comparison.Workload, sizing bool) *comparis
 		}
 	}
 	return nil
+}
+
+// ListsExperiments reports whether a selection names its experiments or runs by number.
+func ListsExperiments(e *selection.Expression) bool {
+	return slices.ContainsFunc(e.Terms(), func(term *selection.Expression) bool {
+		keys := term.Keys()
+		return (slices.Contains(keys, "experiment") || slices.Contains(keys, "run")) && !strings.HasPrefix(term.String(), "NOT ")
+	})
 }
 
 // Rows returns the rows that are printed.
