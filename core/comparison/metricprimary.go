@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/opname"
 )
 
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
@@ -99,7 +100,7 @@ func (r *Run) fixedRate(phase, group string) float64 {
 
 // noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
 func (r *Run) noteThroughput(s *record.Summary) {
-	if r.fixedRate(s.Phase, s.Group) == 0 || watched(s.Op) {
+	if r.fixedRate(s.Phase, s.Group) == 0 || watched(s.Op) || opname.Ends(s.Op) {
 		return
 	}
 	if r.achieved == nil {

@@ -137,3 +137,16 @@ func TestAWorkloadWithoutAnswersShowsEveryOperation(t *testing.T) {
 		}
 	}
 }
+
+func TestUnlocksDoNotHideThatAStoreFellBehindItsRate(t *testing.T) {
+	t.Parallel()
+	const phases = "phases: [{name: contend, mix: {lock: 1}, rate: 200, for: 1s}]"
+	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
+	check(t, err)
+	for locks, isShown := range map[float64]bool{200: false, 110: true} {
+		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) { r.Throughput = locks }))
+		if perSecond.MatchString(tables) != isShown {
+			t.Errorf("%v locks per second:\n%s", locks, tables)
+		}
+	}
+}
