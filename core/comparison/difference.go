@@ -145,6 +145,8 @@ type Cell struct {
 	// AtCeiling is set if a rate search of this side or of the baseline ended at its ceiling,
 	// and that limits the metric.
 	AtCeiling bool `json:"at_ceiling,omitempty"`
+	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
+	Widened bool `json:"widened,omitempty"`
 	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back" or "mostly failed".
 	NoLead string `json:"no_lead,omitempty"`
 

@@ -40,6 +40,7 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 		tested = c.levelOfRound(level)
 		concluded := c.concludeSharingNoise(t.limit(), tested, (2*Significance-level)/float64(c.ratios.looks))
 		if concluded {
+			c.Widened = true
 			return tested
 		}
 	}
@@ -59,6 +60,7 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 	decisive := decidingLook(first, last, look, func() bool { return t.limit().ExceededBy(t.difference(c).Effect) })
 	look(decisive)
 	c.Confidence = stats.Confidence
+	c.Widened = true
 	if last < first {
 		for _, d := range []*stats.Difference{c.Difference, t.difference(c)} {
 			withdrawInterval(d, first)

@@ -28,17 +28,20 @@ const noLead = "none"
 // change returns a side's change from the baseline. It is that of the gate, or else that of the summary's pair of
 // stores, or else that of the cell. Their intervals differ, because they allow for different tests.
 func (g *grid) change(at position, side int, m metric.Metric) (change answer.Change) {
-	if side == 0 || g.repeatsLead(at, m) {
+	// In a setup that the first side lacks, the next one is the baseline.
+	base := max(0, slices.IndexFunc(at.setup.series, func(series []*comparison.Series) bool { return len(series) > 0 }))
+	if side <= base || g.repeatsLead(at, m) {
 		return change
 	}
 	c := at.setup.judged[keyOf(m, at.Part)]
 	gated := without(g.gated[c.Row], func(r comparison.GateResult) bool { return r.Side != side })
-	pair, isRanked := g.pair(at, side, m)
+	pair, isRanked := g.pair(at, base, side, m)
 	switch {
 	case isRanked:
-		change = g.lead(pair.Ratio, m, side)
+		change = g.lead(pair.Ratio, m, base, side)
 		change.Unlike = pair.Incomparable != "" && pair.Ratio.Flaw == ""
-		g.shown.addChange(change, pair.Ratio.Confidence, false)
+		g.shown.addChange(change, pair.Ratio.Confidence)
+		g.noteLead(pair.Ratio, at, m, base, side)
 		return change
 	case c.Row == nil || c.Row.Cells[side].Difference == nil || !appliesAt(at, m):
 		return change
@@ -53,8 +56,50 @@ func (g *grid) change(at position, side int, m metric.Metric) (change answer.Cha
 	} else if g.gate != nil && len(g.gate.Gate.Unjudged) > 0 {
 		change.Verdict = phrase.JoinNames(change.Verdict, "not judged")
 	}
-	g.shown.addChange(change, c.Confidence, c.Difference.Paired && c.Difference.A > 1)
+	g.shown.addChange(change, c.Confidence)
+	g.shown.widened = g.shown.widened || c.Widened && change.Interval != ""
+	g.noteChange(c, at, m, side)
 	return change
+}
+
+// noteLead records whether a lead is not the ratio of the values in its row, so that the footer explains it.
+func (g *grid) noteLead(r finding.Ratio, at position, m metric.Metric, base, side int) {
+	drawn := r
+	drawn.Value = g.value(at, side, m).Value / g.value(at, base, m).Value
+	if m.Better == metric.Higher {
+		drawn.Value = 1 / drawn.Value
+	}
+	if r.Value < 1 {
+		r, drawn = r.Inverse(), drawn.Inverse()
+	}
+	if r.Flaw == "" && r.Known() && drawn.Known() && drawn.Factor() != r.Factor() {
+		g.shown.unlikeValues = true
+	}
+}
+
+// noteChange is like noteLead, for the change of a cell.
+func (g *grid) noteChange(c comparison.Compared, at position, m metric.Metric, side int) {
+	if c.NoLead != "" || g.asLeads && c.Outcome == comparison.NotTested {
+		return
+	}
+	if g.asLeads && c.Absolute == nil {
+		g.noteLead(leadOf(c), at, m, 0, side)
+		return
+	}
+	before := g.value(at, 0, m).Value
+	after := g.value(at, side, m).Value
+	var absolute *stats.Difference
+	if c.Absolute != nil {
+		absolute = &stats.Difference{Effect: after - before}
+	}
+	drawn, _ := finding.SignedChange(&stats.Difference{Effect: after/before - 1}, absolute)
+	judged, _ := finding.SignedChange(c.Difference, c.Absolute)
+	g.shown.unlikeValues = g.shown.unlikeValues || drawn != judged
+}
+
+func leadOf(c comparison.Compared) finding.Ratio {
+	r := c.Ratio()
+	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), AtCeiling: c.AtCeiling}
 }
 
 // repeatsLead reports whether a line's throughput follows from that of the first line of its mix, whose shares
@@ -69,8 +114,7 @@ func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (c
 		return g.withoutLead(finding.Flaw(c.NoLead))
 	}
 	if g.asLeads && c.Absolute == nil {
-		r := c.Ratio()
-		change = g.lead(finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), AtCeiling: c.AtCeiling}, m, side)
+		change = g.lead(leadOf(c), m, 0, side)
 	} else if g.asLeads {
 		change = g.leadInPoints(*c.Absolute, m, side)
 		change.Verdict = verdictOnChange(*c.Cell)
@@ -110,19 +154,19 @@ func verdictOnChange(c comparison.Cell) string {
 	return unclear
 }
 
-// lead names the side that is ahead. The ratio says how many times worse `side` is than the baseline. A clear
+// lead names the side that is ahead. The ratio says how many times worse `side` is than `base`. A clear
 // lead needs no word beside its interval.
-func (g *grid) lead(r finding.Ratio, m metric.Metric, side int) answer.Change {
+func (g *grid) lead(r finding.Ratio, m metric.Metric, base, side int) answer.Change {
 	if r.Flaw != "" {
 		return g.withoutLead(r.Flaw)
 	}
-	ahead, behind := g.names[0], g.names[side]
+	ahead, behind := g.names[base], g.names[side]
 	if r.Value < 1 {
 		r = r.Inverse()
 		ahead, behind = behind, ahead
 	}
 	change := answer.Change{Interval: strings.TrimSpace(r.ShortInterval()), Tested: r.Bounded() || r.Outcome != finding.Inconclusive}
-	change.Effect = ahead + " " + phrase.If(r.AtCeiling && r.Outcome == finding.Differs, answer.AtLeast) + r.Factor()
+	change.Effect = ahead + " " + phrase.If(r.AtCeiling && r.Outcome == finding.Differs, answer.AtLeast) + r.Factor() + phrase.If(base > 0, " vs "+behind)
 	if !r.Known() {
 		change.Effect, _ = finding.StateRatio(m, r, behind, ahead)
 	} else if r.IsEven() {
@@ -202,9 +246,13 @@ func (g *grid) isSummarized() bool {
 	return sameKeys && len(d.Sides) == len(g.names) && len(d.Workload.Runs) == len(g.Runs)
 }
 
-// statesFinding reports whether the summary decides between the grid's stores.
+// statesFinding reports whether the summary decides between the grid's stores, at least in one result.
 func (g *grid) statesFinding() bool {
-	return g.asLeads && g.isSummarized() && slices.Contains(g.summary.Differences.By, "store") && finding.Of(g.summary).Decided()
+	if !g.asLeads || !g.isSummarized() {
+		return false
+	}
+	found := finding.Of(g.summary)
+	return slices.Contains(g.summary.Differences.By, "store") && (found.Decided() || found.NamesLeader())
 }
 
 // ranked returns the summary's result at a position, or nil.
@@ -237,13 +285,13 @@ func (g *grid) storeOf(at position, side int) int {
 	return slices.Index(setupsOf(g.summary).Stores, at.setup.series[side][0].Store)
 }
 
-// pair returns the summary's comparison of a side with the baseline, which is then the pair's first store.
-func (g *grid) pair(at position, side int, m metric.Metric) (_ finding.Pair, found bool) {
+// pair returns the summary's comparison of a side with `base`, which is then the pair's first store.
+func (g *grid) pair(at position, base, side int, m metric.Metric) (_ finding.Pair, found bool) {
 	r := g.ranked(at, m)
-	if r == nil || len(at.setup.series[0]) == 0 || len(at.setup.series[side]) == 0 {
+	if r == nil || len(at.setup.series[base]) == 0 || len(at.setup.series[side]) == 0 {
 		return finding.Pair{}, false
 	}
-	wanted := finding.Pair{Ahead: at.setup.series[0][0].Store, Behind: at.setup.series[side][0].Store}
+	wanted := finding.Pair{Ahead: at.setup.series[base][0].Store, Behind: at.setup.series[side][0].Store}
 	for _, p := range r.Pairs {
 		if p.Mirrors(wanted) {
 			p.Ratio = p.Ratio.Inverse()

@@ -31,12 +31,13 @@ type shownValues struct {
 	equivalent       bool
 	unlike           bool
 	timeouts         bool
-	paired           bool
+	widened          bool     // some interval is a gate's, and wider than its level
+	unlikeValues     bool     // some change is not the ratio of the values in its row
 	keptRate         bool     // the table omits throughput, because every run reached the offered rate
 	alsoWorse        []string // the metrics that are worse in a result without a row
 }
 
-func (s *shownValues) addChange(c answer.Change, level float64, paired bool) {
+func (s *shownValues) addChange(c answer.Change, level float64) {
 	if c.Interval != "" && level > 0 {
 		s.levels = append(s.levels, level)
 	}
@@ -45,7 +46,6 @@ func (s *shownValues) addChange(c answer.Change, level float64, paired bool) {
 	s.mayBeChance = s.mayBeChance || c.Verdict == mayBeChance
 	s.equivalent = s.equivalent || c.Verdict == string(comparison.Equivalent)
 	s.unlike = s.unlike || c.Unlike
-	s.paired = s.paired || paired
 }
 
 // footer returns the paragraph below the tables of a section.
@@ -113,15 +113,20 @@ func (g *grid) describeChanges() (sentences []string) {
 	s := g.shown
 	if len(s.levels) > 0 {
 		levels := slices.Compact([]string{format.Confidence(slices.Min(s.levels)), format.Confidence(slices.Max(s.levels))})
+		widened := phrase.If(s.widened, ", which the gate widens in the rows with a limit")
 		corrected := phrase.If(s.mayBeChance, "; the verdicts also allow for the number of tests")
-		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+corrected)
+		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+widened+corrected)
+	}
+	noun := "change"
+	if g.asLeads {
+		noun = "lead"
 	}
 	if s.equivalent {
 		sentences = append(sentences, "equivalent means within "+Margin(g.sides.Margin))
 	}
 	return append(sentences,
 		phrase.If(s.untested, "too few runs for a verdict"+phrase.If(s.tested, " where there is no interval")),
-		phrase.If(s.paired && !g.asLeads, "a change pairs the runs of each repeat, so it can differ from the values' ratio"),
+		phrase.If(s.unlikeValues, "a "+noun+" compares single runs, so it can differ from the values' ratio"),
 	)
 }
 

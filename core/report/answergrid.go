@@ -56,7 +56,7 @@ func keyOf(m metric.Metric, line comparison.Part) resultKey {
 	return resultKey{m.Name, line.Phase, line.Group, line.Op}
 }
 
-// newGrid arranges a subject. With `all`, it also has the setups in which nothing can be compared.
+// newGrid arranges a subject. Unless `all` is set, it omits a setup that only one side has, if that side has another.
 func newGrid(s subject, all bool) *grid {
 	g := &grid{subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
 	d := s.sides
@@ -74,13 +74,30 @@ func newGrid(s subject, all bool) *grid {
 	g.namedBy, g.names = nameSides(d, g.differs)
 	g.asLeads = s.gate == nil && slices.Index(g.namedBy, "store") == 0
 	g.addJudged()
-	unshared := g.unsharedSetups()
-	if all {
-		g.setups = append(g.setups, unshared...)
-	} else {
-		g.unshared = len(unshared)
+	hasRow := make([]bool, len(g.names))
+	for _, setup := range g.setups {
+		for _, side := range setup.sidesThatRan() {
+			hasRow[side] = true
+		}
+	}
+	for _, setup := range g.unsharedSetups() {
+		sides := setup.sidesThatRan()
+		if all || len(sides) > 1 || g.gate == nil && !hasRow[sides[0]] {
+			g.setups = append(g.setups, setup)
+		} else {
+			g.unshared++
+		}
 	}
 	return g
+}
+
+func (s *gridSetup) sidesThatRan() (sides []int) {
+	for side, series := range s.series {
+		if len(series) > 0 {
+			sides = append(sides, side)
+		}
+	}
+	return sides
 }
 
 // addJudged adds the rows of the differences, and the error rates that a gate has judged in a table of its own.

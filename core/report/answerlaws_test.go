@@ -136,6 +136,7 @@ func checkLawsOfTheAnswer(t *testing.T, firstSeed, endSeed int) {
 			holds("JSON agrees", c.checkJSONAgrees)
 			holds("the selection does not matter", c.checkSameRows)
 			holds("notes keep every row", checkNotesKeepRows)
+			holds("a change is the ratio of its values", checkChangesMatchValues)
 			holds("a section is short", checkSectionsAreShort)
 			later := c.other
 			later.workload = "later"

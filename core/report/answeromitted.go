@@ -54,7 +54,7 @@ func (b *builder) omitted(grids []*grid) (sentences []string) {
 		parts = append(parts, runs+phrase.If(len(stores) > 0, ", including all of "+finding.List(namesOf(b.selected).Each(stores))))
 	}
 	if unshared > 0 {
-		parts = append(parts, format.Count(unshared, "setup")+" that only some sides have")
+		parts = append(parts, format.Count(unshared, "setup")+" that only one side has")
 	}
 	const mostNamed = 3
 	if len(workloads) > mostNamed {

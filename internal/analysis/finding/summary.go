@@ -170,13 +170,17 @@ func (s *Summary) Decided() bool {
 // Undecided reports whether the claim is that the best side could not be determined.
 func (s *Summary) Undecided() bool { return s.Claim != nil && s.Claim.undecided(s) }
 
+// NamesLeader reports whether some side clearly leads one of the cases on which the headline rests.
+func (s *Summary) NamesLeader() bool {
+	return slices.ContainsFunc(s.cases(), func(c Case) bool { return c.Outcome() == Differs })
+}
+
 const notLikeForLike = " (not like for like)"
 
 // Title completes the summary's headline for a chart, where it stands alone.
 func (s *Summary) Title(headline string) string {
-	namesLeader := slices.ContainsFunc(s.cases(), func(c Case) bool { return c.Outcome() == Differs })
 	switch {
-	case s.Undecided() && !namesLeader: // such a headline does not name the metric
+	case s.Undecided() && !s.NamesLeader(): // such a headline does not name the metric
 		return phrase.Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
 	case s.Incomparable:
 		return headline + notLikeForLike

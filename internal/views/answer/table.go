@@ -35,7 +35,8 @@ func (t Table) Flat() document.Table {
 }
 
 // Block returns the table for a terminal or for Markdown. A narrow terminal loses the columns beside the value.
-// Then each side gets a row, then all keys and the names of the rows become titles, and at last each column that must be kept gets a row.
+// Then each side gets a row, then all keys become titles, and then the changes are wrapped. At last the names of the rows
+// become titles, and each column that must be kept gets a row.
 func (t Table) Block() document.Block {
 	const longBar, shortBar = 12, 5
 	var steps []layout
@@ -60,6 +61,13 @@ func (t Table) Block() document.Block {
 			y.stacked = len(t.Sides) > 2
 			return y.text()
 		}))
+	}
+	if len(t.Sides) == 2 {
+		short := func(wrapped bool) document.Table {
+			return layout{Table: t.withKeysAsTitles().withSharedWordAbove(), least: Kept, wrapped: wrapped}.text()
+		}
+		layouts = append(layouts, document.Lazy(func() document.Table { return short(false) }))
+		layouts = append(layouts, document.Wrapping(func() document.Table { return short(true) }))
 	}
 	if len(t.Sides) > 1 {
 		layouts = append(layouts, document.Lazy(func() document.Table {
@@ -93,6 +101,18 @@ func (t Table) withKeysAsTitles() Table {
 	})
 	slices.SortStableFunc(t.Rows, func(a, b Row) int { return places[a.Title] - places[b.Title] })
 	t.Keys = nil
+	return t
+}
+
+// withSharedWordAbove moves the word with which the names of two sides begin, such as "experiment", above their columns.
+func (t Table) withSharedWordAbove() Table {
+	word, first, _ := strings.Cut(t.Sides[0], " ")
+	second, isShared := strings.CutPrefix(t.Sides[1], word+" ")
+	if t.By != "" || first == "" || !isShared {
+		return t
+	}
+	t.By = word
+	t.Sides = []string{first, second}
 	return t
 }
 

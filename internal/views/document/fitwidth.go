@@ -47,6 +47,21 @@ type Lazy func() Table
 
 func (l Lazy) render(f Format) string { return l().render(f) }
 
+// Wrapping is one of several [Layouts] that also fits if only its last column must be wrapped.
+type Wrapping func() Table
+
+func (w Wrapping) render(f Format) string { return w().render(f) }
+
+// leastWidth returns the width of a table whose last column is wrapped.
+func leastWidth(t Table) int {
+	const readable = 28
+	widths := t.Widths(nil)
+	if len(widths) > 0 {
+		widths[len(widths)-1] = min(widths[len(widths)-1], readable)
+	}
+	return totalWidth(widths)
+}
+
 // fit returns a block whose terminal text has no line longer than the width. It breaks lines only
 // between words, so a longer word overflows.
 func fit(block Block, width int) Block {
@@ -103,11 +118,9 @@ func (l *layout) fit(block Block) Block {
 		return c
 	case Layouts:
 		for i, layout := range b {
-			if build, isLazy := layout.(Lazy); isLazy {
-				layout = build()
-			}
-			if i == len(b)-1 || tableWidth(layout) <= width {
-				return l.fit(layout)
+			built, needed := build(layout)
+			if i == len(b)-1 || needed <= width {
+				return l.fit(built)
 			}
 		}
 	case Table:
@@ -150,6 +163,18 @@ func tableWidth(block Block) (width int) {
 		}
 	}
 	return width
+}
+
+// build returns one of several [Layouts], and the width that it needs.
+func build(layout Block) (built Block, width int) {
+	switch lazy := layout.(type) {
+	case Wrapping:
+		t := lazy()
+		return t, leastWidth(t)
+	case Lazy:
+		layout = lazy()
+	}
+	return layout, tableWidth(layout)
 }
 
 func longestLine(text string) (width int) {
