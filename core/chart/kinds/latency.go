@@ -27,7 +27,7 @@ func latency(b *briefing, f *chart.Figure) error {
 	parts := b.l.Parts
 	figures := b.metrics(percentiles...)
 	if b.o.Brief && !b.o.Floor {
-		parts = b.l.Answering()
+		parts = withAllOperations(b.l).Answering()
 		figures = b.metrics(workload.FigureP50, b.tail())
 	}
 	b.explain(f, figures, parts)
