@@ -148,8 +148,8 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for flags, want := range map[string]string{
-		"--repeat 3":   `The main ratios are known to ±[2-9]\d %; to sharpen them, run .benchctl suite run .* --seed 1 --repeat 12.\.`,
-		"--budget 45s": `The main ratios are known to ±\d\d %; to sharpen them, run .benchctl suite run .* --budget \dm --repeat 16.\.`,
+		"--repeat 3":   `The main ratios are known to ±[2-9]\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --seed 1 (\\ )?--repeat 12`,
+		"--budget 45s": `The main ratios are known to ±\d\d %\..* To sharpen the main ratios: (...sh )?benchctl suite run .* --budget \dm (\\ )?--repeat 16`,
 		"--budget 1s":  `Too few runs for a verdict\.|The main ratios have no usable confidence interval\.`,
 	} {
 		t.Run(flags, func(t *testing.T) {
@@ -177,7 +177,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 func TestTheAdvisedCommandSharpensTheRatios(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	stated := regexp.MustCompile("known to ±(\\d+) %; to sharpen them, run `benchctl ([^`]+)`")
+	stated := regexp.MustCompile(`known to ±(\d+) %\..* To sharpen the main ratios: benchctl (.*? --repeat \d+)`)
 	for _, limit := range []string{"--repeat 3", "--budget 45s"} {
 		t.Run(limit, func(t *testing.T) {
 			l := newRoundsLab(t)
@@ -185,12 +185,12 @@ func TestTheAdvisedCommandSharpensTheRatios(t *testing.T) {
 				stores["beta"] = storeWithLatency(time.Duration(20+4*(round%2)) * time.Millisecond)
 			}
 			answer, _ := l.run("suite run compare-stores"+oneSetup+" "+limit, exitDone)
-			before := stated.FindStringSubmatch(strings.Join(strings.Fields(answer), " "))
+			before := stated.FindStringSubmatch(strings.Join(strings.Fields(strings.ReplaceAll(answer, "\\\n", "")), " "))
 			if before == nil {
 				t.Fatalf("the answer has no command:\n%s", answer)
 			}
 			answer, _ = l.run(before[2], exitDone)
-			after := stated.FindStringSubmatch(strings.Join(strings.Fields(answer), " "))
+			after := stated.FindStringSubmatch(strings.Join(strings.Fields(strings.ReplaceAll(answer, "\\\n", "")), " "))
 			if after != nil && after[1] >= before[1] { // both have two digits
 				t.Errorf("%s went from ±%s to ±%s %%", before[2], before[1], after[1])
 			}

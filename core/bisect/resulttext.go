@@ -209,7 +209,7 @@ func (r *Result) document() document.Document {
 	doc.Add(literalList(append(skipped, r.Notes...)).Titled("Notes:"))
 	if r.Details != "" {
 		doc.Add(document.Alternative{
-			Text:     document.InlineCommand{Label: "Details:", Command: r.Details},
+			Text:     document.LabeledCommand{Label: "Details:", Command: r.Details},
 			Markdown: document.Document{document.Paragraph("Details:"), document.Code{Text: r.Details}},
 		})
 	}

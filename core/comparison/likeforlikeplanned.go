@@ -1,10 +1,12 @@
 package comparison
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
@@ -12,6 +14,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/execution/provenance"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -74,6 +78,75 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 	}
 	c.Obstacle = found.Obstacle(d.compareConditions(cases))
 	return c
+}
+
+// ForeseePremises predicts the warnings of unequal session timeouts and lock storage, which [ForeseeComparability]
+// ignores, for the planned runs of one workload. It also returns the options, by STORE.KEY, that make the timeouts equal.
+func ForeseePremises(planned []PlannedRun) (obstacles []string, options map[string]string) {
+	var timed, locked []premised
+	for i, r := range plannedWorkload(planned).Runs {
+		p := planned[i].premise(r)
+		if p.timeout != 0 {
+			timed = append(timed, premised{premise: premise{driver: p.driver, timeout: p.timeout}, store: r.Store})
+		}
+		if p.locks != "" {
+			locked = append(locked, premised{premise: premise{driver: p.driver, locks: p.locks}, store: r.Store})
+		}
+	}
+	timed = unlessShared(timed)
+	for _, c := range warnOfPremises(timed, unlessShared(locked)) {
+		obstacles = append(obstacles, c.Message)
+	}
+	return obstacles, equalTimeouts(timed)
+}
+
+// premise returns the premise of all measured operations. `r` is the run that [plannedWorkload] has made of p.
+func (p PlannedRun) premise(r *Run) (own premise) {
+	if r.ofSizing() {
+		return premise{}
+	}
+	own.driver = storename.Driver(r.Store)
+	for _, phase := range p.Load.Phases {
+		for _, member := range p.Load.Members(p.Threads) {
+			clients, present := phase.Of(member.Name)
+			if phase.Warmup || !present {
+				continue
+			}
+			expires := phase.HoldsLeases() && p.Definition.Answers().Has(metric.LostLeases)
+			for _, share := range clients.Mix {
+				expires = expires || share.Op.Expires()
+				if share.Op.Locks() && own.locks != driver.LocksInMemory {
+					own.locks = driver.LocksStored
+					if phase.Native {
+						own.locks = cmp.Or(provenance.NativeLocks(r.Run, r.Guarantees), driver.LocksStored)
+					}
+				}
+			}
+			if expires {
+				own.timeout = p.Setup.Duration(driver.OptionSessionTimeout)
+			}
+		}
+	}
+	return own
+}
+
+// unlessShared returns the results, or nil if all stores have some premise in common. A sweep differs on purpose.
+func unlessShared(results []premised) []premised {
+	for _, reference := range results {
+		lacking := map[string]bool{}
+		for _, r := range results {
+			lacking[r.driver] = true
+		}
+		for _, r := range results {
+			if r.timeout == reference.timeout && r.locks == reference.locks {
+				delete(lacking, r.driver)
+			}
+		}
+		if len(lacking) == 0 {
+			return nil
+		}
+	}
+	return results
 }
 
 // configuresStore reports whether a key is a setting with which users choose a store's guarantees.
@@ -160,7 +233,7 @@ func (s *Summary) adviseFairSettings(l *Workload, experiments []record.Experimen
 		maps.Copy(options, plan.FairSettings.Options)
 	}
 	if warns(warning.UnequalSessionTimeouts) {
-		maps.Copy(options, l.equalTimeouts())
+		maps.Copy(options, equalTimeouts(l.unlikeResults(unequalTimeouts)))
 	}
 	if reads == "" && len(options) == 0 {
 		return

@@ -129,7 +129,8 @@ func (d *Differences) comparesStores() bool {
 // premised is a measured result that has a premise.
 type premised struct {
 	premise
-	series *Series
+	store  string
+	series string
 	part   Part // has no operation for the lost leases of a phase
 }
 
@@ -145,7 +146,7 @@ func (l *Workload) unlikeResults(reason string) (unlike []premised) {
 		if byPart[part] == nil {
 			parts = append(parts, part)
 		}
-		byPart[part] = append(byPart[part], premised{p, s, part})
+		byPart[part] = append(byPart[part], premised{p, s.Rows[0].Store, s.Name, part})
 	}
 	throughput := metricOf(workload.FigureThroughput)
 	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.requested, metric.LostLeases)
@@ -170,18 +171,21 @@ func (l *Workload) unlikeResults(reason string) (unlike []premised) {
 }
 
 // unequalPremises warns of the results that the session timeouts or the storage of locks set apart.
-func unequalPremises(l *Workload) (caveats []Caveat) {
+func unequalPremises(l *Workload) []Caveat {
 	if !selection.Varies(l.Runs, "store") {
 		return nil
 	}
-	timed := l.unlikeResults(unequalTimeouts)
+	return warnOfPremises(l.unlikeResults(unequalTimeouts), l.unlikeResults(unequalLockStorage))
+}
+
+// warnOfPremises takes the results whose session timeouts differ, and those whose locks are kept differently.
+func warnOfPremises(timed, locked []premised) (caveats []Caveat) {
 	if len(timed) > 0 {
 		timeouts := listByStore(timed, func(p premise) string { return format.ExactDuration(p.timeout) })
 		onlyLeases := !slices.ContainsFunc(timed, func(r premised) bool { return r.part.Op != "" })
 		w := warning.UnequalSessionTimeouts.New(warning.String("timeouts", timeouts), warning.String("metric", phrase.If(onlyLeases, metric.LostLeases)))
 		caveats = caveat(w, affectedBy(timed)...)
 	}
-	locked := l.unlikeResults(unequalLockStorage)
 	if len(locked) > 0 {
 		words := map[driver.LockStorage]string{driver.LocksStored: "stored like a write", driver.LocksInMemory: "only in memory"}
 		storage := listByStore(locked, func(p premise) string { return words[p.locks] })
@@ -192,7 +196,7 @@ func unequalPremises(l *Workload) (caveats []Caveat) {
 
 func affectedBy(results []premised) (affects []Affected) {
 	for _, r := range results {
-		affects = append(affects, Affected{Series: r.series.Name, Phase: r.part.Phase, Group: r.part.Group, Op: r.part.Op})
+		affects = append(affects, Affected{Series: r.series, Phase: r.part.Phase, Group: r.part.Group, Op: r.part.Op})
 	}
 	return affects
 }
@@ -202,7 +206,7 @@ func listByStore(results []premised, describe func(premise) string) string {
 	var stores []string
 	values := map[string][]string{}
 	for _, r := range results {
-		store := r.series.Rows[0].Store
+		store := r.store
 		if values[store] == nil {
 			stores = append(stores, store)
 		}
@@ -219,8 +223,7 @@ func listByStore(results []premised, describe func(premise) string) string {
 
 // equalTimeouts returns the options, by STORE.KEY, that give all stores the same session timeout. That is the
 // longest, because servers refuse short ones. It returns none if a store's timeout was varied on purpose.
-func (l *Workload) equalTimeouts() map[string]string {
-	unlike := l.unlikeResults(unequalTimeouts)
+func equalTimeouts(unlike []premised) map[string]string {
 	if len(unlike) == 0 {
 		return nil
 	}

@@ -31,8 +31,8 @@ type runDesign struct {
 	adaptive int
 	// budget is set if the experiment repeated until its headline was decided.
 	budget time.Duration
-	// repeatSize is the number of runs in the largest repeat of such an experiment.
-	repeatSize int
+	// pace is set if the experiment had a budget for its repeats.
+	pace *experimentplan.Pace
 	// measureFor and once are those of the planned run.
 	measureFor time.Duration
 	once       bool
@@ -178,7 +178,7 @@ func (d designReader) read(archived record.Design) error {
 	for _, r := range runs {
 		attempts.Add(r)
 	}
-	repeatSize := experimentplan.RepeatSize(plan.Runs, func(r experimentplan.Run) int { return r.Repeat })
+	pace := plan.Pace(runs)
 	clusters := map[string]int64{} // the current cluster, by deployment
 	for _, r := range runs {
 		side, of := sides[r.Position], runDesign{looks: plan.Runs[r.Position].EarlierLooks, unreached: unreached[r.Position]}
@@ -197,7 +197,7 @@ func (d designReader) read(archived record.Design) error {
 		} else if plan.Kind().StopsEarly && !plan.Kind().Search {
 			of.adaptive = side.repeats
 			of.budget = plan.Budget
-			of.repeatSize = repeatSize
+			of.pace = &pace
 			of.measureFor = plan.Runs[r.Position].MeasureFor
 			of.once = plan.Runs[r.Position].Once
 		}

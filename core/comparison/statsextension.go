@@ -122,7 +122,7 @@ type Extension struct {
 }
 
 // AdviseExtension makes the workload's summary advise more repeats of its experiment instead of a
-// new experiment. That advice stays if the phases must be lengthened.
+// new experiment. That advice stays if the phases must be lengthened, or the sides need fresh clusters.
 func (l *Workload) AdviseExtension(e Extension) {
 	l.extension = &e
 	l.adviseExtension()
@@ -130,11 +130,11 @@ func (l *Workload) AdviseExtension(e Extension) {
 
 func (l *Workload) adviseExtension() {
 	s, e := l.Summary, l.extension
-	if s == nil || e == nil || s.Command == "" || finding.Of(s).MakesFair || s.usesSuite {
+	if s == nil || e == nil || s.Command == "" || finding.Of(s).MakesFair || s.usesSuite || s.comparesReusedClusters() {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
-	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !s.lengthens && n <= practicalRepeats {
+	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !finding.Of(s).Lengthens && n <= practicalRepeats {
 		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
 	}
 }
@@ -168,5 +168,6 @@ func (s *Summary) adviceToRepeat() string {
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}
-	return text + "A new experiment with about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it:"
+	longer := phrase.If(finding.Of(s).Lengthens, "longer phases and ")
+	return text + "A new experiment with " + longer + "about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it:"
 }

@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
@@ -160,4 +161,16 @@ func (d *Differences) tooFewClusters() []Caveat {
 // lacksClusters reports whether reused clusters leave some result of the summary without a verdict.
 func (s *Summary) lacksClusters() bool {
 	return s.Differences != nil && slices.ContainsFunc(s.Differences.Caveats, func(c Caveat) bool { return c.Code == warning.FewClusters.Code })
+}
+
+// comparesReusedClusters reports whether the sides ran on different reused clusters. More runs on those add no repeats.
+func (s *Summary) comparesReusedClusters() bool {
+	if s.Differences == nil {
+		return false
+	}
+	return slices.ContainsFunc(s.Differences.Compared(), func(c Compared) bool {
+		baseline := c.RowsOf(0)
+		side := c.RowsOf(c.Side)
+		return len(baseline) > 0 && len(side) > 0 && !maps.Equal(clustersOf(runsOf(baseline)), clustersOf(runsOf(side)))
+	})
 }

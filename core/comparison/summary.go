@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -41,6 +40,7 @@ type Summary struct {
 	// Command is a command line that runs RepeatsNeeded repeats, or extends the experiment. It is
 	// empty unless a single command measured all runs, and the number is practical. If the sides are
 	// not like for like, it runs the experiment with the settings that make them so, if any are known.
+	// If the headline is decided but has missed its precision, it repeats the experiment with more rounds.
 	Command string    `json:"command,omitempty"`
 	Invalid []Caveat  `json:"invalid,omitempty"` // the warnings that invalidate the conclusion
 	Caveat  *Caveat   `json:"caveat,omitempty"`  // the most severe of the other warnings about the conclusion
@@ -74,7 +74,6 @@ type Summary struct {
 
 	unfinished    *Unfinished
 	usesSuite     bool // Command runs the suite that repeats until the headline is decided
-	lengthens     bool // Command drops flags that made phases too short
 	extendTo      int  // the repeats to which Command extends the experiment, or 0
 	couldBePaired bool
 	paired        bool // all sides were measured in alternating slices
@@ -123,13 +122,11 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 		if !slices.ContainsFunc(used.Runs, other) {
 			l.Summary.adviseFairSettings(used, experiments)
 		}
-		if n := l.Summary.RepeatsNeeded; l.Summary.needsAdvice() && n <= practicalRepeats && !slices.ContainsFunc(used.Runs, other) {
-			longer := nextcommand.WithoutShort(command, used.tooShort()...)
-			l.Summary.lengthens = nextcommand.WithRepeats(longer, n) != nextcommand.WithRepeats(command, n)
-			l.Summary.Command = used.withRepeats(longer, n, l.Summary.lengthens)
-			l.Summary.adviseSuite(command)
+		if l.Summary.needsRerun() && !slices.ContainsFunc(used.Runs, other) {
+			l.Summary.adviseRerun(used, command)
 			l.adviseExtension()
 		}
+		l.Summary.Command = cmp.Or(l.Summary.Command, finding.Of(l.Summary).SharpeningCommand())
 	}
 }
 

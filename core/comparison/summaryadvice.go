@@ -2,7 +2,10 @@ package comparison
 
 import (
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -20,8 +23,12 @@ func (s *Summary) Advice() string {
 		return "To compare like for like:"
 	case s.usesSuite:
 		return "This suite repeats a comparison of writes until it is decided:"
-	case s.RepeatsNeeded == 0 && s.lacksClusters():
+	case s.Command != "" && s.Command == finding.Of(s).SharpeningCommand():
+		return finding.ToSharpen
+	case s.RepeatsNeeded == 0 && s.lacksClusters() && s.Command == "":
 		return "To settle it, run the experiment without reusing clusters."
+	case s.RepeatsNeeded == 0 && s.lacksClusters():
+		return "To settle it, run the experiment without reusing clusters" + phrase.If(finding.Of(s).Lengthens, ", and with longer phases") + ":"
 	case !s.needsAdvice():
 		return ""
 	case s.RepeatsNeeded > practicalRepeats:
@@ -44,4 +51,29 @@ func (s *Summary) needsAdvice() bool {
 		return s.RepeatsNeeded > 0
 	}
 	return s.RepeatsNeeded <= practicalRepeats && len(found.Sides) == 2
+}
+
+// needsRerun reports whether a practical number of independent repeats could settle the result.
+func (s *Summary) needsRerun() bool {
+	if s.RepeatsNeeded == 0 {
+		return s.lacksClusters() && !finding.Of(s).MakesFair && !s.ranksNoStores()
+	}
+	return s.needsAdvice() && s.RepeatsNeeded <= practicalRepeats
+}
+
+// adviseRerun advises a new experiment. `command` has measured all runs of the workload.
+func (s *Summary) adviseRerun(l *Workload, command string) {
+	repeats := s.RepeatsNeeded
+	if repeats == 0 { // reused clusters have left no estimate
+		repeats = stats.FewestBlocks
+		for _, r := range l.Runs {
+			repeats = max(repeats, r.Repeat+1)
+		}
+	}
+	var pace experimentplan.Pace
+	if l.Runs[0].pace != nil {
+		pace = *l.Runs[0].pace
+	}
+	s.Command, finding.Of(s).Lengthens = nextcommand.Rerun(command, repeats, pace, l.tooShort()...)
+	s.adviseSuite(command)
 }

@@ -2,12 +2,9 @@ package comparison
 
 import (
 	"slices"
-	"time"
 
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
@@ -32,25 +29,6 @@ func (c Compared) firstLook() int {
 // headline is decided.
 func repeatsUntilHeadline(rows []*Row) bool {
 	return slices.ContainsFunc(rows, func(r *Row) bool { return r.Run != nil && r.budget > 0 })
-}
-
-// lengthenedBy is a generous guess of the time that a run gains when its phases get their default durations.
-const lengthenedBy = 30 * time.Second
-
-// withRepeats returns a command line that measures a workload's runs with n repeats, and whose budget allows them.
-func (l *Workload) withRepeats(command string, n int, lengthened bool) string {
-	var runs []*record.Run
-	for _, r := range l.Runs {
-		if r.Experiment == l.Runs[0].Experiment {
-			runs = append(runs, r.Run)
-		}
-	}
-	size := l.Runs[0].repeatSize
-	each := experimentplan.RepeatTime(runs, size)
-	if lengthened {
-		each += time.Duration(size) * lengthenedBy
-	}
-	return nextcommand.WithRepeatsAndBudget(command, n, each, l.Runs[0].budget)
 }
 
 // adviseSuite replaces the advice to add repeats if the command that compared the stores had too few

@@ -76,7 +76,7 @@ func warnCold(l *Workload) (caveats []Caveat) {
 		alone[g.Rows[0].Experiment] = !selection.Varies(g.Rows, "store")
 	}
 	unwarned := func(r *Row) bool {
-		return alone[r.Experiment] && !reusedCluster(r) && r.warned(warning.ColdStore.Code).Code == ""
+		return alone[r.Experiment] && r.warned(warning.ColdStore.Code).Code == ""
 	}
 	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
 		var affects []Affected
@@ -101,6 +101,16 @@ func (l *Workload) wasCold(r *Run) bool {
 	if least == (driver.WarmUp{}) {
 		return false
 	}
+	var history coldstart.History
+	for _, earlier := range l.Runs {
+		if r.cluster == 0 || earlier.cluster != r.cluster || earlier.ID >= r.ID {
+			continue
+		}
+		bound, _, err := l.definition.Bind(earlier.Params)
+		if err == nil {
+			history = history.With(bound.WithMinimumWarmUp(least.Time, least.Ops))
+		}
+	}
 	bound, _, err := l.definition.Bind(r.Params)
-	return err == nil && coldstart.Unreported(bound.WithMinimumWarmUp(least.Time, least.Ops), r.Threads, least)
+	return err == nil && history.LeavesCold(bound.WithMinimumWarmUp(least.Time, least.Ops), r.Threads, least)
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/coldstart"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -25,6 +26,8 @@ type deployment struct {
 	disk       *emulatedDisk // nil unless syncs are delayed
 	// warmed holds the workloads whose automatic warm-up has run on this cluster.
 	warmed map[string]bool
+	// history is set if the store is JIT-compiled.
+	history coldstart.History
 	// grown is set if the next step of a capacity search may add its keys to the cluster.
 	grown grown
 	// borrowed means that the cluster belongs to another deployment, which closes it.

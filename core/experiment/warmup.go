@@ -42,10 +42,11 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	p.run.load = l
 }
 
-// warnIfCold warns if a run measures a fresh JIT-compiled store without the warm-up that its driver asks for.
+// warnIfCold warns if a run measures a JIT-compiled store without the warm-up that its driver asks for. On a
+// reused cluster, the earlier runs count as warm-up.
 func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
 	least := p.description.MinWarmUp
-	if least == (driver.WarmUp{}) || !p.deployed() || d.cluster != nil {
+	if least == (driver.WarmUp{}) || !p.deployed() {
 		return
 	}
 	facts := coldstart.Plan{Capacity: plan.Capacity != nil}
@@ -55,9 +56,10 @@ func (p *prepared) warnIfCold(plan *Plan, d *deployment) {
 	for _, run := range plan.Runs {
 		facts.Stores = append(facts.Stores, run.Store)
 	}
-	if facts.NeedsWarmStores() && coldstart.Unreported(p.run.load, p.run.Threads, least) {
+	if facts.NeedsWarmStores() && d.history.LeavesCold(p.run.load, p.run.Threads, least) {
 		p.warn(coldstart.Warning(p.run.Store, least))
 	}
+	d.history = d.history.With(p.run.load.WithMinimumWarmUp(least.Time, least.Ops))
 }
 
 // followsWarmUp reports whether an automatic warm-up is not the first of its load.

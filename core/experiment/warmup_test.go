@@ -74,3 +74,23 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 		}
 	}
 }
+
+func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
+	plan := &Plan{Runs: []Run{{Store: "a"}, {Store: "b"}}}
+	d := &deployment{}
+	for i, c := range []struct {
+		op   sample.Op
+		cold bool
+	}{{sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, false}, {sample.OpGet, true}} {
+		phases := []load.Phase{{Name: "load", For: 5 * time.Second, Mix: []load.Share{{Op: c.op}}}}
+		p := prepared{
+			run:         Run{Threads: 1, load: &load.Load{Phases: phases}},
+			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: driver.WarmUp{Time: 15 * time.Second}},
+		}
+		p.warnIfCold(plan, d)
+		d.cluster = struct{ Cluster }{}
+		if (len(p.warnings) > 0) != c.cold {
+			t.Errorf("run %d has the warnings %v", i+1, p.warnings)
+		}
+	}
+}

@@ -253,7 +253,7 @@ func (b *builder) nextSteps(grids []*grid) (steps []answer.Command) {
 		if len(steps) == 0 && s.Advice() != "" && isUseful && g.sides != nil && (g.isSummarized() || !ranksAxis(s)) {
 			steps = append(steps, command(s.Advice(), s.Command))
 			if !g.shown.tested && s.LikeForLike() && !finding.Of(s).MakesFair && !b.detailed() {
-				steps[0].Label = "For a verdict:"
+				steps[0].Label = "For a verdict" + phrase.If(finding.Of(s).Lengthens, ", with longer phases") + ":"
 			}
 		}
 		for _, suggestion := range s.Suggestions {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/escape"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 var (
@@ -134,12 +135,17 @@ func widthInCharacters(t Table) (total int) {
 // coded escapes a sentence for HTML and marks up its benchctl commands as code.
 func coded(text string) template.HTML {
 	var b strings.Builder
+	text, command := document.CutCommand(text)
 	for i, part := range escape.Commands(text) {
 		part = template.HTMLEscapeString(part)
 		if i%2 == 1 {
 			part = "<code>" + part + "</code>"
 		}
 		b.WriteString(part)
+	}
+	if command != "" {
+		words := strings.ReplaceAll(template.HTMLEscapeString(string(command)), " ", "</span> <span>")
+		b.WriteString(` <code class="command"><span>` + words + "</span></code>")
 	}
 	return template.HTML(b.String())
 }

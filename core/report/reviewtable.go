@@ -84,10 +84,27 @@ func (s Scorecard) reviewDocument() document.Document {
 		Short: document.Sentences(s.marks().legend()),
 	}
 	doc := document.Document{table, document.Facts(conditions...), notes}
-	if s.review.Command != "" {
-		doc.Add(document.Compact{document.Paragraph(toAddRows), document.Command(escape.ShellLine(s.review.Command))})
+	for _, next := range nextAfter(s.review) {
+		doc.Add(document.Compact{document.Paragraph(next.Text), document.Command(escape.ShellLine(next.Command))})
 	}
 	return doc
+}
+
+// nextAfter returns the commands that would sharpen or complete a review.
+func nextAfter(r *comparison.Review) (steps []comparison.Suggestion) {
+	for _, source := range r.Sources {
+		if source.Sizing || source.Workload == nil || source.Workload.Summary == nil {
+			continue
+		}
+		command := finding.Of(source.Workload.Summary).SharpeningCommand()
+		if command != "" {
+			steps = append(steps, comparison.Suggestion{Text: finding.ToSharpen, Command: command})
+		}
+	}
+	if r.Command != "" {
+		steps = append(steps, comparison.Suggestion{Text: toAddRows, Command: r.Command})
+	}
+	return steps
 }
 
 // reviewNotes returns the conditions of the rows, and then the legend and the other notes as sentences.

@@ -227,11 +227,13 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		}
 		notes = append(notes, strings.Join(others, " "))
 	}
-	if s.review != nil && s.review.Command != "" {
-		notes = append(notes, toAddRows+" `"+s.review.Command+"`")
-	}
 	columns := slices.Clone(s.Columns)
 	notes = document.Map(notes, rename)
+	if s.review != nil {
+		for _, next := range nextAfter(s.review) {
+			notes = append(notes, next.Text+" "+next.Command)
+		}
+	}
 	for i, c := range columns {
 		short := names.Side(c.Name, c.Version)
 		full := names.Versioned(c.Name, c.Version)

@@ -115,5 +115,5 @@ func (p OnePager) document() (doc document.Document) {
 	default:
 		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads, and of several stores or setups."))
 	}
-	return append(doc, document.Paragraph("Notes:"), document.Facts(p.notes(v)...), document.InlineCommand{Label: "Details:", Command: p.Details})
+	return append(doc, document.Paragraph("Notes:"), document.Facts(p.notes(v)...), document.LabeledCommand{Label: "Details:", Command: p.Details})
 }

@@ -1,10 +1,10 @@
 package results
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -21,6 +21,7 @@ func (g headlineGoals) addToSummaries() {
 		found := finding.Of(l.Summary)
 		found.Goal = goal
 		l.Summary.Sentences = found.Sentences()
+		l.Summary.Command = cmp.Or(l.Summary.Command, found.SharpeningCommand())
 	}
 }
 
@@ -42,32 +43,30 @@ func (r *Result) isBasisOf(l *comparison.Workload) bool {
 // sharpening is the factor for the rounds that halves a confidence interval.
 const sharpening = 4
 
-// goal returns the goal of a finished experiment, which a command line has started. Such an experiment
+// goal returns the goal of a finished experiment. Such an experiment
 // cannot be extended, so a sharper result needs a new one.
-func (r *Result) goal(command string) finding.Goal {
+func (r *Result) goal(e record.Experiment) finding.Goal {
 	goal := finding.Goal{Precision: r.Plan.Precision}
 	repeats := 0
 	for _, run := range r.runs {
 		repeats = max(repeats, run.Repeat+1)
 	}
 	if repeats < stats.MostLooks {
-		goal.Command = withRepeats(command, min(sharpening*repeats, stats.MostLooks), r.Plan, r.runs)
+		goal.Command = rerun(e, min(sharpening*repeats, stats.MostLooks), r.runs)
 	}
 	return goal
 }
 
-// withRepeats returns the command line of an experiment with n repeats, and with a budget that allows them.
-func withRepeats(command string, n int, plan *experiment.Plan, archived []record.Run) string {
+// rerun returns the command line that runs an experiment anew with n repeats, or "".
+func rerun(e record.Experiment, n int, archived []record.Run) string {
+	plan, err := experimentplan.Decode(e.Plan)
+	if err != nil {
+		return ""
+	}
 	var runs []*record.Run
 	for i := range archived {
 		runs = append(runs, &archived[i])
 	}
-	each := experimentplan.RepeatTime(runs, experimentplan.RepeatSize(plan.Runs, func(r experiment.Run) int { return r.Repeat }))
-	if plan.Adaptive() {
-		return nextcommand.WithRepeatsAndBudget(command, n, each, plan.Gate.Budget)
-	}
-	if isFocused(plan) { // see Scheduler.furtherRuns
-		each *= 2
-	}
-	return nextcommand.WithRepeatsAndBudget(command, n, each, plan.Budget)
+	command, _ := nextcommand.Rerun(e.Command, n, plan.Pace(runs))
+	return command
 }

@@ -78,14 +78,14 @@ func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gat
 		case plan.Kind().Search:
 			notes = append(notes, fmt.Sprintf("experiment %d is %s, which repeats only the runs that its targets need: "+
 				"gate a benchmark of its workload instead", e.ID, plan.Kind().Noun))
-		case !plan.StopsEarly():
+		case !plan.StopsEarly() && !plan.ReuseClusters:
 			command = nextcommand.WithRepeats(nextcommand.Resume(e.ID, from.Path()), repeats)
-		case repeats > planned:
+		case repeats > planned || plan.ReuseClusters:
 			runs, err := from.RunsOf(ctx, e.ID)
 			if err != nil {
 				return nil, err
 			}
-			command = withRepeats(e.Command, repeats, plan, runs)
+			command = rerun(e, repeats, runs)
 		default: // it cannot be extended, but a gate pools a second execution with it
 			command = e.Command
 		}

@@ -95,6 +95,9 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 			b.LeftOut = append(b.LeftOut, e.Experiment)
 		}
 	}
+	if b.Command != "" {
+		b.Command = nextcommand.OnArchive(b.Command, from.Path())
+	}
 	r.Review = b.Review
 	chosen = slices.DeleteFunc(chosen, func(e *reviewedExperiment) bool { return slices.Contains(b.LeftOut, e.Experiment) })
 	return r.judgeChosen(ctx, from, q, chosen)

@@ -79,7 +79,7 @@ func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, expe
 			if state.Remaining > 0 {
 				l.Unfinished = describeUnfinished(ctx, from, e.ID)
 			} else if state.Plan.Precision > 0 && state.isBasisOf(l) {
-				goals[l] = state.goal(e.Command)
+				goals[l] = state.goal(e)
 			}
 		}
 	}

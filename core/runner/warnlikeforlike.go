@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // warnOfUnlikeSides warns if the result will not be like for like, and adds the settings that would
@@ -23,7 +26,7 @@ func (j *Job) warnOfUnlikeSides(ctx context.Context) {
 	for _, run := range runs {
 		planned = append(planned, plannedRun(run, j.declared[run.Deployment()]))
 	}
-	foreseen := foresee(planned)
+	foreseen := foreseeWithPremises(planned)
 	if len(foreseen.unlike) == 0 {
 		return
 	}
@@ -34,18 +37,46 @@ func (j *Job) warnOfUnlikeSides(ctx context.Context) {
 	search.remedy = true
 	text := foreseen.describe(len(j.Plan.Workloads()))
 	if settings, confirmed := search.findRemedy(ctx); confirmed {
-		j.Plan.FairSettings = &settings
-		text += "; to make it fair, add " + nextcommand.SettingFlags(string(settings.Reads), settings.Options)
+		if foreseen.outsiders > 0 {
+			j.Plan.FairSettings = &settings
+		}
+		options := map[string]string{}
+		maps.Copy(options, settings.Options)
+		maps.Copy(options, foreseen.timeouts)
+		if search.makesFair(ctx, settings.Reads, options) {
+			text += "; to make it fair, add " + nextcommand.SettingFlags(string(settings.Reads), options)
+		}
 	}
 	j.runner.warn(text)
+}
+
+// makesFair asks the plugins whether a read mode and options, by STORE.KEY, leave no obstacle.
+func (s *fairSearch) makesFair(ctx context.Context, reads driver.Consistency, options map[string]string) bool {
+	var planned []comparison.PlannedRun
+	for _, run := range s.runs {
+		own := map[string]string{}
+		for key, value := range options {
+			store, name, _ := strings.Cut(key, ".")
+			if store == run.Store || store == storename.Driver(run.Store) {
+				own[name] = value
+			}
+		}
+		declared, accepted := s.declare(ctx, []experiment.Run{run}, reads, own)
+		if !accepted {
+			return false
+		}
+		planned = append(planned, declared...)
+	}
+	return len(foreseeWithPremises(planned).unlike) == 0
 }
 
 // forecast is the comparability of all workloads of a plan.
 type forecast struct {
 	outsiders int
-	unlike    []string // the workloads that have outsiders
-	obstacle  string   // of the first of those
-	reads     bool     // some workload depends on the read mode
+	unlike    []string          // the workloads that have an obstacle
+	obstacle  string            // of the first of those
+	reads     bool              // some workload depends on the read mode
+	timeouts  map[string]string // the options that make the session timeouts equal
 }
 
 // describe gives only one obstacle, because those of a plan's workloads are usually alike.
@@ -59,7 +90,24 @@ func (f forecast) describe(workloads int) string {
 	return fmt.Sprintf("the results of %d workloads will not be like for like; in %s, %s", len(f.unlike), f.unlike[0], f.obstacle)
 }
 
-func foresee(planned []comparison.PlannedRun) (f forecast) {
+// foresee ignores the session timeouts and the storage of locks, as the search for fair settings must.
+func foresee(planned []comparison.PlannedRun) forecast {
+	return foreseeEach(planned, func([]comparison.PlannedRun) []string { return nil })
+}
+
+func foreseeWithPremises(planned []comparison.PlannedRun) forecast {
+	timeouts := map[string]string{}
+	f := foreseeEach(planned, func(runs []comparison.PlannedRun) []string {
+		obstacles, options := comparison.ForeseePremises(runs)
+		maps.Copy(timeouts, options)
+		return obstacles
+	})
+	f.timeouts = timeouts
+	return f
+}
+
+// foreseeEach takes a function that returns further obstacles of one workload.
+func foreseeEach(planned []comparison.PlannedRun, further func([]comparison.PlannedRun) []string) (f forecast) {
 	byWorkload := map[string][]comparison.PlannedRun{}
 	for _, p := range planned {
 		ref := p.Definition.Ref()
@@ -69,9 +117,13 @@ func foresee(planned []comparison.PlannedRun) (f forecast) {
 		c := comparison.ForeseeComparability(byWorkload[ref])
 		f.outsiders += c.Outsiders
 		f.reads = f.reads || c.Reads
+		obstacles := further(byWorkload[ref])
 		if c.Obstacle != "" {
+			obstacles = append(obstacles, c.Obstacle)
+		}
+		if len(obstacles) > 0 {
 			f.unlike = append(f.unlike, ref)
-			f.obstacle = cmp.Or(f.obstacle, c.Obstacle)
+			f.obstacle = cmp.Or(f.obstacle, strings.Join(obstacles, ", and "))
 		}
 	}
 	return f

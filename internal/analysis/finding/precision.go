@@ -15,22 +15,28 @@ type Goal struct {
 	Command   string  // repeats the experiment with more rounds; may be empty
 }
 
-// StateMissedGoal gives the precision of the headline and the command that sharpens it, or returns "" if
-// it is precise enough.
+// ToSharpen introduces [Summary.SharpeningCommand].
+const ToSharpen = "To sharpen the main ratios:"
+
+// SharpeningCommand returns the command line for a headline that is decided but not precise enough, or "".
+func (s *Summary) SharpeningCommand() string {
+	if s.Goal.Command == "" || s.Precise(s.Goal.Precision) || s.Undecided() { // an undecided summary has advice of its own
+		return ""
+	}
+	return s.Goal.Command
+}
+
+// StateMissedGoal gives the precision of the headline, or returns "" if it is precise enough.
 func (s *Summary) StateMissedGoal() string {
 	if s.Precise(s.Goal.Precision) {
 		return ""
 	}
 	// This rounds up, so that a missed goal never looks as if it had been reached.
 	percent := 1 + sort.Search(widestPercent, func(i int) bool { return s.Precise(float64(i+1) / 100) })
-	reached := fmt.Sprintf("The main ratios are known to ±%d %%", percent)
 	if percent > widestPercent {
-		reached = "The main ratios have no usable confidence interval"
+		return "The main ratios have no usable confidence interval"
 	}
-	if s.Goal.Command == "" || s.Undecided() { // an undecided summary has advice of its own
-		return reached
-	}
-	return reached + "; to sharpen them, run `" + s.Goal.Command + "`"
+	return fmt.Sprintf("The main ratios are known to ±%d %%", percent)
 }
 
 // Precise reports whether the confidence intervals of the headline's ratios are within a fraction of

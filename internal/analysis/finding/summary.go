@@ -71,6 +71,7 @@ type Summary struct {
 	Unlike      string     // the result of [Summary.Obstacle]
 	Conditions  Conditions // of the primary results
 	MakesFair   bool       // the advised command makes the sides like for like
+	Lengthens   bool       // the advised command measures longer phases
 }
 
 // Claim is the main finding: [Setups] or [Results].

@@ -39,6 +39,37 @@ func Unreported(l *load.Load, threads int, least driver.WarmUp) bool {
 	return phase != "" && !reportsItself
 }
 
+// History holds the phases that earlier runs have executed on a cluster, each with its total duration.
+type History []load.Phase
+
+// With returns the history after another run.
+func (h History) With(l *load.Load) History {
+	h = slices.Clone(h)
+	for _, phase := range l.Phases {
+		i := slices.IndexFunc(h, func(p load.Phase) bool {
+			return p.Name == phase.Name && slices.Equal(p.Mix, phase.Mix) && l.Offered(p, 1) == l.Offered(phase, 1)
+		})
+		if phase.Auto != nil { // it may have ended long before its maximum
+			phase.For = min(phase.For, phase.Auto.Least)
+		}
+		if i >= 0 {
+			h[i].For += phase.For
+			continue
+		}
+		phase.Warmup = true
+		h = append(h, phase)
+	}
+	return h
+}
+
+// LeavesCold reports whether a load is [Unreported], and the earlier runs were no sufficient warm-up for it either.
+func (h History) LeavesCold(l *load.Load, threads int, least driver.WarmUp) bool {
+	whole := *l
+	whole.Phases = slices.Concat(h, l.Phases)
+	phase, _ := FirstPhase(&whole, threads, least)
+	return phase != "" && Unreported(l, threads, least)
+}
+
 // Warning says that a store was measured cold.
 func Warning(store string, least driver.WarmUp) record.Warning {
 	return warning.ColdStore.New(

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // WithRepeats returns a command line that runs the same experiment with n repeats. It
@@ -15,6 +17,26 @@ func WithRepeats(command string, n int) string {
 		return ""
 	}
 	return fmt.Sprintf("%s --repeat %d", withoutFlags(command, "repeat"), n)
+}
+
+// Rerun returns the command line of a new experiment with n independent repeats, and with a budget that
+// allows them. It lengthens the phases that the parameters `tooShort` have shortened, and reports whether
+// there were any. It returns "" if the command did not run an experiment.
+func Rerun(command string, n int, pace experimentplan.Pace, tooShort ...string) (line string, lengthens bool) {
+	command = onFreshClusters(command)
+	line = WithoutShort(command, tooShort...)
+	lengthens = line != command
+	budget := pace.BudgetFor(n, lengthens)
+	if budget > pace.Budget {
+		line = WithBudget(line, budget)
+	}
+	return WithRepeats(line, n), lengthens
+}
+
+// onFreshClusters removes --reuse-clusters, with which all runs on a cluster count as one repeat.
+func onFreshClusters(command string) string {
+	reuses := func(w string) bool { return w == "--reuse-clusters" || strings.HasPrefix(w, "--reuse-clusters=") }
+	return strings.Join(slices.DeleteFunc(word.FindAllString(command, -1), reuses), " ")
 }
 
 // WithoutShort removes the flags that set any of the given parameters to one second or

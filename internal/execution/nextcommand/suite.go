@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // ComparisonSuite is the suite that compares stores until its headline is decided.
@@ -59,7 +57,7 @@ func AsComparisonSuite(command string) string {
 
 // InComparisonSuite returns the command line that gives the workload and the flags of `run` to the suite.
 func InComparisonSuite(command string) string {
-	return strings.Replace(command, " run ", " suite run "+ComparisonSuite+" ", 1)
+	return strings.Replace(onFreshClusters(command), " run ", " suite run "+ComparisonSuite+" ", 1)
 }
 
 // WithBudget returns a command line whose only --budget is the given one.
@@ -72,13 +70,4 @@ func WithBudget(command string, budget time.Duration) string {
 		text = strings.TrimSuffix(text, "0m")
 	}
 	return withoutFlags(command, "budget") + " --budget " + text
-}
-
-// WithRepeatsAndBudget is like [WithRepeats], but also raises the command's budget, if it has one, until it
-// allows n repeats of the given duration.
-func WithRepeatsAndBudget(command string, n int, each, budget time.Duration) string {
-	if needed := experimentplan.BudgetFor(n, each); budget > 0 && needed > budget {
-		command = WithBudget(command, needed)
-	}
-	return WithRepeats(command, n)
 }

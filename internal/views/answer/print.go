@@ -33,10 +33,14 @@ func (a Answer) Document() document.Document {
 			last = document.Optional{Rank: RankTable, Full: whole, Short: document.Compact{document.Paragraph(s.Headline), alerts(s.Alerts)}}
 		}
 	}
-	ending := document.Compact{document.Document{last, a.Appendix}, document.Paragraph(strings.Join(a.Omitted, " "))}
+	ending := document.Compact{document.Document{last, a.Appendix}}
+	prose := a.Omitted // the first label continues it, which usually saves a line
 	for _, c := range a.Next {
-		ending = append(ending, c.block())
+		label := strings.Join(append(slices.Clone(prose), c.Label), " ")
+		ending = append(ending, document.Paragraph(label), document.Command(c.Line))
+		prose = nil
 	}
+	ending = append(ending, document.Paragraph(strings.Join(prose, " ")))
 	return append(doc, ending)
 }
 
@@ -68,14 +72,6 @@ func alerts(notes []Note) (block document.Compact) {
 		block = append(block, document.Alert{Text: n.String()})
 	}
 	return block
-}
-
-func (c Command) block() document.Block {
-	const longestInline = 79
-	if c.Line != "" && len(c.Label+c.Line) < longestInline {
-		return document.InlineCommand{Label: c.Label, Command: c.Line}
-	}
-	return document.Compact{document.Paragraph(c.Label), document.Command(c.Line)}
 }
 
 // DiffersTable returns the table of [Section.Differs], with a column for each side.

@@ -19,7 +19,7 @@ func TestBlocksInBothFormats(t *testing.T) {
 		"margins":      {Document{Margin{}, Paragraph("a"), Margin{}}, "\na\n\n", "\na\n\n"},
 		"compact":      {Compact{Sentences{"A.", "B."}, Command("ls")}, "A.\nB.\n  ls\n", "A. B.\n\n```sh\nls\n```\n"},
 		"notes":        {Notes([]string{"a\nb"}, []string{"c"}), "· a\n  b\n! c\n", "- a<br>b\n- c\n"},
-		"command":      {InlineCommand{"See:", "benchctl runs"}, "See: benchctl runs\n", "See: `benchctl runs`\n"},
+		"command":      {LabeledCommand{"See:", "benchctl runs"}, "See:\n  benchctl runs\n", "See: `benchctl runs`\n"},
 		"table":        {Table{Columns: []Column{{"n", true}}, Rows: [][]string{{"10"}}}, " n\n────\n10\n", "| n |\n| ---:|\n| 10 |\n"},
 		"grouped table": {grouped, "   a\n───────\nx  1†\n\ny  l\n",
 			"| | a |\n| --- | --- |\n| **G** | |\n| x | **[1](#s)**† |\n| **H** | |\n| y | long |\n"},
@@ -37,7 +37,7 @@ func TestBlocksInBothFormats(t *testing.T) {
 func TestBlocksEscapeTheirText(t *testing.T) {
 	const s = "<b>\x1b"
 	for _, b := range []Block{
-		Heading(1, s), Headline(s), Paragraph(s), Literal(s), Sentences{s}, Caption{s, s}, Alert{s, s}, InlineCommand{s, s}, Numbered{s},
+		Heading(1, s), Headline(s), Paragraph(s), Literal(s), Sentences{s}, Caption{s, s}, Alert{s, s}, LabeledCommand{s, s}, Numbered{s},
 		List{{Term: Span{Text: s}, Text: s}, {Text: s, Literal: true}}, Table{Columns: []Column{{Name: s}}, Rows: [][]string{{s}}},
 		GroupedTable{[]string{s}, []GroupedRow{{s, s, []Cell{{Span: Span{Text: s}}}}}},
 	} {

@@ -132,7 +132,19 @@ func (l *layout) fit(block Block) Block {
 		return rendered(text + "\n" + strings.Repeat("=", longestLine(text)) + "\n")
 	case Command:
 		return rendered(breakCommand(b.render(Text), width))
-	case List, Numbered:
+	case LabeledCommand:
+		if b.Command != "" {
+			return l.fit(Compact{Paragraph(b.Label), Command(b.Command)})
+		}
+	case List:
+		var items Compact
+		for _, item := range b {
+			command := item.Command
+			item.Command = ""
+			items = append(items, rendered(breakLines(l.prose(List{item}), width, "  ")), l.fit(command))
+		}
+		return items
+	case Numbered:
 		return rendered(breakLines(l.prose(b), width, "  "))
 	case Literal:
 		return rendered(breakLines(b.render(Text), width, ""))

@@ -2,6 +2,7 @@ package document
 
 import (
 	"fmt"
+	"regexp"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -16,7 +17,8 @@ type Item struct {
 	Bullet  string // for a terminal
 	Term    Span   // optional; precedes the text
 	Text    string
-	Literal bool // see [Literal]
+	Literal bool    // see [Literal]
+	Command Command // optional; follows the text on lines of its own
 }
 
 // Bullets returns a list whose items have the given bullet in a terminal.
@@ -28,8 +30,26 @@ func Bullets(bullet string, texts ...string) List {
 	return l
 }
 
-// Facts returns a list of ordinary items.
-func Facts(texts ...string) List { return Bullets("·", texts...) }
+// Facts returns a list of ordinary items, which may end with a command: see [CutCommand].
+func Facts(texts ...string) List {
+	l := Bullets("·", texts...)
+	for i := range l {
+		l[i].Text, l[i].Command = CutCommand(l[i].Text)
+	}
+	return l
+}
+
+var endsWithCommand = regexp.MustCompile(`^(.*?:) (benchctl (?:suite )?run .*)$`)
+
+// CutCommand splits a note that ends with a colon and a command that runs an experiment. The notes of
+// a verdict are released as plain strings, so they cannot hold the command in a field.
+func CutCommand(note string) (text string, command Command) {
+	match := endsWithCommand.FindStringSubmatch(note)
+	if match == nil {
+		return note, ""
+	}
+	return match[1], Command(escape.ShellLine(match[2]))
+}
 
 // Warnings returns a list whose items stand out in a terminal.
 func Warnings(texts ...string) List { return Bullets("!", texts...) }
@@ -53,7 +73,7 @@ func (l List) render(f Format) string {
 		if item.Term.Text != "" {
 			text = item.Term.inline(f) + ": " + text
 		}
-		b.WriteString(bullet + " " + text + "\n")
+		b.WriteString(bullet + " " + text + "\n" + item.Command.render(f))
 	}
 	return b.String()
 }

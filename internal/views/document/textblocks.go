@@ -110,17 +110,17 @@ func (c Command) render(f Format) string {
 	return "  " + format.Plain(string(c)) + "\n" // indenting later lines would change a quoted argument
 }
 
-// InlineCommand is a benchctl command after a label, on one line.
-type InlineCommand struct{ Label, Command string }
+// LabeledCommand is a [Command] below its label. In Markdown it is a code span after the label.
+type LabeledCommand struct{ Label, Command string }
 
-func (c InlineCommand) render(f Format) string {
+func (c LabeledCommand) render(f Format) string {
 	if c.Command == "" {
 		return ""
 	}
 	if f == Markdown {
-		c.Command = "`" + c.Command + "`"
+		return Paragraph(c.Label + " `" + c.Command + "`").render(f)
 	}
-	return Paragraph(c.Label + " " + c.Command).render(f)
+	return Compact{Paragraph(c.Label), Command(c.Command)}.render(f)
 }
 
 // Code is preformatted text, such as a file or a log.
