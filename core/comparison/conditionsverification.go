@@ -3,9 +3,11 @@ package comparison
 import (
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -40,6 +42,16 @@ func (r *Run) noteSample(c record.Coverage) {
 
 // isSampled reports whether the run's read-back checked some values, but not all.
 func (r *Run) isSampled() bool { return r.sample != nil && r.sample.Checked > 0 }
+
+// LostNoWrite reports whether the workload had faults and lasting writes, and every run passed a full verification.
+func (l *Workload) LostNoWrite() bool {
+	lasts := func(p Part) bool {
+		op, err := sample.ParseOp(p.Op)
+		return err == nil && op.Effect() != sample.EffectNone
+	}
+	isDoubtful := func(r *Run) bool { return r.Verified != record.Held || r.isSampled() }
+	return len(l.Faults) > 0 && len(l.LeftOut) == 0 && slices.ContainsFunc(l.Parts, lasts) && !slices.ContainsFunc(l.Runs, isDoubtful)
+}
 
 // verified returns a line with the number of runs that passed verification, or nil if no run was
 // verified. A sampled check does not count as a pass.

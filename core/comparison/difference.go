@@ -301,7 +301,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 		c.samples[side].reusing = m.reusingRuns(own.rows)
 		c.samples[side].noteSequential(m)
 		estimate := averageOfRuns(numbers(values), c.samples[side].reusing, m.usesGeometricMean(own.rows))
-		c.samples[side].flaw = flawOf(m, own.rows, estimate.Value)
+		c.samples[side].flaw = flawOf(m, own.rows)
 		cell := Cell{Estimate: c.samples[side].ceiling.bound(m, estimate), ran: len(own.rows) > 0, some: some}
 		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
 			cell.between(m.Unit, c.samples[0], c.samples[side])

@@ -3,7 +3,6 @@ package comparison
 import (
 	"cmp"
 	"slices"
-	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
@@ -13,13 +12,13 @@ import (
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
 
-// flawOf returns why a side's value cannot lead, or "". `value` is the average of its rows.
-func flawOf(m Metric, rows []*Row, value float64) finding.Flaw {
+// flawOf returns why a side's value cannot lead, or "".
+func flawOf(m Metric, rows []*Row) finding.Flaw {
 	switch {
 	case len(rows) == 0, m.Name == metric.ErrorRate:
 		return ""
 	case m.fault:
-		return flawOfFault(m, rows, value)
+		return flawOfFault(m, rows)
 	}
 	var succeeded, failed int64
 	down := 0
@@ -40,13 +39,9 @@ func flawOf(m Metric, rows []*Row, value float64) finding.Flaw {
 }
 
 // flawOfFault recognizes an outage that is benchctl's timeout, and a recovery that ended with it.
-func flawOfFault(m Metric, rows []*Row, value float64) finding.Flaw {
-	isOutage := m.Name == string(workload.FigureOutage)
-	if m.Name == string(workload.FigureRecovery) {
-		isOutage = value == metricOf(workload.FigureOutage).Estimate(rows).Value
-	}
-	isTimeout := func(r *Row) bool { return r.outageSettings().IsTimeout(r.Phase, time.Duration(value)) }
-	if isOutage && slices.ContainsFunc(rows, isTimeout) {
+func flawOfFault(m Metric, rows []*Row) finding.Flaw {
+	f := faultOf(rows[0].part(), runsOf(rows))
+	if m.Name == string(workload.FigureOutage) && f.OutageIsTimeout || m.Name == string(workload.FigureRecovery) && f.RecoveryIsTimeout() {
 		return finding.Timeout
 	}
 	return ""

@@ -87,6 +87,12 @@ func (f *Fault) addSettings(runs []*Run) {
 	f.OutageIsTimeout, f.OfThreadIsTimeout = isTimeout(f.Outage), isTimeout(f.OfThread)
 }
 
+// RecoveryIsTimeout reports whether the recovery ended together with an outage that is a timeout.
+func (f *Fault) RecoveryIsTimeout() bool {
+	const together = 1.1
+	return f.OutageIsTimeout && f.Recovered.N > 0 && f.Recovered.Value <= together*f.Outage.Value
+}
+
 // failureDetection lists the failure-detection settings that the runs recorded.
 func failureDetection(runs []*Run) string {
 	var settings []string

@@ -14,6 +14,8 @@ type Features struct {
 	CompareAndSet  Support `json:"compare_and_set,omitempty"`
 	Transactions   Support `json:"transactions,omitempty"`
 	Locks          Support `json:"locks,omitempty"`
+	// Sessions is BuiltIn if opening a session registers it with the cluster, and ByDriver if it only connects.
+	Sessions Support `json:"sessions,omitempty"`
 
 	// StrongestReads is the strongest read consistency of a cluster that can fail over.
 	StrongestReads Consistency `json:"strongest_reads,omitempty"`
@@ -31,7 +33,7 @@ const (
 )
 
 func (f Features) check() error {
-	for _, s := range []Support{f.EphemeralKeys, f.SequentialKeys, f.Watches, f.CompareAndSet, f.Transactions, f.Locks} {
+	for _, s := range []Support{f.EphemeralKeys, f.SequentialKeys, f.Watches, f.CompareAndSet, f.Transactions, f.Locks, f.Sessions} {
 		if s != "" && s != BuiltIn && s != ByDriver {
 			return fmt.Errorf("invalid support %q in features: want %s or %s", s, BuiltIn, ByDriver)
 		}

@@ -157,6 +157,8 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
 		case f == workload.FigureOutage:
 			legend = paragraph(append([]string{"an outage is the longest time without an acknowledged write"}, g.FailureDetection()...)...)
+		case f == workload.FigureRecovery:
+			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"
 		case f.OfLatency() && watches:
@@ -186,6 +188,9 @@ func (g *grid) describeChecks() string {
 	checks := cmp.Or(strings.Join(g.Verified, "; "), "nothing was verified")
 	if complete && finding.Of(g.summary).Verified == len(g.Runs) && finding.Of(g.summary).Runs == len(g.Runs) {
 		checks = "verification passed"
+	}
+	if g.LostNoWrite() {
+		checks = finding.NoLostWrite
 	}
 	switch {
 	case g.failed() > 0:

@@ -149,7 +149,7 @@ func checkLawsOfTheAnswer(t *testing.T, firstSeed, endSeed int) {
 
 var doubtOf = map[flaw]string{failsRequests: hadFailures, isInvalid: hadInvalid, violates: violatedGuarantee}
 
-var firstValueHeading = regexp.MustCompile(`(ops|set|get|all)/s|kill:leader`)
+var firstValueHeading = regexp.MustCompile(`(ops|set|get|all)/s|kill:leader outage`)
 
 func (c lawCase) checkFlawsAreShown(t *testing.T, query string, r reply) {
 	for _, v := range r.views {

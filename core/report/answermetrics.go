@@ -63,7 +63,7 @@ func (g *grid) choose(all []answer.Column, compared []string) (choice metricChoi
 				choice.valueAt = len(choice.beside)
 			}
 			choice.rows = append(choice.rows, c.Metric)
-		case c.Need > answer.Spare || g.sides == nil:
+		case c.Need > answer.Spare || g.sides == nil || g.gate == nil && g.Answers.Declared && g.Answers.Has(workload.Figure(c.Name)):
 			choice.beside = append(choice.beside, c)
 		}
 		seen[c.Name] = true

@@ -129,7 +129,7 @@ func (g *grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 		v.Remark = phrase.If(f.OfThreadIsTimeout && whole, timeoutMark[1:])
 	case string(workload.FigureRecovery):
 		v.Instead = phrase.If(v.N == 0 && f.NotBack > 0 && f.LostOps.N > 0, "not recovered")
-		v.Remark = phrase.If(f.OutageIsTimeout && v.Value == f.Outage.Value, timeoutMark[1:])
+		v.Remark = phrase.If(f.RecoveryIsTimeout(), timeoutMark[1:])
 	case faultCount.Name:
 		v.Instead = phrase.If(whole && f.Faults > 0, format.Integer(f.Faults))
 	case leaderChanges.Name:

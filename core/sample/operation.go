@@ -88,7 +88,7 @@ var operations = [...]operation{
 		name: "delete", depends: OnWrites, target: TargetOldestKey, requires: KeyPresent, effect: EffectDelete,
 	},
 	OpList: {
-		name: "list", depends: OnReads, target: TargetFolder,
+		name: "list", plural: "lists", depends: OnReads, target: TargetFolder,
 	},
 	OpCreateEphemeral: {
 		name: "create-ephemeral", depends: OnWrites, target: TargetNewKey, requires: KeyAbsent, effect: EffectCreate, value: true, ephemeral: true,
@@ -160,7 +160,7 @@ var operations = [...]operation{
 		needs: []Capability{CapabilityCreateEphemeral, CapabilityAwait},
 	},
 	OpRange: {
-		name: "range", depends: OnReads, target: TargetFolder,
+		name: "range", plural: "range reads", depends: OnReads, target: TargetFolder,
 		needs: []Capability{CapabilityRange},
 	},
 	OpUpdate: {

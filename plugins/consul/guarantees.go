@@ -30,6 +30,7 @@ var features = driver.Features{
 	CompareAndSet:  driver.BuiltIn,
 	Transactions:   driver.BuiltIn,
 	Locks:          driver.BuiltIn, // acquire and release, although the workloads use benchctl's recipe
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Linearizable,
 	DefaultReads:   driver.Sequential, // the leader answers without a quorum check
 }

@@ -14,6 +14,7 @@ var features = driver.Features{
 	SequentialKeys: driver.ByDriver, // the revision of a write to a counter file
 	Watches:        driver.BuiltIn,
 	CompareAndSet:  driver.BuiltIn,
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Sequential,
 	DefaultReads:   driver.Sequential,
 }

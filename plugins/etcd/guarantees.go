@@ -28,6 +28,7 @@ var features = driver.Features{
 	CompareAndSet:  driver.BuiltIn,
 	Transactions:   driver.BuiltIn,
 	Locks:          driver.BuiltIn, // the Lock service
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Linearizable,
 	DefaultReads:   driver.Linearizable,
 }

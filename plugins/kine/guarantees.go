@@ -26,6 +26,7 @@ const asynchronousCommitWindow = 600 * time.Millisecond
 var features = driver.Features{
 	Watches:        driver.BuiltIn,
 	CompareAndSet:  driver.BuiltIn,
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Linearizable,
 	DefaultReads:   driver.Linearizable,
 }

@@ -21,7 +21,8 @@ var features = driver.Features{
 	SequentialKeys: driver.ByDriver, // a counter stream and a second request
 	Watches:        driver.BuiltIn,
 	CompareAndSet:  driver.BuiltIn,
-	Transactions:   driver.ByDriver,   // a bucket has none, so the driver sends an atomic batch to its stream
+	Transactions:   driver.ByDriver, // a bucket has none, so the driver sends an atomic batch to its stream
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Sequential, // the leader answers without a quorum check
 	DefaultReads:   driver.Stale,      // any replica answers a direct get
 }

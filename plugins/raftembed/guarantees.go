@@ -19,6 +19,7 @@ var features = driver.Features{
 	CompareAndSet:  driver.BuiltIn,
 	Transactions:   driver.BuiltIn,
 	Locks:          driver.ByDriver,
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Linearizable,
 	DefaultReads:   driver.Linearizable,
 }

@@ -45,6 +45,7 @@ var features = driver.Features{
 	CompareAndSet:  driver.BuiltIn,  // WATCH, although the driver uses a script
 	Transactions:   driver.BuiltIn,  // MULTI and scripts
 	Locks:          driver.ByDriver,
+	Sessions:       driver.ByDriver,
 	StrongestReads: driver.Sequential, // a deposed primary goes on answering
 	DefaultReads:   driver.Sequential,
 }

@@ -19,8 +19,9 @@ var features = driver.Features{
 	SequentialKeys: driver.BuiltIn,
 	Watches:        driver.BuiltIn,
 	CompareAndSet:  driver.BuiltIn,
-	Transactions:   driver.BuiltIn,    // multi
-	Locks:          driver.ByDriver,   // a recipe on ephemeral sequential znodes
+	Transactions:   driver.BuiltIn,  // multi
+	Locks:          driver.ByDriver, // a recipe on ephemeral sequential znodes
+	Sessions:       driver.BuiltIn,
 	StrongestReads: driver.Sequential, // sync is not a quorum read
 	DefaultReads:   driver.Sequential,
 }

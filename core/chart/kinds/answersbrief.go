@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -23,7 +24,13 @@ const (
 func (b *briefing) briefMetrics() []workload.Figure {
 	figures := []workload.Figure{b.leadingMetric()}
 	if figures[0] == workload.FigureOutage {
-		figures = append(figures, workload.FigureRecovery)
+		figures = slices.Concat(figures, leadingPeriods(b.l), []workload.Figure{workload.FigureRecovery})
+	}
+	// The latency of a recipe includes its wait for other threads, which no throughput shows.
+	hasOwnSlide := b.comparesSetups() && isThroughput(b.primary) && !slices.ContainsFunc(b.l.Answering(), isRecipe)
+	mostLatencies := mostBriefLatencies
+	if len(b.l.Answering()) == 1 {
+		mostLatencies = mostBriefMetrics
 	}
 	closedLoop := func(p comparison.Part) bool { return !open(b.l, p) }
 	prescribed := len(b.l.Faults) == 0 && !slices.ContainsFunc(b.l.Answering(), closedLoop)
@@ -37,12 +44,27 @@ func (b *briefing) briefMetrics() []workload.Figure {
 		case isThroughput(of) && (prescribed || slices.ContainsFunc(figures, isThroughput)):
 		case !of.OfLatency():
 			figures = append(figures, of)
-		case latencies < mostBriefLatencies && (!b.comparesSetups() || !isThroughput(b.primary)):
+		case latencies < mostLatencies && !hasOwnSlide:
 			figures = append(figures, of)
 			latencies++
 		}
 	}
 	return figures[:min(len(figures), mostBriefMetrics-b.o.fewerMetrics)]
+}
+
+func isRecipe(p comparison.Part) bool {
+	op, err := sample.ParseOp(p.Op)
+	return err == nil && op.Recipe()
+}
+
+// leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
+func leadingPeriods(l *comparison.Workload) (figures []workload.Figure) {
+	for _, m := range metric.Periods() {
+		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+			figures = append(figures, workload.Figure(m.Name))
+		}
+	}
+	return figures
 }
 
 // leadingMetric returns the outage if a fault was injected, unless the workload asks what else the fault does.

@@ -46,7 +46,8 @@ func TestTheBriefChartHasTheMetricsThatAnswerTheWorkload(t *testing.T) {
 		ops, want      string
 	}{
 		"a closed loop": {"mix: {get: 1}", ", answers: {figures: [throughput, p50, p99]}", 0, "get", "throughput"},
-		"an open loop":  {"mix: {get: 1}, rate: 100", "", 100, "get", "p50 p99"},
+		"an open loop":  {"mix: {get: 1}, rate: 100", "", 100, "get", "p50 p99 p999"},
+		"a recipe":      {"mix: {election: 1}", ", answers: {figures: [throughput, p50, p99]}", 0, "election", "throughput p50 p99"},
 		"staleness":     {"mix: {get: 1}", ", answers: {figures: [throughput, stale-reads, staleness, staleness-max]}", 0, "get", "throughput stale-reads staleness"},
 		"watchers":      {"mix: {set: 1}, watchers: $n", "", 0, "set watch", "p99 p99 throughput p50 p50"},
 		"only watches":  {"mix: {set: 1}, watchers: $n", ", answers: {figures: [p99], ops: [watch]}", 0, "set watch", "p99"},

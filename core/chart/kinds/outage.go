@@ -92,8 +92,8 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 	case open > 0 && !math.IsInf(e.Value, 1):
 		remark = format.Integer(open) + " unended"
 	}
-	endsWithOutage := c.figure == workload.FigureOutage || c.figure == workload.FigureRecovery && e.N > 0 && e.Value <= f.Outage.Value
-	if endsWithOutage && f.OutageIsTimeout || c.name == worstThread && f.OfThreadIsTimeout {
+	isTimeout := c.figure == workload.FigureOutage && f.OutageIsTimeout || c.figure == workload.FigureRecovery && f.RecoveryIsTimeout()
+	if isTimeout || c.name == worstThread && f.OfThreadIsTimeout {
 		remark = joinWords(clientTimeout, remark)
 	}
 	return e, remark

@@ -89,9 +89,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
 	}
-	if !k.drawsFaults() {
-		facts = append(facts, describeSharedFault(drawn))
-	}
+	facts = append(facts, cmp.Or(condition.Of(drawn).Phrase(condition.Faults), phrase.If(!k.drawsFaults(), describeSharedFault(drawn))))
 	combination := b.source.combination()
 	f.Subtitle = joinSentences(f.Subtitle, phrase.If(combination != "", "one value is "+combination))
 	method := []string{k.describeAverages(*f, drawn)}
@@ -116,6 +114,12 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 // explain adds the definitions that the headings of some metrics need.
 func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []comparison.Part) {
 	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
+	if slices.Contains(figures, workload.FigureRecovery) {
+		b.notes = append(b.notes, asSentence(finding.RecoveryLegend))
+	}
+	if slices.Contains(figures, workload.FigureOutage) && b.l.LostNoWrite() {
+		f.Subtitle = joinSentences(f.Subtitle, finding.NoLostWrite)
+	}
 	from := measuredFrom(b.l, parts)
 	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" {
 		b.notes = append(b.notes, "Latency is measured "+from+".")

@@ -1,29 +1,34 @@
 package condition
 
 import (
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// coordination counts what a measured phase has besides its threads.
-type coordination struct{ watchers, locks, liveClients int }
+// This file states the numbers that define a load. It takes them from the workload's phases, because a parameter
+// may have any name.
 
-// describeCoordination states the numbers of watchers, locks and live clients that all runs have in common. It
-// takes them from the workload's phases, because a parameter may have any name.
-func describeCoordination(l *comparison.Workload) string {
+// loads holds the measured phases of each set of parameters among some runs.
+type loads []*load.Load
+
+// loadsOf returns nil if the load of any run is unknown.
+func loadsOf(l *comparison.Workload) (all loads) {
+	const mostBound = 64 // binding is slow, and so many loads have little in common
 	if l.Details.Definition == nil {
-		return ""
+		return nil
 	}
-	var common coordination
-	seen := map[string]bool{} // by parameters, because binding them is slow
-	for i, r := range l.Runs {
+	seen := map[string]bool{}
+	for _, r := range l.Runs {
 		if r.Origin != nil || r.WorkloadSHA256 != l.Runs[0].WorkloadSHA256 {
-			return ""
+			return nil
 		}
 		id := format.Pairs(r.Params)
 		if seen[id] {
@@ -31,53 +36,149 @@ func describeCoordination(l *comparison.Workload) string {
 		}
 		seen[id] = true
 		bound, _, err := l.Details.Definition.Bind(r.Params)
-		if err != nil {
-			return ""
+		if err != nil || len(all) == mostBound {
+			return nil
 		}
-		own := coordinationOf(bound)
-		if i == 0 {
-			common = own
-		}
-		common = common.sharedWith(own)
-		if common == (coordination{}) {
-			return ""
-		}
+		measured := *bound
+		measured.Phases = slices.DeleteFunc(slices.Clone(bound.Phases), func(p load.Phase) bool { return p.Warmup })
+		all = append(all, &measured)
 	}
-	count := func(n int, noun string) string { return phrase.If(n > 0, format.Count(n, noun)) }
-	return phrase.JoinNames(count(common.watchers, "watcher"), count(common.locks, "lock"), count(common.liveClients, "live client"))
+	return all
 }
 
-// sharedWith sets the numbers that differ to 0.
-func (c coordination) sharedWith(other coordination) coordination {
-	shared := func(a, b int) int {
-		if a != b {
-			return 0
-		}
-		return a
+// common returns a description if it is the same for all loads, and otherwise "".
+func (all loads) common(describe func(*load.Load) string) string {
+	if len(all) == 0 {
+		return ""
 	}
-	return coordination{shared(c.watchers, other.watchers), shared(c.locks, other.locks), shared(c.liveClients, other.liveClients)}
+	text := describe(all[0])
+	return phrase.If(!slices.ContainsFunc(all[1:], func(l *load.Load) bool { return describe(l) != text }), text)
 }
 
-// coordinationOf returns the highest numbers of any measured phase.
-func coordinationOf(l *load.Load) (most coordination) {
-	takesLock := func(s load.Share) bool { return s.Weight > 0 && s.Op.Target() == sample.TargetLock }
-	for _, phase := range l.Phases {
-		if phase.Warmup {
+// count states the highest number of something in any phase, if that is the same in all loads and not 0.
+func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string {
+	return all.common(func(l *load.Load) string {
+		most := 0
+		for _, phase := range l.Phases {
+			most = max(most, in(l, phase))
+		}
+		return phrase.If(most > 0, format.Count(most, noun))
+	})
+}
+
+// describeCoordination states what the measured phases have besides their threads.
+func describeCoordination(l *comparison.Workload, all loads) string {
+	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
+	listed := all.count("key", listedKeys)
+	return phrase.JoinNames(
+		all.count("active thread", activeThreads),
+		all.count("watcher", watchers),
+		all.count("lock", locks),
+		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
+		phrase.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
+		phrase.If(l.Answers.Has(metric.DiskSize), stored),
+	)
+}
+
+// activeThreads returns 0 if all threads are active, or if their number changes.
+func activeThreads(_ *load.Load, p load.Phase) int {
+	if p.ActiveTo > 0 {
+		return 0
+	}
+	return p.Active
+}
+
+func watchers(_ *load.Load, phase load.Phase) (n int) {
+	for _, p := range phase.Each() {
+		n += p.Watchers
+	}
+	return n
+}
+
+func hasTarget(p load.Phase, target sample.Target) bool {
+	return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Weight > 0 && s.Op.Target() == target })
+}
+
+func locks(l *load.Load, phase load.Phase) (n int) {
+	counted := map[string]bool{} // groups with the same owner share their locks
+	for _, group := range l.Members(1) {
+		p, _ := phase.Of(group.Name)
+		if hasTarget(p, sample.TargetLock) && !counted[group.Owner] {
+			counted[group.Owner] = true
+			n += group.Keys.Count
+		}
+	}
+	return n
+}
+
+// listedKeys returns the number of keys with which the largest listed directory of a shared space begins.
+func listedKeys(l *load.Load, phase load.Phase) (most int) {
+	for _, group := range l.Members(1) {
+		p, _ := phase.Of(group.Name)
+		if !hasTarget(p, sample.TargetFolder) {
 			continue
 		}
-		var own coordination
-		counted := map[string]bool{} // groups with the same owner share their locks
-		for _, group := range l.Members(1) {
-			p, _ := phase.Of(group.Name)
-			own.watchers += p.Watchers
-			if slices.ContainsFunc(p.Mix, takesLock) && !counted[group.Owner] {
-				counted[group.Owner] = true
-				own.locks += group.Keys.Count
-			}
+		directories := math.Pow(float64(max(group.Keys.FanOut, 1)), float64(group.Keys.Depth))
+		n := int(math.Ceil(float64(group.Keys.Count) / directories))
+		if p.Limit > 0 {
+			n = min(n, p.Limit)
 		}
-		most.watchers = max(most.watchers, own.watchers)
-		most.locks = max(most.locks, own.locks)
-		most.liveClients = max(most.liveClients, phase.LiveClients)
+		most = max(most, n)
 	}
 	return most
+}
+
+// describeGroups gives the rate of each client group, or its threads if it has no fixed rate.
+func describeGroups(l *load.Load) string {
+	var texts []string
+	for _, group := range l.Members(1) {
+		var paces []string
+		for _, phase := range l.Phases {
+			p, present := phase.Of(group.Name)
+			pace := "with " + format.Count(group.Threads, "thread")
+			if p.Rate > 0 {
+				pace = "at " + format.Exact(math.Round(100*p.Offered(group.Threads))/100) + "/s"
+			}
+			if present && !slices.Contains(paces, pace) {
+				paces = append(paces, pace)
+			}
+		}
+		if group.Name != "" && paces != nil {
+			texts = append(texts, group.Name+" "+alternatives(paces, "rates"))
+		}
+	}
+	return phrase.JoinNames(texts...)
+}
+
+// describeFaults names the faults with their sizes and durations, which bound an outage. It returns "" if none has either.
+func describeFaults(l *load.Load) string {
+	var texts []string
+	sized := false
+	for _, phase := range l.Phases {
+		for _, f := range phase.Faults {
+			size := phrase.If(f.By != (load.Amount{}), " by "+f.By.String())
+			size += phrase.If(f.For > 0 && phase.UntilRecovered == 0, " for "+format.Duration(f.For))
+			sized = sized || size != ""
+			text := string(f.Do) + phrase.If(f.To != "", ":"+string(f.To)) + size
+			if !slices.Contains(texts, text) {
+				texts = append(texts, text)
+			}
+		}
+	}
+	return phrase.If(sized && len(texts) <= mostListed, "with "+finding.List(texts))
+}
+
+// describeWrites returns the percentage of writes in the mix of a load's only phase, or "".
+func describeWrites(l *load.Load) string {
+	if len(l.Phases) != 1 {
+		return ""
+	}
+	var writes, all float64
+	for _, s := range l.Phases[0].Mix {
+		all += s.Weight
+		if s.Op.Writes() {
+			writes += s.Weight
+		}
+	}
+	return phrase.If(all > 0, format.Exact(math.Round(1e4*writes/all)/100)+" %")
 }

@@ -76,7 +76,7 @@ func Heading(l *comparison.Workload) string {
 	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
 	rest := phrase.JoinNames(
 		withoutUnknownVersions(l.Ref()),
-		all.Phrase(Threads, Connections, Coordination, Mix, Values),
+		all.Phrase(Threads, Connections, Coordination, Mix, Values, Faults),
 		phrase.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Memory, Members, Origin),
 	)

@@ -64,10 +64,20 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 	return defaults
 }
 
-func describeMix(l *comparison.Workload) string {
-	var texts []string
+// describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
+// writes of the mix for a parameter of that name, which may be the share of each of several operations.
+func describeMix(l *comparison.Workload, bound loads) string {
+	groups := phrase.If(!l.AboutSizing(), bound.common(describeGroups))
+	texts := []string{groups}
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
-		texts = append(texts, describeShare(l, name))
+		text := describeShare(l, name)
+		switch unit := l.Params[name].Unit; {
+		case unit == workload.UnitRate && groups != "":
+			continue
+		case unit == workload.UnitPercent && name == finding.Writes && text != "" && bound.common(describeWrites) != "":
+			text = bound.common(describeWrites) + " " + name
+		}
+		texts = append(texts, text)
 	}
 	return phrase.JoinNames(texts...)
 }
@@ -98,9 +108,9 @@ func offersInTotal(l *comparison.Workload, rate string) bool {
 func describeValues(l *comparison.Workload) string {
 	var sizes []string
 	for _, g := range selection.GroupBy(l.Runs, selection.ParamPrefix+sizeParam) {
-		size := WithUnit(g.Values[0], workload.UnitBytes)
+		size := definedSize(l.Details.Definition, g.Rows) // the parameter may be the size of something else
 		if size == "" {
-			size = definedSize(l.Details.Definition, g.Rows)
+			size = WithUnit(g.Values[0], workload.UnitBytes)
 		}
 		if size == "" {
 			return ""

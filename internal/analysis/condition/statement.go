@@ -38,6 +38,7 @@ const (
 	Threads      Kind = "threads"      // 64 threads
 	Connections  Kind = "connections"  // 3 shared connections
 	Coordination Kind = "coordination" // 10 watchers, 1 lock
+	Faults       Kind = "faults"       // with kill:leader for 5.00 s
 	Clients      Kind = "clients"      // Go clients
 	Time         Kind = "time"         // measured 3 s per run
 	Emulated     Kind = "emulation"    // on emulated 1.4 ms disks
@@ -109,12 +110,14 @@ func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
 	add(Load, describeWorkloads(l.Runs)+params)
 	add(LoadName, l.Name+params)
 	s = append(s, originFacts(l.Runs)...)
-	add(Mix, describeMix(l))
+	bound := loadsOf(l)
+	add(Mix, describeMix(l, bound))
 	add(Values, describeValues(l))
 	add(Nodes, describeNodes(l.Runs))
 	add(Threads, countOf(l.Runs, "threads"))
 	add(Connections, commonSharing(l.Runs))
-	add(Coordination, describeCoordination(l))
+	add(Coordination, describeCoordination(l, bound))
+	add(Faults, phrase.If(!l.AboutSizing(), bound.common(describeFaults)))
 	add(Clients, describeClients(l.Runs))
 	add(Time, phrase.If(len(l.Series) > 0, describeTime(l)))
 	add(Emulated, describeEmulation(l))

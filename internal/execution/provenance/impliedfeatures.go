@@ -1,6 +1,8 @@
 package provenance
 
 import (
+	"cmp"
+
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -16,35 +18,35 @@ const (
 var undeclared = map[string]driver.Features{
 	"consul": {
 		EphemeralKeys: store, SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: store, Locks: store,
-		StrongestReads: driver.Linearizable, DefaultReads: driver.Sequential,
+		Sessions: client, StrongestReads: driver.Linearizable, DefaultReads: driver.Sequential,
 	},
 	"doozer": {
 		SequentialKeys: client, Watches: store, CompareAndSet: store,
-		StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
+		Sessions: client, StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
 	},
 	"etcd": {
 		EphemeralKeys: store, SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: store, Locks: store,
-		StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
+		Sessions: client, StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
 	},
 	"kine": {
 		Watches: store, CompareAndSet: store,
-		StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
+		Sessions: client, StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
 	},
 	"nats": {
 		SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: client,
-		StrongestReads: driver.Sequential, DefaultReads: driver.Stale,
+		Sessions: client, StrongestReads: driver.Sequential, DefaultReads: driver.Stale,
 	},
 	"raftembed": {
 		EphemeralKeys: store, SequentialKeys: store, Watches: store, CompareAndSet: store, Transactions: store, Locks: client,
-		StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
+		Sessions: client, StrongestReads: driver.Linearizable, DefaultReads: driver.Linearizable,
 	},
 	"redis": {
 		EphemeralKeys: client, SequentialKeys: client, Watches: store, CompareAndSet: store, Transactions: store, Locks: client,
-		StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
+		Sessions: client, StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
 	},
 	"zookeeper": {
 		EphemeralKeys: store, SequentialKeys: store, Watches: store, CompareAndSet: store, Transactions: store, Locks: client,
-		StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
+		Sessions: store, StrongestReads: driver.Sequential, DefaultReads: driver.Sequential,
 	},
 }
 
@@ -54,8 +56,13 @@ func Features(r *record.Run, declared driver.Features) driver.Features {
 	if storename.Driver(r.Store) == "nats" && declared.Transactions == store {
 		declared.Transactions = client // release 0.10.0 took the batches of a stream for a feature of buckets
 	}
-	if declared != (driver.Features{}) || r.Origin != nil {
+	known := undeclared[storename.Driver(r.Store)]
+	switch {
+	case r.Origin != nil:
 		return declared
+	case declared == (driver.Features{}):
+		return known
 	}
-	return undeclared[storename.Driver(r.Store)]
+	declared.Sessions = cmp.Or(declared.Sessions, known.Sessions) // no driver declared it up to release 0.13.0
+	return declared
 }

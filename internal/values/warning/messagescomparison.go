@@ -59,7 +59,7 @@ var (
 			"Alternatively, repeat those runs with a flag such as `--allow compaction`.",
 	})
 	SyncedReads = define(Kind{
-		Code: "synced-reads", Scope: operation, Severity: caution,
+		Code: "synced-reads", Scope: operation, Severity: caution, Prominence: Marked,
 		Template: "each read of {stores} is a sync and a read, and is compared with reads of one request",
 		Meaning: "Only some of the compared runs send a sync request before each read, as ZooKeeper does with `--reads linearizable`. " +
 			"The request makes the server catch up with the leader, and is not a disk sync.",

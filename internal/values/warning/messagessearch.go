@@ -10,7 +10,7 @@ var (
 		Remedy:   "Start the search at a lower rate, or relax the target.",
 	})
 	TargetMissedAgain = define(Kind{
-		Code: "target-not-confirmed", Scope: phase, Severity: caution,
+		Code: "target-not-confirmed", Scope: phase, Severity: caution, Prominence: Essential,
 		Template: "the latency target {target} was met during the rate search, but missed when that rate was measured again ({detail})",
 		Meaning:  "A rate met the target during the search, but not in the measured phase that followed.",
 		Effect:   "The reported rate may not be sustainable.",

@@ -1,0 +1,34 @@
+package condition
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/shippedruns"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+func TestTheHeadingHasTheNumbersThatDefineALoad(t *testing.T) {
+	for name, c := range map[string]struct{ has, lacks string }{
+		"lock":              {has: "1 lock"},
+		"config-push":       {has: "1 active thread, 100 watchers"},
+		"list-depth":        {has: "lists of about 100 keys"},
+		"service-discovery": {has: "3 % writes"}, // its parameter is the share of each of three operations
+		"read-freshness":    {has: "readers with 6 threads, writers at 100/s", lacks: "rate="},
+		"data-size":         {has: "values of 10,000 B"}, // its parameter `size` is that of all values
+		"slow-disk-leader":  {has: "slow-disk:leader by 100ms for 5.00 s"},
+		"put-then-get":      {has: "put-then-get@1, 10 threads, values of 100 B, writes with fsync"},
+	} {
+		d, err := workloads.Find(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		l := comparisontest.Workload(t, shippedruns.Records(t, d, shippedruns.ShapeOf(0), 1))
+		l.Details.Definition = d
+		heading := Heading(l)
+		if !strings.Contains(heading, c.has) || c.lacks != "" && strings.Contains(heading, c.lacks) {
+			t.Errorf("got %q, want %+v", heading, c)
+		}
+	}
+}
