@@ -47,7 +47,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	case fromFile:
 		return usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
 	case strings.Contains(strings.Join(f.endpoints, ""), "@"): // checked first, because a part of a password can look like a name
-		return usagef("an endpoint contains a user name or password: remove it and use the option %s.credentials", soleStore(*spec, given))
+		return usagef("an endpoint contains a user name or password: remove it, and use the option `credentials` if the store has one")
 	case invalid >= 0:
 		name, _, _ := strings.Cut(f.endpoints[invalid], "=")
 		return usagef("--endpoints: invalid cluster name %q: want letters, digits, - and _, as in etcd/v3-6", name)
@@ -95,14 +95,6 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 		spec.Setups[0].Nodes = []int{largest}
 	}
 	return nil
-}
-
-// soleStore returns the only store in --store, or a placeholder.
-func soleStore(spec experiment.Spec, given func(flag string) bool) string {
-	if given("store") && len(spec.Stores) == 1 {
-		return spec.Stores[0]
-	}
-	return "STORE"
 }
 
 // repeatedStore returns a store that the values of --endpoints name twice, or "". Not every driver

@@ -1,6 +1,7 @@
 package main
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -30,12 +31,24 @@ func parseOptions(given []string) (map[string]map[string][]string, error) {
 	return options, nil
 }
 
-// splitSweep splits a list of values at commas. A backslash escapes a literal comma.
-func splitSweep(text string) []string {
-	const kept = "\x00" // cannot occur in an argument
-	values := strings.Split(strings.ReplaceAll(text, `\,`, kept), ",")
-	for i := range values {
-		values[i] = strings.ReplaceAll(values[i], kept, ",")
+// splitSweep splits a list of values at its commas, except those after a backslash or inside balanced brackets or braces.
+func splitSweep(text string) (values []string) {
+	var commas, open []int
+	for i, c := range text {
+		switch last := len(open) - 1; {
+		case c == ',' && !strings.HasSuffix(text[:i], `\`):
+			commas = append(commas, i)
+		case c == '[' || c == '{':
+			open = append(open, i)
+		case last >= 0 && (c == ']' && text[open[last]] == '[' || c == '}' && text[open[last]] == '{'):
+			commas = slices.DeleteFunc(commas, func(at int) bool { return at > open[last] })
+			open = open[:last]
+		}
+	}
+	start := 0
+	for _, end := range append(commas, len(text)) {
+		values = append(values, strings.ReplaceAll(text[start:end], `\,`, ","))
+		start = end + 1
 	}
 	return values
 }

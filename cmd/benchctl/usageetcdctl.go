@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -64,7 +65,11 @@ func (a *app) explainFlagError(cmd *cobra.Command, err error) error {
 		}
 		given, options = append(given, name), append(options, option+"="+strings.ReplaceAll(value, ",", `\,`))
 	}
+	described := a.describeAll(cmd.Context(), []string{store})
 	for i, option := range options {
+		if len(described) == 1 && !slices.ContainsFunc(described[0].Options, func(o driver.Option) bool { return strings.HasPrefix(option, o.Name+"=") }) {
+			return flagError(cmd, err)
+		}
 		options[i] = "--option " + escape.Shell(store+"."+option)
 	}
 	return usagef("%v: instead of etcdctl's %s, pass %s%s", err, strings.Join(given, ", "), strings.Join(options, " "), note)

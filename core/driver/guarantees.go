@@ -39,6 +39,11 @@ type Guarantees struct {
 	// Heap is set if the driver deploys servers with a fixed heap. It is not archived, because
 	// the setup's options determine it.
 	Heap *Heap `json:"heap,omitempty"`
+	// Ineffective maps the options that do not take effect, such as "sync" or "env.NAME", to the reason.
+	// Outside maps those that reach beyond the run to their effect, such as "sends traces to a collector".
+	// benchctl archives them as warnings, if the user gave the option.
+	Ineffective map[string]string `json:"ineffective,omitempty"`
+	Outside     map[string]string `json:"outside,omitempty"`
 
 	// Lacks lists the session capabilities that the driver has but this setup does not
 	// support, for example because the servers are too old.

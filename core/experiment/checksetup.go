@@ -21,7 +21,7 @@ func CheckEndpoints(store string, endpoints []string) error {
 	first := map[string]string{}
 	for _, endpoint := range endpoints {
 		if strings.Contains(endpoint, "@") {
-			return fmt.Errorf("an endpoint of %s contains a user name or password: remove it and use the option %s.credentials", store, store)
+			return fmt.Errorf("an endpoint of %s contains a user name or password: remove it, and use the option `credentials` if the store has one", store)
 		}
 		address := address(endpoint)
 		if address == "" {

@@ -4,13 +4,16 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/libraryoption"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/serverenv"
 	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // ResolveOptions makes the file paths in a plugin's options absolute, so that the plan can
@@ -32,6 +35,20 @@ func (p *Plan) ResolveOptions(description protocol.Description) error {
 	}
 	p.name()
 	return nil
+}
+
+// SettingWarnings returns the driver's findings about the options and variables that the user gave. A default needs none.
+func (r Run) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
+	add := func(kind *warning.Kind, reasons map[string]string) {
+		for _, option := range slices.Sorted(maps.Keys(reasons)) {
+			if r.Options[option] != "" || r.Env[strings.TrimPrefix(option, serverenv.Prefix)] != "" {
+				warnings = append(warnings, kind.New(warning.String("setting", r.Store+"."+option), warning.String("reason", reasons[option])))
+			}
+		}
+	}
+	add(warning.SettingOverridden, g.Ineffective)
+	add(warning.SettingReachesOutside, g.Outside)
+	return warnings
 }
 
 // optionsFor returns a plugin's options with the defaults for a run.

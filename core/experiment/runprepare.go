@@ -99,6 +99,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 			return p, err
 		}
 	}
+	p.warn(run.SettingWarnings(p.guarantees)...)
 	p.warnIfCold(e.plan, d)
 	p.fitWarmUp(d)
 	p.noteServers()
@@ -147,6 +148,8 @@ func (p *prepared) warn(warnings ...record.Warning) { p.warnings = append(p.warn
 // encodeGuarantees omits the fields that serve only the checks before a run.
 func encodeGuarantees(g driver.Guarantees) (json.RawMessage, error) {
 	g.Heap = nil
+	g.Ineffective = nil
+	g.Outside = nil
 	g.LeaseConnections = 0
 	g.WatchConnections = 0
 	return json.Marshal(g)

@@ -84,7 +84,7 @@ type family struct {
 	private, shared       int64 // pages of memory
 	read, written, handed int64
 	silent                bool // I/O counters are unavailable for at least one process
-	aliased               bool // a process maps the same memory several times
+	aliased               bool // a process maps the same memory several times, or a memfd
 }
 
 func (f *family) add(s system, p process) {

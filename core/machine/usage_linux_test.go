@@ -1,12 +1,14 @@
 package machine
 
 import (
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+	"golang.org/x/sys/unix"
 )
 
 // A node's usage includes all of its descendants, even orphaned ones. The files of
@@ -81,15 +83,16 @@ func TestSharedMemoryCountsOnce(t *testing.T) {
 
 func TestMemoryAtSeveralAddressesCountsOnce(t *testing.T) {
 	kib := int64(os.Getpagesize()) >> 10 // of a page
-	const heap = "1000-2000 rw-s 00000000 00:01 7 /memfd:java_heap (deleted)\n"
+	const heap = "1000-2000 rw-s 00000000 00:01 7 /dev/shm/heap\n"
 	rollup := fmt.Sprintf("Pss:  %d kB\nPss_Anon:  %d kB\nPss_Shmem:  %d kB\n", 410*kib, 100*kib, 300*kib)
 	for name, test := range map[string]struct {
 		maps, rollup string
 		want         int64 // pages
 	}{
 		"a heap at three addresses":               {heap + heap + heap, rollup, 450},
+		"a memfd at one address":                  {"1000-2000 rw-s 00000000 00:01 7 /memfd:java_heap (deleted)\n", rollup, 450},
 		"without a PSS":                           {heap + heap + heap, "", 1050},
-		"two parts of one file":                   {heap + "3000-4000 rw-s 00001000 00:01 7 /memfd:java_heap (deleted)\n", rollup, 1050},
+		"two parts of one file":                   {heap + "3000-4000 rw-s 00001000 00:01 7 /dev/shm/heap\n", rollup, 1050},
 		"a program on tmpfs that three nodes run": {"1000-2000 r-xp 00000000 00:01 7 /tmp/a\n2000-3000 r--p 00000000 00:01 7 /tmp/a\n", rollup, 1050},
 	} {
 		p := &Processes{self: 70, system: made(t, map[string]string{
@@ -102,6 +105,37 @@ func TestMemoryAtSeveralAddressesCountsOnce(t *testing.T) {
 		if got := p.Usage(71)[71].RSSBytes >> 10 / kib; got != test.want {
 			t.Errorf("%s: %d pages, want %d", name, got, test.want)
 		}
+	}
+}
+
+func TestAllocatedMemfdCountsOnce(t *testing.T) {
+	const size = 1 << 20
+	fd, err := unix.MemfdCreate("heap", unix.MFD_CLOEXEC)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer unix.Close(fd)
+	twin, err := unix.Dup(fd)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer unix.Close(twin)
+	if err := errors.Join(unix.Ftruncate(fd, 64*size), unix.Fallocate(fd, 0, 0, 2*size)); err != nil {
+		t.Fatal(err)
+	}
+	s := made(t, map[string]string{
+		"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n",
+		"proc/71/statm":        "9999 10 10 0 0 0 0\n",
+		"proc/71/status":       "RssFile:\t0 kB\nRssShmem:\t40 kB\n",
+		"proc/71/maps":         "1000-2000 rw-s 00000000 00:01 7 /memfd:heap (deleted)\n",
+		"proc/71/smaps_rollup": "Pss: 40 kB\nPss_Anon: 0 kB\nPss_Shmem: 40 kB\n",
+	})
+	if err := os.Symlink("/proc/self/fd", filepath.Join(string(s), "proc/71/fd")); err != nil {
+		t.Fatal(err)
+	}
+	p := &Processes{self: 70, system: s}
+	if got := p.Usage(71)[71].RSSBytes; got != 2*size {
+		t.Errorf("%d bytes, want %d", got, 2*size)
 	}
 }
 

@@ -3,8 +3,10 @@ package machine
 import (
 	"cmp"
 	"os"
+	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"time"
 )
 
@@ -44,7 +46,7 @@ func (m residentSet) statusBytes(s system, name string) int64 {
 }
 
 // hasAliases reports whether a process maps the same shared memory at several addresses, as Java's
-// ZGC does with its heap. The resident set counts such a page once for each address.
+// ZGC does with its heap, or maps a memfd. The resident set counts a page once for each address that has touched it.
 func (m residentSet) hasAliases(s system) bool {
 	if m.statusBytes(s, "RssShmem:") <= (m.anonymous+m.mapped)*int64(os.Getpagesize())/100 {
 		return false
@@ -56,12 +58,29 @@ func (m residentSet) hasAliases(s system) bool {
 			continue
 		}
 		source := [3]string(fields[2:5]) // offset, device and inode
-		if seen[source] {
+		if seen[source] || strings.Contains(line, " /memfd:") {
 			return true
 		}
 		seen[source] = true
 	}
 	return false
+}
+
+// memfdBytes returns the memory that a process's memfds hold. ZGC allocates its heap there before it touches the pages.
+func (m residentSet) memfdBytes(s system) (bytes int64) {
+	dir := filepath.Join(string(s), m.dir, "fd")
+	descriptors, _ := os.ReadDir(dir) // if they are hidden, the touched pages still count
+	seen := map[uint64]bool{}
+	for _, descriptor := range descriptors {
+		path := filepath.Join(dir, descriptor.Name())
+		target, _ := os.Readlink(path)
+		var file syscall.Stat_t
+		if strings.HasPrefix(target, "/memfd:") && syscall.Stat(path, &file) == nil && !seen[file.Ino] {
+			seen[file.Ino] = true
+			bytes += file.Blocks * 512
+		}
+	}
+	return bytes
 }
 
 // memoryReading is a family's memory, in which each page counts once.
@@ -103,7 +122,7 @@ func (f *family) proportionalBytes(s system) int64 {
 	}
 	least := f.shared * page
 	if f.aliased && sharedMemory > 0 {
-		least = f.largestMapper().statusBytes(s, "RssFile:") + sharedMemory
+		least = f.largestMapper().statusBytes(s, "RssFile:") + max(sharedMemory, f.largestMapper().memfdBytes(s))
 	}
 	return anonymous + max(mapped, least)
 }

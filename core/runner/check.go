@@ -29,10 +29,17 @@ func (j *Job) checkRuns(ctx context.Context) error {
 			return launcher.AsUsage(err)
 		}
 	}
+	var lines []string
 	for i, run := range j.Runs { // those of a resumed experiment are copies
-		if planned := j.Plan.Runs[run.Position]; len(planned.Omitted()) > 0 {
-			j.Runs[i] = planned
+		resolved := j.Plan.Runs[run.Position]
+		lines = append(lines, warning.Lines(resolved.SettingWarnings(j.declared[resolved.Deployment()].guarantees))...)
+		if len(resolved.Omitted()) > 0 {
+			j.Runs[i] = resolved
 		}
+	}
+	slices.Sort(lines)
+	for _, line := range slices.Compact(lines) {
+		j.runner.warn(line)
 	}
 	err = j.checkLibraries(ctx)
 	if err != nil {

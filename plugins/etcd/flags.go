@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"net/url"
 	"os/exec"
 	"slices"
 	"strconv"
@@ -17,6 +18,8 @@ import (
 
 // optionFlags is the family of options that are passed to the servers as flags.
 const optionFlags = "flag.*"
+
+const noFsync = "unsafe-no-fsync"
 
 var serverFlags = serverconfig.Family{Store: name, Option: optionFlags, Refused: []serverconfig.Refusal{
 	serverconfig.Refuse(serverconfig.Addresses, `(listen|advertise|initial-advertise)-.*urls`),
@@ -39,7 +42,10 @@ func checkVariables(setup driver.Setup) error {
 		case "version", "help", "h": // etcd ignores these variables
 			return true
 		case "listen-metrics-urls": // the clients' address still serves the metrics
-			return true
+			return !slices.ContainsFunc(strings.Split(value, ","), func(address string) bool {
+				u, err := url.Parse(strings.TrimSpace(address))
+				return err != nil || !strings.HasPrefix(u.Scheme, "unix") && !serverconfig.IsLoopback(u.Hostname())
+			})
 		case "force-new-cluster", "auto-tls", "peer-auto-tls":
 			return off
 		case "client-cert-auth", "peer-client-cert-auth":
@@ -51,6 +57,36 @@ func checkVariables(setup driver.Setup) error {
 		}
 		return strings.HasPrefix(flag, "discovery-") // the others only tune a discovery that is off
 	})
+}
+
+// ownFlags returns the flags that benchctl passes unless the user sets them.
+func ownFlags(setup driver.Setup) []serverconfig.Setting {
+	return []serverconfig.Setting{
+		{Option: "quota", Key: "quota-backend-bytes", Value: strconv.Itoa(setup.Int("quota") << 30)},
+		{Key: "logger", Value: "zap"},
+		{Key: "log-outputs", Value: "stderr"},
+		{Key: "log-level", Value: "warn"},
+	}
+}
+
+// declareSettings records the settings that are overridden, or that reach beyond the run.
+func declareSettings(g *driver.Guarantees, setup driver.Setup) error {
+	settings := append(ownFlags(setup), serverconfig.Setting{Option: "sync", Key: noFsync, Value: strconv.FormatBool(!setup.Bool("sync"))})
+	for _, variable := range serverFlags.Variables(setup) {
+		if serverFlags.Value(setup, variable.Key) != "" {
+			return fmt.Errorf("etcd does not start with both the flag %s and its variable: omit one", variable.Key)
+		}
+		settings = append(settings, variable)
+	}
+	for _, flag := range serverFlags.Keys(setup) {
+		settings = append(settings, serverconfig.Setting{Option: "flag." + flag, Key: flag, Value: serverFlags.Value(setup, flag)})
+	}
+	for flag, s := range serverFlags.Declare(g, settings) {
+		if on, _ := strconv.ParseBool(s.Value); on && strings.HasSuffix(flag, "enable-distributed-tracing") {
+			g.Outside[s.Option] = "makes the servers send traces to a collector outside the run"
+		}
+	}
+	return nil
 }
 
 // extraFlags returns the user's flags as arguments, sorted by name.
@@ -104,11 +140,8 @@ func intSetting(setup driver.Setup, flag string, fallback int) int {
 	return fallback
 }
 
-// synced reports whether deployed servers fsync their logs. The user's flags come last on
-// the command line, so they override the option `sync`.
+// synced reports whether deployed servers fsync their logs. The user's flag or variable overrides the option `sync`.
 func synced(setup driver.Setup) bool {
-	const flag = "unsafe-no-fsync"
-	unsafe, _ := strconv.ParseBool(setting(setup, flag))
-	_, overrides := setup.Family(optionFlags)[flag]
-	return !unsafe && (overrides || setup.Bool("sync"))
+	unsafe, _ := strconv.ParseBool(setting(setup, noFsync))
+	return !unsafe && (setting(setup, noFsync) != "" || setup.Bool("sync"))
 }

@@ -1,6 +1,8 @@
 package etcd
 
 import (
+	"maps"
+	"slices"
 	"strings"
 	"testing"
 
@@ -51,6 +53,7 @@ func TestOnlyHarmfulVariablesAreRefused(t *testing.T) {
 		"ETCD_FORCE_NEW_CLUSTER=0": true, "ETCD_PEER_AUTO_TLS=False": true, "ETCD_PROXY=off": true, "ETCD_DISCOVERY_FALLBACK=proxy": true,
 		"ETCD_WAL_DIR=": true, "ETCD_wal_dir=log": true, "ETCD_SNAPSHOT_COUNT=5": true,
 
+		"ETCD_LISTEN_METRICS_URLS=http://localhost:1,http://0.0.0.0:2": false, "ETCD_LISTEN_METRICS_URLS=http://:1": false,
 		"ETCD_WAL_DIR=false": false, "ETCD_FORCE_NEW_CLUSTER=true": false, "ETCD_CLIENT_CERT_AUTH=no": false, "ETCD_PROXY=on": false,
 		"ETCD_DISCOVERY=x": false, "ETCD_DISCOVERY_SRV=x": false, "ETCD_INITIAL_CLUSTER_STATE=new": false, "ETCD_LISTEN_CLIENT_HTTP_URLS=x": false,
 	} {
@@ -104,5 +107,50 @@ func TestDeployWithTLSAndFlags(t *testing.T) {
 				t.Errorf("open with the certificates of another cluster: %v", err)
 			}
 		})
+	}
+}
+
+func TestSettingsThatOverrideOrReachOutside(t *testing.T) {
+	t.Parallel()
+	type pairs = map[string]string
+	for _, test := range []struct {
+		options, env         pairs
+		ineffective, outside string
+		refused              bool
+	}{
+		{},
+		{options: pairs{"flag.quota-backend-bytes": "4096"}, ineffective: "quota"},
+		{env: pairs{"ETCD_QUOTA_BACKEND_BYTES": "4096"}, ineffective: "quota"},
+		{options: pairs{"flag.unsafe-no-fsync": "true"}, ineffective: "sync"},
+		{options: pairs{"flag.log-outputs": "stderr,/var/log/etcd.log"}, outside: "flag.log-outputs"},
+		{options: pairs{"flag.log-outputs": "etcd.log,/dev/stderr", "flag.cors": "http://localhost/a"}},
+		{env: pairs{"ETCD_LOG_OUTPUTS": "../etcd.log"}, outside: "env.ETCD_LOG_OUTPUTS"},
+		{env: pairs{"ETCD_EXPERIMENTAL_ENABLE_DISTRIBUTED_TRACING": "1"}, outside: "env.ETCD_EXPERIMENTAL_ENABLE_DISTRIBUTED_TRACING"},
+		{options: pairs{"flag.enable-distributed-tracing": "false"}},
+		{options: pairs{"flag.log-level": "info"}, env: pairs{"ETCD_LOG_LEVEL": "info"}, refused: true},
+	} {
+		setup := driver.Setup{Options: must(driver.FillOptions(name, Driver().Info().Options, test.options))(t), Env: test.env}
+		var g driver.Guarantees
+		err := declareSettings(&g, setup)
+		named := func(found pairs) string { return strings.Join(slices.Sorted(maps.Keys(found)), "") }
+		if (err != nil) != test.refused || named(g.Ineffective) != test.ineffective || named(g.Outside) != test.outside {
+			t.Errorf("%+v: %v, %v, %v", test, g.Ineffective, g.Outside, err)
+		}
+	}
+}
+
+func TestNoFlagShadowsAVariable(t *testing.T) {
+	t.Parallel()
+	setup := driver.Setup{Options: must(driver.FillOptions(name, Driver().Info().Options, map[string]string{"sync": "false"}))(t)}
+	for variable, flag := range map[string]string{
+		"ETCD_QUOTA_BACKEND_BYTES": "--quota-backend-bytes", "ETCD_LOG_LEVEL": "--log-level", "ETCD_UNSAFE_NO_FSYNC": "--unsafe-no-fsync",
+	} {
+		for _, value := range []string{"", "1"} {
+			setup.Env = map[string]string{variable: value}
+			nodes := must(etcd{}.Provision(t.Context(), setup, []driver.Place{{Host: "127.0.0.1", Ports: []int{1, 2}}}))(t)
+			if slices.Contains(nodes[0].Command, flag) != (value == "") {
+				t.Errorf("%s=%s: %v", variable, value, nodes[0].Command)
+			}
+		}
 	}
 }

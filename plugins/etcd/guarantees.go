@@ -83,6 +83,9 @@ func (etcd) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarante
 		}
 		g.Durability, note = externalDurability(ctx, setup)
 	} else {
+		if err := declareSettings(&g, setup); err != nil {
+			return g, err
+		}
 		g.Durability, note = deployedDurability(setup)
 		if setup.Nodes > 1 {
 			g.FailureDetection = "election timeout " + setup.Duration("election").String()

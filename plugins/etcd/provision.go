@@ -44,11 +44,14 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 		"--initial-cluster-token", "benchctl-" + strconv.Itoa(places[0].Ports[1]),
 		"--heartbeat-interval", milliseconds(setup.Duration("heartbeat")),
 		"--election-timeout", milliseconds(setup.Duration("election")),
-		"--quota-backend-bytes", strconv.Itoa(setup.Int("quota") << 30),
-		"--logger", "zap", "--log-outputs", "stderr", "--log-level", "warn",
 	}
-	if !setup.Bool("sync") {
-		flags = append(flags, "--unsafe-no-fsync")
+	for _, own := range ownFlags(setup) {
+		if setting(setup, own.Key) == "" { // etcd exits if a flag shadows a variable
+			flags = append(flags, "--"+own.Key, own.Value)
+		}
+	}
+	if !setup.Bool("sync") && setting(setup, noFsync) == "" {
+		flags = append(flags, "--"+noFsync)
 	}
 	if clustertls.Enabled(setup) {
 		for _, side := range []string{"--", "--peer-"} {

@@ -60,6 +60,7 @@ func (kine) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees
 	}
 	g.Durability = driver.DurableFsync
 	g.HeldBy = driver.Majority
+	serverFlags.Declare(&g, append(serverFlags.Variables(setup), []serverconfig.Setting{{Key: "listen-address"}, {Key: "metrics-bind-address"}}...))
 	switch postgres, sync := setup.Option(optionBackend) == backendPostgres, setup.Bool(optionSync); {
 	case postgres:
 		if !sync {

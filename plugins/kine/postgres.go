@@ -1,6 +1,7 @@
 package kine
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -47,7 +48,7 @@ func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) erro
 	node.Env = []string{passwordVariable + "=" + setup.Secret}
 	node.Command = append(node.Command,
 		"--endpoint", "postgres://kine@"+address+"/postgres?sslmode=disable",
-		"--datastore-max-open-connections", postgresConnections)
+		"--datastore-max-open-connections", cmp.Or(setup.Env["KINE_DATASTORE_MAX_OPEN_CONNECTIONS"], postgresConnections))
 	node.Finally = []string{self, commandRelease}
 	node.Helpers = []driver.Process{{
 		Name: backendPostgres,

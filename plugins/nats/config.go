@@ -52,13 +52,16 @@ func checkConfig(setup driver.Setup) error {
 	return family.Check(setup)
 }
 
-// sizePattern matches a size such as 8MB, which NATS accepts only without quotes. It omits 2m, which
+// barePattern matches a switch or a size such as 8MB, which NATS accepts only without quotes. It omits 2m, which
 // NATS would then read as two million instead of two minutes.
-var sizePattern = regexp.MustCompile(`^[0-9]+([kKMgGtT]|(?i:[kmgt](b|ib?)))$`)
+var barePattern = regexp.MustCompile(`^([0-9]+([kKMgGtT]|(?i:[kmgt](b|ib?)))|(?i:on|off|yes|no))$`)
+
+// wordList matches a list whose items have no quotes, such as [10ms, 50ms].
+var wordList = regexp.MustCompile(`^\[[\w .,:-]+\]$`)
 
 // literal returns a value in the syntax of nats.conf, which is a superset of JSON.
 func literal(value string) string {
-	if sizePattern.MatchString(value) {
+	if barePattern.MatchString(value) || wordList.MatchString(value) {
 		return value
 	}
 	return serverconfig.Literal(value)

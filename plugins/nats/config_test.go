@@ -1,9 +1,11 @@
 package nats
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/nats-io/nats-server/v2/conf"
 	"github.com/nats-io/nats-server/v2/server"
 	"github.com/nats-io/nats.go/jetstream"
 
@@ -31,6 +33,7 @@ func TestRefusedSettings(t *testing.T) {
 		false: {
 			"config.jetstream=false", "config.jetstream.sync=2m", "config.JetStream.sync_interval=2m", "config.jetstream.storedir=x",
 			"config.cluster.routes=x", "config.leaf.port=1", "config.include=x", "config.jetstream..x=1", "storage=disk",
+			"config.jetstream.limits={include:x}",
 		},
 		true: {"config.debug=true", "storage=memory", "storage=file"},
 	} {
@@ -87,5 +90,14 @@ func TestTheServerReadsValuesAsTheyWereMeant(t *testing.T) {
 	setup.Options["config.cluster.pool_size"] = "2"
 	if checkConfig(setup) == nil {
 		t.Error("a single node accepts a setting of the cluster")
+	}
+}
+
+func TestValuesInTheServersSyntax(t *testing.T) {
+	for value, want := range map[string]string{"on": "bool true", "No": "bool false", "only": "string only", "[10ms, 1s]": "[]interface {} [10ms 1s]"} {
+		parsed, err := conf.Parse("value: " + literal(value) + "\n")
+		if got := fmt.Sprintf("%T %[1]v", parsed["value"]); err != nil || got != want {
+			t.Errorf("%s: %s, %v, want %s", value, got, err, want)
+		}
 	}
 }

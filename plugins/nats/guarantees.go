@@ -55,6 +55,9 @@ func serverGuarantees(ctx context.Context, setup driver.Setup) (driver.Guarantee
 	planned := newLayout(setup)
 	g := planned.guarantees(setup, driver.DurableFsync)
 	g.LargestTransaction = configInt(setup, "jetstream.limits.batch.max_msgs")
+	if setup.Option(optionStorage) == inMemory {
+		g.Ineffective = map[string]string{"sync-interval": "with nats.storage=memory, the bucket is never synced"}
+	}
 	if interval := setup.Option("sync-interval"); interval != always {
 		window, err := time.ParseDuration(interval)
 		if err != nil || window <= 0 {

@@ -35,6 +35,9 @@ func (natsDriver) Provision(_ context.Context, setup driver.Setup, places []driv
 	var nodes []driver.Node
 	for i, place := range places {
 		config := serverConfig.Literals(setup, literal)
+		if mode := serverConfig.Value(setup, "cluster.compression.mode"); mode != "" {
+			config["cluster.compression.mode"] = serverconfig.Literal(mode) // here, on and off are strings
+		}
 		config["server_name"] = strconv.Quote(driver.NodeName(i))
 		config["listen"] = strconv.Quote(place.Address(portClients))
 		config["http"] = strconv.Quote(place.Address(portHealth))

@@ -71,6 +71,12 @@ func (redis) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarant
 		return g, errors.New("redis.session-timeout should be at least 1s")
 	}
 	g.Notes = evictionNotes(setup)
+	g.Ineffective = map[string]string{}
+	for option := range setup.Options {
+		if serverConfig.Value(setup, "appendonly") == no && (strings.Contains(option, "appendfsync") || strings.Contains(option, "aof-")) {
+			g.Ineffective[option] = "redis.config.appendonly=no turns the append-only file off"
+		}
+	}
 	fsync := deployedFsync(setup)
 	replicas := max(setup.Nodes-1, 0)
 	servers := replicaSet{primary: fsync, replicas: slices.Repeat([]string{fsync}, replicas), online: int64(replicas)}

@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
 
 // probeDurability checks every voting server, because any of them may be part of the
@@ -77,19 +78,16 @@ func (s *store) metrics(ctx context.Context, endpoint string) (map[string]string
 
 // synced reports whether the servers sync a write before they acknowledge it.
 func synced(setup driver.Setup) bool {
-	if value := property(setup, "zookeeper.forceSync"); value != "" {
-		return value != "no"
-	}
-	return setup.Bool("sync")
+	return property(setup, "zookeeper.forceSync") != "no"
 }
 
 // deployedDurability returns the durability of servers that benchctl deploys.
 func deployedDurability(setup driver.Setup) (durability driver.Durability, notes []string) {
-	fromFile := func(flag string) bool {
-		return strings.HasPrefix(flag, "@") || strings.HasPrefix(flag, "-XX:VMOptionsFile=")
+	fromFile := func(s serverconfig.Setting) bool {
+		return strings.HasPrefix(s.Key, "@") || s.Key == "-XX:VMOptionsFile"
 	}
 	switch {
-	case setup.Family(optionConfig)["forceSync"] == "" && slices.ContainsFunc(jvmFlags(setup), fromFile):
+	case setup.Family(optionConfig)["forceSync"] == "" && slices.ContainsFunc(jvmSettings(setup), fromFile):
 		return driver.NotKnown, []string{"a file of JVM flags may set forceSync: set zookeeper.config.forceSync to override it"}
 	case synced(setup):
 		return driver.DurableFsync, nil

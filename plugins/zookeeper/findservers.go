@@ -1,6 +1,7 @@
 package zookeeper
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -25,11 +26,11 @@ func (zookeeper) FindServers(ctx context.Context, setup driver.Setup) []driver.I
 		server.Path = home
 		server.Version = releaseVersion(home)
 	}
-	return []driver.InstalledServer{describeJava(ctx), server}
+	return []driver.InstalledServer{describeJava(ctx, setup), server}
 }
 
-func describeJava(ctx context.Context) driver.InstalledServer {
-	java, err := findJava()
+func describeJava(ctx context.Context, setup driver.Setup) driver.InstalledServer {
+	java, err := findJava(setup)
 	return serverbinary.Describe(ctx, "Java", "-fullversion", java, err) // unlike -version, it starts no JVM
 }
 
@@ -39,7 +40,7 @@ func javaNotes(ctx context.Context, setup driver.Setup) []string {
 	if setup.OnNodeHost || len(setup.Servers) > 0 {
 		return nil // benchctl writes one note for all hosts
 	}
-	version := describeJava(ctx).Version
+	version := describeJava(ctx, setup).Version
 	if version == "" || !onThisMachine(setup) {
 		return []string{"unknown Java version"}
 	}
@@ -49,7 +50,7 @@ func javaNotes(ctx context.Context, setup driver.Setup) []string {
 // findInstallation returns the Java runtime and ZooKeeper's class path, or an error that explains
 // what to install.
 func findInstallation(setup driver.Setup) (java, jars string, err error) {
-	java, err = findJava()
+	java, err = findJava(setup)
 	if err != nil {
 		return "", "", err
 	}
@@ -57,20 +58,30 @@ func findInstallation(setup driver.Setup) (java, jars string, err error) {
 	return java, jars, err
 }
 
-func findJava() (string, error) {
-	if home := os.Getenv("JAVA_HOME"); home != "" {
+// getenv returns a variable as the servers see it. The plugin's own environment lacks those of zookeeper.env.NAME.
+func getenv(setup driver.Setup, variable string) string {
+	return cmp.Or(setup.Env[variable], os.Getenv(variable))
+}
+
+func findJava(setup driver.Setup) (string, error) {
+	if home := getenv(setup, "JAVA_HOME"); home != "" {
+		if !filepath.IsAbs(home) { // a server starts in its own directory
+			return "", fmt.Errorf("$JAVA_HOME is %s: give an absolute path", home)
+		}
 		java := filepath.Join(home, "bin", "java")
 		if _, err := os.Stat(java); err != nil {
 			return "", fmt.Errorf("$JAVA_HOME is %s, which contains no Java runtime (%w): correct it, or unset it and put java on PATH", home, err)
 		}
 		return java, nil
 	}
-	java, err := exec.LookPath("java")
-	if err != nil {
-		return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: " +
-			"install a runtime, on Debian with `apt-get install default-jre-headless`")
+	for _, dir := range filepath.SplitList(getenv(setup, "PATH")) {
+		java, err := exec.LookPath(filepath.Join(dir, "java"))
+		if err == nil && filepath.IsAbs(dir) {
+			return java, nil
+		}
 	}
-	return java, nil
+	return "", errors.New("ZooKeeper needs Java, which is neither on PATH nor in $JAVA_HOME: " +
+		"install a runtime, on Debian with `apt-get install default-jre-headless`")
 }
 
 // These are the directories of the Debian package's libraries and scripts.
@@ -100,9 +111,8 @@ func findJars(setup driver.Setup) (string, error) {
 // a resumed plan may have without the user's consent, never refers to the working directory.
 const optionBinary = "binary"
 
-// namedHome returns the directory of the jars that the option `binary` refers to.
-func namedHome(path string) (string, error) {
-	const setting = name + "." + optionBinary
+// namedHome returns the directory of the jars that an option or a variable refers to.
+func namedHome(setting, path string) (string, error) {
 	if !filepath.IsAbs(path) { // a node host receives a bare name as it was given
 		return "", fmt.Errorf("%s is %s: give the absolute path of an unpacked release", setting, path)
 	}
@@ -127,10 +137,10 @@ func checkHome(setting, home string) error {
 // Debian's package, and that of an unpacked release.
 func findHome(setup driver.Setup) (string, error) {
 	if named := setup.Option(optionBinary); named != "" {
-		return namedHome(named)
+		return namedHome(name+"."+optionBinary, named)
 	}
-	if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
-		return home, checkHome("$ZOOKEEPER_HOME", home)
+	if home := getenv(setup, "ZOOKEEPER_HOME"); home != "" {
+		return namedHome("$ZOOKEEPER_HOME", home)
 	}
 	if _, err := os.Stat(filepath.Join(debianJars, "zookeeper.jar")); err == nil {
 		return debianJars, nil

@@ -90,6 +90,9 @@ func (zookeeper) Guarantees(ctx context.Context, setup driver.Setup) (driver.Gua
 		g.Durability, g.Notes = deployedDurability(setup)
 		g.Notes = append(g.Notes, javaNotes(ctx, setup)...)
 		g.Heap = deployedHeap(setup)
+		if err := declareSettings(&g, setup); err != nil {
+			return g, err
+		}
 	}
 	if !setup.External && !alone {
 		ticks := configInt(setup, "syncLimit", syncLimit)

@@ -21,7 +21,7 @@ var (
 func deployedHeap(setup driver.Setup) *driver.Heap {
 	option := setup.Option("heap")
 	size := jvmSize.FindStringSubmatch(strings.ToLower(option))
-	if size == nil || heapOverride.MatchString(setup.Option("jvm-flags")+" "+setup.Env["_JAVA_OPTIONS"]) {
+	if size == nil || heapOverride.MatchString(scriptFlags(setup)+" "+setup.Option("jvm-flags")+" "+setup.Env["_JAVA_OPTIONS"]) {
 		return nil
 	}
 	number, err := strconv.ParseInt(size[1], 10, 64)
@@ -43,6 +43,9 @@ const heapAuto = "auto"
 
 // heapFlags returns the JVM flags that size the heap of the node at index.
 func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
+	if strings.Contains(scriptFlags(setup), "-Xmx") { // the option's -Xms might exceed it
+		return []string{"-Xms" + property(setup, "-Xmx")}
+	}
 	if heap := setup.Option("heap"); heap != heapAuto {
 		return []string{"-Xms" + heap, "-Xmx" + heap}
 	}

@@ -117,7 +117,7 @@ func arguments(setup driver.Setup, jars string, places []driver.Place) []string 
 	if len(setup.Profile) > 0 {
 		args = append(args, profileFlags...)
 	}
-	args = append(args, strings.Fields(setup.Option("jvm-flags"))...)
+	args = append(args, strings.Fields(scriptFlags(setup)+" "+setup.Option("jvm-flags"))...)
 	return append(args, mainClass, "zoo.cfg")
 }
 

@@ -28,7 +28,7 @@ var serverConfig = serverconfig.Family{Store: name, Option: optionConfig, CheckV
 // checkConfig rejects the settings that are reserved for benchctl, or that would not have the
 // effect that the user expects.
 func checkConfig(setup driver.Setup) error {
-	if !setup.External && setup.Nodes > 1 && strings.TrimSpace(property(setup, "zookeeper.leaderServes")) == "no" {
+	if !setup.External && setup.Nodes > 1 && property(setup, "zookeeper.leaderServes") == "no" {
 		return errors.New("cannot deploy ZooKeeper with leaderServes=no: such a leader does not answer `srvr`, " +
 			"so benchctl could neither see that it is ready nor find it")
 	}
@@ -52,31 +52,12 @@ func configInt(setup driver.Setup, key string, fallback int) int {
 	return fallback
 }
 
-// jvmFlags returns the user's JVM flags in the order in which the JVM applies them.
-func jvmFlags(setup driver.Setup) []string {
-	flags := strings.Fields(strings.Join([]string{
-		setup.Env["JAVA_TOOL_OPTIONS"],
-		setup.Env["JDK_JAVA_OPTIONS"],
-		setup.Option("jvm-flags"),
-		setup.Env["_JAVA_OPTIONS"],
-	}, " "))
-	for i, flag := range flags {
-		flags[i] = strings.NewReplacer(`"`, "", "'", "").Replace(flag)
-	}
-	return flags
-}
-
-// property returns the value that the user gave a system property. The last JVM flag wins,
+// property returns the value of a system property. The last JVM flag wins,
 // unless a line of zoo.cfg overrides it.
 func property(setup driver.Setup, name string) (value string) {
-	if key, ok := strings.CutPrefix(name, "zookeeper."); ok {
-		if given, ok := setup.Family(optionConfig)[key]; ok {
-			return given
-		}
-	}
-	for _, flag := range jvmFlags(setup) {
-		if given, ok := strings.CutPrefix(flag, "-D"+name+"="); ok {
-			value = given
+	for _, s := range jvmSettings(setup) {
+		if s.Key == name {
+			value = s.Value
 		}
 	}
 	return value

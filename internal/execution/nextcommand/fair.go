@@ -15,7 +15,7 @@ func SettingFlags(reads string, options map[string]string) string {
 		flags = append(flags, "--reads "+escape.Shell(reads))
 	}
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		flags = append(flags, "--option "+escape.Shell(name+"="+options[name]))
+		flags = append(flags, "--option "+escape.Shell(name+"="+strings.ReplaceAll(options[name], ",", `\,`)))
 	}
 	return strings.Join(flags, " ")
 }

@@ -27,7 +27,10 @@ func Size(setup *driver.Setup) string {
 	}
 	env := serverenv.Of(*setup)
 	// The last flag wins. The option's own -Xmx follows those of two variables, but `auto` has none.
-	flags := setup.Option("jvm-flags") + " " + env["_JAVA_OPTIONS"]
+	flags := strings.Join([]string{env["JAVA_OPTS"], env["SERVER_JVMFLAGS"], env["JVMFLAGS"], setup.Option("jvm-flags"), env["_JAVA_OPTIONS"]}, " ")
+	if env["ZK_SERVER_HEAP"] != "" {
+		flags = "-Xmx" + env["ZK_SERVER_HEAP"] + "m " + flags
+	}
 	if size == "auto" {
 		flags = env["JAVA_TOOL_OPTIONS"] + " " + env["JDK_JAVA_OPTIONS"] + " " + flags
 	}

@@ -13,6 +13,8 @@ func TestTheLastFlagSetsTheHeap(t *testing.T) {
 		{"512m", "-XX:MaxHeapSize=1g", "", "1g"},
 		{"512m", "-Xmx1g", "_JAVA_OPTIONS", "2g"},
 		{"512m", "", "JAVA_TOOL_OPTIONS", "512m"},
+		{"512m", "", "JVMFLAGS", "2g"},
+		{"512m", "-Xmx1g", "SERVER_JVMFLAGS", "1g"},
 		{"auto", "", "JDK_JAVA_OPTIONS", "2g"},
 		{"512m", "-Xmx1g @flags", "", "unknown"},
 		{"512m", "@flags -Xmx1g", "", "1g"},

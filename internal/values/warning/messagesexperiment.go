@@ -1,7 +1,22 @@
 package warning
 
-// Warnings about paired and resumed experiments.
+// Warnings about an experiment's settings, and about paired and resumed experiments.
 var (
+	SettingOverridden = define(Kind{
+		Code: "setting-overridden", Scope: run, Severity: caution,
+		Prominence: NotAsAsked,
+		Template:   "{setting} does not take effect: {reason}",
+		Meaning:    "Another setting overrides this one or turns its feature off, or no server reads it.",
+		Effect:     "The run is labelled with a value that the servers did not use. A sweep of the setting compares equal servers.",
+		Remedy:     "Omit the setting, or the one that overrides it.",
+	})
+	SettingReachesOutside = define(Kind{
+		Code: "setting-reaches-outside", Scope: run, Severity: note,
+		Template: "{setting} {reason}",
+		Meaning:  "A setting names a file outside the node's directory, or makes the servers send traces elsewhere.",
+		Effect:   "Nodes and runs may affect each other through the file, and data may outlast the run or leave the machine.",
+		Remedy:   "Give a relative path, which stays in the node's directory, or omit the setting.",
+	})
 	PairingDeferredWork = define(Kind{
 		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
 		Template: "used {used} of {cores} during the other sides' slices, which may distort the ratio",

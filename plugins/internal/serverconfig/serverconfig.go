@@ -97,6 +97,8 @@ func (f Family) checkKey(setup driver.Setup, key string) error {
 		return fmt.Errorf("%s cannot be set: a name must follow each dot", f.optionName(key))
 	case f.Nested && slices.ContainsFunc(f.Keys(setup), isChild):
 		return fmt.Errorf("%s cannot be set together with a key that is nested in it", f.optionName(key))
+	case f.Nested && strings.HasPrefix(f.Value(setup, key), "{"): // its keys would evade the refusals
+		return fmt.Errorf("%s cannot be a block: set each of its keys as %[1]s.KEY", f.optionName(key))
 	case f.CheckValue != nil:
 		return f.CheckValue(key, f.Value(setup, key))
 	}
