@@ -70,6 +70,8 @@ type Measured struct {
 	overTime     overtime.Answer // proposes dates to a history
 	requested    runchoice.Request
 	gated        bool // the thresholds of a query apply
+	// twoSelections means that package results adds no history, so the survey checks whether a contradiction is a listed change.
+	twoSelections bool
 	// jobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
 	// and history.NamesSetup.
 	jobScope, setupScope history.Scope

@@ -195,7 +195,7 @@ func Again(ctx context.Context, from Source, ids []int64, e *selection.Expressio
 	for _, l := range c.Workloads {
 		l.noScaling = needs.NoScaling
 	}
-	return c, nil
+	return c, c.surveyWith(ctx, from, e)
 }
 
 // rowsOf returns a filter for the rows that an expression selects.

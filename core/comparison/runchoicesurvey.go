@@ -2,6 +2,8 @@ package comparison
 
 import (
 	"cmp"
+	"context"
+	"fmt"
 	"iter"
 	"maps"
 	"math"
@@ -24,6 +26,8 @@ type mixture struct {
 	input  *Measured
 	all    *Workload // with every selected run
 	survey func() *survey
+	// history returns the changes of all runs. The survey calls it at most once.
+	history func() *History
 
 	mutex   sync.Mutex
 	subsets map[string]*Workload
@@ -37,6 +41,7 @@ type survey struct {
 	settings    runchoice.Setups // of the same setups
 	experiments []*runchoice.Experiment
 	runs        map[*Run]*surveyedRun
+	changed     bool // the history was needed, and lists a change
 }
 
 type surveyedSetup struct {
@@ -52,8 +57,39 @@ type surveyedPart struct {
 }
 
 func newMixture(input *Measured, l *Workload) *mixture {
-	once := sync.OnceValue(func() *survey { return l.surveyExperiments(input.requested) })
-	return &mixture{input: input, all: l, subsets: map[string]*Workload{}, survey: once}
+	m := &mixture{input: input, all: l, subsets: map[string]*Workload{}}
+	m.history = func() *History { return l.History(0) }
+	m.survey = sync.OnceValue(m.surveyExperiments)
+	return m
+}
+
+// historySource is a Source that also finds the changes which only a comparison of the stores with each other shows.
+type historySource interface {
+	History(ctx context.Context, ids []int64, e *selection.Expression) (*History, error)
+}
+
+// surveyWith surveys the workloads with the histories of a source, if it has them. `e` filters the operations, or is nil.
+func (c *Comparison) surveyWith(ctx context.Context, from Source, e *selection.Expression) (err error) {
+	source, hasHistories := from.(historySource)
+	for _, l := range c.Workloads {
+		if l.mixture == nil || !hasHistories || l.mixture.input.requested.Pooled {
+			continue
+		}
+		l.mixture.history = func() (h *History) {
+			var ids []int64
+			for _, r := range l.selected {
+				ids = append(ids, r.ID)
+			}
+			slices.Sort(ids)
+			h, err = source.History(ctx, ids, e)
+			return cmp.Or(h, &History{})
+		}
+		l.mixture.survey()
+		if err != nil {
+			return fmt.Errorf("find the changes of %s: %w", l.Ref(), err)
+		}
+	}
+	return nil
 }
 
 // Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
@@ -148,11 +184,21 @@ func (l *Workload) basisFor(q runchoice.Question) *Workload {
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
 // surveyExperiments describes the workload's runs to package runchoice.
-func (l *Workload) surveyExperiments(request runchoice.Request) *survey {
+func (m *mixture) surveyExperiments() *survey {
+	l := m.all
 	found := l.describeExperiments(nil)
 	l.surveyResults(found.metric, found.runs, func(r *Row) bool { return found.metric.fault || l.Answers.Of(r.Phase, r.Op) })
 	found.runs = nil
+	request := m.input.requested
+	request.Periods = sync.OnceValue(func() map[int64]history.Period {
+		h := m.history()
+		found.changed = len(h.Changes) > 0
+		return h.analysis.Periods()
+	})
 	found.Candidates = runchoice.New(found.settings, found.experiments, request)
+	if m.input.twoSelections && !request.Pooled && len(found.Changes()) > 0 {
+		request.Periods()
+	}
 	return found
 }
 

@@ -60,6 +60,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	of := Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: SidedBy(asked...).Alike}
 	of.gated = k.Needs().gated
 	of.requested.Pooled = of.gated
+	of.twoSelections = true
 	of.requested.Add(a)
 	of.requested.Add(b)
 	if a.OfOperations() || b.OfOperations() {
@@ -69,6 +70,10 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 		return nil, nil, err
 	}
 	c, err := of.compare(Sided)
+	if err != nil {
+		return nil, nil, err
+	}
+	err = c.surveyWith(ctx, from, nil)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -231,7 +231,8 @@ func (d *Differences) table(metric string) *Table {
 
 // summary summarizes judged differences, or the workload's series if d is nil.
 func (l *Workload) summary(d *Differences) *Summary {
-	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: l.describeBasis().String(), of: l}
+	basis := l.describeBasis()
+	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: basis.String(), of: l}
 	s.Changes = l.contradictions()
 	s.Targets = strings.Join(l.TargetFindings(), " ")
 	caveats := l.Caveats
@@ -249,6 +250,7 @@ func (l *Workload) summary(d *Differences) *Summary {
 	}
 	s.conclude(l)
 	s.addVariation(l)
+	finding.Of(s).HasHistory = basis.HasHistory
 	finding.Of(s).Rounds = roundAligner{l}
 	finding.Of(s).SharedCores = sharedCores(l.Runs)
 	s.addLimits(l)

@@ -152,6 +152,7 @@ func (l *Workload) describeBasis() finding.Basis {
 	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *Run) bool {
 		return r.Origin == nil || !r.StartedAt.Before(l.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
 	})
+	b.HasHistory = l.source.survey().changed
 	stores := l.stores()
 	b.Stores = slices.DeleteFunc(all.stores(), func(store string) bool { return slices.Contains(stores, store) })
 	return b

@@ -69,8 +69,9 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 
 func TestPoolOfADriftHasOnlyTheNewestResults(t *testing.T) {
 	var plans []plan
+	random := rand.New(rand.NewPCG(1, 2))
 	for week := range 30 {
-		plans = append(plans, simplePlan("ab", 1).withSpeedOfA(1-0.002*float64(week)))
+		plans = append(plans, simplePlan("ab", 1).withSpeedOfA(math.Exp(0.02*random.NormFloat64()-0.01*float64(week))))
 	}
 	got := experimentsIn(comparisontest.Workload(t, inOrder(plans...)).Basis())
 	if !slices.Equal(got, []int64{25, 26, 27, 28, 29, 30}) {
@@ -100,7 +101,7 @@ func TestLawOnlyRealChangesEndPooling(t *testing.T) {
 				r.Throughput *= math.Exp(round + c.runNoise*random.NormFloat64())
 			})
 			l := comparisontest.Workload(t, inOrder(slices.Repeat([]plan{p}, experiments)...))
-			if !slices.Equal(experimentsIn(l.Basis()), []int64{experiments - 1, experiments}) {
+			if l.Basis() != l {
 				found++
 			}
 		}

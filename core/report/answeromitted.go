@@ -156,7 +156,7 @@ func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []i
 	}
 }
 
-// changedOverTime reports whether a grid's workload has a change that the answer does not show.
+// changedOverTime reports whether a grid's workload has a listed change that the answer does not show.
 func (b *builder) changedOverTime(g *grid) bool {
 	changed := func(t *overtime.Table) bool { return t.Workload == g.selected.Ref() && t.Changed() }
 	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
@@ -164,5 +164,5 @@ func (b *builder) changedOverTime(g *grid) bool {
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.selected)) > 0 {
 		return false
 	}
-	return len(g.summary.Changes) > 0 || slices.ContainsFunc(openingTables(b.Comparison), changed)
+	return finding.Of(g.summary).HasHistory || slices.ContainsFunc(openingTables(b.Comparison), changed)
 }

@@ -266,9 +266,9 @@ func (q Query) compare(ctx context.Context, from, baseline *withoutSearches) (al
 		old := comparison.Archived{Source: baseline, Name: baseline.Path(), Selection: q.BaselineSelection}
 		all, c, err = q.Criteria.Against(ctx, old, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
 	case q.Other != nil:
-		all, c, err = q.Criteria.Versus(ctx, from, q.Selection, q.Other)
+		all, c, err = q.Criteria.Versus(ctx, withHistories{from}, q.Selection, q.Other)
 	default:
-		return q.split(ctx, from)
+		return q.split(ctx, withHistories{from})
 	}
 	q.Criteria.Judge(all)
 	return all, c, err

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -85,7 +86,7 @@ func (d *Drawing) drawExperiment(ctx context.Context, from *archive.Archive, run
 	}
 	slices.Sort(ids)
 	slide := resultsSlide()
-	own, err := comparison.Again(ctx, from, ids, e, kinds.NeedsOf(slide.Kind))
+	own, err := results.ForChart(ctx, from, ids, e, kinds.NeedsOf(slide.Kind))
 	if err != nil || len(own.Workloads) == 0 {
 		return nil, err
 	}

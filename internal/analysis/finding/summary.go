@@ -50,6 +50,8 @@ type Summary struct {
 	// Opposed is set if two sides clearly differ in opposite directions, in different setups or
 	// operations. No sentence then blames noise or calls the sides equal.
 	Opposed bool
+	// HasHistory is that of the summary's [Basis].
+	HasHistory bool
 
 	Variation *Variation // nil unless a setting varies within a store
 	Rounds    Rounds

@@ -23,6 +23,7 @@ type Basis struct {
 	Rebuilt []string
 	// EarlierSessions means that only older results of a used import are omitted. Its report would omit them too.
 	EarlierSessions bool
+	HasHistory      bool // choosing the runs needed their history, and that lists a change
 }
 
 // ExperimentRuns counts the runs of some experiments.
@@ -90,11 +91,11 @@ func (b Basis) describeRuns() string {
 		return b.DescribeUsed()
 	}
 	stores := phrase.If(len(b.Stores) > 0, ", including all runs of "+listOrCount(b.Stores, "store"))
-	command := nextcommand.Look(b.Omitted.Experiments)
+	advice := "; see `" + nextcommand.Look(b.Omitted.Experiments) + "`"
 	if b.EarlierSessions {
-		command = "benchctl history"
+		advice = phrase.If(b.HasHistory, "; see `benchctl history`")
 	}
-	return fmt.Sprintf("%s Left out: %s%s; see `%s`.", b.DescribeUsed(), b.Omitted.Besides(b.Used.Experiments), stores, command)
+	return fmt.Sprintf("%s Left out: %s%s%s.", b.DescribeUsed(), b.Omitted.Besides(b.Used.Experiments), stores, advice)
 }
 
 // DescribeUsed returns a sentence that names the used runs.

@@ -43,27 +43,29 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 	return designs
 }
 
-// fewestForInterval is the number of runs that the confidence interval of a median needs.
-const fewestForInterval = 6
+// runsDuringDrift is the size of a pool during a drift: the fewest runs that give a median a confidence interval.
+const runsDuringDrift = 6
 
 // addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest
-// experiment with enough gets a pool too. All others are superseded. A pool stops growing once it has enough,
-// because a slow drift contradicts no neighbouring experiment, and would be averaged away.
+// experiment with enough gets a pool too. All others are superseded.
 func (c *Candidates) addPools(experiments []*Experiment) {
 	if c.request.Listed && !c.request.Pooled {
-		experiments = newestSessions(experiments)
+		experiments = c.currentSessions(experiments)
 	}
 	p := poolOf(experiments[:1])
 	c.repeats = append(c.repeats, p)
 	for len(p.experiments) < len(experiments) {
 		older := experiments[len(p.experiments):]
-		change, changed := p.changeSince(older)
-		enough := experiments[0].isSettledBy(median(p.totals, func(t total) int { return t.runs }))
-		wanted := c.request.Pooled || c.request.Listed || !enough && !older[0].standsAlone()
-		if changed {
+		change, contradicts := p.changeSince(older)
+		listed := c.request.Pooled || c.request.Listed
+		wanted := listed || !experiments[0].standsAlone() && !older[0].standsAlone()
+		if contradicts {
 			change.EndsPool = wanted
-			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
 			c.changes = append(c.changes, change)
+		}
+		changed := contradicts || wanted && !listed && c.changedSince(older[0], experiments[0], p.runs())
+		if changed {
+			p.inherits = !c.request.Listed && !slices.ContainsFunc(older, (*Experiment).standsAlone) && poolOf(older).weight.repeated
 		}
 		if changed || !wanted {
 			break
@@ -76,22 +78,33 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 	}
 }
 
-// newestSessions keeps only as many sessions of each import as give enough repeats.
-func newestSessions(experiments []*Experiment) (kept []*Experiment) {
-	repeats := map[int64]int{}
+// currentSessions omits the sessions of each import that precede a listed change within that import.
+func (c *Candidates) currentSessions(experiments []*Experiment) (kept []*Experiment) {
+	newest := map[int64]*Experiment{}
+	runs := map[int64]int{}
 	for _, e := range experiments {
-		if !e.isSettledBy(repeats[e.ID]) {
-			kept = append(kept, e)
+		if newest[e.ID] == nil {
+			newest[e.ID] = e
+		} else if c.changedSince(e, newest[e.ID], runs[e.ID]) {
+			continue
 		}
-		repeats[e.ID] += e.repeats()
+		kept = append(kept, e)
+		runs[e.ID] += e.repeats()
 	}
 	return kept
 }
 
-// isSettledBy reports whether a pool of such experiments has enough runs. Those that must be pooled for a
-// verdict are also pooled for an interval.
-func (e *Experiment) isSettledBy(runs int) bool {
-	return runs >= e.FewestRepeats && (e.standsAlone() || runs >= fewestForInterval)
+// changedSince reports whether a listed change keeps an experiment out of a pool that has some runs of each setup.
+// The test for contradictions is no substitute: it misses a drift, and a step that few results have followed.
+func (c *Candidates) changedSince(older, newest *Experiment, runs int) bool {
+	periods := c.request.Periods()
+	for i, cell := range older.Cells {
+		then, now := periods[cell.Runs[0]], periods[newest.Cells[i].Runs[0]]
+		if then.Steps != now.Steps || then.Drift != now.Drift && runs >= runsDuringDrift {
+			return true
+		}
+	}
+	return false
 }
 
 // standsAlone reports whether the experiment has enough repeats for a verdict.
@@ -115,15 +128,18 @@ func (p *pool) add(e *Experiment) {
 	for i, cell := range e.Cells {
 		p.totals[i].add(cell)
 	}
-	p.weight.repeated = p.weight.repeated || median(p.totals, func(t total) int { return t.runs }) >= e.FewestRepeats
+	p.weight.repeated = p.weight.repeated || p.runs() >= e.FewestRepeats
 }
 
-// repeats returns the typical runs of a setup. All pools that have enough for a verdict are equal.
+// runs returns the typical runs of a setup.
+func (p *pool) runs() int { return median(p.totals, func(t total) int { return t.runs }) }
+
+// repeats is like runs, but all pools that have enough for a verdict are equal.
 func (p *pool) repeats() int {
 	if p.weight.repeated {
 		return math.MaxInt
 	}
-	return median(p.totals, func(t total) int { return t.runs })
+	return p.runs()
 }
 
 // repeats returns the typical runs of a cell. The minimum would let a few failed runs disqualify

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // Experiment describes the compared runs that one experiment has of one workload.
@@ -49,6 +50,9 @@ type Request struct {
 	Named  []string // the keys of which every selected value must be included
 	// SinceUpgrade exempts the listed comparisons that were repeated after a store's version or options changed.
 	SinceUpgrade bool
+	// Periods places the runs among the changes that their history lists. That is costly, so it is
+	// called only if a pool depends on it, and never if Pooled is set.
+	Periods func() map[int64]history.Period
 }
 
 // Add notes the keys whose values a selection names.

@@ -66,7 +66,7 @@ func (r *Runs) Read(ctx context.Context) error {
 	if r.all != nil {
 		return nil
 	}
-	c, err := comparison.Again(ctx, r.From, r.IDs, r.Expression, r.Needs)
+	c, err := results.ForChart(ctx, r.From, r.IDs, r.Expression, r.Needs)
 	return r.accept(c, err)
 }
 
@@ -308,7 +308,7 @@ func (r *Runs) judge(ctx context.Context, candidate candidate) (c *comparison.Co
 	}
 	c = r.all
 	if candidate.runs != nil {
-		c, err = comparison.Again(ctx, r.From, candidate.runs, r.Expression, r.Needs)
+		c, err = results.ForChart(ctx, r.From, candidate.runs, r.Expression, r.Needs)
 		if err != nil {
 			return nil, err
 		}

@@ -1,0 +1,39 @@
+package results
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+)
+
+// withHistories is an archive whose comparisons pool no runs across a change that [HistoryOf] lists.
+type withHistories struct{ *withoutSearches }
+
+// History reads the runs again, so that their changes do not depend on the metrics that a command needs.
+func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*comparison.History, error) {
+	e = newResultReader(a.Archive, e).selection
+	occasions, err := occasionsOf(ctx, a.Archive, ids)
+	if err != nil {
+		return nil, err
+	}
+	isSearch := func(o *occasion) bool { return o.search }
+	tables, err := tablesOf(ctx, a.Archive, slices.DeleteFunc(occasions, isSearch), e)
+	if err != nil {
+		return nil, err
+	}
+	c, err := comparison.Again(ctx, &withoutSearches{Archive: a.Archive, hide: !namesRuns(e.Keys())}, ids, e, comparison.Needs{Latency: true})
+	if err != nil {
+		return nil, err
+	}
+	c.OverTime = overtime.NewAnswer(tables)
+	return comparison.Criteria{}.HistoryIn(c), nil
+}
+
+// ForChart is like [comparison.Again], and pools the same runs as [Of].
+func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
+	return comparison.Again(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs)
+}
