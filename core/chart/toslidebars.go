@@ -2,6 +2,7 @@ package chart
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 
 	"gonum.org/v1/plot/vg"
@@ -71,11 +72,10 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 	if brief.Labels != nil {
 		bars.Texts = brief.Labels
 	}
-	if !bars.Ranges && (f.Brief != nil || bars.Leads != nil) {
-		p = p.withoutWhiskers()
-	}
+	p = f.asDrawn(p)
 	on := p.rowScale()
 	panel := slide.Panel{Title: joined(append([]string{p.heading()}, p.Findings...)), Set: p.Set, Aside: brief.Captions, Lead: bars.LeadsTitle}
+	panel.Scale = fmt.Sprint(p.Y.Unit, on.low, on.high, on.log)
 	if bars.Leads == nil {
 		panel.Change = bars.LeadsTitle
 		panel.Lead = ""
@@ -106,6 +106,42 @@ func (f Figure) barPanel(p Panel) slide.Panel {
 		}
 	}
 	return panel
+}
+
+// asDrawn removes the confidence intervals that a slide or the leads replace.
+func (f Figure) asDrawn(p Panel) Panel {
+	bars := p.bars()
+	if !bars.Ranges && (f.Brief != nil || bars.Leads != nil) {
+		return p.withoutWhiskers()
+	}
+	return p
+}
+
+// describeScales returns a sentence if equal values would have bars of different lengths, and no ticks show that.
+func (f Figure) describeScales() (sentence string) {
+	var earlier []Panel
+	var ends []float64
+	for _, p := range f.Panels {
+		if !p.hasRows() || !(p.span().high > 0) {
+			continue
+		}
+		on := f.asDrawn(p).rowScale()
+		if on.ticks != nil {
+			continue
+		}
+		for i, other := range earlier {
+			switch {
+			case other.Y.Unit != p.Y.Unit || ends[i] == on.high:
+			case other.Set == p.Set:
+				return "Each panel has its own scale."
+			default:
+				sentence = "Each metric has its own scale."
+			}
+		}
+		earlier = append(earlier, p)
+		ends = append(ends, on.high)
+	}
+	return sentence
 }
 
 func (p Panel) slideBar(bars Bars, of look, place int, on scale) (bar slide.Bar) {

@@ -39,7 +39,7 @@ func (f Figure) facts() (facts []slide.Fact) {
 		add(slide.Subject, f.Trellises[0].Subtitle)
 	}
 	add(slide.Subject, f.Findings...)
-	add(slide.Subject, f.Subtitle)
+	add(slide.Subject, f.Subtitle, f.describeScales())
 	for _, text := range f.Warnings {
 		add(slide.Warning, f.wording(text, "Warning: "+text))
 	}

@@ -254,7 +254,8 @@ func (b *scoring) invalidates(l *scoredLoad, s *Series, m Metric, part Part) (in
 	violated := l.violated[b.runs[s.Rows[0].Run].Column]
 	for _, c := range l.caveats {
 		lostWrites := violated && c.Code == warning.RunsIncomplete.Code // this warning names no series
-		if c.severityFor(l.Ref(), s.Name, part) != record.SeverityInvalid && !lostWrites || c.Code == warning.OperationsFailed.Code && underFault(s, m, part) {
+		voids := c.severityFor(l.Ref(), s.Name, part) == record.SeverityInvalid || voidsPaired(c.Code, s, part)
+		if !voids && !lostWrites || c.Code == warning.OperationsFailed.Code && underFault(s, m, part) {
 			continue
 		}
 		invalid = true
@@ -264,6 +265,12 @@ func (b *scoring) invalidates(l *scoredLoad, s *Series, m Metric, part Part) (in
 		}
 	}
 	return invalid
+}
+
+// voidsPaired reports whether interference voids a series' absolute values, although its ratios hold.
+func voidsPaired(code string, s *Series, part Part) bool {
+	hasCode := func(w record.Warning) bool { return w.Code == code }
+	return interference(code) && slices.ContainsFunc(s.Rows, func(r *Row) bool { return slices.ContainsFunc(r.archivedVoiding(part), hasCode) })
 }
 
 // scoreCaution returns the code of the first caution that names a series and affects one of

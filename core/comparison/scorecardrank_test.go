@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // withFirstWorkload returns runs of another workload, because a scorecard needs two.
@@ -156,5 +157,23 @@ func TestAnUndeployedAttemptJoinsAColumnOfSeveralVersions(t *testing.T) {
 	last.State, last.StoreVersion, last.Verified = record.Failed, "", ""
 	if cells, _ := scoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Verification"); cells != "passed in 12 of 12 runs | passed in 11 of 12 runs" {
 		t.Errorf("got %q", cells)
+	}
+}
+
+func TestAnInvalidValueOfPairedRunsGetsNoStar(t *testing.T) {
+	for load, invalid := range map[float64]bool{0.2: false, 0.8: true} {
+		w := warning.BackgroundLoad.New(warning.Fraction(load))
+		disturb := func(r *comparisontest.Record) {
+			r.Paired = true
+			r.Warnings = []string{w.Text}
+			r.WarningDetails = []record.Warning{w}
+		}
+		runs := withFirstWorkload("a", "b")
+		runs.add("w", "a", 100, disturb)
+		runs.add("w", "b", 900, disturb)
+		_, row := scoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, set")
+		if row.Cells[1].Invalid != invalid || row.Cells[1].Best == invalid {
+			t.Errorf("a background load of %v: got %+v", load, row.Cells[1])
+		}
 	}
 }

@@ -68,7 +68,7 @@ func (g *grid) footer(tables []answer.Table, shown *comparison.Workload) string 
 		conditions = append(conditions, found.Stopping.Sentence())
 	}
 	apart := g.sides != nil && slices.ContainsFunc(g.sides.Sides[1:], func(side *comparison.Side) bool { return side.Blocks == 0 })
-	runs := phrase.JoinNames(g.describeValues(tables), phrase.If(apart, "not interleaved"), limit)
+	runs := phrase.JoinNames(g.describeValues(tables), phrase.If(apart && !condition.OfOneImport(g.Runs), "not interleaved"), limit)
 	worse := finding.List(slices.Compact(slices.Sorted(slices.Values(g.shown.alsoWorse))))
 	sentences := []string{phrase.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs}
 	return paragraph(slices.Concat(sentences, g.describeChanges(), g.legends(tables), conditions, []string{g.describeChecks(), describeSource(shown)})...)
@@ -161,7 +161,7 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"
-		case f.OfLatency() && watches:
+		case f.OfLatency() && watches && !condition.HasImports(g.Runs):
 			legend = "watch delay counts from the write's acknowledgement, and is 0 if the event came first"
 		}
 		if !slices.Contains(legends, legend) {
@@ -185,7 +185,7 @@ func hasTooFewSamples(c answer.Cell) bool {
 // were left out or imported.
 func (g *grid) describeChecks() string {
 	complete := len(g.LeftOut) == 0
-	checks := cmp.Or(strings.Join(g.Verified, "; "), "nothing was verified")
+	checks := cmp.Or(strings.Join(g.Verified, "; "), phrase.If(!condition.HasImports(g.Runs), "nothing was verified"))
 	if complete && finding.Of(g.summary).Verified == len(g.Runs) && finding.Of(g.summary).Runs == len(g.Runs) {
 		checks = "verification passed"
 	}
@@ -193,9 +193,11 @@ func (g *grid) describeChecks() string {
 		checks = finding.NoLostWrite
 	}
 	switch {
+	case g.failed() > 0 && condition.HasImports(g.Runs):
+		return format.Count(int(g.failed()), "request") + " failed" + phrase.If(checks != "", "; "+checks)
 	case g.failed() > 0:
 		return "rates and latencies omit " + format.Count(int(g.failed()), "failed request") + "; " + checks
-	case complete && !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return r.Origin != nil }):
+	case complete && !condition.HasImports(g.Runs):
 		return "no measured request failed; " + checks
 	}
 	return checks

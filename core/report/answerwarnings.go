@@ -1,7 +1,6 @@
 package report
 
 import (
-	"fmt"
 	"slices"
 	"strconv"
 	"strings"
@@ -10,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -198,19 +198,12 @@ func (g *grid) mainCaveat(notes []note) string {
 // stateAlert returns the sentence of a warning that must precede the table, or "". It also reports whether values are invalid.
 func stateAlert(n note, runs []*comparison.Run) (text string, invalid bool) {
 	worst := n.caveats[0]
-	voided := 0
-	for _, r := range runs {
-		voids := func(w record.Warning) bool { return w.Code == worst.Code && w.Severity == record.SeverityInvalid }
-		if r.Setup.Paired && slices.ContainsFunc(r.WarningDetails, voids) {
-			voided++
-		}
-	}
+	voided := condition.Voided(runs, worst)
 	switch {
 	case worst.Severity == record.SeverityInvalid:
 		return "Invalid result, for reference only: " + n.line() + "." + n.remedy(), true
-	case voided > 0:
-		const sentence = "The absolute values of %s are invalid, but ratios between paired runs still hold: %s [%s]."
-		return fmt.Sprintf(sentence, format.Count(voided, "run"), worst.Message, worst.Code), true
+	case len(voided) > 0:
+		return condition.StateVoided(voided, worst.Message) + " [" + worst.Code + "].", true
 	case warning.KindOf(worst.Warning).Prominence == warning.NotAsAsked:
 		return "Not measured as asked: " + n.line() + ".", false
 	}

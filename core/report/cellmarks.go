@@ -19,7 +19,7 @@ var scoreMarks = []scoreMark{
 		func(c comparison.ScorecardCell) bool { return c.Tied && !c.Inconclusive }},
 	{"?", "inconclusive", "the runs do not show which is best",
 		func(c comparison.ScorecardCell) bool { return c.Inconclusive }},
-	{"†", "not comparable", "guarantees, transport or reserved memory differ, so it is ranked separately",
+	{"†", "not comparable", "guarantees, transport, session timeouts, lock storage or reserved memory differ, so it is ranked separately",
 		func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
 	{"!", "invalid", "do not use this number",
 		func(c comparison.ScorecardCell) bool { return c.Invalid }},

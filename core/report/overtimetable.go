@@ -88,6 +88,9 @@ func timeline(of *overtime.Table, typed display.Sides) *document.Columns[int] {
 
 func leadBetween(c overtime.Case, side, rival string) string {
 	r := c.Lead(side, rival)
+	if r.Flaw != "" {
+		return r.Flaw.NoLead()
+	}
 	if !r.Known() {
 		return unknownCell
 	}

@@ -26,7 +26,11 @@ func (r Review) method() []string {
 		if len(r.Workloads) > 1 {
 			of = l.Ref() + ": "
 		}
-		notes = append(notes, sentence(of+repeated(l)), sentence(of+describeDurations(l)))
+		notes = append(notes, sentence(of+repeated(l)))
+		durations := describeDurations(l)
+		if durations != "" {
+			notes = append(notes, sentence(of+durations))
+		}
 		for _, note := range l.Summarize().Notes {
 			notes = append(notes, sentence(of+note))
 		}
@@ -68,7 +72,7 @@ func times(n int) string {
 	return format.Integer(n) + " times"
 }
 
-// describeDurations describes the actual and requested durations of the measured phases.
+// describeDurations describes the actual and requested durations of the phases that benchctl measured, or returns "".
 func describeDurations(l *comparison.Workload) string {
 	var phases []string
 	seconds := map[string][]float64{}
@@ -78,7 +82,12 @@ func describeDurations(l *comparison.Workload) string {
 		}
 	}
 	for _, phase := range l.Phases {
-		phases = append(phases, fmt.Sprintf("%s %s", phase, nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
+		if seconds[phase] != nil {
+			phases = append(phases, fmt.Sprintf("%s %s", phase, nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
+		}
+	}
+	if phases == nil {
+		return ""
 	}
 	text := "median duration of the measured phases: " + strings.Join(phases, ", ")
 	var given []string

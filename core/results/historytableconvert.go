@@ -264,6 +264,7 @@ func (b *resultBuilder) seriesOf(r comparison.Ranking) string {
 
 func leadOf(versus, side string, r comparison.Ratio, incomparable bool) overtime.Lead {
 	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: finding.Outcome(r.Outcome)}
+	ratio.Flaw = finding.Flaw(r.NoLead())
 	if ratio.Value < 1 {
 		return overtime.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
 	}

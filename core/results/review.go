@@ -46,6 +46,7 @@ type reviewPart struct {
 
 	violations, invalid, doubts []string
 	distrusted                  []int // the columns whose cells are invalid
+	voided                      []int // the columns whose absolute values are invalid, but whose leads hold
 }
 
 // addReview sets Review if the selection has an execution of the comparison suite, or a sizing.
@@ -207,6 +208,9 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 		markInvalid(b.Rows[i].Cells, p.distrusted)
 	}
 	p.finding = b.stateFinding(p, b.Rows[first:])
+	for _, row := range b.Rows[first:] {
+		markVoided(row.Cells, p.voided)
+	}
 	own := b.Notes
 	b.Notes = nil
 	for i, text := range own {

@@ -59,6 +59,16 @@ func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
 	}
 }
 
+// markVoided marks the cells whose absolute values are invalid. They keep their leads, which hold, but get no star.
+func markVoided(cells []comparison.ScorecardCell, voided []int) {
+	for _, column := range voided {
+		if column < len(cells) && cells[column].State == comparison.ScorecardMeasured {
+			cells[column].Invalid = true
+			cells[column].Best = false
+		}
+	}
+}
+
 // addDoubts sets the first sentence and the doubts. The newest sizing speaks for the page, or else the newest comparison.
 func (b *reviewBuilder) addDoubts() {
 	var violations, invalid, doubts []string

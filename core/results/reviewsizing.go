@@ -3,6 +3,7 @@ package results
 import (
 	"cmp"
 	"maps"
+	"regexp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
@@ -63,21 +64,29 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		return
 	}
 	stated := comparison.Attempts{Violated: len(p.of.violated)}.Obstacles()
-	for _, doubt := range slices.Concat(v.Doubts(), s.OutageDoubts()) {
+	var names []string
+	for _, c := range s.Candidates {
+		names = append(names, c.Name())
+	}
+	for _, doubt := range finding.MergeSubjects(slices.Concat(v.Doubts(), s.OutageDoubts()), names) {
 		if !slices.Contains(stated, doubt) {
 			p.doubts = append(p.doubts, "In "+p.name+", "+doubt+".")
 		}
 	}
 	var unjudged []int
+	var inCells, others []*comparison.Candidate
 	p.meets = map[int]comparison.StepResult{}
 	for _, column := range slices.Sorted(maps.Keys(candidates)) {
 		shown := slices.MinFunc(candidates[column], compareCandidates)
-		p.noteUnjudged(shown, candidates[column])
+		inCells = append(inCells, shown)
+		others = append(others, slices.DeleteFunc(slices.Clone(candidates[column]), func(c *comparison.Candidate) bool { return c == shown })...)
 		p.meets[column] = resultOfStore(candidates[column])
 		if shown.Stated().Result == comparison.StepNotJudged {
 			unjudged = append(unjudged, column)
 		}
 	}
+	p.invalid = append(p.invalid, p.describeUnjudged(inCells)...)
+	p.doubts = append(p.doubts, p.describeUnjudged(others)...)
 	first := len(b.Rows)
 	b.addLoad(p.Workload, s, candidates)
 	for _, row := range b.Rows[first:] {
@@ -86,10 +95,13 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	b.addFailures(s, p.columns)
 }
 
-// noteUnjudged gives the cause for each of a column's candidates whose results were invalid at the stated load. That
-// leads the page if the cells show that candidate.
-func (p *reviewPart) noteUnjudged(shown *comparison.Candidate, all []*comparison.Candidate) {
-	for _, c := range all {
+// describeUnjudged names the candidates whose results were invalid at the stated load. Those whose causes differ only
+// in their numbers share a sentence, which has the numbers of the first.
+func (p *reviewPart) describeUnjudged(candidates []*comparison.Candidate) (texts []string) {
+	var causes []string // the first of each kind
+	names := map[string][]string{}
+	kindOf := func(cause string) string { return numbers.ReplaceAllString(cause, "") }
+	for _, c := range candidates {
 		step := c.Stated()
 		if step.Result != comparison.StepNotJudged {
 			continue
@@ -98,14 +110,22 @@ func (p *reviewPart) noteUnjudged(shown *comparison.Candidate, all []*comparison
 		for _, run := range step.Runs {
 			cause = cmp.Or(cause, phrase.If(run.Result == comparison.StepNotJudged, run.Cause))
 		}
-		text := "In " + p.name + ", " + c.Name() + " could not be judged" + phrase.If(cause != "", ": "+cause) + "."
-		if c == shown {
-			p.invalid = append(p.invalid, text)
-		} else {
-			p.doubts = append(p.doubts, text)
+		kind := kindOf(cause)
+		if names[kind] == nil {
+			causes = append(causes, cause)
 		}
+		names[kind] = append(names[kind], c.Name())
 	}
+	for _, cause := range causes {
+		own := names[kindOf(cause)]
+		example := phrase.If(len(own) > 1 && numbers.MatchString(cause), ". For "+own[0])
+		text := "In " + p.name + ", " + finding.List(own) + " could not be judged, because the results are invalid"
+		texts = append(texts, text+example+phrase.If(cause != "", ": "+cause)+".")
+	}
+	return texts
 }
+
+var numbers = regexp.MustCompile(`\b\d[\d.,]*`)
 
 func failuresOf(c *comparison.Candidate) finding.FailingStore {
 	return finding.FailuresOf([]*comparison.Candidate{c}).Stores[0]
@@ -134,6 +154,7 @@ func compareCandidates(a, b *comparison.Candidate) int {
 func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, candidates map[int][]*comparison.Candidate) {
 	b.group = "Your load: " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
 	b.topic = topicTarget
+	b.note(phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 	shown := map[int]*comparison.Candidate{}
 	nodes := 0
 	for column, own := range candidates {

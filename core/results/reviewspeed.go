@@ -170,6 +170,18 @@ func (s speedRows) addDoubts() {
 		}
 	}
 	add := func(text string) { p.doubts = append(p.doubts, s.within(p, strings.TrimSuffix(text, ".")+".")) }
+	var stated []string // a code can have several caveats
+	for _, c := range p.Workload.Caveats {
+		voided := condition.Voided(p.runs, c)
+		if len(voided) == 0 || slices.Contains(stated, c.Code) {
+			continue
+		}
+		stated = append(stated, c.Code)
+		add(condition.StateVoided(voided, c.Message))
+		for _, r := range voided {
+			p.voided = append(p.voided, s.columnsOf(p, r.Store)...)
+		}
+	}
 	if p.Workload.Unfinished != nil {
 		p.doubts = append(p.doubts, fmt.Sprintf("The speeds are provisional, because experiment %d is unfinished.", p.Experiment))
 	}
@@ -314,6 +326,7 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	cell.Best = len(c.Rivals) == len(s.part.columns)-1
 	if next.Ratio.Known() {
 		cell.Lead = next.Ratio.Factor() + phrase.If(!cell.Best, " vs "+storename.Label(s.claim.Stores[next.Side]))
+		s.note(phrase.If(!next.Ratio.Follows(e.Value, r.Estimates[next.Side].Value, m.Better), finding.UnlikeValues))
 	}
 	return cell
 }
@@ -372,7 +385,7 @@ func (s speedRows) addReplication() {
 		cells := map[int]comparison.ScorecardCell{}
 		for _, p := range scaling.Pairs {
 			column, known := s.columns[slices.Index(s.claim.Stores, p.At[finding.Stores])]
-			if known && p.Operation == operation && p.Ratio.Known() {
+			if known && p.Operation == operation && p.Ratio.Known() && p.Ratio.Flaw == "" {
 				cells[column] = measured(scaling.FormatGain(finding.Of(s.summary), p))
 			}
 		}

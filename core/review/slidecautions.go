@@ -3,10 +3,12 @@ package review
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
 // cautions holds, by experiment, the warnings and caveats that are drawn on the slides of the table's speeds.
@@ -59,6 +61,9 @@ func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Rev
 			first = false
 			for i, text := range slices.Concat(figure.Warnings, figure.Caveats) {
 				c := caution{text: text, sentence: figure.Wordings[text], red: i < len(figure.Warnings)}
+				if strings.HasPrefix(c.sentence, condition.VoidedOpening) { // it is among the review's doubts
+					continue
+				}
 				if (c.red || c.sentence != "") && !slices.Contains(found[source.Experiment], c) {
 					found[source.Experiment] = append(found[source.Experiment], c)
 				}

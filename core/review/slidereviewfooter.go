@@ -29,6 +29,15 @@ func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string 
 	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated))
 }
 
+// describeRaised says which load a sizing measured in place of the one that describeLoad names, or returns "".
+func describeRaised(source *comparison.ReviewSource) string {
+	if !source.Sizing {
+		return ""
+	}
+	s := source.Workload.NewestSizing().Verdict.Sizing
+	return phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+}
+
 // kindsOfLoad returns the conditions that describeLoad states.
 func kindsOfLoad(source *comparison.ReviewSource) []condition.Kind {
 	if source.Sizing {

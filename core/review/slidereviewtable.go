@@ -136,9 +136,16 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 				subject = rows[0].Topic
 			}
 			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
+			f.Subtitle = strings.TrimSpace(f.Subtitle + " " + describeRaised(source))
 			inSubtitle = source
+		} else {
+			f.Notes = append(f.Notes, describeRaised(source))
 		}
 	}
+	explains := func(note string) bool {
+		return strings.Contains(strings.ToLower(note), strings.ToLower(finding.UnlikeValues))
+	}
+	f.Notes = append(f.Notes, phrase.If(slices.ContainsFunc(r.Notes, explains), finding.UnlikeValues))
 	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
 	f.Notes = append(f.Notes, phrase.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })

@@ -69,13 +69,6 @@ func answers(b *briefing, f *chart.Figure) error {
 	if b.o.Brief && len(b.requested) == 0 && !slices.ContainsFunc(f.Estimates(), isFinite) { // every run has a throughput
 		b.addBars(f, rows, workload.FigureThroughput)
 	}
-	switch {
-	case b.o.Brief || len(f.Panels) <= 1:
-	case !rows.hasOneBar():
-		f.Subtitle = joinSentences(f.Subtitle, "each column has its own scale")
-	case len(figures) > 1:
-		f.Subtitle = joinSentences(f.Subtitle, "each metric has its own scale")
-	}
 	b.explain(f, figures, withAllOperations(b.l).Answering())
 	if b.o.Published {
 		return b.addPublished(f, rows)

@@ -107,10 +107,14 @@ func (c *beforeAndAfter) draw(f *chart.Figure) {
 			for row := range c.rows.names {
 				c.addRow(&bars, c.rows, row, values, nil, "")
 				cell, found := c.cellOf(of, values.parts[0], row)
+				if found && cell.NoLead != "" {
+					bars.Leads[row] = finding.Flaw(cell.NoLead).NoLead()
+					continue
+				}
 				if found && c.mayClaim() {
 					effect, interval := finding.SignedChange(cell.Difference, cell.Absolute)
 					bars.Leads[row] = strings.TrimSpace(effect + " " + interval)
-					c.notes = appendOnce(c.notes, phrase.If(differsFromBars(cell), unlikeBars))
+					c.notes = appendOnce(c.notes, phrase.If(changeDiffersFromBars(cell), unlikeBars))
 				}
 				if bars.Leads[row] != "" && cell.Difference.Known() {
 					levels = appendOnce(levels, format.Confidence(cell.Confidence))

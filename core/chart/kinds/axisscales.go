@@ -135,3 +135,51 @@ func matchLogScales(panels []chart.Panel) {
 		}
 	}
 }
+
+// shareScales gives the bars of each metric one scale, unless that makes the bars of some panel too short to compare.
+// The figure then says that its scales differ.
+func shareScales(panels []chart.Panel) {
+	bySet := map[string][]int{}
+	for i, p := range panels {
+		isBars := func(m chart.Mark) bool {
+			_, is := m.(chart.Bars)
+			return is
+		}
+		if !p.Y.Log && slices.ContainsFunc(p.Marks, isBars) {
+			bySet[p.Set] = append(bySet[p.Set], i)
+		}
+	}
+	for _, indexes := range bySet {
+		var set []chart.Panel
+		for _, i := range indexes {
+			set = append(set, panels[i])
+		}
+		if len(set) == 1 || !suitOneScale(set) {
+			continue
+		}
+		chart.Align(set)
+		for n, i := range indexes {
+			panels[i] = set[n]
+		}
+	}
+}
+
+// suitOneScale reports whether every panel that compares bars would use a fifth of a common scale. Percentages always
+// share one, because a full bar reads as 100 %.
+func suitOneScale(panels []chart.Panel) bool {
+	const leastUsed = 0.2
+	longest := 0.0
+	shortest := math.Inf(1)
+	for _, p := range panels {
+		own := 0.0
+		bars := slices.DeleteFunc(chart.Figure{Panels: []chart.Panel{p}}.Estimates(), func(e stats.Estimate) bool { return !isFinite(e) })
+		for _, e := range bars {
+			own = max(own, e.Value)
+		}
+		longest = max(longest, own)
+		if len(bars) > 1 && own > 0 {
+			shortest = min(shortest, own)
+		}
+	}
+	return longest > 0 && (panels[0].Y.Unit == chart.Share || shortest >= leastUsed*longest)
+}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -49,6 +50,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.XLabel = keyLabel(l, x)
 	parts := partsOf(l, of)
 	var without missing
+	var notes []string
 	for _, part := range parts {
 		row := g.sides(keys, part)
 		if !slices.ContainsFunc(row, filled) {
@@ -57,7 +59,9 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 		}
 		oneScale(row, label(l, of))
 		if d != nil {
-			ratios := g.ratios(d, keys, part)
+			cells := g.compared(d, part)
+			notes = append(notes, g.explainLeads(d, cells, part)...)
+			ratios := g.ratios(d, keys, cells)
 			oneScale(ratios, "lead")
 			row = append(row, ratios...)
 		}
@@ -74,6 +78,7 @@ func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Missing = without.lines()
 	if d != nil {
 		f.Notes = []string{"a lead in parentheses is inconclusive, and ≈ means equivalent within " + format.Exact(100*d.Margin) + " %"}
+		f.Notes = append(f.Notes, slices.Compact(slices.Sorted(slices.Values(notes)))...)
 		addCaveats(&f, l, describesValues, sideCaveats(d, string(of)))
 	}
 	explainCells(&f, drawn, of)
@@ -228,15 +233,40 @@ func (g plane) sides(keys []string, part comparison.Part) (panels []chart.Panel)
 	return panels
 }
 
+// compared returns the differences between the cells of a part.
+func (g plane) compared(d *comparison.Differences, part comparison.Part) []comparison.Compared {
+	return slices.DeleteFunc(slices.Clone(d.Compared()), func(c comparison.Compared) bool {
+		return c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !g.shows(d, c, 0) || !g.shows(d, c, c.Side)
+	})
+}
+
+// explainLeads returns a note for each lead that is withheld, or is not the ratio of its cells.
+func (g plane) explainLeads(d *comparison.Differences, cells []comparison.Compared, part comparison.Part) (notes []string) {
+	drawn := func(c comparison.Compared, side int) float64 {
+		names := d.SeriesOf(c.Row, side)
+		i := slices.IndexFunc(g.l.Series, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
+		if i < 0 {
+			return math.NaN()
+		}
+		return answer(g.l.Series[i], g.of, part).Value
+	}
+	for _, c := range cells {
+		switch {
+		case c.NoLead != "":
+			notes = append(notes, "some cells have "+finding.Flaw(c.NoLead).NoLead())
+		case !leadOf(c).Follows(drawn(c, 0), drawn(c, c.Side), c.Table.Better):
+			notes = append(notes, unlikeBars)
+		}
+	}
+	return notes
+}
+
 // ratios returns a panel for each side except the baseline, in each setup that the keys define.
-func (g plane) ratios(d *comparison.Differences, keys []string, part comparison.Part) (panels []chart.Panel) {
+func (g plane) ratios(d *comparison.Differences, keys []string, cells []comparison.Compared) (panels []chart.Panel) {
 	var setups []string
 	bySetup := map[string][]comparison.Compared{}
-	for _, c := range d.Compared() {
-		if c.Table.Name != string(g.of) || c.Row.Phase != part.Phase || !g.covers(c.Row, part) || !c.Ratio().Known() {
-			continue
-		}
-		if !g.shows(d, c, 0) || !g.shows(d, c, c.Side) {
+	for _, c := range cells {
+		if c.NoLead != "" || !c.Ratio().Known() {
 			continue
 		}
 		setup := ""

@@ -8,10 +8,10 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // percentiles are the x positions of a latency chart.
@@ -66,7 +66,9 @@ func (b *briefing) claimLatency() {
 		b.claims = b.OfLatency()
 		b.claimed = b.Latency.Setup.Cases()
 	}
-	b.notes = append(b.notes, phrase.If(len(b.Stores) > 1 && b.Metric.Additive, "Each store ran at its own throughput."))
+	if len(b.Stores) > 1 && b.Metric.Additive && !condition.HasImports(b.shown.Runs) {
+		b.notes = append(b.notes, "Each store ran at its own throughput.")
+	}
 }
 
 func (b *briefing) noteUnequalRounds(over lines) {

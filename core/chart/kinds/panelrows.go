@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -136,11 +135,13 @@ func (b *briefing) setupOfRow(rows setupRows, row int) (setup finding.Setup) {
 func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values panelValues, ranked []finding.SetupResult, better string) {
 	setup := b.setupOfRow(rows, row)
 	result, _ := resultWith(ranked, values.parts[0])
+	drawn := map[int]stats.Estimate{} // by the index of a store in the setup
 	for i, own := range rows.series {
 		s := own[row]
 		var value stats.Estimate
 		if s != nil {
 			value = values.of(s)
+			drawn[slices.Index(setup.Series, s.Name)] = value
 		}
 		store := slices.Index(b.Stores, rows.stores[i].Store)
 		remark := ""
@@ -158,13 +159,12 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 		}
 		addBar(bars, i, value, joinWords(values.remark(s), remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
 	}
-	bars.Leads = append(bars.Leads, b.lead(ranked, values, better))
+	bars.Leads = append(bars.Leads, b.lead(ranked, values, drawn, better))
 }
 
 // addBars adds a panel for each operation, with a row for each setup.
 func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) {
 	f.Series = rows.stores
-	first := len(f.Panels)
 	for _, values := range b.split(of) {
 		var bars chart.Bars
 		before := len(b.leads)
@@ -182,12 +182,7 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 		panel.Groups = rows.names
 		f.Panels = append(f.Panels, panel)
 	}
-	if rows.hasOneBar() { // each bar would fill its panel
-		shareScale(f.Panels[first:])
-	}
 }
-
-func (rows setupRows) hasOneBar() bool { return len(rows.names)*len(rows.stores) == 1 }
 
 // nameLeads names the leader in the heading of its leads, and no longer beside each, if it is the same in all rows.
 func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
@@ -210,26 +205,20 @@ func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
 }
 
 // lead returns the text beside a group of bars.
-func (b *briefing) lead(results []finding.SetupResult, values panelValues, better string) string {
+func (b *briefing) lead(results []finding.SetupResult, values panelValues, drawn map[int]stats.Estimate, better string) string {
 	r, _ := resultWith(results, values.parts[0])
 	if !b.mayClaim() || r.Case == nil || r.Combined != values.combined {
 		return ""
 	}
 	b.leads = append(b.leads, *r.Case)
 	next := r.Case.Rivals[0]
-	drawn := next.Ratio
-	drawn.Value = r.Estimates[r.Case.Leader].Value / r.Estimates[next.Side].Value
-	if better != metric.Higher {
-		drawn.Value = 1 / drawn.Value
-	}
-	if next.Ratio.Behind() && next.Ratio.Known() && drawn.Factor() != next.Ratio.Factor() {
+	if next.Ratio.Behind() && !next.Ratio.Follows(drawn[r.Case.Leader].Value, drawn[next.Side].Value, better) {
 		b.notes = appendOnce(b.notes, unlikeBars)
 	}
 	return b.FormatLead(r)
 }
 
-// unlikeBars explains a ratio that is not that of the drawn values, as with many rounds or a missing run.
-const unlikeBars = "A difference compares paired runs, so it need not match the bars"
+const unlikeBars = finding.UnlikeValues
 
 // ratiosOfRuns explains a clear lead between whiskers that overlap.
 const ratiosOfRuns = "Leads compare paired runs"

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
 // withRange replaces the interval of a point by the range of its runs.
@@ -65,7 +66,7 @@ func explainMarks(f *chart.Figure, l *comparison.Workload) {
 // noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
 // ranges, but it affects both stores of a round alike.
 func (b *briefing) noteOverlap() {
-	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) {
+	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) || condition.HasImports(b.shown.Runs) {
 		return
 	}
 	for _, s := range b.shown.Series {

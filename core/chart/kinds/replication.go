@@ -2,7 +2,6 @@ package kinds
 
 import (
 	"errors"
-	"math"
 	"slices"
 	"strings"
 
@@ -44,7 +43,7 @@ func replication(b *briefing, f *chart.Figure) error {
 		b.addSizes(f, over, of, b.split(of))
 	}
 	if len(b.requested) == 0 && b.about == metric.NodeCPU {
-		shareScale(f.Panels)
+		chart.Align(f.Panels)
 		f.Subtitle = "The busiest node's CPU time is a cost, and not a throughput."
 		f.SlideFooter = append(f.SlideFooter, b.Replication.Explanation()+".")
 	} else {
@@ -138,20 +137,5 @@ func (b *briefing) addWriteLatency(f *chart.Figure, over lines) {
 		sizes := document.Map(b.Replication.Nodes, finding.Nodes.Name)
 		panel := chart.Panel{Title: phrase.Capitalize(result.Name()), Groups: sizes, Y: chart.Scale{Unit: chart.Time}, Marks: []chart.Mark{bars}}
 		f.Panels = append(f.Panels, panel)
-	}
-}
-
-// shareScale ends the scales of some panels at the highest of their values and runs.
-func shareScale(panels []chart.Panel) {
-	highest := 0.0
-	for _, e := range (chart.Figure{Panels: panels}).Estimates() {
-		for _, value := range []float64{e.Value, e.Max} {
-			if !math.IsInf(value, 0) {
-				highest = max(highest, value)
-			}
-		}
-	}
-	for i := range panels {
-		panels[i].Y.High = highest
 	}
 }

@@ -82,6 +82,7 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 		return chart.Figure{}, err
 	}
 	matchLogScales(f.Panels)
+	shareScales(f.Panels)
 	explainMarks(&f, b.shown)
 	b.noteOverlap()
 	b.noteMissing(&f)

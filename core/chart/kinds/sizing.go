@@ -45,14 +45,16 @@ func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
 	f.Warnings = l.Verdict.Doubts()
-	var once []string
+	var once, names []string
 	for _, c := range s.Candidates {
 		doubt := c.Name() + ": " + finding.RestsOnOneRun
 		if slices.Contains(f.Warnings, doubt) { // that is no reason for red
 			once = append(once, c.Name())
-			setWording(&f, doubt, "")
+			f.Warnings = slices.DeleteFunc(f.Warnings, func(text string) bool { return text == doubt })
 		}
+		names = append(names, c.Name())
 	}
+	f.Warnings = finding.MergeSubjects(f.Warnings, names)
 	if once != nil {
 		f.Notes = append(f.Notes, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
 	}

@@ -121,7 +121,7 @@ func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []c
 		f.Subtitle = joinSentences(f.Subtitle, finding.NoLostWrite)
 	}
 	from := measuredFrom(b.l, parts)
-	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" {
+	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" && !condition.HasImports(b.shown.Runs) {
 		b.notes = append(b.notes, "Latency is measured "+from+".")
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -142,19 +143,32 @@ func withoutLonePoints(l *comparison.Workload, key string) *comparison.Workload 
 // withDoubts marks the leads that a disturbance of their own setup could erase, so that no title claims them.
 func (b *briefing) withDoubts(setups []finding.Setup) []finding.Setup {
 	for i, setup := range setups {
-		caveats := b.withSetups(setup).Caveats
+		own := b.withSetups(setup)
 		setups[i].Results = slices.Clone(setup.Results)
 		for j, r := range setup.Results {
 			erases := func(c comparison.Caveat) bool {
 				return r.Case != nil && warning.Threatens(c.Warning, leadOfCases([]finding.Case{*r.Case})) && !warning.Threatens(c.Warning, math.Inf(1))
 			}
-			at := slices.IndexFunc(caveats, erases)
+			at := slices.IndexFunc(own.Caveats, erases)
 			if at >= 0 {
-				setups[i].Results[j].Doubt = cmp.Or(caveats[at].Message, caveats[at].Text)
+				setups[i].Results[j].Doubt = stateDoubt(own, own.Caveats[at])
 			}
 		}
 	}
 	return setups
+}
+
+// stateDoubt returns the message of a caveat about one setup, with the stores that it concerns.
+func stateDoubt(setup *comparison.Workload, c comparison.Caveat) string {
+	message := storename.Of(setup.Runs).Renamer()(cmp.Or(c.Message, c.Text))
+	affected := affectedSeries(setup, c)
+	switch {
+	case warning.KindOf(c.Warning).Predicate:
+		return withSubject(setup, affected, message)
+	case c.Runs > 0 && len(affected) > 0 && len(affected) < len(setup.Series):
+		return "for " + nameSeries(setup, affected) + ", " + message
+	}
+	return message
 }
 
 // isMatrix reports whether a workload is a matrix in which the thread count varies, and whose

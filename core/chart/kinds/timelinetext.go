@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/protocol"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -135,5 +136,6 @@ func shownByTimeline(l *comparison.Workload) []string {
 
 // mayStateValues reports whether a title may repeat the measured values.
 func mayStateValues(l *comparison.Workload) bool {
-	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return invalidates(c, l) })
+	voids := func(c comparison.Caveat) bool { return invalidates(c, l) || len(condition.Voided(l.Runs, c)) > 0 }
+	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, voids)
 }

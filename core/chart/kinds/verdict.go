@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -12,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -60,7 +60,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
 		s := all[0].Summarize()
-		if hasMatrixFindings(s) && (len(storeFindings(setupsOf(s))) > 0 || len(setupsOf(s).Scalings) > 0 && !o.Brief) {
+		if hasMatrixFindings(s) && hasFactors(setupsOfVerdict(s, o.Brief)) {
 			return verdictOfMatrix(l, s, o.Brief), nil
 		}
 	}
@@ -94,7 +94,7 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	}
 	f.Notes = intervalCaption(d, slices.Concat(groups...))
 	if slices.ContainsFunc(slices.Concat(groups...), differsFromBars) {
-		f.Subtitle = joinSentences(f.Subtitle, unlikeBars)
+		f.Notes = append(f.Notes, unlikeBars)
 	}
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
 	if len(gaps) > 0 {
@@ -201,8 +201,27 @@ func formatLeadRange(leads []comparison.Ratio) string {
 
 // differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.
 func differsFromBars(c comparison.Compared) bool {
-	const visible = 0.02
-	return math.Abs(c.Estimate.Value/c.Row.Cells[0].Estimate.Value/(1+c.Difference.Effect)-1) > visible
+	if c.Absolute != nil {
+		return changeDiffersFromBars(c)
+	}
+	return !leadOf(c).Follows(c.Row.Cells[0].Estimate.Value, c.Estimate.Value, c.Table.Better)
+}
+
+func leadOf(c comparison.Compared) finding.Ratio {
+	r := c.Ratio()
+	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), Flaw: finding.Flaw(c.NoLead)}
+}
+
+// changeDiffersFromBars is like differsFromBars, for a change in percent or in percentage points.
+func changeDiffersFromBars(c comparison.Compared) bool {
+	before := c.Row.Cells[0].Estimate.Value
+	var absolute *stats.Difference
+	if c.Absolute != nil {
+		absolute = &stats.Difference{Effect: c.Estimate.Value - before}
+	}
+	drawn, _ := finding.SignedChange(&stats.Difference{Effect: c.Estimate.Value/before - 1}, absolute)
+	printed, _ := finding.SignedChange(c.Difference, c.Absolute)
+	return c.NoLead == "" && drawn != "" && printed != drawn
 }
 
 func isDecided(c comparison.Compared) bool {
@@ -269,6 +288,10 @@ const noIntervals = "no confidence intervals: "
 
 // intervalCaption gives the margin and the confidence levels of the intervals.
 func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []string {
+	cells = slices.DeleteFunc(slices.Clone(cells), func(c comparison.Compared) bool { return c.NoLead != "" })
+	if len(cells) == 0 { // each row says why
+		return nil
+	}
 	var levels []string
 	for _, c := range cells {
 		if level := format.Confidence(c.Confidence); cmp.Or(c.Absolute, c.Difference).Known() && !slices.Contains(levels, level) {
@@ -293,7 +316,7 @@ func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []s
 // sidesPanel has a row for each result of one metric, and a bar for each side.
 func sidesPanel(d *comparison.Differences, cells []comparison.Compared) chart.Panel {
 	table := cells[0].Table
-	panel := chart.Panel{YLabel: table.Label(), Y: chart.Scale{Unit: scaleOf(metric.Unit(table.Unit)).Unit}}
+	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: chart.Scale{Unit: scaleOf(metric.Unit(table.Unit)).Unit}}
 	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
 	leads := make([][]string, len(d.Sides))
 	for i, c := range cells {
@@ -335,6 +358,8 @@ func stateCell(c comparison.Compared) string {
 		text += " (" + interval + ")"
 	}
 	switch {
+	case c.NoLead != "":
+		return text
 	case c.Verdict == comparison.Different && c.Incomparable() != "":
 		return joinWords(text, c.Incomparable())
 	case c.Absolute == nil && isDecided(c):

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // findingRow is one lead of a matrix.
@@ -25,12 +26,7 @@ type findingRow struct {
 // verdictOfMatrix draws the leads behind the findings of a matrix: those between stores, and then those
 // between the counts of nodes and of threads.
 func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) chart.Figure {
-	setups := setupsOf(s)
-	if brief {
-		setups.All = mainSetups(setups)
-		setups.Main = 0
-		setups.Scalings = nil
-	}
+	setups := setupsOfVerdict(s, brief)
 	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
 	f := figure("", "", l)
 	for _, store := range setups.Stores {
@@ -46,6 +42,7 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 		}
 		addFindingsPanel(&f, heading+by, l, scalingFindings(setups, scaling))
 	}
+	shareScales(f.Panels)
 	f.Stores = setups.Stores
 	f, _ = f.WithoutEmpty() // a store that never leads has no bar, but was measured
 	var ofAll []string
@@ -76,8 +73,25 @@ func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) 
 	return f
 }
 
+// setupsOfVerdict returns the setups whose leads are drawn.
+func setupsOfVerdict(s *comparison.Summary, brief bool) finding.Setups {
+	setups := setupsOf(s)
+	if brief {
+		setups.All = mainSetups(setups)
+		setups.Main = 0
+		setups.Scalings = nil
+	}
+	return setups
+}
+
 // addFindingsPanel draws each lead as one bar, in the colour of its store.
 func addFindingsPanel(f *chart.Figure, heading string, l *comparison.Workload, rows []findingRow) {
+	for _, row := range rows {
+		if !row.hasFactor() {
+			f.Missing = append(f.Missing, joinWords(row.setup, storename.Of(l.Runs).Name(row.store)+" "+row.over)+": "+row.Ratio.Flaw.NoLead())
+		}
+	}
+	rows = slices.DeleteFunc(rows, func(row findingRow) bool { return !row.hasFactor() })
 	if len(rows) == 0 {
 		return
 	}
@@ -110,6 +124,17 @@ func addFindingsPanel(f *chart.Figure, heading string, l *comparison.Workload, r
 	}
 	panel.Marks = []chart.Mark{bars, chart.Rules{Y: []chart.Rule{{At: 1, Label: "equal"}}}}
 	f.Panels = append(f.Panels, panel)
+}
+
+func (r findingRow) hasFactor() bool { return r.Ratio.Flaw == "" }
+
+// hasFactors reports whether the chart of a matrix would have any bar.
+func hasFactors(setups finding.Setups) bool {
+	rows := storeFindings(setups)
+	for _, scaling := range setups.Scalings {
+		rows = append(rows, scalingFindings(setups, scaling)...)
+	}
+	return slices.ContainsFunc(rows, findingRow.hasFactor)
 }
 
 // doubt returns any reasons why a ratio does not show a lead.

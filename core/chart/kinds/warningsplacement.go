@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -184,6 +185,7 @@ type concern int
 
 const (
 	ofInvalid concern = iota
+	ofVoided
 	ofLostRuns
 	ofUnequal
 	ofFailures
@@ -227,6 +229,10 @@ func (cl claim) concernOf(c comparison.Caveat, l *comparison.Workload) concern {
 		return ofInvalid
 	case c.Severity == measured.SeverityInvalid && len(c.Affects) == 0:
 		return ofLostRuns
+	case len(condition.Voided(cmp.Or(cl.drawn, l).Runs, c)) > 0:
+		return ofVoided
+	case kind == warning.NotInterleaved && condition.OfOneImport(l.Runs):
+		return ofNothing
 	case own == ofFailures && (affected == nil || cl.ofFaults):
 		return ofDoubt
 	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -84,6 +85,8 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 		return invalidResult + describeFailures(who, affected)
 	case t.concern == ofInvalid:
 		return "Invalid result of " + who + ": " + message + "."
+	case t.concern == ofVoided:
+		return condition.StateVoided(condition.Voided(drawn.Runs, caveats[0]), message) + "."
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
 		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + rename(worst.Strings["first"]) + "."
 	case kind == warning.RunsLostNodes:
@@ -102,12 +105,22 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 		return "Still warming up: " + who + "."
 	case fixedSentences[kind] != "":
 		return fixedSentences[kind]
+	case warning.KindOf(worst.Warning).Predicate:
+		return withSubject(drawn, affected, message) + "."
 	case worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
 		return "For " + who + ": " + message + "."
 	case kind == nil || strings.HasPrefix(kind.Template, "{"): // it may begin with a store's name, which keeps its case
 		return message + "."
 	}
 	return asSentence(message)
+}
+
+// withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.
+func withSubject(l *comparison.Workload, affected []*comparison.Series, message string) string {
+	if len(affected) == 0 { // it is only a note
+		affected = l.Series
+	}
+	return nameSeries(l, affected) + " " + message + phrase.If(len(affected) > 1, " (in the worst run)")
 }
 
 // describeFailures states the highest error rate among the operations of some series.

@@ -29,6 +29,16 @@ func sourcesOf(runs []*comparison.Run) (published, imported []string) {
 	return slices.Compact(published), slices.Compact(imported)
 }
 
+// HasImports reports whether benchctl did not measure some of the runs, so that no sentence may describe their method.
+func HasImports(runs []*comparison.Run) bool {
+	return slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin != nil })
+}
+
+// OfOneImport reports whether all runs were imported together. The order in which they were measured is then unknown.
+func OfOneImport(runs []*comparison.Run) bool {
+	return !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Origin == nil || r.Experiment != runs[0].Experiment })
+}
+
 // originFacts names every publication, and the imported files if they are few.
 func originFacts(runs []*comparison.Run) (s Statement) {
 	published, imported := sourcesOf(runs)

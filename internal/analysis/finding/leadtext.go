@@ -82,3 +82,22 @@ func (c *Case) FormatLead(stores []string, narrow bool) string {
 	}
 	return "no clear lead"
 }
+
+// UnlikeValues explains a lead that is not the ratio of the values beside it, as with many rounds or a missing run.
+const UnlikeValues = "A difference compares single runs, so it need not match the values shown"
+
+// Follows reports whether the ratio of a side to its baseline is printed like that of their values, or not at all.
+func (r Ratio) Follows(baseline, side float64, better string) bool {
+	if r.Flaw != "" || !r.Known() || side == 0 && baseline == 0 {
+		return true
+	}
+	drawn := r
+	drawn.Value = side / baseline
+	if better == metric.Higher {
+		drawn.Value = baseline / side
+	}
+	if r.Value < 1 {
+		return drawn.Inverse().Factor() == r.Inverse().Factor()
+	}
+	return drawn.Factor() == r.Factor()
+}

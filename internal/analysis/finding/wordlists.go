@@ -84,3 +84,22 @@ func (w writer) nameSides(sides []int) string {
 	}
 	return List(names)
 }
+
+// MergeSubjects says each warning once. It joins the texts "SUBJECT: WARNING" that differ only in one of the subjects.
+func MergeSubjects(texts, subjects []string) (merged []string) {
+	about := map[string][]string{}
+	for _, text := range texts {
+		i := slices.IndexFunc(subjects, func(subject string) bool { return strings.HasPrefix(text, subject+": ") })
+		if i >= 0 {
+			text = strings.TrimPrefix(text, subjects[i])
+			about[text] = append(about[text], subjects[i])
+		}
+		if !slices.Contains(merged, text) {
+			merged = append(merged, text)
+		}
+	}
+	for i, text := range merged {
+		merged[i] = List(about[text]) + text
+	}
+	return merged
+}

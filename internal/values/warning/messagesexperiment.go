@@ -19,7 +19,8 @@ var (
 	})
 	PairingDeferredWork = define(Kind{
 		Code: "deferred-work", Scope: phase, Severity: caution, Rank: "fraction",
-		Template: "used {used} of {cores} during the other sides' slices, which may distort the ratio",
+		Predicate: true,
+		Template:  "used {used} of {cores} during the other sides' slices, which may distort the ratio",
 		Meaning: "In a paired run, the store used over 5 % of the cores during the other sides' slices, which together lasted at least 1 s. " +
 			"Typical causes are garbage collection, compaction and JIT compilation.",
 		Effect: "The ratio can be off in either direction: " +

@@ -25,6 +25,7 @@ type Kind struct {
 	Rank          string // name of the number that ranks warnings of this kind; may be empty
 	Prominence    Prominence
 	FollowsFaults bool   // an injected fault explains it
+	Predicate     bool   // the message has no subject, and must follow the name of its store
 	Remark        string // if the prominence is Marked, the words beside a drawn value
 
 	// Template is the message, with the names of values in braces. A part in square

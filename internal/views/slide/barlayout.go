@@ -1,6 +1,7 @@
 package slide
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 )
@@ -44,6 +45,7 @@ type barRow struct {
 // barPages arranges panels of bars. The rows that do not fit continue on further pages.
 func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 	var pages [][]barLayout
+	lengths := map[string]float64{} // by Panel.Scale
 	left := 0.0
 	across := mostAcross
 	several := func(p Panel) bool { return len(p.Groups) != 1 || len(p.Groups[0].Bars) > 1 }
@@ -53,6 +55,10 @@ func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 	for len(panels) > 0 {
 		whole := chooseLayout(on, area, panels, across)
 		panels = panels[len(whole.panels):]
+		full := whole.scaleLength(on)
+		for _, p := range whole.panels {
+			lengths[p.Scale] = min(full, cmp.Or(lengths[p.Scale], full))
+		}
 		for _, part := range whole.paginate(area.height()) {
 			needed := part.height(part.pitch)
 			if needed > left || pages == nil {
@@ -64,7 +70,7 @@ func barPages(on *sheet, area box, panels []Panel) (bodies []body) {
 		}
 	}
 	for _, page := range pages {
-		bodies = append(bodies, func(on *sheet, area box) { drawBars(on, area, page) })
+		bodies = append(bodies, func(on *sheet, area box) { drawBars(on, area, page, lengths) })
 	}
 	return bodies
 }

@@ -77,8 +77,7 @@ func (b Bar) holdsText(on *sheet, full float64) bool {
 	return bare && b.Open && !b.Pale && on.widthOf(strong, b.Text)+2*gap+arrowLength <= b.reach()*full
 }
 
-// scaleLength returns the greatest length that leaves room for every value. It is the same for all panels
-// and pages, so that they can share a scale.
+// scaleLength returns the greatest length that leaves room for every value, in all panels and on all pages of a layout.
 func (y barLayout) scaleLength(on *sheet) float64 {
 	room := y.room()
 	full := room
@@ -134,8 +133,8 @@ func (y barLayout) labelsFit(on *sheet, g Group, full float64) bool {
 	return !slices.ContainsFunc(g.Bars, func(bar Bar) bool { return on.widthOf(inlineLabel, bar.Label) > room })
 }
 
-// drawBars draws some layouts one below the other, with the thickest bars that fit.
-func drawBars(on *sheet, area box, page []barLayout) {
+// drawBars draws some layouts one below the other, with the thickest bars that fit. `lengths` has the length of each [Panel.Scale].
+func drawBars(on *sheet, area box, page []barLayout, lengths map[string]float64) {
 	spare := func(pitch float64) float64 {
 		left := area.height() + lineHeight
 		for _, y := range page {
@@ -150,13 +149,7 @@ func drawBars(on *sheet, area box, page []barLayout) {
 	area.top += max(spare(pitch)/3, 0)
 	for _, y := range page {
 		y.pitch = max(y.pitch, pitch)
-		full := y.scaleLength(on)
-		for _, other := range page {
-			if len(other.panels) == len(y.panels) { // they may share a scale
-				full = min(full, other.scaleLength(on))
-			}
-		}
-		barPainter{y, on, full}.draw(area)
+		barPainter{barLayout: y, on: on}.draw(area, lengths)
 		area.top += y.height(y.pitch) + lineHeight
 	}
 }
@@ -165,7 +158,7 @@ func drawBars(on *sheet, area box, page []barLayout) {
 type barPainter struct {
 	barLayout
 	on   *sheet
-	full float64 // the length of the scale
+	full float64 // the length of the scale of the panel that is being drawn
 }
 
 // x returns the coordinate of a fraction of a panel's scale.
@@ -173,7 +166,7 @@ func (y barPainter) x(panel box, fraction float64) float64 {
 	return panel.left + y.indent() + onScale(fraction)*y.full
 }
 
-func (y barPainter) draw(area box) {
+func (y barPainter) draw(area box, lengths map[string]float64) {
 	area.top += y.head
 	for i, p := range y.panels {
 		y.drawHeading(y.column(area, i), p)
@@ -187,12 +180,14 @@ func (y barPainter) draw(area box) {
 			y.drawStub(bars, row, area.top)
 		}
 		for i, p := range y.panels {
+			y.full = lengths[p.Scale]
 			y.drawCaptions(y.column(bars, i), r.group(p), area.top)
 			y.drawGroup(y.column(bars, i), p, row, below)
 		}
 		area.top = bars.bottom + below + labels
 	}
 	for i, p := range y.panels {
+		y.full = lengths[p.Scale]
 		y.drawTicks(y.column(area, i), p.Ticks)
 	}
 }

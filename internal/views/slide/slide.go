@@ -44,6 +44,7 @@ const (
 type Panel struct {
 	Title  string
 	Set    string // neighbours with the same one stay side by side if they fit
+	Scale  string // panels with the same one draw equal values equally long, on all pages
 	Groups []Group
 	// Aside and Lead name the columns of [Bar.Aside] and [Group.Lead].
 	Aside, Lead string

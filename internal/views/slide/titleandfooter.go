@@ -109,7 +109,8 @@ func (s Slide) warning(pen Pen, room vg.Length) []string {
 // footer returns the lines of the footer. It grows for the notes and the conditions, but not for a detail.
 func (s Slide) footer(pen Pen, room vg.Length) []string {
 	lines := func(parts ...[]string) []string { return flow(pen, slices.Concat(parts...), room) }
-	notes := s.texts(Note)
+	warnings := s.texts(Warning)
+	notes := slices.DeleteFunc(s.texts(Note), func(text string) bool { return slices.Contains(warnings, text) })
 	conditions := s.texts(Condition)
 	most := max(linesAllowed(room), len(lines(notes, conditions)))
 	for _, text := range s.texts(Detail) {
