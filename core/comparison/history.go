@@ -125,6 +125,8 @@ type HistoryLine struct {
 	rows     [][]*Row // by point
 	analysis *history.Line
 	baseline *HistoryLine // nil unless the ratios to it are analyzed
+
+	invalidRuns map[int64]string // see overtime.Result
 }
 
 // HistoryShift is a change of level in one line. The level before it covers the points [From, At),

@@ -24,7 +24,11 @@ func (h *History) analyze(loads []*Workload, margin float64) {
 		if r.workload == nil {
 			h.analysis.Omitted++
 		}
+		if r.Verified == record.Violated {
+			h.analysis.Violated = append(h.analysis.Violated, history.Run{Run: r.Run})
+		}
 	}
+	gated := slices.ContainsFunc(loads, func(l *Workload) bool { return l.inHistoryGate })
 	for len(loads) > 0 { // the versions of a workload are adjacent
 		n := 1
 		for n < len(loads) && loads[n].Name == loads[0].Name {
@@ -32,6 +36,9 @@ func (h *History) analyze(loads []*Workload, margin float64) {
 		}
 		h.addSeries(loads[:n])
 		loads = loads[n:]
+	}
+	if !gated {
+		h.analysis.IgnoreInvalid()
 	}
 	h.analysis.Analyze()
 	h.seriesCarrier = h.analysis.Carrier()
@@ -50,8 +57,10 @@ func (h *History) addSeries(loads []*Workload) {
 		h.analysis.Series = append(h.analysis.Series, s)
 	}
 	addLines(series, loads)
+	invalidRuns := overtime.InvalidRunsOf(h.OverTime)
 	for _, s := range series {
 		for _, l := range s.Lines {
+			l.invalidRuns = invalidRuns
 			l.analysis = &history.Line{
 				Series:  s.analysis,
 				Subject: l.Subject(),
@@ -148,7 +157,10 @@ func convertHistoryEvents(events []history.Event) []HistoryEvent {
 // copyFindings sets the sentences, shifts and changes from the analysis.
 func (h *History) copyFindings() {
 	a := &h.analysis
-	h.Headline, h.Small, h.Unconfirmed, h.Notes = a.Headline, a.Small, a.Unconfirmed, a.Notes
+	h.Headline = a.Headline
+	h.Small = a.Small
+	h.Unconfirmed = a.Unconfirmed
+	h.Notes = append(a.Alerts(), a.Notes...)
 	h.Recurring, h.Values = a.Recurring, a.Values
 	shifts := convertedShifts{}
 	for _, series := range h.Series {

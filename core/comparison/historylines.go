@@ -4,9 +4,11 @@ import (
 	"math"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // addLines computes the lines of the series of one workload's versions.
@@ -134,11 +136,23 @@ func (l *HistoryLine) Subject() string {
 // Rows returns the rows from which the value at a point is computed.
 func (l *HistoryLine) Rows(point int) []*Row { return l.rows[point] }
 
-// whyInvalid returns the message of an archived warning that voids the value at a point, or "".
+// whyInvalid returns the message of a warning that voids the value at a point, or "". Failed operations
+// do not void the metrics that measure them, and interference cancels in the ratio to a baseline.
 func (l *HistoryLine) whyInvalid(point int) string {
+	ofFailures := l.Metric.Name == errorRate || l.Metric.fault
 	for _, r := range l.rows[point] {
-		if invalid := r.archivedVoiding(l.Part); len(invalid) > 0 {
-			return invalid[0].Message
+		for _, w := range r.archivedVoiding(l.Part) {
+			if l.analysis.Relative || l.analysis.Fixed {
+				w = r.inComparison(w)
+			}
+			if w.Severity == record.SeverityInvalid && (!ofFailures || w.Code != warning.OperationsFailed.Code) {
+				return w.Message
+			}
+		}
+		// An archived warning knows its phase and operations, so it takes precedence over the experiment's summary.
+		isArchived := func(w record.Warning) bool { return w.Severity == record.SeverityInvalid }
+		if l.invalidRuns[r.ID] != "" && !ofFailures && !slices.ContainsFunc(r.WarningDetails, isArchived) {
+			return l.invalidRuns[r.ID]
 		}
 	}
 	return ""

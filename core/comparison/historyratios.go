@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"math"
 	"slices"
 
@@ -42,7 +43,14 @@ func (l *HistoryLine) divideBy(baseline *HistoryLine) {
 	l.baseline, l.analysis.Values, l.analysis.Relative, baseline.analysis.Fixed = baseline, values, true, true
 	joined, _ := l.Series.analysis.PointAt(baseline.Series.Points[0].Time)
 	l.analysis.Unpaired = l.Values[:joined]
-	l.analysis.WhyInvalid = func(int) string { return "" } // interference, the usual reason, cancels
+	l.analysis.Scale = typical
+	l.analysis.WhyInvalid = func(point int) string {
+		theirs, has := baseline.Series.analysis.PointAt(l.Series.Points[point].Time)
+		if !has {
+			return l.whyInvalid(point)
+		}
+		return cmp.Or(l.whyInvalid(point), baseline.whyInvalid(theirs))
+	}
 }
 
 // ratioAt returns the median ratio of paired runs, or else the ratio of the medians.

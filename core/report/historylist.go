@@ -21,7 +21,8 @@ import (
 // changeList prints the list of changes, as far as it concerns some lines of a history.
 type changeList struct {
 	*history.List
-	of *comparison.History
+	of       *comparison.History
+	detailed bool
 }
 
 // changesIn returns the list for some tables of an answer.
@@ -31,20 +32,24 @@ func changesIn(a overtime.Answer, tables ...*overtime.Table) changeList {
 	inTables := func(l *history.Line) bool {
 		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
 	}
-	return changeList{history.FindingsIn(h).List(inTables), h}
+	return changeList{List: history.FindingsIn(h).List(inTables), of: h}
 }
 
 // document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
-func (y changeList) document(detailed bool) (doc document.Document) {
+func (y changeList) document() (doc document.Document) {
+	if y.Ignored != "" {
+		doc.Add(document.Warnings(y.Ignored + "."))
+	}
 	doc.Add(optionalTable(answer.RankFindings, columnsBlock(y.overview())))
-	for _, t := range y.tables(0) {
+	for _, t := range y.tables() {
 		doc.Add(optionalTable(answer.RankMainTable, columnsBlock(t)))
 	}
-	for i := 0; detailed && i < len(y.Entries); i++ {
-		if i > 0 {
-			doc.Add(document.Paragraph(y.Entries[i].Claims[0].Sentence+"."), columnsBlock(y.tables(i)[0]))
+	for i := 0; y.detailed && i < len(y.Entries); i++ {
+		e := y.Entries[i]
+		if i > 0 || e.Claims[0].Total != nil {
+			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")))
 		}
-		doc.Add(detailsOfChange(y.of.Changes[y.Entries[i].Number-1]))
+		doc.Add(detailsOfChange(y.of.Changes[e.Number-1]))
 	}
 	return doc
 }
@@ -94,18 +99,21 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 	t.AddNumbers("#", func(c numberedClaim) string { return c.number })
 	t.AddNumbers("since", func(c numberedClaim) string { return c.since })
 	t.AddText("what", func(c numberedClaim) string { return c.What })
-	t.AddNumbers("setups", func(c numberedClaim) string { return strconv.Itoa(c.Setups) })
-	t.AddNumbers("change", func(c numberedClaim) string { return phrase.If(c.Typical.Recovers == nil, c.Typical.Signed()) })
+	t.AddNumbers("setups", func(c numberedClaim) string { return c.Setups })
+	t.AddNumbers("change", func(c numberedClaim) string { return c.Largest })
 	t.AddNumbers("others", func(c numberedClaim) string { return c.Others })
 	t.AddText("recorded", func(c numberedClaim) string { return c.recorded })
 	return t
 }
 
-// tables returns the table of an entry. Without entries, it compares the first and newest results of each workload and metric.
-func (y changeList) tables(entry int) (tables []*document.Columns[levelsRow]) {
+// tables returns the table of the headline. Without entries, it compares the first and newest results of each workload and metric.
+func (y changeList) tables() (tables []*document.Columns[levelsRow]) {
 	if len(y.Entries) > 0 {
-		e := y.Entries[entry]
-		return append(tables, y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after"))
+		title := "change " + strconv.Itoa(y.Entries[0].Number)
+		if y.Entries[0].Claims[0].Total != nil {
+			title = "in total"
+		}
+		return append(tables, y.levels(y.Lead.Shifts, title, "before", "after"))
 	}
 	for rest := y.Ends; len(rest) > 0; {
 		l := rest[0].Line
@@ -143,7 +151,14 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 		corner = title + "\nnodes × threads"
 	}
 	t.AddText(corner, func(r levelsRow) string { return r.Series.Setup })
-	t.AddText("op", levelsRow.Operation)
+	ofChange := shifts[0].Change != nil
+	values := heading
+	if ofChange { // it has one operation
+		values = overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: rows[0].Operation()})
+	} else {
+		t.AddText("op", levelsRow.Operation)
+	}
+	withP99 := m.Name != "p99" && (y.detailed || len(history.SidesOf(shifts)) == 1) // otherwise the lead would not fit
 	for _, side := range history.SidesOf(shifts) {
 		add := func(name string, cell func(*history.Shift) string) {
 			t.AddNumbers(name, func(r levelsRow) string {
@@ -153,7 +168,7 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 				return cell(r.shifts[side])
 			})
 		}
-		t.Span(side+" "+heading, func() {
+		t.Span(side+" "+values, func() {
 			add(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
 			add(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
 			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
@@ -161,12 +176,13 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 		})
 		add("p99", func(s *history.Shift) string {
 			p99 := s.Along(s.Line.Series, "p99")
-			return phrase.If(m.Name != "p99" && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
+			return phrase.If(withP99 && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
 		})
 	}
 	for _, side := range without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
 		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
 	}
+	addLeads(t, ofChange)
 	return t
 }
 
@@ -196,9 +212,9 @@ func (y changeList) notes(tables ...*overtime.Table) (notes []string) {
 
 func (y changeList) footer() string {
 	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
-	several := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return e.Claims[0].Setups > 1 })
+	several := slices.ContainsFunc(y.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })
 	zones := calendar.Zones(y.of.From, y.of.Until)
 	return phrase.If(len(y.Entries) > 0, strings.ReplaceAll(y.Period, " "+zones, "")+" ("+zones+").") +
-		phrase.If(several, " The size of a change is that of its median setup.") +
+		phrase.If(several, " The list has each change where it is largest.") +
 		phrase.If(recorded, " What was recorded is a suspect, and not a proven cause.")
 }

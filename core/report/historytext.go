@@ -68,8 +68,13 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	if _, onlySizings := h.Tables(); onlySizings {
 		return append(doc, sizingsDocument(tables), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
-	list := changeList{history.FindingsIn(h.History).List(nil), h.History}
-	doc.Add(document.Paragraph(h.Headline+"."), list.document(t.detailed()))
+	list := changeList{history.FindingsIn(h.History).List(nil), h.History, t.detailed()}
+	doc.Add(document.Paragraph(h.Headline + "."))
+	findings := history.FindingsIn(h.History)
+	if findings.Violation != "" {
+		doc.Add(document.Warnings(findings.Violation + "."))
+	}
+	doc.Add(list.document())
 	for _, c := range h.Changes[min(len(list.Entries), len(h.Changes)):] { // those that were read from JSON have no lines
 		doc.Add(document.Paragraph(c.Sentence+"."), detailsOfChange(c))
 	}
@@ -89,7 +94,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
-		optionalList(answer.RankFindings, "", append(list.notes(measured...), h.Notes...)),
+		optionalList(answer.RankFindings, "", append(list.notes(measured...), without(h.Notes, among(findings.Alerts()))...)),
 		document.Paragraph(list.footer()),
 		sizingsDocument(tables),
 	)

@@ -31,7 +31,9 @@ func OverTimeSections(a overtime.Answer) (sections []Section) {
 		} else {
 			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t, sidesOverTime(a)).Flat()), Folds: true})
 		}
-		if notes := without(append(list.notes(t), list.footer()), is("")); len(notes) > 0 {
+		ignored := phrase.If(list.Ignored != "", list.Ignored+".")
+		notes := without(slices.Concat([]string{ignored}, list.notes(t), []string{list.footer()}), is(""))
+		if len(notes) > 0 {
 			s.Groups = []Group{{Notes: notes}}
 		}
 		if len(t.Rows) > mostRows || i >= mostInFull && !t.Changed() {
@@ -47,7 +49,7 @@ func (y changeList) named() (tables []Named) {
 	if all := y.overview(); len(all.Rows) > 0 {
 		tables = append(tables, Named{Name: "All changes", Table: flatTable(all.Flat()), Folds: true})
 	}
-	for _, t := range y.tables(0) {
+	for _, t := range y.tables() {
 		tables = append(tables, Named{Name: y.Title, Table: flatTable(t.Flat()), Folds: true})
 	}
 	return tables

@@ -24,7 +24,7 @@ func changesDocument(c *comparison.Comparison, tables []*overtime.Table) (doc do
 	measured := without(tables, (*overtime.Table).OfSizings)
 	if len(measured) > 0 {
 		list := changesIn(c.OverTime, measured...)
-		doc.Add(document.Paragraph(list.Headline+"."), list.document(false))
+		doc.Add(document.Paragraph(list.Headline+"."), list.document())
 		doc.Add(optionalList(answer.RankFindings, "", list.notes(measured...)), document.Paragraph(list.footer()))
 	}
 	return append(doc, sizingsDocument(tables))

@@ -39,6 +39,7 @@ func resultOf(l *comparison.Workload, environments []record.Environment) *overti
 	b.Paired = !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
 	if len(s.Invalid) > 0 {
 		b.Invalid = s.Invalid[0].Code
+		b.findInvalidRuns()
 	}
 	failures := finding.Of(s).Concerns.Failures
 	if failures != nil {
@@ -57,6 +58,20 @@ func resultOf(l *comparison.Workload, environments []record.Environment) *overti
 		b.ignorePremises()
 	}
 	return b.Result
+}
+
+func (b *resultBuilder) findInvalidRuns() {
+	b.InvalidRuns = map[int64]string{}
+	for _, c := range b.summary.Invalid {
+		for _, s := range b.workload.Series {
+			if c.SeverityFor("", s.Name, comparison.Part{}) != record.SeverityInvalid {
+				continue
+			}
+			for _, r := range s.Rows {
+				b.InvalidRuns[r.ID] = c.Message
+			}
+		}
+	}
 }
 
 func (b *resultBuilder) ignorePremises() {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/average"
@@ -36,6 +37,8 @@ func (b *historyChart) describe(h *comparison.History, drawn trend.Group) {
 	l := caveatsOfLines(b.load, drawn)
 	others := phrase.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
 	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
+	violation := b.rename(history.FindingsIn(h).Violation)
+	b.Subtitle = strings.TrimSpace(phrase.If(violation != "", violation+". ") + b.Subtitle) // a store's name keeps its case
 	Kind{}.footerOf(&b.Figure, l, describesValues)
 	labelled := slices.ContainsFunc(drawn, func(l *trend.Line) bool { return len(l.Listed) > 0 })
 	b.Notes = []string{
@@ -115,7 +118,8 @@ func (b *historyChart) omissions(h *comparison.History, drawn trend.Group) (text
 		omitted = append(omitted, format.Count(b.trends.Lone, "line")+" with a single result")
 	}
 	add("not shown", omitted...)
-	return append(texts, h.Notes...)
+	isInSubtitle := func(note string) bool { return slices.Contains(history.FindingsIn(h).Alerts(), note) }
+	return append(texts, slices.DeleteFunc(slices.Clone(h.Notes), isInSubtitle)...)
 }
 
 // stateNoHistory says that no series has a second result, and what to do.

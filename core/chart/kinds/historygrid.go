@@ -36,6 +36,8 @@ type historyChart struct {
 	oneScale bool // the columns are stores, which a reader compares
 	changed  bool // the history lists a change, if only of lines that are not drawn
 
+	oneChange bool // the user asked for a change by its number
+
 	hollow  bool
 	notched []string // the keys of the events without a letter
 }
@@ -56,6 +58,7 @@ func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.F
 		return b.Figure, nil
 	}
 	b.changed = len(h.Changes) > 0
+	b.oneChange = filter.Change > 0
 	b.axis = timeseries.AxisOf(h, filter.Over, lines)
 	parts := b.arrange(lines, o.By, filter.Over)
 	if o.Brief {
@@ -118,13 +121,16 @@ func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (t
 	switch {
 	case len(claims) > 0:
 		c := claims[0]
+		if !b.oneChange {
+			c = c.Headline()
+		}
 		title = slideTitle(b.load, c.Title, c.Clause, c.What, historyQuestion)
 		detail = phrase.If(c.Typical.End == 0, "That was ") + phrase.If(c.Typical.End > 0, "That happened ") + c.Detail
 		if title != b.rename(c.Title) || c.Typical.Undone > 0 { // the date must not pass for that of the recovery
 			detail = c.Sentence
 		}
 	case len(list.Lines) == 0 || !part.HasHistory():
-		return slideTitle(b.load, topic, historyQuestion), ""
+		return slideTitle(b.load, topic, historyQuestion), b.rename(asSentence(list.Ignored))
 	case len(b.Trellises) > 0 || b.changed:
 		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title), topic, historyQuestion)
 		detail = list.Detail
@@ -132,5 +138,5 @@ func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (t
 		title = slideTitle(b.load, list.Title, historyQuestion)
 		detail = list.Detail
 	}
-	return title, b.rename(strings.TrimSpace(phrase.If(detail != "", detail+". ") + asSentence(list.Unusual)))
+	return title, b.rename(strings.TrimSpace(phrase.If(detail != "", detail+". ") + joinSentences(list.Ignored, list.Unusual)))
 }

@@ -6,12 +6,14 @@ import (
 	"fmt"
 	"math"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
@@ -52,7 +54,8 @@ func TestGridLabelsEveryChangeInItsPanel(t *testing.T) {
 		if err := first.Render(&svg, chart.SVG, theme); err != nil {
 			t.Fatal(err)
 		}
-		if drawn := strings.Count(svg.String(), "%</text>"); drawn != len(want) {
+		drawn := len(regexp.MustCompile(`>[−+][\d.]+\D%</text>`).FindAll(svg.Bytes(), -1))
+		if drawn != len(want) {
 			t.Errorf("%s: %d of %d labels are drawn", name, drawn, len(want))
 		}
 	}
@@ -249,10 +252,14 @@ func TestSingleResultsGetNoPart(t *testing.T) {
 }
 
 func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
-	c := comparisontest.Compare(t, planted{points: 4}.records())
+	c := comparisontest.Compare(t, planted{points: 4, edit: func(point int, r *record) {
+		if point == 1 {
+			r.Warnings = []string{"busy"}
+			r.WarningDetails = []measured.Warning{{Code: "background-load", Severity: measured.SeverityInvalid, Message: "busy", Text: "busy"}}
+		}
+	}}.records())
 	h := c.History(0)
 	h.OverTime = overtime.NewAnswer([]*overtime.Table{{Rows: []overtime.Row{
-		{Result: &overtime.Result{Runs: []int64{4, 5, 6}, Invalid: "operations-failed"}},
 		{Result: &overtime.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
 	}}})
 	f, err := History(c, h, Options{})
@@ -260,7 +267,8 @@ func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
 		t.Fatal(err)
 	}
 	hollow := f.Panels[0].Marks[1].(chart.Trends).Hollow[0]
-	if !slices.Equal(hollow, []bool{false, true, false, true}) || !strings.Contains(f.Subtitle, "37 %") {
+	if !slices.Equal(hollow, []bool{false, true, false, true}) || !strings.Contains(f.Subtitle, "37 %") ||
+		!strings.Contains(f.Trellises[0].Subtitle, "1 invalid result") {
 		t.Errorf("the hollow points are %v, and the subtitle is %q", hollow, f.Subtitle)
 	}
 }

@@ -44,6 +44,9 @@ const (
 // Breaks reports whether results before and after the event say nothing about the store.
 func (e Event) Breaks() bool { return e.Kind == EventWorkload || e.Kind == EventMachine }
 
+// changesLoad reports whether results before and after the event answer different requests, such as another offered rate.
+func (e Event) changesLoad() bool { return e.Kind == EventWorkload && e.Key != BaselineKey }
+
 // A history treats the kernel apart from the hardware, although the selection key `machine`
 // covers both.
 const (

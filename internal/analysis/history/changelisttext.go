@@ -9,9 +9,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -38,6 +40,35 @@ func (h *History) Date(t time.Time) string {
 func (h *History) ShortDate(t time.Time) string {
 	sameYear := calendar.Local(h.From).Year() == calendar.Local(h.Until).Year()
 	return calendar.Local(t).Format(strings.Replace(dateLayout(h.From, h.Until), phrase.If(sameYear, " 2006"), "", 1))
+}
+
+// when dates a step to a point. After a gap in the line's results, it gives both ends of the gap.
+func (h *History) when(l *Line, at int) string {
+	from, until, isGap := l.intervalBefore(at)
+	if isGap {
+		return "between " + h.Date(from) + " and " + h.Date(until)
+	}
+	return "on " + h.Date(until)
+}
+
+// intervalBefore returns the times of the known results around a step, and whether they are unusually far apart.
+func (l *Line) intervalBefore(at int) (from, until time.Time, isGap bool) {
+	points := l.Series.Points
+	previous := at - 1
+	for previous > 0 && math.IsNaN(l.Values[previous]) {
+		previous--
+	}
+	for at+1 < len(points) && math.IsNaN(l.Values[at]) {
+		at++
+	}
+	var intervals []time.Duration
+	for i, p := range points[1:] {
+		intervals = append(intervals, p.Time.Sub(points[i].Time))
+	}
+	slices.Sort(intervals)
+	usual := max(intervals[(len(intervals)-1)/2], 24*time.Hour)
+	from, until = points[previous].Time, points[at].Time
+	return from, until, until.Sub(from) > usual*3/2
 }
 
 // describe writes the sentences of a history.
@@ -67,7 +98,10 @@ func (h *History) describe() {
 	for _, e := range h.Recent {
 		h.Unconfirmed = append(h.Unconfirmed, h.describeRecent(e))
 	}
-	h.Headline = h.List(nil).Headline
+	list := h.List(nil)
+	h.Headline = list.Headline
+	h.Ignored = list.Ignored
+	h.Violation = h.describeViolations()
 	if len(h.Series) == 0 {
 		h.Headline = "No selected run has a result"
 	}
@@ -87,6 +121,17 @@ func (h *History) describe() {
 	}
 }
 
+// describeViolations names the stores that violated a guarantee, and the newest such run.
+func (h *History) describeViolations() string {
+	if len(h.Violated) == 0 {
+		return ""
+	}
+	stores := distinct(h.Violated, func(r Run) string { return storename.Label(r.Store) })
+	newest := slices.MaxFunc(h.Violated, func(a, b Run) int { return a.StartedAt.Compare(b.StartedAt) })
+	count := phrase.If(len(h.Violated) > 1, " in "+format.Count(len(h.Violated), "run")+", last")
+	return fmt.Sprintf("%s violated a guarantee%s in run %d on %s", finding.List(stores), count, newest.ID, h.Date(newest.StartedAt))
+}
+
 // Listed reports whether a line is primary or was asked for, or its series has no primary line.
 func (l *Line) Listed() bool {
 	return l.Primary || l.Named || !slices.ContainsFunc(l.Series.Lines, func(other *Line) bool { return other.Primary })
@@ -100,10 +145,13 @@ func (h *History) listValues(s *Series) {
 			continue
 		}
 		var values []string
-		for _, v := range l.Values[first:] {
-			if math.IsNaN(v) {
+		for i, v := range l.Values[first:] {
+			switch {
+			case slices.Contains(l.ignored, first+i):
+				values = append(values, "invalid")
+			case math.IsNaN(v):
 				values = append(values, "unknown")
-			} else {
+			default:
 				values = append(values, l.Format(v))
 			}
 		}
@@ -120,8 +168,11 @@ func (h *History) describeChange(c *Change) {
 	for i := range c.Effects {
 		e := &c.Effects[i]
 		s := e.Typical
-		e.Text = fmt.Sprintf("%s %s (%s), %s to %s, in %s", h.Subject(s.Line), s.Movement(), s.Confidence(stats.Confidence),
-			s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
+		movement := s.Movement() + " (" + s.Confidence(stats.Confidence) + ")"
+		if s.CrossesLoads() {
+			movement = changedWithLoad
+		}
+		e.Text = fmt.Sprintf("%s %s, %s to %s, in %s", h.Subject(s.Line), movement, s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
 	}
 	lead := c.Effects[0].Typical
 	points := lead.Line.Series.Points
@@ -149,12 +200,12 @@ func (h *History) describeChange(c *Change) {
 		earliest, latest := h.Date(points[first].Time), h.Date(points[last].Time)
 		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", earliest, latest))
 	}
-	if c.undone() {
-		note := "back at the earlier level since "
+	if c.undone() && (c.Regression || lead.wentBack(h.Margin)) {
+		note := "back at the earlier level since " + h.Date(points[lead.Undone].Time)
 		if c.Regression {
-			note = "fixed on "
+			note = "fixed " + h.when(lead.Line, lead.Undone)
 		}
-		c.Notes = append(c.Notes, note+h.Date(points[lead.Undone].Time))
+		c.Notes = append(c.Notes, note)
 	}
 	if why := lead.invalidNote(); why != "" {
 		c.Notes = append(c.Notes, why)
@@ -258,7 +309,7 @@ func (s *Shift) invalidNote() string {
 	for _, side := range []struct{ from, until int }{{s.At, min(s.Until, s.At+FewestInLevel)}, {max(s.From, s.At-FewestInLevel), s.At}} {
 		count, why := 0, ""
 		for at := side.from; at < side.until; at++ {
-			if reason := s.Line.WhyInvalid(at); reason != "" {
+			if reason := s.Line.WhyInvalid(at); reason != "" && s.Line.ignored == nil {
 				count, why = count+1, reason
 			}
 		}
@@ -277,7 +328,8 @@ func (h *History) noteGaps() {
 	}
 	var unknown []string
 	for _, l := range h.lines() {
-		if last := len(l.Values) - 1; math.IsNaN(l.Values[last]) && l.Current && l.Segments.Known(0, last) > 0 {
+		last := len(l.Values) - 1
+		if math.IsNaN(l.Values[last]) && l.Current && l.Segments.Known(0, last) > 0 && !slices.Contains(l.ignored, last) {
 			unknown = append(unknown, fmt.Sprintf("%s in [%s]", h.Subject(l), l.Series.Name))
 		}
 	}

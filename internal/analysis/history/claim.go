@@ -21,10 +21,13 @@ type Claim struct {
 	Clause   string // "etcd's writes fell by 28 %"
 	Title    string // the clause with its setups
 	When     string // "on 12 Oct 2026"
+	InGap    bool   // When has two dates, because no result lies between them
 	Detail   string // the date, the suspects, the other stores and the doubts
 	Sentence string
-	Setups   int
-	Others   string // the range of the other stores' movements, or ""
+	Setups   string // their number, or the only one of several
+	Largest  string // the signed size of the largest shift, or "" if the clause has no size
+	Others   string // the range of the other stores' movements in that shift's setup, or ""
+	Total    *Claim // see Claim.Headline
 }
 
 // claimsOf words the effects of some shifts of one change. It omits those that only repeat an earlier one in another metric.
@@ -33,7 +36,9 @@ func (h *History) claimsOf(shifts []*Shift) (claims []Claim) {
 	for _, whole := range throughputFirst(effectsOf(shifts)) {
 		for _, e := range whole.bySide() {
 			if !slices.ContainsFunc(stated, e.Typical.follows) {
-				claims = append(claims, h.claimOf(e))
+				c := h.claimOf(e, h.dateOf(e.Typical), e.Typical.Change.Events)
+				c.Total = h.totalOf(e)
+				claims = append(claims, c)
 				stated = append(stated, e.Shifts...)
 			}
 		}
@@ -82,25 +87,47 @@ func (s *Shift) resembles(other *Shift) bool {
 	return s.rose() == other.rose() && 3*math.Abs(s.size()-other.size()) <= max(s.size(), other.size())
 }
 
-func (h *History) claimOf(e Effect) Claim {
+func (h *History) dateOf(s *Shift) string {
+	if s.End > 0 {
+		return "gradually from " + h.period(s.Line.Series.Points[s.At].Time, s.Line.Series.Points[s.End].Time)
+	}
+	return h.when(s.Line, s.At)
+}
+
+func (h *History) claimOf(e Effect, when string, events []Event) Claim {
 	s := e.Typical
-	points := s.Line.Series.Points
-	c := Claim{Effect: e, Setups: len(setupsOf(e.Shifts)), When: "on " + h.Date(points[s.At].Time)}
-	verb, size := s.predicate()
+	c := Claim{Effect: e, When: when}
+	_, _, c.InGap = s.Line.intervalBefore(s.At)
+	setups := setupsOf(e.Shifts)
+	c.Setups = format.Integer(len(setups))
+	if len(setups) == 1 && h.scopeOf(e) != "" {
+		c.Setups = setups[0]
+	}
+	if !e.recovers() && !s.CrossesLoads() {
+		c.Largest = e.Shifts[0].Signed()
+	}
+	verb, size := e.predicate()
 	c.What = h.subjectOf(e) + " " + verb
 	c.Clause = c.What + size
 	scoped := c.Clause + h.scopeOf(e)
-	cause := nameEvents(s.Change.Events)
-	if s.End > 0 {
-		c.When = "gradually from " + h.period(points[s.At].Time, points[s.End].Time)
-		c.What += " gradually"
-	}
+	cause := nameEvents(events)
+	c.What += phrase.If(s.Rate != 0, " gradually")
 	var against string
 	c.Others, against = h.stateOthers(e)
 	ending, ended := h.stateEnd(e)
 	c.Title = scoped + ending
 	c.Detail = phrase.JoinNames(c.When, phrase.If(cause != "", "when "+cause), against) + ending + ended + phrase.If(s.Doubt() != "", " ("+s.Doubt()+")")
 	c.Sentence = scoped + phrase.If(s.End > 0, ",") + " " + c.Detail
+	return c
+}
+
+// WithoutScope returns the claim without its count of setups.
+func (c Claim) WithoutScope() Claim {
+	c.Title = c.Clause
+	c.Sentence = c.Clause + " " + c.Detail
+	if c.Total != nil {
+		c.Total = new(c.Total.WithoutScope())
+	}
 	return c
 }
 
@@ -112,21 +139,53 @@ func (h *History) subjectOf(e Effect) string {
 	return finding.List(owners) + " " + e.Typical.Line.Noun() + h.workloadOf(e.Typical.Line)
 }
 
-func (s *Shift) predicate() (verb, size string) {
-	verb, size, _ = strings.Cut(s.Movement(), " ")
-	switch {
-	case s.Recovers != nil:
-		passed := math.Abs(s.After-s.Recovers.Before) > math.Abs(s.After-s.Before)/4 && s.Recovers.Before > 0
-		return "recovered", phrase.If(passed, " to "+FormatChange(s.After/s.Recovers.Before-1)+" from the earlier level")
-	case s.leftOthers():
-		return "did not follow the others", ""
-	case s.Line.Relative:
-		size += " relative to " + s.Line.Series.Baseline.Side
-	}
-	return verb, phrase.If(!math.IsInf(s.Effect, 0), " by") + " " + size + phrase.If(s.Change.Conditions, " under new conditions")
+const changedWithLoad = "changed with the workload"
+
+// CrossesLoads reports whether the levels of a shift have different workloads or offered rates. Its size then means nothing.
+func (s *Shift) CrossesLoads() bool {
+	return s.End == 0 && slices.ContainsFunc(s.Line.Series.eventsIn(s.At, s.At), Event.changesLoad)
 }
 
-// scopeOf counts the setups of an effect among those in which its stores have a history. The count is a lower
+// recovers reports whether all lines of an effect are back near their level before a regression.
+func (e Effect) recovers() bool {
+	return !slices.ContainsFunc(e.Shifts, func(s *Shift) bool { return s.Recovers == nil })
+}
+
+func (e Effect) predicate() (verb, size string) {
+	s := e.Typical
+	switch {
+	case s.CrossesLoads():
+		return changedWithLoad, ""
+	case e.recovers():
+		return "recovered", ""
+	case s.leftOthers():
+		return "did not follow the others", ""
+	}
+	verb, size = movementOf(e.Shifts)
+	if s.Line.Relative {
+		size += " relative to " + s.Line.Series.Baseline.Side
+	}
+	return verb, size + phrase.If(s.Change.Conditions, " under new conditions")
+}
+
+// movementOf words the range of some shifts, as "fell" and " by 8 % to 70 %".
+func movementOf(shifts []*Shift) (verb, size string) {
+	byMagnitude := func(a, b *Shift) int { return cmp.Compare(math.Abs(a.Effect), math.Abs(b.Effect)) }
+	least := slices.MinFunc(shifts, byMagnitude)
+	verb, low, _ := strings.Cut(least.Movement(), " ")
+	_, high, _ := strings.Cut(slices.MaxFunc(shifts, byMagnitude).Movement(), " ")
+	switch {
+	case slices.ContainsFunc(shifts, func(s *Shift) bool { return s.rose() != least.rose() }):
+		return "changed", " by " + formatRange(shifts)
+	case math.IsInf(least.Effect, 0):
+		return verb, " " + low
+	case slices.ContainsFunc(shifts, func(s *Shift) bool { return math.IsInf(s.Effect, 0) }):
+		return verb, " by " + low + " or more"
+	}
+	return verb, " by " + low + phrase.If(high != low, " to "+high)
+}
+
+// scopeOf counts the setups of an effect among those in which its stores have a history, and names a single one. The count is a lower
 // bound if a further setup moved alike without passing the test.
 func (h *History) scopeOf(e Effect) string {
 	all := map[string]bool{}
@@ -142,23 +201,36 @@ func (h *History) scopeOf(e Effect) string {
 			}
 		}
 	}
-	return phrase.If(len(all) > 1, fmt.Sprintf(" in %s%d of %d setups", phrase.If(further, "at least "), len(listed), len(all)))
+	if len(all) <= 1 {
+		return ""
+	}
+	which := phrase.If(len(listed) == 1, " ("+e.Typical.Line.Series.setupInWords+")")
+	return fmt.Sprintf(" in %s%d of %d setups%s", phrase.If(further, "at least "), len(listed), len(all), which)
 }
 
-// stateOthers returns the movement of the other stores in the typical setup, by itself and as a clause.
+// stateOthers returns the movement of the other stores in the setup of the largest shift, and a clause on all setups.
 func (h *History) stateOthers(e Effect) (moved, clause string) {
 	s := e.Typical
-	sides := SidesOf(e.Shifts)
-	others := slices.DeleteFunc(h.Controls(s), func(other *Shift) bool { return slices.Contains(sides, other.Line.Series.Side) })
-	if s.Line.Relative || s.Recovers != nil {
+	if s.Line.Relative || e.recovers() || s.CrossesLoads() {
 		return "", ""
 	}
-	if len(others) > 0 {
-		moved = formatRange(others)
-		clause = phrase.If(s.leftOthers(), "with "+s.Signed()+" ") + "against " + moved + " for " + finding.List(SidesOf(others))
+	sides := SidesOf(e.Shifts)
+	var others []*Shift
+	alike := !s.leftOthers()
+	for _, own := range e.Shifts {
+		controls := slices.DeleteFunc(h.Controls(own), func(other *Shift) bool { return slices.Contains(sides, other.Line.Series.Side) })
+		others = append(others, controls...)
+		if own == e.Shifts[0] && len(controls) > 0 {
+			moved = formatRange(controls)
+		}
+		if own == s || own == e.Shifts[0] { // the machine must explain the largest shift too
+			alike = alike && !slices.ContainsFunc(controls, func(other *Shift) bool { return !own.resembles(other) })
+		}
 	}
-	alike := len(sides)+len(others) > 1 && !s.leftOthers() && !slices.ContainsFunc(others, func(other *Shift) bool { return !s.resembles(other) })
-	return moved, phrase.JoinNames(clause, phrase.If(alike, mayBeTheMachine))
+	if len(others) > 0 {
+		clause = phrase.If(s.leftOthers(), "with "+formatRange(e.Shifts)+" ") + "against " + formatRange(others) + " for " + finding.List(SidesOf(others))
+	}
+	return moved, phrase.JoinNames(clause, phrase.If(alike && len(sides)+len(others) > 1, mayBeTheMachine))
 }
 
 const mayBeTheMachine = "which may be the machine"
@@ -184,22 +256,35 @@ func (s *Shift) Along(series *Series, metric string) *Shift {
 	return nil
 }
 
-// stateEnd says that an effect was undone, and when.
+// stateEnd says that an effect was undone, and when. A line that went far beyond its earlier level gets the size of that move.
 func (h *History) stateEnd(e Effect) (clause, date string) {
 	undone := slices.DeleteFunc(slices.Clone(e.Shifts), func(s *Shift) bool { return s.Undone == 0 })
-	if len(undone) == 0 || e.Typical.Recovers != nil {
+	if len(undone) == 0 || e.recovers() {
 		return "", ""
 	}
 	s := undone[len(undone)/2]
-	clause = ", and went back"
-	if s.Worse {
+	switch {
+	case slices.ContainsFunc(undone, func(s *Shift) bool { return !s.wentBack(h.Margin) }):
+		var later []*Shift
+		for _, one := range undone {
+			later = append(later, one.undoer)
+		}
+		verb, size := movementOf(later)
+		clause = ", and then " + verb + size
+	case s.Worse:
 		clause = ", and recovered"
+	default:
+		clause = ", and went back"
 	}
-	return clause + phrase.If(len(undone) < len(e.Shifts), " in "+countSeries(len(undone))), " on " + h.Date(s.Line.Series.Points[s.Undone].Time)
+	return clause + phrase.If(len(undone) < len(e.Shifts), " in "+countSeries(len(undone))), " " + h.when(s.Line, s.Undone)
 }
 
-// Doubt counts the results of the newest or the first level if they are too few to rule out outliers, or returns "".
+// Doubt says that the levels are invalid, or counts the results of the newest or the first level if they are too few to
+// rule out outliers. Otherwise it returns "".
 func (s *Shift) Doubt() string {
+	if s.invalidNote() != "" {
+		return "from invalid results"
+	}
 	if after := s.Line.Segments.Known(s.At, len(s.Line.Values)); after < FewestInLevel {
 		return "only " + format.Count(after, "result") + " so far"
 	}
@@ -209,6 +294,8 @@ func (s *Shift) Doubt() string {
 // Label gives the size of a listed shift for a chart or a table.
 func (s *Shift) Label() string {
 	switch {
+	case s.CrossesLoads():
+		return "other workload"
 	case s.Recovers != nil:
 		return "recovered"
 	case s.leftOthers():
@@ -217,10 +304,10 @@ func (s *Shift) Label() string {
 	return s.Signed()
 }
 
-// Signed returns the effect with its sign, or a dash if the shift is nil or unknown. It is rounded as in sentences.
+// Signed returns the effect with its sign, or a dash if the shift is nil, unknown or across loads. It is rounded as in sentences.
 func (s *Shift) Signed() string {
 	switch {
-	case s == nil || math.IsNaN(s.Effect):
+	case s == nil || math.IsNaN(s.Effect) || s.CrossesLoads():
 		return "–"
 	case s.Change == nil && s.Line.Metric.Unit != metric.Fraction && !math.IsInf(s.Effect, 0):
 		return FormatChange(s.Effect)

@@ -12,6 +12,7 @@
 package history
 
 import (
+	"slices"
 	"time"
 
 	"github.com/benchctl/benchctl/core/stats"
@@ -24,6 +25,7 @@ type History struct {
 	From, Until time.Time // the start times of the first and last selected runs
 	Margin      float64   // the smallest relative change that is listed
 	Omitted     int       // number of selected runs without a result
+	Violated    []Run     // the selected runs that failed verification
 	Series      []*Series // those of a workload are adjacent
 	Marks       []*Mark   // a gate has none
 
@@ -35,6 +37,8 @@ type History struct {
 	Recent      []Effect  // one for each of Unconfirmed
 	Recurring   []string  // the lines whose bad results keep coming back
 	Values      []string  // the results of the series that are too short to search
+	Violation   string    // names the Violated runs
+	Ignored     string    // see List.Ignored
 	Notes       []string
 
 	level float64 // significance level for one test of each line, at a given position
@@ -46,6 +50,11 @@ func (h *History) Analyze() {
 	found := h.detect()
 	h.group(append(found, h.addMarks()...))
 	h.describe()
+}
+
+// Alerts returns the notes that no view may shorten or omit.
+func (h *History) Alerts() []string {
+	return slices.DeleteFunc([]string{h.Violation, h.Ignored}, func(text string) bool { return text == "" })
 }
 
 // lines returns the lines of all series.
@@ -70,6 +79,8 @@ type Series struct {
 	Lanes      []string // the series' value of each of those, in words; it may be empty
 	Breaks     []int    // the points at which the machine or the workload changed
 	Baseline   *Series  // see FindBaselines
+
+	setupInWords string // Setup for a sentence, which has no column heading to explain it
 }
 
 // Point is the runs of a series in one experiment or, for imported runs, in one session.
@@ -101,6 +112,7 @@ type Line struct {
 	Measured []float64 // the same, but never relative
 	Current  bool      // the newest point has the part, even if its value is unknown
 	Relative bool      // the values are ratios to the series' baseline, times its median
+	Scale    float64   // if Relative, that median
 	Unpaired []float64 // if Relative, the values at the points before the baseline was first measured
 	Fixed    bool      // the line is the baseline of another, so its changes are the machine's
 	// WhyInvalid returns why the value at a point must not be used, or "".
@@ -114,6 +126,7 @@ type Line struct {
 	recent   *Shift // see History.Unconfirmed
 	drifts   []*Shift
 	outliers []*Shift
+	ignored  []int // the points that History.IgnoreInvalid hid
 }
 
 // Change is a set of shifts that have the same cause, or that happened together without a recorded

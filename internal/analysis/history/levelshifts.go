@@ -23,12 +23,13 @@ type Shift struct {
 	// result. End is 0 for a step.
 	End      int
 	Rate     float64
-	Undone   int     // the point from which the line is back at the old level, or 0
+	Undone   int     // the point from which the line is back at the old level or beyond it, or 0
 	Change   *Change // nil if the shift is below the margin
-	Recovers *Shift  // the listed regression that this shift undoes, or nil
+	Recovers *Shift  // the listed regression to whose earlier level this shift returns, or nil
 
 	earliest, latest int // the points at which the new level may have begun
 	Step             stats.Step
+	undoer           *Shift      // the shift at Undone
 	mark             *Mark       // nil if the search found the shift
 	skipped          []time.Time // see Mark.Disturbed
 }
@@ -230,7 +231,8 @@ func (l *Line) finish(level, margin float64) {
 			}
 			if s.undoneBy(next, margin) {
 				s.Undone = max(next.At, next.End)
-				if s.Worse && s.Exceeds(margin) && next.Recovers == nil {
+				s.undoer = next
+				if s.Worse && s.Exceeds(margin) && next.Recovers == nil && s.wentBack(margin) {
 					next.Recovers = s
 				}
 				break
@@ -268,6 +270,11 @@ func (s *Shift) undoneBy(next *Shift, margin float64) bool {
 		left /= 2
 	}
 	return !s.leftOthers() && next.rose() != s.rose() && left <= max(margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/10)
+}
+
+// wentBack reports whether an undone shift was followed by a level near the earlier one, and not far beyond it.
+func (s *Shift) wentBack(margin float64) bool {
+	return math.Abs(s.undoer.After-s.Before) <= max(2*margin*math.Abs(s.Before), math.Abs(s.After-s.Before)/5)
 }
 
 // Departure returns the shift to the newest one to three results, if they all lie significantly

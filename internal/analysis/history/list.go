@@ -18,12 +18,14 @@ import (
 type List struct {
 	Lines    []*Line
 	Entries  []Entry
+	Lead     Claim // the claim of the headline, if there is an entry
 	Title    string
 	Detail   string // the rest of the headline
 	Headline string // without a full stop
 	Period   string // such as "52 results from 5 Jan to 28 Dec 2026"
 	Outliers []*Shift
 	Unusual  string // describes the outliers
+	Ignored  string // describes the invalid results
 	// Ends compares the first and the newest result of the main lines. It is set only if there is no entry.
 	Ends []*Shift
 }
@@ -54,6 +56,7 @@ func (h *History) List(keep func(*Line) bool) *List {
 			results = max(results, len(points))
 		}
 	}
+	list.Ignored = h.describeIgnored(list.Lines)
 	list.Headline = list.Title
 	if results == 0 {
 		return list
@@ -62,9 +65,10 @@ func (h *History) List(keep func(*Line) bool) *List {
 	dates := " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
 	list.Period = format.Count(results, "result") + dates
 	if list.Entries != nil {
-		first := list.Entries[0].Claims[0]
-		list.Title, list.Detail = first.Title, first.Detail
-		list.Headline = first.Sentence
+		list.Lead = list.Entries[0].Claims[0].Headline()
+		list.Title = list.Lead.Title
+		list.Detail = list.Lead.Detail
+		list.Headline = list.Lead.Sentence
 		return list
 	}
 	list.Ends = endsOf(list.Lines)
@@ -81,11 +85,7 @@ func endsOf(lines []*Line) (ends []*Shift) {
 	main := map[*Series]string{}
 	anyListed := slices.ContainsFunc(lines, (*Line).Listed)
 	for _, l := range lines {
-		first := slices.IndexFunc(l.Measured, func(v float64) bool { return !math.IsNaN(v) })
-		last := len(l.Measured) - 1
-		for last > first && math.IsNaN(l.Measured[last]) {
-			last--
-		}
+		first, last := l.ends()
 		if anyListed && !l.Listed() || first == last {
 			continue
 		}
@@ -99,6 +99,24 @@ func endsOf(lines []*Line) (ends []*Shift) {
 	return ends
 }
 
+// ends returns the first and the last known point under the newest load that has two. Without such a load, they are equal.
+func (l *Line) ends() (first, last int) {
+	var known []int
+	for at, v := range slices.Backward(l.Measured) {
+		if !math.IsNaN(v) {
+			known = append(known, at)
+		}
+		if at > 0 && !slices.ContainsFunc(l.Series.eventsIn(at, at), Event.changesLoad) {
+			continue
+		}
+		if len(known) > 1 {
+			return known[len(known)-1], known[0]
+		}
+		known = nil
+	}
+	return 0, 0
+}
+
 func (h *History) describeEnds(ends []*Shift) string {
 	var ranges []string
 	var events []Event
@@ -108,12 +126,21 @@ func (h *History) describeEnds(ends []*Shift) string {
 	}
 	alike := len(SidesOf(ends)) > 1
 	invalid := false
+	ignored := false
+	otherLoads := false
 	for _, s := range ends {
 		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
 		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
-		events = append(events, slices.DeleteFunc(slices.Clone(s.Line.Series.Events), func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
+		ignored = ignored || s.Line.ignored != nil
+		otherLoads = otherLoads || slices.ContainsFunc(s.Line.Series.Events, Event.changesLoad)
+		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
+		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
 	}
-	return "The newest differ from the first by " + finding.List(ranges) + phrase.If(alike, ", in all stores alike, "+mayBeTheMachine) +
+	subject := "The newest" + phrase.If(ignored, " valid ones")
+	if otherLoads {
+		subject = "Within one version of the workload, the last" + phrase.If(ignored, " valid ones")
+	}
+	return subject + " differ from the first by " + finding.List(ranges) + phrase.If(alike, ", in all stores alike, "+mayBeTheMachine) +
 		phrase.If(invalid, ", but some of them are invalid") + phrase.If(len(events) > 0, ". In between, "+nameEvents(events))
 }
 

@@ -170,14 +170,25 @@ func (s *Shift) In(l *Line) *Shift {
 		first, last := l.around(point(s.At))
 		from, until = max(from, first), min(until, last)
 	}
+	if l == s.Line && s.isTotal() && !l.Relative {
+		return s
+	}
 	for _, own := range l.Shifts {
-		if own.Change != nil && own.Change == s.Change && !l.Relative {
+		if own.Change != nil && own.Change == s.Change && !l.Relative && !s.isTotal() {
 			return own
 		}
 	}
-	moved := &Shift{Line: l}
+	moved := &Shift{Line: l, At: point(s.At)}
 	moved.setLevels(l.typical(from, point(oldEnd), s.skipped), l.typical(point(newStart), until, s.skipped))
 	return moved
+}
+
+// SharesDates reports whether two shifts are a part of one change, or compare the results of the same two sessions.
+func (s *Shift) SharesDates(other *Shift) bool {
+	apart := func(own, theirs int) time.Duration {
+		return s.Line.Series.Points[own].Time.Sub(other.Line.Series.Points[theirs].Time).Abs()
+	}
+	return s.Change != nil && s.Change == other.Change || apart(s.From, other.From) < sessionGap && apart(s.End, other.End) < sessionGap
 }
 
 // sides returns the end of the points before the shift, and the start of those after it. A drift lends a few to each side.

@@ -69,7 +69,8 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 // nameSide sets Side and Setup. `settings` are the further keys that tell the workload's series apart.
 func (s *Series) nameSide(newest *Setup, settings []string) {
 	s.Side = storename.Label(s.Store)
-	s.Setup = cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
+	size := cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
+	s.Setup = size
 	for _, key := range settings {
 		s.Setup = phrase.JoinNames(s.Setup, selection.Name([]string{key}, []string{newest.Value(key)}))
 	}
@@ -80,6 +81,18 @@ func (s *Series) nameSide(newest *Setup, settings []string) {
 			s.Setup = phrase.JoinNames(s.Setup, s.Lanes[i])
 		}
 	}
+	s.setupInWords = phrase.JoinNames(countOf(newest, "nodes"), countOf(newest, "threads"), strings.TrimPrefix(s.Setup[len(size):], ", "))
+}
+
+// countOf returns a setup's nodes or threads, as in "1 node", or "" if they are unknown.
+func countOf(s *Setup, key string) string {
+	switch s.Value(key) {
+	case "":
+		return ""
+	case "1":
+		return "1 " + strings.TrimSuffix(key, "s")
+	}
+	return s.Value(key) + " " + key
 }
 
 // classifyKeys returns the keys that always separate series, and the other keys that vary. A change

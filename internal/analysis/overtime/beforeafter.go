@@ -98,7 +98,7 @@ func (t *Table) findComparisons() {
 		}
 		level = append(level, i)
 	}
-	periods = append(periods, period{rows: level})
+	periods = t.withoutChanceSteps(append(periods, period{rows: level}))
 	for i, next := range periods[1:] {
 		t.comparisons = append(t.markStep(periods[i], next), t.comparisons...)
 	}

@@ -2,6 +2,7 @@ package overtime
 
 import (
 	"encoding/json"
+	"maps"
 	"math"
 	"slices"
 
@@ -31,6 +32,17 @@ func MarksOf(a Answer) (marks []*history.Mark) {
 		}
 	}
 	return marks
+}
+
+// InvalidRunsOf returns the [Result.InvalidRuns] of all tables.
+func InvalidRunsOf(a Answer) map[int64]string {
+	all := map[int64]string{}
+	for _, t := range a.tables {
+		for _, row := range t.Rows {
+			maps.Copy(all, row.InvalidRuns)
+		}
+	}
+	return all
 }
 
 // WithHistory returns an answer that carries the history which was given its marks, and words the tables.

@@ -35,6 +35,8 @@ type Result struct {
 	// with other settings answer another question, and get another table.
 	Settings map[string]string `json:"-"`
 	Runs     []int64           `json:"-"`
+	// InvalidRuns holds the message of the warning that invalidates a run's series, by the run's ID.
+	InvalidRuns map[int64]string `json:"-"`
 }
 
 // Setup is the conditions under which sides are compared.

@@ -10,13 +10,11 @@ import (
 
 // addNotes says what limits the findings.
 func (t *Table) addNotes() {
-	var invalid, incomplete, failing []string
+	var incomplete, failing []string
 	var unpaired, unlike, otherGuarantees bool
 	for _, row := range t.Rows {
 		id := format.Integer(row.Experiment)
-		if row.Invalid != "" {
-			invalid = append(invalid, id+" ["+row.Invalid+"]")
-		} else if row.Incomplete {
+		if row.Incomplete {
 			incomplete = append(incomplete, id)
 		}
 		if row.Failures != "" {
@@ -29,7 +27,6 @@ func (t *Table) addNotes() {
 		}
 	}
 	t.Limits = slices.DeleteFunc([]string{
-		phrase.If(len(invalid) > 0, "The findings ignore the invalid "+nameExperiments(invalid)+"."),
 		phrase.If(len(incomplete) > 0, "Some runs failed or did not finish in "+nameExperiments(incomplete)+"."),
 		phrase.If(len(failing) > 0, "Requests failed in "+nameExperiments(failing)+", and the figures cover only those that succeeded."),
 		phrase.If(unlike, "The sides are not like for like, because their guarantees or transports differ."),
@@ -43,5 +40,6 @@ func (t *Table) addNotes() {
 }
 
 func nameExperiments(ids []string) string {
+	ids = slices.Compact(ids) // the sessions of an import share one
 	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + phrase.JoinFew(ids, ", ")
 }

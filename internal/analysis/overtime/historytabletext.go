@@ -27,7 +27,10 @@ func (t *Table) describe(h *history.History) {
 	for _, e := range t.List.Entries[min(1, len(t.List.Entries)):] {
 		t.Sentences = append(t.Sentences, e.Claims[0].Sentence+".")
 	}
-	t.SincePrevious = t.Sentences[max(t.NewestChange(), 0)]
+	t.SincePrevious = t.Sentences[0]
+	if t.NewestChange() >= 0 {
+		t.SincePrevious = t.List.Entries[t.NewestChange()].Claims[0].Sentence + "."
+	}
 	if t.Tested() && t.lastTested < len(t.Rows)-1 {
 		t.SincePrevious = "This result is not compared with earlier ones, because it is invalid, has too few runs, or has no control on a new machine."
 	}

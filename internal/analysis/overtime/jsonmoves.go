@@ -25,6 +25,9 @@ func (t *Table) MarshalJSON() ([]byte, error) {
 	if t.List != nil && t.List.Unusual != "" {
 		document.Notes = append(slices.Clip(document.Notes), t.List.Unusual+".")
 	}
+	if t.List != nil && t.List.Ignored != "" {
+		document.Notes = append(slices.Clip(document.Notes), t.List.Ignored+".")
+	}
 	return json.Marshal(document)
 }
 

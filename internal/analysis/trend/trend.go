@@ -7,7 +7,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
@@ -15,7 +14,7 @@ import (
 // Trends is the lines of one workload that a chart shows.
 type Trends struct {
 	Groups    []Group        // the most important first
-	Doubtful  map[int64]bool // by ID, the runs of invalid and incomplete results
+	Doubtful  map[int64]bool // by ID, the runs of incomplete results; each line knows its invalid ones
 	Failures  string         // the failed requests of the newest experiment, as a clause
 	Valueless []string       // names the lines that belong to a group, but have no value
 	Lone      int            // counts the lines that are omitted because they have a single result
@@ -75,7 +74,7 @@ func (t *Trends) addDoubts(tables []*overtime.Table, selected map[int64]bool) {
 		}
 		for _, row := range table.Rows {
 			for _, id := range row.Runs {
-				t.Doubtful[id] = row.Invalid != "" || row.Incomplete
+				t.Doubtful[id] = row.Incomplete
 			}
 		}
 	}
@@ -89,11 +88,8 @@ func linesOf(measured *comparison.HistoryLine, analysis *history.Line, id Identi
 	if !analysis.Relative {
 		return []*Line{&searched}
 	}
-	baselines := analysis.Series.Baseline.Lines
-	i := slices.IndexFunc(baselines, func(b *history.Line) bool { return b.Metric == analysis.Metric && b.Part == analysis.Part })
-	median := stats.Summarize(known(baselines[i].Measured)).Value
 	for _, value := range analysis.Values {
-		searched.Ratios = append(searched.Ratios, value/median)
+		searched.Ratios = append(searched.Ratios, value/analysis.Scale)
 	}
 	return []*Line{&searched, &line}
 }
@@ -120,9 +116,7 @@ func (t *Trends) Claims(g Group) (claims []history.Claim) {
 		i := slices.IndexFunc(own, func(other history.Entry) bool { return other.Change == e.Change })
 		if len(stated) == 0 && i >= 0 {
 			for _, c := range own[i].Claims { // its count of setups would omit those of other groups
-				c.Title = c.Clause
-				c.Sentence = c.Clause + " " + c.Detail
-				stated = append(stated, c)
+				stated = append(stated, c.WithoutScope())
 			}
 		}
 		claims = append(claims, stated...)

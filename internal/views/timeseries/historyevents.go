@@ -4,6 +4,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // Event is something that happened at a place.
@@ -36,7 +37,8 @@ func EventsOf(axis *Axis, lines trend.Group, claims []history.Claim, notes map[i
 	for i, c := range claims {
 		series := lines.LineOf(c.Typical).Series
 		if c.Typical.End == 0 && axis.follows(series) {
-			events = append(events, Event{Place: axis.placeOf(series, c.Typical.At), Key: ChangeKey, Text: c.Clause, Rank: i})
+			text := c.Clause + phrase.If(c.InGap, " "+c.When) // the key has the later date
+			events = append(events, Event{Place: axis.placeOf(series, c.Typical.At), Key: ChangeKey, Text: text, Rank: i})
 		}
 	}
 	for _, l := range lines.Where(func(l *trend.Line) bool { return axis.follows(l.Series) }) {

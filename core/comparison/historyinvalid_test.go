@@ -1,0 +1,77 @@
+package comparison_test
+
+import (
+	"math/rand/v2"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/phrase"
+)
+
+func disturbed(r *comparisontest.Record) {
+	r.Warnings = []string{"busy"}
+	r.WarningDetails = []record.Warning{{Code: "background-load", Severity: record.SeverityInvalid, Message: "busy", Text: "busy"}}
+}
+
+func TestHistoryIgnoresInvalidResultsWhileOthersAreValid(t *testing.T) {
+	for name, c := range map[string]struct {
+		from, until, changes int // the invalid nights
+		ignores              bool
+	}{
+		"none":              {0, 0, 1, false},
+		"the slow nights":   {10, 20, 0, true},
+		"one of them":       {14, 15, 1, true},
+		"all of the nights": {0, 20, 1, false},
+	} {
+		nights := nightly{nights: 20, plant: func(night int, r *comparisontest.Record) {
+			slowNights(10, 20, nil)(night, r)
+			if night >= c.from && night < c.until {
+				disturbed(r)
+			}
+		}}
+		h := nights.history(t)
+		ignores := slices.Contains(h.Notes, history.FindingsIn(h).Ignored)
+		if len(h.Changes) != c.changes || ignores != c.ignores || c.until > 0 && !ignores && !strings.Contains(h.Headline, "invalid") {
+			t.Errorf("%s: %s: %q", name, h.Headline, h.Notes)
+		}
+		if nights.history(t, "p99>+20%").Verdict.Status == comparison.StatusPass {
+			t.Errorf("%s: the gate passes", name)
+		}
+	}
+}
+
+func TestHistoryNamesAViolation(t *testing.T) {
+	for _, violated := range []int64{0, 7} {
+		h := nightly{nights: 10, plant: func(_ int, r *comparisontest.Record) {
+			if r.Run == violated {
+				r.State = record.Failed
+				r.Verified = record.Violated
+			}
+		}}.history(t)
+		if slices.ContainsFunc(h.Notes, func(note string) bool { return strings.Contains(note, "run 7") }) != (violated > 0) {
+			t.Errorf("run %d: %q", violated, h.Notes)
+		}
+	}
+}
+
+func TestHistoryStatesNoSizeAcrossWorkloadVersions(t *testing.T) {
+	noNoise := func(*rand.Rand, int, int) float64 { return 0 }
+	for _, nights := range []int{2, 4, 16} {
+		for _, version := range []int{1, 2} {
+			h := nightly{nights: nights, noise: noNoise, plant: func(night int, r *comparisontest.Record) {
+				if 2*night >= nights {
+					r.WorkloadSHA256 = phrase.If(version > 1, "another")
+					r.Throughput *= 4
+				}
+			}}.history(t)
+			if strings.Contains(h.Headline, "300 %") != (version == 1) || len(h.Series) != 1 {
+				t.Errorf("%d nights, version %d: %s", nights, version, h.Headline)
+			}
+		}
+	}
+}

@@ -1,0 +1,100 @@
+package history
+
+import (
+	"slices"
+	"time"
+)
+
+// Headline returns the claim with which an answer opens. It covers all successive changes in the claim's direction.
+func (c Claim) Headline() Claim {
+	if c.Total != nil {
+		return *c.Total
+	}
+	return c
+}
+
+// totalOf words an effect together with its adjacent changes in the same direction. It returns nil if there are none.
+func (h *History) totalOf(e Effect) *Claim {
+	var totals []*Shift
+	var starts, ends []time.Time
+	var events []Event
+	for _, s := range e.Shifts {
+		steps := s.succession()
+		total := s.across(steps, h.Margin)
+		totals = append(totals, total)
+		points := s.Line.Series.Points
+		starts = append(starts, points[total.At].Time)
+		ends = append(ends, points[max(total.At, total.End)].Time)
+		for _, step := range steps {
+			events = append(events, step.Change.Events...)
+		}
+	}
+	if slices.Equal(totals, e.Shifts) {
+		return nil
+	}
+	when := "in several steps from " + h.period(slices.MinFunc(starts, time.Time.Compare), slices.MaxFunc(ends, time.Time.Compare))
+	c := h.claimOf(effectsOf(totals)[0], when, events)
+	return &c
+}
+
+// succession returns the listed shifts of a line that follow each other in the direction of one of them, which is included.
+func (s *Shift) succession() []*Shift {
+	listed := slices.DeleteFunc(slices.Clone(s.Line.Shifts), func(other *Shift) bool { return other.Change == nil })
+	first := slices.Index(listed, s)
+	last := first
+	for first > 0 && listed[first].continues(listed[first-1]) {
+		first--
+	}
+	for last+1 < len(listed) && listed[last+1].continues(listed[last]) {
+		last++
+	}
+	return listed[first : last+1]
+}
+
+// continues reports whether a shift adds to an earlier one. A loss that lasts does not add to one that is over.
+func (s *Shift) continues(earlier *Shift) bool {
+	broken := slices.ContainsFunc(s.Line.Series.Breaks, func(at int) bool { return earlier.At <= at && at <= s.At })
+	return !broken && s.isPlain() && earlier.isPlain() && s.rose() == earlier.rose() && (s.Undone > 0) == (earlier.Undone > 0)
+}
+
+// isTotal reports whether the shift sums up several listed ones.
+func (s *Shift) isTotal() bool { return s.Change != nil && s.End > 0 && s.Rate == 0 }
+
+// isPlain reports whether a listed shift is stated as the store's own rise or fall.
+func (s *Shift) isPlain() bool { return s.Recovers == nil && !s.leftOthers() && !s.Change.Conditions }
+
+// across returns the shift from the level before some steps to that after them, or s if it is the only step.
+func (s *Shift) across(steps []*Shift, margin float64) *Shift {
+	first, last := steps[0], steps[len(steps)-1]
+	total := &Shift{
+		Line: s.Line, From: first.From, At: first.At, End: max(last.At, last.End), Until: last.Until,
+		Undone: first.Undone, undoer: first.undoer, Change: s.Change,
+	}
+	values := s.Line.Values[total.From:total.Until]
+	switch {
+	case s.isPlain() && s.End == 0 && movesThroughout(values, s.rose(), margin): // its levels would hide a part of the change
+		total.At = total.From + 1
+		total.End = total.Until - 1
+		total.setLevels(values[0], values[len(values)-1])
+	case len(steps) > 1:
+		total.setLevels(first.Before, last.After)
+	default:
+		return s
+	}
+	return total
+}
+
+// movesThroughout reports whether each of several values exceeds the one before it by a margin, in one direction.
+func movesThroughout(values []float64, rising bool, margin float64) bool {
+	for i, v := range values[1:] {
+		low, high := v, values[i]
+		if rising {
+			low, high = high, low
+		}
+		moves := low > 0 && high >= low*(1+margin)
+		if !moves {
+			return false
+		}
+	}
+	return len(values) >= FewestInLevel
+}
