@@ -186,3 +186,20 @@ type DurabilityInspector interface {
 	// InspectDurability sets only Durability, Window and HeldBy. After an error, the declared guarantees stand.
 	InspectDurability(ctx context.Context, setup Setup) (Guarantees, error)
 }
+
+// A ServerInspector can also ask its servers what became of the user's settings. benchctl does so before the load,
+// and again during and after it if the state counts evictions. It omits what it cannot find out.
+type ServerInspector interface {
+	DurabilityInspector
+	InspectServers(ctx context.Context, setup Setup) ServerState
+}
+
+// ServerState is the answer of a [ServerInspector].
+type ServerState struct {
+	// Ignored has the effective value of each option that a server did not apply as given, such as "config.hz": "500".
+	Ignored map[string]string `json:"ignored,omitempty"`
+	// LocalSessions means that a new session exists only in the memory of one node.
+	LocalSessions bool `json:"local_sessions,omitempty"`
+	// Evictions counts the keys that the servers have deleted for lack of memory. It is nil if that is unknown.
+	Evictions *int64 `json:"evictions,omitempty"`
+}

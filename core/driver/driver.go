@@ -161,6 +161,8 @@ type Setup struct {
 	// are also set for the plugin. benchctl sets them, so a driver does not have to. Plugins and nodes inherit only a
 	// few other variables, which docs/reference/behaviour.md lists.
 	Env map[string]string `json:"env,omitempty"`
+	// Places has the places that were passed to Provision. It is set only for a [DurabilityInspector].
+	Places []Place `json:"places,omitempty"`
 	// Endpoints has one client address per node, taken from Node.Endpoint. If External is
 	// set, it holds the user's endpoints verbatim: host:port, or any other form that the
 	// driver documents, such as a URL. It is empty if nothing is deployed.

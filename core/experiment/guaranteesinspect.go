@@ -1,11 +1,21 @@
 package experiment
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
+	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/serverenv"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // guaranteesWriter is a RunWriter that can correct the guarantees with which its run began.
@@ -13,27 +23,98 @@ type guaranteesWriter interface {
 	ReplaceGuarantees(document json.RawMessage) error
 }
 
-// inspectDurability records the durability of the running servers if it is weaker than the declared one.
-func (r *running) inspectDurability(ctx context.Context, p *prepared) error {
-	plugin, canInspect := r.deployment.generator().Setups.(inspector)
-	writer, canRecord := r.writer.(guaranteesWriter)
-	if !canInspect || !canRecord || !p.description.InspectsDurability || !p.hasOpaqueSettings() {
+// inspectServers records what the user's programs, settings and variables did to the running servers.
+func (r *running) inspectServers(ctx context.Context, p *prepared) error {
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if !deployed || !p.hasOpaqueSettings() {
 		return nil
 	}
-	inspection, err := plugin.Inspect(ctx, p.setup, false)
-	if err != nil || inspection.Writes == nil || !isLessDurable(*inspection.Writes, p.guarantees) {
+	found, err := r.inspect(ctx, *p)
+	if err != nil {
 		return err
 	}
-	found := inspection.Writes.Of(p.setup)
-	p.guarantees.Durability = found.Durability
-	p.guarantees.Window = found.Window
-	p.guarantees.HeldBy = found.HeldBy
-	p.guarantees.Notes = append(p.guarantees.Notes, "the running servers showed that a binary, setting or variable has weakened their durability")
+	p.cluster.Servers = found.Servers
+	warn(r.writer, r.run, settingWarnings(*p, found, cluster)...)
+	declared := len(p.guarantees.Notes)
+	if found.Writes != nil && isLessDurable(*found.Writes, p.guarantees) {
+		p.weaken(*found.Writes, "the running servers showed that a binary, setting or variable has weakened their durability")
+	}
+	if found.Servers.LocalSessions && slices.Contains(p.run.load.Ops(), sample.OpOpenSession) {
+		p.weaken(driver.Guarantees{Durability: driver.DurableMemory, HeldBy: driver.OneNode}, "sessions are local: they are neither logged nor replicated")
+	}
+	preloads := serverenv.Of(p.setup)["LD_PRELOAD"] != ""
+	library, err := cluster.FsyncOverride(ctx, preloads)
+	if p.guarantees.Durability != driver.DurableMemory && (err == nil && library != "" || err != nil && preloads) {
+		p.weaken(driver.Guarantees{Durability: driver.NotKnown, HeldBy: p.guarantees.HeldBy}, "a preloaded library may have replaced fsync")
+	}
+	writer, canRecord := r.writer.(guaranteesWriter)
+	if !canRecord || len(p.guarantees.Notes) == declared {
+		return nil
+	}
 	document, err := encodeGuarantees(p.guarantees)
 	if err != nil {
 		return err
 	}
 	return writer.ReplaceGuarantees(document)
+}
+
+// inspect asks the driver about the run's servers, if it can answer.
+func (r *running) inspect(ctx context.Context, p prepared) (protocol.Inspection, error) {
+	plugin, canInspect := r.deployment.generator().Setups.(inspector)
+	if !canInspect || !p.description.InspectsDurability {
+		return protocol.Inspection{}, nil
+	}
+	if cluster, deployed := r.deployment.cluster.(*node.Cluster); deployed {
+		p.setup.Places = cluster.Places()
+	}
+	return plugin.Inspect(ctx, p.setup, false)
+}
+
+func (p *prepared) weaken(found driver.Guarantees, note string) {
+	found = found.Of(p.setup)
+	p.guarantees.Durability = found.Durability
+	p.guarantees.Window = found.Window
+	p.guarantees.HeldBy = found.HeldBy
+	p.guarantees.Notes = append(p.guarantees.Notes, note)
+}
+
+// settingWarnings names the settings that the servers ignored or warned about.
+func settingWarnings(p prepared, found protocol.Inspection, cluster *node.Cluster) (warnings []record.Warning) {
+	settings := map[string]string{}
+	maps.Copy(settings, p.run.Env)
+	for name, value := range p.run.Options {
+		if value != "" && strings.Contains(name, ".") {
+			settings[p.description.Name+"."+name] = value
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(settings)) {
+		setting := name + "=" + secret.Input.Value(name, settings[name])
+		option := strings.TrimPrefix(name, p.description.Name+".")
+		if effective, ignored := found.Servers.Ignored[option]; ignored {
+			effective = secret.Value(name, protocol.Line(effective))
+			warnings = append(warnings, warning.SettingIgnored.New(warning.String("setting", setting), warning.String("effective", effective)))
+		}
+		_, key, _ := strings.Cut(option, ".")
+		if line := cluster.StartupWarning(cmp.Or(key, name), settings[name]); line != "" {
+			warnings = append(warnings, warning.SettingWarned.New(warning.String("setting", setting), warning.Detail(protocol.Line(line))))
+		}
+	}
+	return warnings
+}
+
+// checkEvictions invalidates the run if its servers have evicted keys since it began, and reports whether they have.
+func (r *running) checkEvictions(ctx context.Context, p prepared) bool {
+	before := p.cluster.Servers.Evictions
+	if before == nil || r.evicted {
+		return r.evicted
+	}
+	found, err := r.inspect(ctx, p)
+	after := found.Servers.Evictions
+	r.evicted = err == nil && after != nil && *after > 0 && *after != *before // a restart resets the counter
+	if r.evicted {
+		warn(r.writer, r.run, warning.KeysEvicted.New())
+	}
+	return r.evicted
 }
 
 // hasOpaqueSettings reports whether the user gave a program, a variable or free text, whose effects a driver cannot foresee.

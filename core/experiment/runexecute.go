@@ -48,6 +48,7 @@ type running struct {
 	// withoutServers is set before the load if no server process of the run can be measured.
 	withoutServers bool
 	storeFailures  storeFailures
+	evicted        bool // see checkEvictions
 
 	mu     sync.Mutex
 	stop   context.CancelFunc // stops the load; nil before the load begins
@@ -126,7 +127,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		}
 		p.setup.Servers = p.guarantees.Servers
 		p.setup.Endpoints, p.setup.Secret = r.deployment.cluster.Endpoints(), r.deployment.cluster.Secret()
-		if err := r.inspectDurability(ctx, &p); err != nil {
+		if err := r.inspectServers(ctx, &p); err != nil {
 			return err
 		}
 		if err := r.compareDisks(); err != nil {
@@ -195,6 +196,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 		s.remoteStart = &remoteStart{delay: r.transit.generator}
 	}
 	s.contact = r.execution.contact
+	s.evicted = func() bool { return r.checkEvictions(ctx, p) }
 	s.storeFailures = &r.storeFailures
 	s.leases.pinned = pinsSessions(p.guarantees)
 	s.readers = readerPlacement{
@@ -229,6 +231,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	}
 	s.profiling.wait()
 	r.nodesLost(ctx, err)
+	r.checkEvictions(ctx, p)
 	warn(r.writer, r.run, metrics.contradictions(p, injector)...)
 	var sliced *slicedCPU
 	if r.side != nil {

@@ -47,6 +47,7 @@ type sink struct {
 	begun       int              // the latest phase that has started
 	ended       time.Duration    // the end of the latest phase
 	violations  []error          // violated guarantees
+	evicted     func() bool      // whether the servers have evicted keys; may be nil
 	unverified  []error          // checks that could not be made
 	troubled    bool             // a request failed, and no fault explains it
 	failed      []record.Failure // failures in the current phase

@@ -21,6 +21,11 @@ func (s *sink) Verdict(phase int, v record.Verdict) error {
 		if err != nil { // the store may have lost its nodes with their hosts
 			return err
 		}
+		if s.evicted != nil && s.evicted() {
+			v.Result = record.Undecided
+			v.Detail = "the servers evicted keys, which may explain this: " + v.Detail
+			break
+		}
 		s.violations = append(s.violations, errkind.Errorf(ErrViolated, "%s, phase %s: %s violated: %s", s.run, v.Phase, v.Property, v.Detail))
 		s.storeFailures.addViolation(s.violations[0])
 	case record.Undecided:

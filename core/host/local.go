@@ -215,6 +215,9 @@ func (l *local) WriteFile(_ context.Context, path string, content []byte) error 
 }
 
 func (l *local) ReadFile(_ context.Context, path string, from int64, most int) ([]byte, error) {
+	if strings.HasPrefix(path, "/proc/") { // such a file has no size
+		return os.ReadFile(path)
+	}
 	file, err := os.Open(path)
 	if err != nil {
 		return nil, err

@@ -59,6 +59,9 @@ type Cluster struct {
 
 	closing sync.Once
 	logs    map[string]string
+
+	readStartup sync.Once
+	startupLogs map[string]string // see StartupWarning
 }
 
 // Controller starts, stops and kills nodes that run in the plugin's process.

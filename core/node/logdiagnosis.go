@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 	"syscall"
+	"unicode"
 
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -28,6 +29,8 @@ type cause struct {
 	pattern *regexp.Regexp // matches a line of the log
 	remedy  []hint.Remedy
 }
+
+var progressLevels = []string{"trace", "debug", "debu", "dbg", "info", "inf"}
 
 var causes = []cause{
 	{"the disk is full", regexp.MustCompile(`(?i)no space left on device|database or disk is full`), []hint.Remedy{hint.FreeDataDir}},
@@ -51,6 +54,8 @@ var (
 	colorCode = regexp.MustCompile(`\x1b\[[0-9;]*m`)
 	// logLevel matches the first level in a line, as JSON, logfmt and plain-text logs write it.
 	logLevel = regexp.MustCompile(`(?:"level":"|level=)(\w+)|\b(TRACE|DEBUG?|DBG|INFO?|WARN|WARNING|WRN|ERROR?|ERR|FATAL?|FTL|PANIC?)\b`)
+	// logWarning captures the message of a warning or an error. Redis marks them with #.
+	logWarning = regexp.MustCompile(`(?:(?i:\b(?:warn|warning|wrn|error|err)\b)| # )[]":, ]*(?:ts":.*?"caller":".*?",)?(.*?)}?$`)
 )
 
 // withLog adds the evidence in a process's log to the error about its start. If the log shows a
@@ -106,6 +111,25 @@ func (c *Cluster) exitCause(m *member, p *process) string {
 	return strings.TrimPrefix(excerpt(line, found.pattern), "Terminating due to ") // the JVM's wording
 }
 
+// StartupWarning returns the first warning in the nodes' logs that names a setting, or "". It reads the logs only
+// once, so that a reused cluster gives the same answer.
+func (c *Cluster) StartupWarning(key, value string) string {
+	c.readStartup.Do(func() { c.startupLogs = c.readLogs() })
+	named := regexp.MustCompile(`(?i)(^|[^\w-]|--)` + strings.ReplaceAll(regexp.QuoteMeta(key), "-", "[- ]") + `($|[^\w-])`)
+	if strings.TrimFunc(key, unicode.IsLower) == "" { // a word such as `save` also occurs in prose
+		named = regexp.MustCompile("(['\"`]|--)" + key + `($|[^\w-])|\b` + key + `\b.*\b` + regexp.QuoteMeta(value) + `\b`)
+	}
+	for _, m := range c.nodes {
+		for _, line := range messagesOf(c.startupLogs[m.Name]) {
+			match := logWarning.FindStringSubmatch(line)
+			if match != nil && !slices.Contains(progressLevels, levelOf(line)) && named.MatchString(match[1]) {
+				return excerpt(match[1], named)
+			}
+		}
+	}
+	return ""
+}
+
 // messagesOf returns the lines of a log without stack traces.
 func messagesOf(text string) []string {
 	lines := strings.Split(colorCode.ReplaceAllString(text, ""), "\n")
@@ -139,14 +163,12 @@ func explainLog(text string, failure error) (explained bool, _ error) {
 func findCause(lines []string, exited bool) (_ *cause, line string) {
 	progress := 0
 	for i, line := range slices.Backward(lines) {
-		switch levelOf(line) {
-		case "trace", "debug", "debu", "dbg", "info", "inf":
+		switch level := levelOf(line); {
+		case slices.Contains(progressLevels, level):
 			progress++
 			continue
-		case "warn", "warning", "wrn":
-			if i < len(lines)-1-lastWords {
-				continue
-			}
+		case slices.Contains([]string{"warn", "warning", "wrn"}, level) && i < len(lines)-1-lastWords:
+			continue
 		}
 		if progress > lastWords || !exited && progress > 0 {
 			break

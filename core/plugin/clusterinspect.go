@@ -25,8 +25,14 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	if err != nil {
 		return nil, err
 	}
+	var servers driver.ServerState
+	if inspector, ok := s.driver.(driver.ServerInspector); ok {
+		asking, cancel := context.WithTimeout(ctx, driver.AskWithin)
+		defer cancel()
+		servers = inspector.InspectServers(asking, setup)
+	}
 	if inspector, ok := s.driver.(driver.DurabilityInspector); ok && !setup.External {
-		return inspectDeployed(ctx, inspector, setup)
+		return inspectDeployed(ctx, inspector, setup, servers)
 	}
 	store, err := s.connect(ctx, setup)
 	if classed, ok := errors.AsType[*driver.Error](err); ok && classed.Err != nil {
@@ -36,7 +42,7 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 		return nil, failure(codes.Aborted, fmt.Errorf("open the store: %w", err))
 	}
 	defer store.Close()
-	found := protocol.Inspection{WriteCost: driver.WriteCostOf(store), Shortens: true}
+	found := protocol.Inspection{WriteCost: driver.WriteCostOf(store), Shortens: true, Servers: servers}
 	if found.Members, err = askStore(ctx, store, driver.MemberLister.Members); err != nil {
 		found.Members, found.MembersError = nil, err.Error()
 	}
@@ -64,11 +70,11 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	return &driverpb.InspectReply{InspectionJson: document}, err
 }
 
-func inspectDeployed(ctx context.Context, inspector driver.DurabilityInspector, setup driver.Setup) (*driverpb.InspectReply, error) {
+func inspectDeployed(ctx context.Context, d driver.DurabilityInspector, setup driver.Setup, servers driver.ServerState) (*driverpb.InspectReply, error) {
 	ctx, cancel := context.WithTimeout(ctx, driver.AskWithin)
 	defer cancel()
-	var found protocol.Inspection
-	writes, err := inspector.InspectDurability(ctx, setup)
+	found := protocol.Inspection{Servers: servers}
+	writes, err := d.InspectDurability(ctx, setup)
 	if err == nil { // an unknown durability changes nothing
 		found.Writes = &writes
 	}

@@ -22,8 +22,9 @@ type Inspection struct {
 	Connections *driver.ConnectionLimit `json:"connections,omitempty"`
 	// Shortens means that the plugin's engine applies [StorageTerms.Allowance].
 	Shortens bool `json:"shortens,omitempty"`
-	// Writes is the answer of a [driver.DurabilityInspector], and all that such a driver reports about a deployed cluster.
-	Writes *driver.Guarantees `json:"writes,omitempty"`
+	// Writes is the answer of a [driver.DurabilityInspector] about a deployed cluster, and Servers that of a [driver.ServerInspector].
+	Writes  *driver.Guarantees `json:"writes,omitempty"`
+	Servers driver.ServerState `json:"servers,omitzero"`
 
 	// These fields say why the corresponding answer is missing.
 	MembersError   string `json:"members_error,omitempty"`

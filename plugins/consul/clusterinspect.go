@@ -2,6 +2,7 @@ package consul
 
 import (
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"net/http"
@@ -10,6 +11,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/serverconfig"
 )
 
 // raftPeer is a server in the Raft configuration.
@@ -145,4 +147,15 @@ func (consul) InspectDurability(ctx context.Context, setup driver.Setup) (driver
 	}
 	s.readSettings(ctx, &g, setup.Nodes)
 	return g, nil
+}
+
+// InspectServers implements driver.ServerInspector.
+func (consul) InspectServers(ctx context.Context, setup driver.Setup) driver.ServerState {
+	var self struct{ DebugConfig json.RawMessage }
+	s, err := newStore(setup)
+	if err == nil && !setup.External {
+		_ = s.get(ctx, agentPath, &self) // unreported keys are left alone
+	}
+	report := serverconfig.Flatten(self.DebugConfig)
+	return driver.ServerState{Ignored: serverConfig.Ignored(setup, report, "limits.", "", "performance.", "", "raft_logstore.", "raft_logstore_config.")}
 }

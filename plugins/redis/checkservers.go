@@ -125,13 +125,14 @@ func (s *store) inspect(ctx context.Context, endpoint string) *node {
 		if err := n.hello(client); err != nil {
 			return err
 		}
-		if n.info, err = info(background, client, "server", "memory", "replication"); err != nil && errorCode(err) == "" {
+		if n.info, err = info(background, client, "server", "memory", "replication", "stats"); err != nil && errorCode(err) == "" {
 			return err
 		}
 		if valkey := n.info["valkey_version"]; valkey != "" { // Valkey may identify as Redis in HELLO
 			n.version = "Valkey " + valkey
 		}
-		n.config, n.configErr = client.Do(background, client.B().ConfigGet().Parameter("appendonly", "appendfsync", noSyncOnRewrite).Build()).AsStrMap()
+		keys := append(serverConfig.Keys(s.setup), "appendonly", "appendfsync", noSyncOnRewrite)
+		n.config, n.configErr = client.Do(background, client.B().ConfigGet().Parameter(keys...).Build()).AsStrMap()
 		return nil
 	})
 	if err != nil {

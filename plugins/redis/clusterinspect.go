@@ -150,3 +150,21 @@ func (redis) InspectDurability(ctx context.Context, setup driver.Setup) (driver.
 	servers.declareWrites(setup, &g)
 	return g, nil
 }
+
+// InspectServers implements driver.ServerInspector. Only the primary evicts keys.
+func (redis) InspectServers(ctx context.Context, setup driver.Setup) (state driver.ServerState) {
+	s, err := newStore(setup)
+	if err != nil {
+		return state
+	}
+	primary, _, err := s.survey(ctx)
+	if err != nil {
+		return state
+	}
+	state.Ignored = serverConfig.Ignored(setup, primary.config)
+	evictions, err := primary.number("evicted_keys")
+	if err == nil {
+		state.Evictions = &evictions
+	}
+	return state
+}

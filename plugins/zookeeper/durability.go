@@ -105,3 +105,14 @@ func (zookeeper) InspectDurability(ctx context.Context, setup driver.Setup) (dri
 	g.Durability, err = s.probeDurability(ctx)
 	return g, err
 }
+
+// InspectServers implements driver.ServerInspector. A standalone server has no local sessions.
+func (zookeeper) InspectServers(ctx context.Context, setup driver.Setup) (state driver.ServerState) {
+	state.LocalSessions = setup.Nodes > 1 && strings.EqualFold(strings.TrimSpace(serverConfig.Value(setup, "localSessionsEnabled")), "true")
+	s, err := newStore(setup)
+	if err == nil && !setup.External {
+		report, _ := s.query(ctx, setup.Endpoints[0], "conf", "configuration") // unreported keys are left alone
+		state.Ignored = serverConfig.Ignored(setup, report)
+	}
+	return state
+}

@@ -21,6 +21,29 @@ var (
 			"as unknown, so they call neither side better.",
 		Remedy: "Check the servers' binary, flags and cluster membership.",
 	})
+	SettingIgnored = define(Kind{
+		Code: "setting-ignored", Scope: run, Severity: caution,
+		Prominence: NotAsAsked,
+		Template:   "{setting} did not take effect: the server uses {effective}",
+		Meaning:    "A running server reports another value than you gave it.",
+		Effect:     "The run is labelled with your value, but measured the server's.",
+		Remedy:     "Choose a value that the server accepts, or raise the system's limit that caps it.",
+	})
+	SettingWarned = define(Kind{
+		Code: "setting-warned", Scope: run, Severity: caution,
+		Prominence: Essential,
+		Template:   "a server warns about {setting}: {detail}",
+		Meaning:    "A warning in a server's start-up log names one of your settings or variables.",
+		Effect:     "The setting may have had no effect.",
+		Remedy:     "Follow the server's message.",
+	})
+	KeysEvicted = define(Kind{
+		Code: "keys-evicted", Scope: run, Severity: invalid,
+		Template: "the servers evicted keys for lack of memory",
+		Meaning:  "The servers reached their memory limit during the run, and deleted keys as their eviction policy allows.",
+		Effect:   "The load ran on less data than it wrote. A failed verification is inconclusive, and not a violation.",
+		Remedy:   "Raise the limit, such as Redis's maxmemory, or use less data.",
+	})
 	ActionContradicted = define(Kind{
 		Code: "action-contradicted", Scope: phase, Severity: invalid,
 		Template: "{action} was acknowledged, but the server metric {metric} shows none[ on {detail}]",
