@@ -214,6 +214,9 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 		}
 	}
 	r, err := results.Of(ctx, from, q)
+	if errors.Is(err, comparison.ErrSides) { // another setup of a named store may be the missing side
+		a.noteOtherBuilds(ctx, from, q.Selection, q.Other)
+	}
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
@@ -262,11 +265,11 @@ func (a *app) printComparison(ctx context.Context, from *archive.Archive, q resu
 		}
 		return report.WriteJSON(a.json, report.NewDifferences(r.Differences, r.ForJSON()))
 	}
-	_, err := a.leadWithWorkload(ctx, from, q, r, a.stdout, f.layout)
+	choice, err := a.lead(ctx, from, q, r, a.stdout, f.layout)
 	if err != nil {
 		return err
 	}
-	terminal, err := a.terminalFor(ctx, from, q, r)
+	terminal, err := a.terminalFor(ctx, from, q, r, choice)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -31,8 +30,8 @@ func (a *app) reportCommand() *cobra.Command {
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
 		Long: `Print one table that sets the stores side by side, from the newest execution of
-compare-stores and the newest sizing. If SELECT picks one experiment or lists
-others, or there are no such suites, print the same answer as run and compare:
+compare-stores and the newest sizing. If SELECT leads to other experiments or to
+only one, or there are no such suites, print the same answer as run and compare:
 a table for the leading workload and for those that you name or list, the main
 warnings, and what was omitted. --notes adds every workload, metric and warning.
 With -o, write a report with slides and an appendix to a directory, as a single
@@ -101,11 +100,11 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				return a.explainNoRuns(cmd.Context(), from, asRequireError(err))
 			}
 			a.warnOfUnmatched(cmd.Context(), from, r.Missing)
-			var missing []string
+			var choice results.Choice
 			if output != "" {
-				missing, err = a.leadWithWorkload(cmd.Context(), from, q, r, a.stderr, layout)
+				choice, err = a.lead(cmd.Context(), from, q, r, a.stderr, layout)
 			} else if !asJSON {
-				_, err = a.leadWithWorkload(cmd.Context(), from, q, r, a.stdout, layout)
+				choice, err = a.lead(cmd.Context(), from, q, r, a.stdout, layout)
 			}
 			switch {
 			case err != nil:
@@ -113,14 +112,14 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.Nothing())
 			case output != "":
-				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r, missing)
+				err = a.writeReport(cmd.Context(), from, output, title, margin, q, r, choice.Missing)
 			case asJSON:
 				err = report.WriteJSON(a.json, report.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
 			default:
 				if len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				err = a.printReport(cmd.Context(), from, q, r, layout)
+				err = a.printReport(cmd.Context(), from, q, r, choice, layout)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -144,15 +143,15 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	return cmd
 }
 
-// leadWithWorkload puts the leading workload first, and says what is missing if none has all named values.
-func (a *app) leadWithWorkload(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) ([]string, error) {
+// lead arranges a result for its answer, and says what the chosen runs lack.
+func (a *app) lead(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) (results.Choice, error) {
 	a.noteOtherBuilds(ctx, from, q.Selection, q.Other)
-	missing, err := workloadchoice.Lead(ctx, from, q, r)
-	if err == nil && layout == "markdown" && len(missing) > 0 {
-		return missing, document.Document{document.Warnings(missing...), document.Margin{}}.Write(w, document.Markdown)
+	choice, err := r.Lead(ctx, from, q)
+	if err == nil && layout == "markdown" && len(choice.Missing) > 0 {
+		return choice, document.Document{document.Warnings(choice.Missing...), document.Margin{}}.Write(w, document.Markdown)
 	}
-	report.Notes(w, "!", missing)
-	return missing, err
+	report.Notes(w, "!", choice.Missing)
+	return choice, err
 }
 
 // asksForOwnAnswers reports whether a selection has only one experiment, or lists more than a comparison and a sizing.
@@ -168,9 +167,9 @@ func asksForOwnAnswers(r *results.Result) bool {
 }
 
 // printReport prints a comparison as text or as Markdown.
-func (a *app) printReport(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, layout string) error {
+func (a *app) printReport(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice, layout string) error {
 	c := r.Comparison
-	terminal, err := a.terminalFor(ctx, from, q, r)
+	terminal, err := a.terminalFor(ctx, from, q, r, choice)
 	if err != nil {
 		return err
 	}

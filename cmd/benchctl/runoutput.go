@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/commands/answerscope"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -34,7 +34,11 @@ func (a *app) printExperiment(ctx context.Context, from *archive.Archive, r *res
 	case asJSON:
 		return a.writeExperiment(ctx, from, r.Experiment, r.Comparison, decisions)
 	}
-	terminal, err := a.terminalFor(ctx, from, results.Query{}, r)
+	choice, err := r.Lead(ctx, from, results.Query{})
+	if err != nil {
+		return err
+	}
+	terminal, err := a.terminalFor(ctx, from, results.Query{}, r, choice)
 	if err != nil {
 		return err
 	}
@@ -54,16 +58,16 @@ func (a *app) notesFlag(cmd *cobra.Command) {
 }
 
 // terminalFor returns the printer of the answer to a query.
-func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result) (report.Terminal, error) {
+func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice) (report.Terminal, error) {
 	t := report.Terminal{More: phrase.If(!a.allNotes, "--notes"), Bars: a.onTerminal(), Metrics: q.Criteria.Needs().Metrics}
-	scope, err := workloadchoice.Scope(ctx, from, q, r)
+	scope, err := answerscope.Of(ctx, from, q, r, choice)
 	if err != nil || q.Baseline != nil {
 		return t, err
 	}
 	if a.allNotes {
 		scope.Hidden = nil
 	}
-	err = workloadchoice.ReadShown(ctx, from, r, &scope, a.named)
+	err = answerscope.ReadShown(ctx, from, r, &scope, a.named)
 	if err != nil { // an unreadable plan must not cost the runs their answer
 		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
 	}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
+	"github.com/benchctl/benchctl/internal/commands/answerscope"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
@@ -155,7 +155,7 @@ func parseNumber(text string) (int64, error) {
 
 // noteOtherBuilds names the builds of a selected store that some selections omit.
 func (a *app) noteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
-	notes, err := workloadchoice.OtherBuilds(ctx, from, selections...)
+	notes, err := answerscope.OtherBuilds(ctx, from, selections...)
 	if err != nil { // a note must not change the exit code
 		report.Notes(a.stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
 	}

@@ -89,9 +89,9 @@ func (a *app) showExperiment(ctx context.Context, from *archive.Archive, term st
 	if len(r.Workloads) == 0 {
 		return fmt.Errorf("there are no results to show: %s", r.Nothing())
 	}
-	_, err = a.leadWithWorkload(ctx, from, q, r, a.stdout, "text")
+	choice, err := a.lead(ctx, from, q, r, a.stdout, "text")
 	if err != nil {
 		return err
 	}
-	return a.printReport(ctx, from, q, r, "text")
+	return a.printReport(ctx, from, q, r, choice, "text")
 }

@@ -189,6 +189,15 @@ func (m *mixture) surveyExperiments() *survey {
 	found := l.describeExperiments(nil)
 	l.surveyResults(found.metric, found.runs, func(r *Row) bool { return found.metric.fault || l.Answers.Of(r.Phase, r.Op) })
 	found.runs = nil
+	stopped := map[int64]bool{}
+	for _, r := range l.selected {
+		if !experimentplan.HasResult(r.State) && !r.replaced && !r.cancelled {
+			stopped[r.Experiment] = true
+		}
+	}
+	for _, e := range found.experiments {
+		e.Stopped = stopped[e.ID]
+	}
 	request := m.input.requested
 	request.Periods = sync.OnceValue(func() map[int64]history.Period {
 		h := m.history()

@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
 // compared is a comparison together with the request parameters that produced it.
@@ -25,7 +24,7 @@ type compared struct {
 	differences        []*comparison.Differences
 	selected, by, base string
 	margin, metric     string   // as the request gave them
-	missing            []string // see workloadchoice.Question.Missing
+	missing            []string // see results.Choice
 }
 
 // read compares the selected runs by the requested keys, or by the default key.
@@ -55,10 +54,11 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	case err != nil:
 		return of, explainNoRuns(err)
 	}
-	of.missing, err = workloadchoice.Lead(r.Context(), s.Archive, q, result)
+	chosen, err := result.Lead(r.Context(), s.Archive, q)
 	if err != nil {
 		return of, err
 	}
+	of.missing = chosen.Missing
 	if of.Comparison, of.differences = result.Comparison, result.Differences; len(of.Workloads) == 0 {
 		return of, &notFound{"There is nothing to compare: " + of.Nothing() + "."}
 	}

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 )
 
 // difference compares two selections, such as the runs before and after a change.
@@ -39,7 +38,7 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	case err != nil:
 		return explainNoRuns(err)
 	}
-	missing, err := workloadchoice.Lead(r.Context(), s.Archive, q, result)
+	chosen, err := result.Lead(r.Context(), s.Archive, q)
 	if err != nil {
 		return err
 	}
@@ -57,7 +56,7 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 	sections = append(sections, report.DifferenceSections(result.Differences, result.Comparison, metrics)...)
 	sections = append(sections,
 		report.Section{ID: "command", Title: "Command", Code: []string{s.withCriteria(s.commandLine("compare", before, after), margin, metrics)}})
-	return s.page(w, frame{Title: "Comparison", Lead: strings.Join(missing, " "), Here: "Compare"}, part{"links", links}, part{"sections", sections})
+	return s.page(w, frame{Title: "Comparison", Lead: strings.Join(chosen.Missing, " "), Here: "Compare"}, part{"links", links}, part{"sections", sections})
 }
 
 // either returns the selection of the runs that are in one of two selections.

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
-// This file decides which runs of a workload an answer shows, and how it divides them into sides.
+// This file divides the chosen runs of a workload into the columns of a table, and names those.
 
 const setupKey = selection.LabelPrefix + selection.SetupLabel
 

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
+	"github.com/benchctl/benchctl/internal/commands/answerscope"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -190,9 +190,9 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	check(t, err)
 	encoded, err := json.Marshal(NewDifferences(r.Differences, r.ForJSON()))
 	check(t, err)
-	_, err = workloadchoice.Lead(t.Context(), a.Archive, q, r)
+	choice, err := r.Lead(t.Context(), a.Archive, q)
 	check(t, err)
-	scope, err := workloadchoice.Scope(t.Context(), a.Archive, q, r)
+	scope, err := answerscope.Of(t.Context(), a.Archive, q, r, choice)
 	check(t, err)
 	build := func(terminal Terminal) answer.Answer {
 		answer.SetScope(&terminal, scope)

@@ -12,17 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// Candidate is an experiment that a chart may show.
-type Candidate struct {
-	Experiment int64
-	Runs       []int64 // the selected ones
-	Sizing     bool
-	Reviewed   bool // the review of the selection shows this experiment
-	Invalid    bool // a run violated a guarantee, or has a warning that invalidates it
-}
-
 // Candidates returns the experiments of a selection that have a result: those of its review, then the valid
 // ones, and then the rest, each the newest first. `c` is the comparison of the selected runs.
+//
+// Deprecated: Use [Result.Choose].
 func Candidates(ctx context.Context, from *archive.Archive, c *comparison.Comparison, selected *selection.Expression) ([]Candidate, error) {
 	r := Result{Comparison: c}
 	choice, err := r.newReviewChoice(ctx, from, Query{Selection: selected})

@@ -9,7 +9,8 @@
 //   - archivedplan.go, resultreader.go, shorthandsource.go: reading from the archive
 //   - schedule*: the runs that an experiment still needs, and when it stops
 //   - search*: leaving searches out of comparisons, and judging them by other targets
-//   - review*, chartchoice.go: the experiments and rows with which a report begins, and those of a chart
+//   - choice*: the runs that answer a question, in a table or a chart
+//   - review*: the experiments and rows with which a report begins
 //   - history*: the results of `history`, and the experiments in its tables
 //   - experimentlist*: the list of experiments
 //   - bisectadvice.go, repeatadvice.go, precisiongoal.go, unfinished.go: what to run next
@@ -57,6 +58,9 @@ type Result struct {
 	interim    *comparison.Summary       // of the first workload, if counting the remaining runs needed it
 	failure    error
 
+	reviewed      []*reviewedExperiment // those of Review
+	omittedStores []string              // the names of the selected stores that are no side
+
 	wholeVerdict *comparison.FinalVerdict // set if Verdict covers only the experiments of a review
 	newest       *comparison.FinalVerdict // of an experiment that does not speak for the selection
 }
@@ -95,6 +99,7 @@ type Query struct {
 	IDs []int64
 	// showSearches keeps the steps of searches among other runs.
 	showSearches bool
+	hideSearches bool              // leaves them out, even without sides
 	oneImport    bool              // see withoutSearches
 	judged       map[int64]*Result // the experiments that a query with the same selection and targets has judged
 	// Needs is the data to read in addition to what the criteria need.
@@ -127,7 +132,8 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 	r := &Result{}
 	var err error
 	q.Criteria.Targets = q.Require
-	if r.Differences, r.Comparison, err = q.compareOutsideSearches(ctx, from); err != nil {
+	err = r.compareOutsideSearches(ctx, from, q)
+	if err != nil {
 		return nil, err
 	}
 	if q.Baseline == nil { // the runs of two archives cannot be read from one

@@ -101,6 +101,7 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	}
 	r.Review = b.Review
 	chosen = slices.DeleteFunc(chosen, func(e *reviewedExperiment) bool { return slices.Contains(b.LeftOut, e.Experiment) })
+	r.reviewed = chosen
 	return r.judgeChosen(ctx, from, q, chosen)
 }
 

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // A search overloads a store on purpose, so its steps stay out of comparisons and histories, unless
@@ -20,8 +21,9 @@ import (
 type withoutSearches struct {
 	*archive.Archive
 	hide    bool
-	invert  bool    // hide the other runs instead
-	omitted []int64 // the experiments whose runs were hidden
+	invert  bool     // hide the other runs instead
+	omitted []int64  // the experiments whose runs were hidden
+	stores  []string // their runs are hidden too
 
 	oneImport bool // it has no command to compare with others
 	overTime  overtime.Answer
@@ -46,6 +48,9 @@ func namesRuns(keys []string) bool {
 // Compared implements [comparison.Source].
 func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
 	runs, err := a.Archive.Compared(ctx, ids...)
+	if len(a.stores) > 0 {
+		runs = slices.DeleteFunc(runs, func(r record.Run) bool { return slices.Contains(a.stores, r.Store) })
+	}
 	if err != nil || !a.hide {
 		return runs, err
 	}
@@ -65,24 +70,42 @@ func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.
 	return slices.DeleteFunc(runs, isStep), err
 }
 
-// compareOutsideSearches is like compare. It uses the steps of searches only if the other runs lack a side.
-// A query without sides keeps them, because it shows the verdict of each search.
-func (q Query) compareOutsideSearches(ctx context.Context, from *archive.Archive) ([]*comparison.Differences, *comparison.Comparison, error) {
+// compareOutsideSearches sets the comparison and its sides. It uses the steps of searches only if the other runs lack
+// a side. A query without sides keeps them, because it judges each search. A store that never has the key is no side.
+func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archive, q Query) (err error) {
 	keys := q.Selection.Keys()
 	if q.Other != nil {
 		keys = slices.Concat(keys, q.Other.Keys())
 	}
-	hide := (q.Other != nil || q.Baseline != nil || len(q.By) > 0) && !q.showSearches
+	hide := (q.hasSides() || q.hideSearches) && !q.showSearches
 	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.oneImport}
 	baseline := &withoutSearches{Archive: q.Baseline, hide: hide && !namesRuns(cmp.Or(q.BaselineSelection, q.Selection).Keys())}
-	all, c, err := q.compare(ctx, own, baseline)
+	r.Differences, r.Comparison, err = q.compare(ctx, own, baseline)
 	if errors.Is(err, comparison.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
-		return q.compare(ctx, &withoutSearches{Archive: from}, &withoutSearches{Archive: q.Baseline})
+		own = &withoutSearches{Archive: from}
+		r.Differences, r.Comparison, err = q.compare(ctx, own, &withoutSearches{Archive: q.Baseline})
 	}
-	if err == nil {
-		c.OmittedSearches = own.omitted
+	if err != nil {
+		return err
 	}
-	return all, c, err
+	if len(q.By) == 1 && !q.judges() {
+		own.stores = storesWithout(q.By[0], r.Workloads)
+	}
+	if len(own.stores) > 0 {
+		all, c, err := q.compare(ctx, own, baseline)
+		if err != nil && !errors.Is(err, comparison.ErrSides) {
+			return err
+		}
+		if err == nil { // otherwise only those stores have the baseline, or a second side
+			r.Differences = all
+			r.Comparison = c
+			for _, store := range own.stores {
+				r.omittedStores = append(r.omittedStores, storename.Label(store))
+			}
+		}
+	}
+	r.OmittedSearches = own.omitted
+	return nil
 }
 
 // ForHistory is like [comparison.Again], without the steps of searches. If the selection has such steps

@@ -33,8 +33,13 @@ func (c *Candidates) sortComparisons() {
 		sizes[choice[0]] = size
 	}
 	slices.SortStableFunc(c.comparisons, func(a, b Choice) int {
-		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].weight.grade()-a[0].weight.grade(), sizes[b[0]]-sizes[a[0]])
+		return cmp.Or(c.demotion(a[0].pool)-c.demotion(b[0].pool), b[0].standing()-a[0].standing(), sizes[b[0]]-sizes[a[0]])
 	})
+}
+
+// standing is like the grade of a pool, but to be finished counts for more than to have enough repeats.
+func (p *pool) standing() int {
+	return rank(p.weight.valid, p.weight.measured, !p.experiments[0].Stopped, p.weight.repeated)
 }
 
 // lasts reports whether two experiments that differ in a key measured different things.
@@ -76,8 +81,11 @@ func (w Weight) order(other Weight) int {
 }
 
 // grade ranks the quality of the evidence, whatever its size.
-func (w Weight) grade() (grade int) {
-	for _, has := range []bool{w.valid, w.measured, w.repeated} {
+func (w Weight) grade() int { return rank(w.valid, w.measured, w.repeated) }
+
+// rank returns a number that orders lists of merits, of which the first counts most.
+func rank(merits ...bool) (grade int) {
+	for _, has := range merits {
 		grade *= 2
 		if has {
 			grade++

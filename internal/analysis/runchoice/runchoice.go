@@ -28,6 +28,7 @@ type Experiment struct {
 	Imported bool
 	Paired   bool
 	Invalid  bool // a warning invalidates one of its runs
+	Stopped  bool // one of its runs was interrupted, and has not been repeated
 	Cells    []*Cell
 
 	// FewestRepeats is the number of repeats with which two of its sides can differ significantly.
@@ -145,6 +146,9 @@ func (c *Candidates) Current(by ...string) Choice {
 // question names, or else the first comparison together with the values that it lacks.
 func (c *Candidates) Choose(q Question) Choice {
 	named := c.request.Named
+	if len(q.By) == 0 && slices.Contains(named, storeKey) && slices.Contains(c.setups.Keys, storeKey) {
+		q.By = []string{storeKey} // named stores are the sides
+	}
 	c = c.by(q.By)
 	if c.request.Listed {
 		return c.listed()
@@ -152,7 +156,7 @@ func (c *Candidates) Choose(q Question) Choice {
 	swept := c.onSweptLines()
 	wanted := swept.wantedBy(c.request.Named, q.Base)
 	choice := swept.complete(swept.along(swept.first(q, wanted)), wanted)
-	return c.bestMeasured(c.complete(choice, c.wantedBy(named, q.Base)))
+	return c.closestSettings(c.bestMeasured(c.complete(choice, c.wantedBy(named, q.Base))), q.By)
 }
 
 func (c *Candidates) first(q Question, wanted []wish) Choice {

@@ -43,11 +43,15 @@ func (r *Runs) historyOfCandidate(ctx context.Context, chosen kinds.Chosen) (cha
 	var names []string
 	runs := map[string][]int64{}
 	for _, candidate := range candidates {
-		name := candidate.workload
+		name := candidate.Workload.Name
+		ids, err := r.idsOf(ctx, candidate)
+		if err != nil {
+			return chart.Figure{}, err
+		}
 		if runs[name] == nil {
 			names = append(names, name)
 		}
-		runs[name] = append(runs[name], candidate.runs...)
+		runs[name] = append(runs[name], ids...)
 	}
 	var reason error
 	for _, name := range names {

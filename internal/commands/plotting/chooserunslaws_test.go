@@ -21,7 +21,6 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -141,11 +140,11 @@ func answered(t *testing.T, from *archive.Archive, q results.Query) (*results.Re
 	if err != nil {
 		t.Fatal(err)
 	}
-	missing, err := workloadchoice.Lead(t.Context(), from, q, r)
+	choice, err := r.Lead(t.Context(), from, q)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return r, missing
+	return r, choice.Missing
 }
 
 // The expected runs have both named stores (law 1), do not depend on other workloads (law 2), are the newest repeats since
@@ -235,7 +234,7 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	if got := r.Differences[0].Sides[0].Name; got != "before" {
 		t.Errorf("the baseline is %q, want before", got)
 	}
-	if got := len(workloadchoice.Basis(r.Differences[0].Workload).Runs); got != 4 {
+	if got := len(r.Differences[0].Summarize().Differences.Workload.Runs); got != 4 {
 		t.Errorf("the tables have %d runs, want the 4 with one thread", got)
 	}
 }

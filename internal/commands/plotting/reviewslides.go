@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
@@ -40,7 +40,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *compari
 		return nil
 	}
 	experiment := l.Runs[i].Experiment
-	violated, err := workloadchoice.Violated(ctx, r.From)
+	violated, err := reviewfacts.Violated(ctx, r.From)
 	if err != nil {
 		return err
 	}

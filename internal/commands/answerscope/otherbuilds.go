@@ -1,4 +1,4 @@
-package workloadchoice
+package answerscope
 
 import (
 	"context"

@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart"
@@ -17,8 +16,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/commands/workloadchoice"
 	"github.com/benchctl/benchctl/internal/views/leftout"
 )
 
@@ -37,20 +34,10 @@ type Runs struct {
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
-	all         *comparison.Comparison
-	reviewed    *results.Result
-	experiments []results.Candidate
-	judged      map[string]*comparison.Comparison // by the key of a candidate
-}
-
-// candidate is a set of runs that a chart may show: an experiment of the review, or a workload.
-type candidate struct {
-	key      string // unique among the candidates
-	workload string
-	sha256   string  // of the workload's definition; empty for any
-	runs     []int64 // nil for all selected runs
-	reviewed bool
-	sizing   bool
+	all      *comparison.Comparison
+	reviewed *results.Result
+	warned   bool                              // of the named sides that are missing
+	judged   map[string]*comparison.Comparison // by the key of a candidate
 }
 
 // Notes holds the remarks on a chart.
@@ -76,7 +63,7 @@ func (r *Runs) accept(c *comparison.Comparison, err error) error {
 		return err
 	}
 	if r.all == nil && r.Warn != nil {
-		r.Warn(slices.Concat(workloadchoice.NewQuestion(c, r.Expression).Missing(), c.Absent))
+		r.Warn(c.Absent)
 	}
 	r.all = cmp.Or(r.all, c)
 	switch {
@@ -128,7 +115,7 @@ func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(ch
 	}
 	var reason error
 	for _, candidate := range candidates {
-		if candidate.sizing && errors.Is(reason, kinds.ErrManySwept) {
+		if candidate.Sizing && errors.Is(reason, kinds.ErrManySwept) {
 			break // the user must choose an axis, and does not want the steps of a search
 		}
 		c, err := r.judge(ctx, candidate)
@@ -140,12 +127,12 @@ func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(ch
 			return Notes{}, err
 		}
 		for _, l := range c.Workloads {
-			if candidate.sha256 != "" && candidate.sha256 != l.SHA256 {
+			if candidate.Basis != nil && candidate.Workload.SHA256 != l.SHA256 {
 				continue
 			}
 			figure, err := r.figure(ctx, chosen, l)
 			choice := r.describeChoice(candidate, l, figure)
-			if errors.Is(err, kinds.ErrSeveralRuns) && !candidate.reviewed {
+			if errors.Is(err, kinds.ErrSeveralRuns) && !candidate.Reviewed {
 				figure, choice, err = r.newestRunFigure(ctx, chosen, l)
 			}
 			skipped := IsInapplicable(err)
@@ -156,7 +143,7 @@ func (r *Runs) drawFirst(ctx context.Context, chosen kinds.Chosen, write func(ch
 			if !skipped {
 				return notesOf(figure, l, choice), err
 			}
-			if candidate.runs != nil {
+			if !r.isWhole(candidate) {
 				err = fmt.Errorf("in %s, %w", r.nameExperiments(l, l.Basis().Runs), err)
 			}
 			reason = cmp.Or(reason, err)
@@ -199,116 +186,87 @@ func (r *Runs) nameExperiments(l *comparison.Workload, runs []*comparison.Run) s
 	return fmt.Sprintf("%s (%s)", finding.NameExperiments(experiments), name)
 }
 
-func (r *Runs) describeChoice(c candidate, l *comparison.Workload, figure chart.Figure) string {
-	if c.runs == nil {
+func (r *Runs) describeChoice(c results.Candidate, l *comparison.Workload, figure chart.Figure) string {
+	if r.isWhole(c) {
 		return ""
 	}
 	drawn := slices.DeleteFunc(slices.Clone(l.Runs), func(run *comparison.Run) bool { return !slices.Contains(figure.Provenance.Runs, run.UID) })
 	text := "drew " + r.nameExperiments(l, drawn)
-	if c.reviewed {
+	if c.Reviewed {
 		text += ", as the report does"
 	}
-	lacking := r.question().Lacking(drawn)
+	lacking := c.Lacks(drawn)
 	if lacking != "" {
 		text += ", without " + lacking
 	}
 	return text + ": add experiment:N or workload:NAME for another"
 }
 
-func (r *Runs) question() *workloadchoice.Question {
-	return workloadchoice.NewQuestion(r.all, r.Expression)
+// candidatesFor returns the runs that a kind may show, in order of preference. A redrawn chart has only its own runs.
+func (r *Runs) candidatesFor(ctx context.Context, chosen kinds.Chosen) ([]results.Candidate, error) {
+	err := r.Read(ctx)
+	if err != nil || r.File != "" {
+		return []results.Candidate{{}}, err
+	}
+	q := results.Question{Sizing: isOfSizing(chosen.Kind)}
+	q.Query = results.Query{Selection: r.Expression, IDs: r.IDs, Needs: r.Needs}
+	q.Review = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
+	ownKeys := map[string]string{"replication": "nodes", "threads": "threads", "history": comparison.Occasion}
+	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
+	choice, err := (&results.Result{Comparison: r.all}).Choose(ctx, r.From, q)
+	if r.Warn != nil && !r.warned {
+		r.Warn(choice.Missing)
+		r.warned = true
+	}
+	return choice.Candidates, err
 }
 
-// candidatesFor returns the runs that a kind may show, in order of preference: the experiments of the review that
-// have every named value, and then each workload as if nothing else were selected.
-func (r *Runs) candidatesFor(ctx context.Context, chosen kinds.Chosen) ([]candidate, error) {
-	err := r.Read(ctx)
-	if err != nil {
-		return nil, err
+// isWhole reports whether a candidate has all selected runs.
+func (r *Runs) isWhole(c results.Candidate) bool {
+	return c.Workload == nil || !c.Reviewed && len(r.all.Workloads) == 1 && len(c.LeftOut) == 0
+}
+
+// idsOf returns the selected runs of a candidate, complete or not.
+func (r *Runs) idsOf(ctx context.Context, c results.Candidate) (ids []int64, _ error) {
+	if c.Reviewed {
+		return c.Runs, nil
 	}
-	oneWorkload := len(r.all.Workloads) == 1
-	if r.File != "" || oneWorkload && (!r.AsInDeck || len(r.all.SelectedOf()) == 1) {
-		return []candidate{{}}, nil
+	keys := []string{"workload", "workload-version", "experiment", "store"}
+	wanted := map[[2]string]bool{} // workloads that differ only in their faults may be merged
+	for _, g := range selection.GroupBy(c.Workload.Runs, keys[:2]...) {
+		wanted[[2]string(g.Values)] = true
 	}
-	if r.experiments == nil {
-		r.experiments, err = results.Candidates(ctx, r.From, r.all, r.Expression)
-		if err != nil {
-			return nil, err
-		}
+	leftOut := map[[2]string]bool{}
+	for _, g := range selection.GroupBy(c.LeftOut, keys[2:]...) {
+		leftOut[[2]string(g.Values)] = true
 	}
-	q := r.question()
-	q.Sizing = isOfSizing(chosen.Kind)
-	q.Axis = cmp.Or(chosen.Options.By, chosen.Options.Over)
-	if q.Axis != "" && !runchoice.IsSetting(q.Axis) {
-		q.Axis = selection.ParamPrefix + q.Axis
-	}
-	switch chosen.Name {
-	case "replication":
-		q.Axis = "nodes"
-	case "threads":
-		q.Axis = "threads"
-	case "history":
-		q.Axis = comparison.Occasion
-	}
-	var candidates []candidate
-	for _, e := range r.experiments {
-		if !e.Reviewed || e.Sizing != q.Sizing {
-			continue
-		}
-		runs := r.runsOf(e.Experiment)
-		if len(runs) > 0 && q.Lacking(runs) == "" {
-			candidates = append(candidates, candidate{
-				key:      fmt.Sprint(e.Experiment),
-				workload: runs[0].Workload,
-				runs:     e.Runs,
-				reviewed: true,
-				sizing:   e.Sizing,
-			})
-		}
-	}
-	if oneWorkload {
-		return append(candidates, candidate{}), nil
-	}
-	workloads, err := q.Order(ctx, r.From)
-	if err != nil {
-		return nil, err
-	}
-	runs := map[string][]int64{} // complete or not
-	keys := []string{"workload", "workload-version"}
-	err = r.From.Values(ctx, keys, func(id int64, values []string) {
+	err := r.From.Values(ctx, keys, func(id int64, values []string) {
 		_, selected := slices.BinarySearch(r.IDs, id)
-		if selected || r.IDs == nil {
-			name := strings.Join(values, "@")
-			runs[name] = append(runs[name], id)
+		if (selected || r.IDs == nil) && wanted[[2]string(values)] && !leftOut[[2]string(values[2:])] {
+			ids = append(ids, id)
 		}
 	})
-	for _, l := range workloads {
-		c := candidate{key: l.Ref(), workload: l.Name, sha256: l.SHA256, sizing: workloadchoice.IsSizing(l)}
-		for _, g := range selection.GroupBy(l.Runs, keys...) { // workloads that differ only in their faults may be merged
-			c.runs = append(c.runs, runs[strings.Join(g.Values, "@")]...)
-		}
-		slices.Sort(c.runs)
-		candidates = append(candidates, c)
-	}
-	return candidates, err
-}
-
-func (r *Runs) runsOf(experiment int64) (runs []*comparison.Run) {
-	for _, l := range r.all.Workloads {
-		runs = append(runs, l.Runs...)
-	}
-	return slices.DeleteFunc(runs, func(run *comparison.Run) bool { return run.Experiment != experiment })
+	slices.Sort(ids)
+	return ids, err
 }
 
 // judge returns the comparison of a candidate's runs, with the verdicts of their gates.
-func (r *Runs) judge(ctx context.Context, candidate candidate) (c *comparison.Comparison, err error) {
-	c = r.judged[candidate.key]
+func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *comparison.Comparison, err error) {
+	var key string
+	if !r.isWhole(candidate) {
+		key = fmt.Sprint(candidate.Experiment, candidate.Workload.Ref(), candidate.Sizing, len(candidate.LeftOut))
+	}
+	c = r.judged[key]
 	if c != nil {
 		return c, nil
 	}
 	c = r.all
-	if candidate.runs != nil {
-		c, err = results.ForChart(ctx, r.From, candidate.runs, r.Expression, r.Needs)
+	if key != "" {
+		ids, err := r.idsOf(ctx, candidate)
+		if err != nil {
+			return nil, err
+		}
+		c, err = results.ForChart(ctx, r.From, ids, r.Expression, r.Needs)
 		if err != nil {
 			return nil, err
 		}
@@ -320,7 +278,7 @@ func (r *Runs) judge(ctx context.Context, candidate candidate) (c *comparison.Co
 	if r.judged == nil {
 		r.judged = map[string]*comparison.Comparison{}
 	}
-	r.judged[candidate.key] = c
+	r.judged[key] = c
 	return c, nil
 }
 

@@ -1,0 +1,70 @@
+// Package answerscope prepares the chosen runs for the printer of an answer. It chooses none: see [results.Result.Choose].
+package answerscope
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
+	"github.com/benchctl/benchctl/internal/views/answer"
+)
+
+// Of returns the scope of the answer to a query, after [results.Result.Lead].
+func Of(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice) (s answer.Scope, _ error) {
+	if q.Baseline != nil || len(r.Workloads) == 0 {
+		return s, nil
+	}
+	violated, err := reviewfacts.Violated(ctx, from)
+	s.Violated = []int64{}
+	if len(violated) > 0 && r.Comparison.Attempts(0).Violated > 0 {
+		selected := r.SelectedOf()
+		s.Violated = slices.DeleteFunc(slices.Sorted(maps.Keys(violated)), func(id int64) bool { return selected[id] == 0 })
+	}
+	s.Listed = choice.Listed || slices.Contains(q.By, "experiment")
+	for _, l := range r.Workloads {
+		c := candidateOf(choice, l)
+		if !c.Shown {
+			s.Hidden = append(s.Hidden, l.Ref())
+		} else if c.Basis == l && len(basis(l).Runs) < len(l.Runs) {
+			s.Whole = append(s.Whole, l.Ref())
+		}
+	}
+	return s, err
+}
+
+func candidateOf(choice results.Choice, l *comparison.Workload) results.Candidate {
+	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == l })]
+}
+
+// ReadShown reads the conditions of the runs that a scope shows, and sets the order of their sides. See
+// [selection.Expansion.Named].
+func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s *answer.Scope, named map[string][]string) (err error) {
+	var shown []*comparison.Workload
+	for _, l := range r.Workloads {
+		if slices.Contains(s.Whole, l.Ref()) {
+			shown = append(shown, l)
+		} else if !slices.Contains(s.Hidden, l.Ref()) {
+			shown = append(shown, basis(l))
+		}
+	}
+	s.Order, err = baselinechoice.Order(ctx, from, shown, named)
+	for _, l := range shown {
+		err = cmp.Or(err, condition.Read(ctx, from, l))
+	}
+	return err
+}
+
+// basis returns the part of a workload that its conclusion rests on.
+func basis(l *comparison.Workload) *comparison.Workload {
+	if l.Summary != nil && l.Summary.Differences != nil {
+		return l.Summary.Differences.Workload
+	}
+	return l.Basis()
+}
