@@ -34,6 +34,7 @@ func TestOutOfProcessDriver(t *testing.T) {
 	// The driver declares these functions, but frames cannot carry their requests.
 	notForwarded := []conformance.Function{
 		conformance.Range, conformance.VersionedWrite, conformance.Lease, conformance.Multi, conformance.Compaction, conformance.InFlight,
+		conformance.NativeLock, conformance.NativeElection,
 	}
 	for _, r := range results {
 		want := conformance.Passed
