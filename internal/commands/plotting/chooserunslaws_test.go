@@ -88,8 +88,8 @@ func drawCommands(t *rapid.T) (commands []command) {
 		}
 		for _, stores := range split {
 			current := week >= before || after == 0 || stores == "b"
-			newerRuns := repeats * (before + after - 1 - week)
-			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && newerRuns < enough, ""})
+			pooled := repeats < enough || week == before+after-1
+			commands = append(commands, command{"kv", stores, sweep, version, repeats, 1, current && pooled, ""})
 		}
 	}
 	for range rapid.IntRange(0, 2).Draw(t, "try-outs") {
