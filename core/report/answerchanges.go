@@ -64,17 +64,8 @@ func (g *grid) change(at position, side int, m metric.Metric) (change answer.Cha
 
 // noteLead records whether a lead is not the ratio of the values in its row, so that the footer explains it.
 func (g *grid) noteLead(r finding.Ratio, at position, m metric.Metric, base, side int) {
-	drawn := r
-	drawn.Value = g.value(at, side, m).Value / g.value(at, base, m).Value
-	if m.Better == metric.Higher {
-		drawn.Value = 1 / drawn.Value
-	}
-	if r.Value < 1 {
-		r, drawn = r.Inverse(), drawn.Inverse()
-	}
-	if r.Flaw == "" && r.Known() && drawn.Known() && drawn.Factor() != r.Factor() {
-		g.shown.unlikeValues = true
-	}
+	follows := r.Follows(g.value(at, base, m).Value, g.value(at, side, m).Value, m.Better)
+	g.shown.unlikeValues = g.shown.unlikeValues || !follows
 }
 
 // noteChange is like noteLead, for the change of a cell.
@@ -113,12 +104,13 @@ func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (c
 	if c.NoLead != "" {
 		return g.withoutLead(finding.Flaw(c.NoLead))
 	}
-	if g.asLeads && c.Absolute == nil {
+	switch {
+	case g.asLeads && c.Absolute == nil:
 		change = g.lead(leadOf(c), m, 0, side)
-	} else if g.asLeads {
+	case g.asLeads:
 		change = g.leadInPoints(*c.Absolute, m, side)
 		change.Verdict = verdictOnChange(*c.Cell)
-	} else {
+	default:
 		effect, interval := finding.SignedChange(c.Difference, c.Absolute)
 		change = answer.Change{Effect: cmp.Or(effect, unknownCell), Interval: interval, Verdict: verdictOnChange(*c.Cell)}
 	}

@@ -117,16 +117,12 @@ func (g *grid) describeChanges() (sentences []string) {
 		corrected := phrase.If(s.mayBeChance, "; the verdicts also allow for the number of tests")
 		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+widened+corrected)
 	}
-	noun := "change"
-	if g.asLeads {
-		noun = "lead"
-	}
 	if s.equivalent {
 		sentences = append(sentences, "equivalent means within "+Margin(g.sides.Margin))
 	}
 	return append(sentences,
 		phrase.If(s.untested, "too few runs for a verdict"+phrase.If(s.tested, " where there is no interval")),
-		phrase.If(s.unlikeValues, "a "+noun+" compares single runs, so it can differ from the values' ratio"),
+		phrase.If(s.unlikeValues, finding.UnlikeValues),
 	)
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
@@ -17,7 +18,7 @@ var printedSize = regexp.MustCompile(`([+−]?[\d.]+)(×| %)( vs \S+)?$`)
 
 // checkChangesMatchValues checks that each lead and change follows from the values of its row, unless the footer says why not.
 func checkChangesMatchValues(t *testing.T, query string, r reply) {
-	if strings.Contains(r.Sections[0].Footer, "can differ from the values' ratio") {
+	if strings.Contains(r.Sections[0].Footer, finding.UnlikeValues) {
 		return
 	}
 	for _, row := range rowsOfAnswer(r.Answer) {

@@ -47,7 +47,8 @@ func (y changeList) document() (doc document.Document) {
 	for i := 0; y.detailed && i < len(y.Entries); i++ {
 		e := y.Entries[i]
 		if i > 0 || e.Claims[0].Total != nil {
-			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")))
+			levels := y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")
+			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(levels))
 		}
 		doc.Add(detailsOfChange(y.of.Changes[e.Number-1]))
 	}

@@ -23,6 +23,7 @@ var fixedSentences = map[*warning.Kind]string{
 	warning.NotInterleaved:  "The sides were measured separately.",
 	warning.ShortPhase:      "Some phases ran for under 1 s.",
 	warning.RunsIncomplete:  "Some runs are incomplete.",
+	warning.CleanupFailed:   "Some threads could not leave the queue of a lock.",
 	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
 	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",
 }

@@ -79,9 +79,10 @@ var (
 		Code: "built-by-driver", Scope: operation, Severity: caution,
 		Prominence: Marked, Remark: "built by the driver",
 		Template: "the {feature} of {stores} are not native, so benchctl measured how the driver builds them from other requests",
-		Meaning:  "A store lacks a feature that another compared store has, such as sequential keys. Its driver builds the feature, as an application would have to.",
-		Effect:   "The result measures the driver's substitute for a feature that others have natively.",
-		Remedy:   "Read in the store's page how its driver builds the feature, and whether your application would do the same.",
+		Meaning: "A store lacks a feature that another compared store has, such as sequential keys. " +
+			"Its driver builds the feature, as an application would have to.",
+		Effect: "The result measures the driver's substitute for a feature that others have natively.",
+		Remedy: "Read in the store's page how its driver builds the feature, and whether your application would do the same.",
 	})
 	RunsIncomplete = define(Kind{
 		Code: "runs-incomplete", Scope: run, Severity: caution, Grade: Grade{By: "violations", Invalid: 1},
