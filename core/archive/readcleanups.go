@@ -129,8 +129,8 @@ func (a *Archive) rewordCleanups(ctx context.Context, runs []record.Run) error {
 			if at < 0 || !blamesDeletes(old) || !slices.Contains(c, cleanup{run: r.ID, phase: old.Phase}) {
 				continue
 			}
-			times := warning.Count("times", int(old.Numbers["failed"]), "time")
-			w := warning.CleanupFailed.New(warning.Phase(old.Phase), times, warning.Detail(old.Strings["detail"]))
+			times := int(old.Numbers["failed"])
+			w := warning.CleanupFailed.New(warning.Phase(old.Phase), warning.Count("times", times, "time"), warning.Detail(old.Strings["detail"]))
 			w.Generator = old.Generator
 			w.Text = strings.TrimSuffix(old.Text, old.Message) + w.Message
 			r.Warnings[at] = w.Text

@@ -153,7 +153,7 @@ func TestPagesSayWhatChanged(t *testing.T) {
 		body := get(h, "http://localhost"+path).Body.String()
 		_, first, _ := strings.Cut(body, "<section ")
 		first, _, _ = strings.Cut(first, "</section>")
-		if !strings.Contains(first, "rose by 60 %") || !strings.Contains(body, "<svg") || !strings.Contains(body, "a ops/s after</th>") {
+		if !strings.Contains(first, "rose by 60 %") || !strings.Contains(body, "<svg") || !strings.Contains(body, "a writes/s after</th>") {
 			t.Errorf("%s starts with %.300s", path, first)
 		}
 	}

@@ -45,8 +45,8 @@ func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error 
 	return errors.ErrUnsupported
 }
 
-// EphemeralSequentialCreator: create a key that is both ephemeral and sequential. Locks
-// and elections need it.
+// EphemeralSequentialCreator: create a key that is both ephemeral and sequential. The recipe
+// for locks and elections needs it.
 func (s *session) CreateEphemeralSequential(ctx context.Context, prefix, value []byte) (key string, err error) {
 	return "", errors.ErrUnsupported
 }
@@ -239,6 +239,11 @@ func (mystore) FindServers(ctx context.Context, setup driver.Setup) []driver.Ins
 // DurabilityInspector: ask the deployed servers whether a user's binary or setting has turned fsync off.
 func (mystore) InspectDurability(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	return driver.Guarantees{}, errors.ErrUnsupported
+}
+
+// ServerInspector: report the settings that the running servers did not apply as given. It needs InspectDurability too.
+func (mystore) InspectServers(ctx context.Context, setup driver.Setup) driver.ServerState {
+	return driver.ServerState{}
 }
 
 // Initiator: form a cluster from the nodes, once all of them are ready.
