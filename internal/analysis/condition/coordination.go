@@ -128,7 +128,8 @@ func listedKeys(l *load.Load, phase load.Phase) (most int) {
 	return most
 }
 
-// describeGroups gives the rate of each client group, or its threads if it has no fixed rate.
+// describeGroups gives the rate of each client group, or its threads if it has no fixed rate. It returns ""
+// if a rate differs between phases.
 func describeGroups(l *load.Load) string {
 	var texts []string
 	for _, group := range l.Members(1) {
@@ -143,8 +144,11 @@ func describeGroups(l *load.Load) string {
 				paces = append(paces, pace)
 			}
 		}
-		if group.Name != "" && paces != nil {
-			texts = append(texts, group.Name+" "+alternatives(paces, "rates"))
+		if group.Name == "" || len(paces) > 1 {
+			return ""
+		}
+		for _, pace := range paces {
+			texts = append(texts, group.Name+" "+pace)
 		}
 	}
 	return phrase.JoinNames(texts...)
