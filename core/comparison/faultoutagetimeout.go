@@ -7,11 +7,11 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/recipetimeout"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -61,7 +61,7 @@ func (s OutageSettings) IsTimeout(phase string, outage time.Duration) bool {
 // isRecipeTimeout reports whether a recipe timed out in the phase, and the outage lasted about one or two
 // of its timeouts. The requests before it and its cleanup can each add an operation timeout.
 func (s OutageSettings) isRecipeTimeout(phase string, outage time.Duration) bool {
-	limit := protocol.RecipeTimeouts * s.timeout
+	limit := recipetimeout.Multiple * s.timeout
 	near := func(limits time.Duration) bool {
 		return outage >= limits-limit/50 && outage <= limits+limit/5
 	}

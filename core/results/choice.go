@@ -101,7 +101,7 @@ func (r *Result) Choose(ctx context.Context, from *archive.Archive, q Question) 
 	}
 	reviewed, err := c.reviewedCandidates(ctx)
 	choice.reviewLeads = c.reviewLeads(reviewed, parts)
-	if choice.reviewLeads && q.Query.Review {
+	if choice.reviewLeads && q.Review {
 		choice.Candidates = slices.DeleteFunc(reviewed, func(e Candidate) bool { return e.Sizing != q.Sizing || e.Workload == nil || e.lacks > 0 })
 	}
 	choice.Candidates = append(choice.Candidates, parts...)
@@ -268,7 +268,7 @@ func (c *chooser) flawsOf(ctx context.Context, part Candidate) ([]bool, error) {
 	unfinished, err := c.isUnfinished(ctx, part)
 	isCompared := func(d *comparison.Differences) bool { return d.Workload == part.Workload }
 	return []bool{
-		c.hasSides() && !slices.ContainsFunc(c.Differences, isCompared) || c.Question.Sizing && !part.Sizing,
+		c.hasSides() && !slices.ContainsFunc(c.Differences, isCompared) || c.Sizing && !part.Sizing,
 		!c.named.haveCommonSetup(l),
 		c.Along != "" && !selection.Differs(l.Runs, c.Along),
 		part.Sizing,
@@ -364,7 +364,7 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 // reviewLeads reports whether the review answers the question. Unless nothing or whole experiments were
 // selected, and no key must vary, it needs to have all runs of the first candidate.
 func (c *chooser) reviewLeads(reviewed, parts []Candidate) bool {
-	if len(parts) == 0 || c.judges() || c.Question.Sizing || (c.isBare() || c.asGiven) && !runchoice.IsSetting(c.Along) {
+	if len(parts) == 0 || c.judges() || c.Sizing || (c.isBare() || c.asGiven) && !runchoice.IsSetting(c.Along) {
 		return true
 	}
 	if parts[0].Sizing && len(reviewed) > 1 && c.ofAnswer && !c.Contrast { // its comparison lacks a side

@@ -9,12 +9,12 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/protocol"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/recipetimeout"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -63,7 +63,7 @@ func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
 
 // waitedFor returns the timeout that explains a fault's outages.
 func waitedFor(run *comparison.Run, f measured.Fault) time.Duration {
-	ofRecipe := protocol.RecipeTimeouts * run.Setup.Timeout
+	ofRecipe := recipetimeout.Multiple * run.Setup.Timeout
 	if f.Recovery.ThreadOutage > ofRecipe/2 {
 		return ofRecipe
 	}
