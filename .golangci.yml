@@ -79,7 +79,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/safetext$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/safetext$, github.com/benchctl/benchctl/internal/values/recipetimeout$]
         engine:
           list-mode: lax
           files: ["**/core/engine/*.go", "**/core/engine/**/*.go", "!$test"]
