@@ -83,7 +83,7 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	message := rename(cmp.Or(worst.Message, worst.Text))
 	switch {
 	case t.concern == ofInvalid && kind == warning.OperationsFailed && affected != nil:
-		return invalidResult + describeFailures(who, affected)
+		return invalidResult + describeFailures(drawn, affected)
 	case t.concern == ofInvalid:
 		return "Invalid result of " + who + ": " + message + "."
 	case t.concern == ofVoided:
@@ -97,7 +97,7 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 	case kind == warning.OperationsFailed && affected == nil:
 		return "Some requests failed."
 	case kind == warning.OperationsFailed:
-		return phrase.Capitalize(describeFailures(who, affected))
+		return phrase.Capitalize(describeFailures(drawn, affected))
 	case t.concern == ofOverload:
 		return who + " " + warning.DidNotKeepUp + " with the rate."
 	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):
@@ -124,10 +124,30 @@ func withSubject(l *comparison.Workload, affected []*comparison.Series, message 
 	return nameSeries(l, affected) + " " + message + phrase.If(len(affected) > 1, " (in the worst run)")
 }
 
-// describeFailures states the highest error rate among the operations of some series.
-func describeFailures(who string, series []*comparison.Series) string {
+// describeFailures states the highest error rate among the operations of some series, and names only those that had it.
+func describeFailures(l *comparison.Workload, series []*comparison.Series) string {
+	worst := highestErrorRate(series...)
+	isLower := func(s *comparison.Series) bool { return highestErrorRate(s).text != worst.text }
+	highest := slices.DeleteFunc(slices.Clone(series), isLower)
+	lower := slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return !isLower(s) })
+	text := "of the requests to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
+	if highestErrorRate(highest...).varies {
+		text += " in the worst case"
+	}
+	if len(lower) > 0 {
+		text += ", and a smaller share of those to " + nameSeries(l, lower)
+	}
+	return text + "."
+}
+
+// errorRate is the highest share of failed requests among some operations.
+type errorRate struct {
+	text   string // empty if no request failed
+	varies bool   // another operation has a lower share
+}
+
+func highestErrorRate(series ...*comparison.Series) (highest errorRate) {
 	var worst float64
-	var text string
 	rates := map[string]bool{}
 	for _, s := range series {
 		for _, o := range s.Operations {
@@ -136,14 +156,12 @@ func describeFailures(who string, series []*comparison.Series) string {
 			rate := float64(o.Errors) / float64(max(o.Ops+o.Errors, 1))
 			if rate > worst {
 				worst = rate
-				text = own
+				highest.text = own
 			}
 		}
 	}
-	if len(rates) > 1 {
-		text += " in the worst case"
-	}
-	return "of the requests to " + who + ", " + cmp.Or(text, "some failed") + "."
+	highest.varies = len(rates) > 1
+	return highest
 }
 
 // describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.

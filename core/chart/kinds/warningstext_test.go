@@ -174,6 +174,13 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 	}{
 		"nothing":  {func(*record) {}, "", ""},
 		"failures": {fail, failed, ""},
+		"fewer failures elsewhere": {func(r *record) {
+			fail(r)
+			if r.Store == "zookeeper" {
+				r.Ops = 980
+				r.Errors = 20
+			}
+		}, "Of the requests to etcd with 100 threads, 40 % failed, and a smaller share of those to ZooKeeper.", ""},
 		"one failure": {func(r *record) {
 			r.Ops, r.Errors = 10000, 1
 		}, "", "Some requests failed."},
