@@ -263,6 +263,10 @@ func jsonMembers(t *testing.T, document []byte) []string {
 // json-types.txtar still covers their types.
 var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\.`)
 
+// starMembers matches the members that only a cell with a star has. All values that had one in the archive of e1024905
+// are invalid, which has been corrected. json-types.txtar still covers their types.
+var starMembers = regexp.MustCompile(`\.scorecard\.rows\[\]\.cells\[\]\.(best|tied|inconclusive) `)
+
 // demotedCaveats lists the answers whose main caveat was a caution about another setup than the headline's. It is
 // now only among the workload's caveats.
 var demotedCaveats = []string{"report experiment:3 --archive 67b6055a.db", "report experiment:2 --archive ebc548c9.db"}
@@ -302,6 +306,7 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 			for line := range strings.Lines(string(section.Data)) {
 				corrected := strings.HasSuffix(section.Name, "e1024905.db") || slices.Contains(demotedCaveats, section.Name)
 				if corrected && correctedMembers.MatchString(line) ||
+					section.Name == "report --archive e1024905.db" && starMembers.MatchString(line) ||
 					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
 					slices.Contains(ownUnknownGuarantees, section.Name) && strings.Contains(line, "].incomparable ") ||
 					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {

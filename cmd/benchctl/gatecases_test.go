@@ -158,7 +158,7 @@ func TestAGateAgainstACopyOfItsArchive(t *testing.T) {
 		"healthy":                  {[]experiment{{healthyRate, 6, next, "16 64"}}, exitDone, "is 1.1."},
 		"as slow as an older one":  {[]experiment{{slowRate, 6, next, "16 64"}}, exitThreshold, "is 1.0,"},
 		"repaired":                 {[]experiment{{slowRate, 6, next, "16 64"}, {healthyRate, 6, later, "16 64"}}, exitDone, "is 1.2."},
-		"partly repaired":          {[]experiment{{slowRate, 6, next, "16 64"}, {healthyRate, 6, later, "16"}}, exitThreshold, "1.0 / 1.1, build a / b: put 64"},
+		"partly repaired":          {[]experiment{{slowRate, 6, next, "16 64"}, {healthyRate, 6, later, "16"}}, exitThreshold, "64 threads, build a / b: put 1.0 / 1.1"},
 		"one run repairs nothing":  {[]experiment{{slowRate, 6, next, "16 64"}, {healthyRate, 1, later, "16 64"}}, exitThreshold, "1.1"},
 		"one run":                  {[]experiment{{healthyRate, 1, nil, "16 64"}}, exitFailed, "too few"},
 		"one setup":                {[]experiment{{healthyRate, 6, next, "16"}}, exitDone, "64 threads"},
