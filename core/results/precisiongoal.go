@@ -57,7 +57,7 @@ func (r *Result) goal(e record.Experiment) finding.Goal {
 	return goal
 }
 
-// rerun returns the command line that runs an experiment anew with n repeats, or "".
+// rerun returns the command line that runs an experiment again with n repeats, or "".
 func rerun(e record.Experiment, n int, archived []record.Run) string {
 	plan, err := experimentplan.Decode(e.Plan)
 	if err != nil {
