@@ -153,7 +153,7 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
 		case f == workload.FigureOutage:
 			legend = paragraph(append([]string{"an outage is the longest time without an acknowledged write"}, g.FailureDetection()...)...)
-		case f == workload.FigureRecovery:
+		case f == workload.FigureRecovery && g.detailed:
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"

@@ -85,7 +85,7 @@ var (
 		Code: "no-failover", Scope: phase, Severity: caution,
 		Prominence: Essential,
 		Template: "these outages do not prove a failover, " +
-			"because benchctl brought the leader back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
+			"because the leader was back before writes resumed[ (keep it down with `{flags}`)]: {outages}",
 		Meaning: "No write was acknowledged while the leader was down.",
 		Effect:  "The outage reflects the length of the fault. A failover takes longer, or never happens.",
 		Remedy:  "Lengthen the fault and its phase. The warning names the parameters, if the workload has them.",
