@@ -38,7 +38,7 @@ func TestRecordedMetric(t *testing.T) {
 		expect(command+"--fail-on 'disk-size>+150%'", exitDone, ``)
 	}
 	expect("plot sweep --metric disk-size --over threads -o sweep.svg", exitDone, ``)
-	if svg, err := os.ReadFile(filepath.Join(s.dir, "sweep.svg")); err != nil || !strings.Contains(string(svg), "size on disk") || !strings.Contains(string(svg), "MiB") {
+	if svg, err := os.ReadFile(filepath.Join(s.dir, "sweep.svg")); err != nil || !strings.Contains(string(svg), "Size on disk") || !strings.Contains(string(svg), "MiB") {
 		t.Errorf("the chart does not show disk-size: %v", err)
 	}
 

@@ -46,7 +46,7 @@ func TestLawADeckCanBeShownAsItIs(t *testing.T) {
 		update experiments set plan = replace(replace(plan, '"store":"etcd"', '"store":"etcd%[1]s"'), '"store":"zookeeper"', '"store":"zookeeper%[1]s"')`, longName)
 	for name, c := range map[string]struct{ change, args, title string }{
 		"both suites":     {"", "", "etcd and ZooKeeper meet the target"},
-		"one store":       {"", "store:etcd", "etcd meets the target"},
+		"one store":       {"", "9,10 store:etcd", "etcd meets the target"},
 		"two versions":    {"", "6", "etcd"},
 		"four listed":     {"", "5,6,9,10", "meet the target"},
 		"interrupted":     {"", "7", ""},

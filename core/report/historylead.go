@@ -12,16 +12,16 @@ import (
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
-// addLeads adds the lead before and after a change, or else that in the newest results. Unlike a side's own change,
-// it does not depend on the machine.
-func addLeads(t *document.Columns[levelsRow], ofChange bool) {
-	if !ofChange {
-		t.AddNumbers("newest\nlead", func(r levelsRow) string {
-			_, after := r.leads()
-			return after.String()
-		})
-		return
-	}
+// addLaterLead adds the lead at the later of two levels.
+func addLaterLead(t *document.Columns[levelsRow], heading string) {
+	t.AddNumbers(heading, func(r levelsRow) string {
+		_, after := r.leads()
+		return after.String()
+	})
+}
+
+// addLeads adds the lead before and after a change. Unlike a side's own change, it does not depend on the machine.
+func addLeads(t *document.Columns[levelsRow]) {
 	t.Span("lead", func() {
 		t.AddNumbers("before", func(r levelsRow) string {
 			before, _ := r.leads()

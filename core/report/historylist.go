@@ -183,7 +183,15 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 	for _, side := range without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
 		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
 	}
-	addLeads(t, ofChange)
+	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
+	switch {
+	case !ofChange:
+		addLaterLead(t, "newest\nlead")
+	case namesRival && !y.detailed:
+		addLaterLead(t, "lead\nafter")
+	default:
+		addLeads(t)
+	}
 	return t
 }
 

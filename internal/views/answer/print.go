@@ -98,5 +98,18 @@ func (s Section) differs() document.Block {
 			rows.Rows = append(rows.Rows, []string{side, setting.Values[i]})
 		}
 	}
-	return document.Layouts{s.DiffersTable(), rows}
+	return document.Layouts{s.DiffersTable(), rows, withShortPaths(rows)}
+}
+
+// withShortPaths keeps only the end of a long path, because a line cannot wrap inside it.
+func withShortPaths(t document.Table) document.Table {
+	const longest = 56
+	t.Rows = slices.Clone(t.Rows)
+	for i, row := range t.Rows {
+		value := []rune(row[1])
+		if len(value) > longest && strings.HasPrefix(row[1], "/") && !strings.Contains(row[1], " ") {
+			t.Rows[i] = []string{row[0], "…" + string(value[len(value)-longest+1:])}
+		}
+	}
+	return t
 }
