@@ -32,7 +32,9 @@ var resultsView = sync.OnceValue(func() string {
 	var dimensions, conditions, metrics []string
 	for _, d := range dimension.All {
 		value := keyColumns[d.Key]
-		dimensions = append(dimensions, value+" as "+quoteName(d.Field()))
+		if hasResultsColumn(d) {
+			dimensions = append(dimensions, value+" as "+quoteName(d.Field()))
+		}
 		conditions = append(conditions, fmt.Sprintf("coalesce(' %s:' || nullif(nullif(%s, ''), '%s'), '')", d.Key, value, d.Default))
 	}
 	for _, name := range strings.Fields("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
@@ -52,6 +54,13 @@ var resultsView = sync.OnceValue(func() string {
 		"{connections}", keyColumns[transport.SharingKey],
 	).Replace(strings.TrimSpace(resultsTemplate))
 })
+
+// hasResultsColumn reports whether a dimension has a column of its own. The others appear only in `conditions`,
+// because a new column in a released view could make a user's query ambiguous.
+func hasResultsColumn(d *dimension.Dimension) bool {
+	const lastPlanVersionWithColumns = 4
+	return d.PlanVersion <= lastPlanVersionWithColumns
+}
 
 // isResultsView reports whether a stored definition is that of benchctl's view, in any release.
 func isResultsView(stored string) bool { return strings.HasPrefix(stored, createView+resultsHeader) }

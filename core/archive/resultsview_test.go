@@ -85,8 +85,12 @@ func TestResultsViewKeepsConfigurationsApart(t *testing.T) {
 	for _, d := range dimension.All {
 		for _, spellings := range d.Examples {
 			value := spellings[0]
+			column := "setup ->> '$." + d.Field() + "'"
+			if hasResultsColumn(d) {
+				column = "results." + quoteName(d.Field())
+			}
 			query := fmt.Sprintf(`select count(*) from results join runs on id = run_id
-				where setup = ? and cast(results.%s as text) = ? and (instr(conditions, ?) > 0) = ?`, quoteName(d.Field()))
+				where setup = ? and cast(%s as text) = ? and (instr(conditions, ?) > 0) = ?`, column)
 			if n := one[int64](t, a, query, setupWith(t, d, value), value, d.Key+":"+value, value != d.Default); n != 2 {
 				t.Errorf("%d results have %s %s, want 2", n, d.Key, value)
 			}

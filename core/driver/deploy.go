@@ -62,6 +62,8 @@ type Place struct {
 	Host  string `json:"host,omitempty"`
 	Dir   string `json:"dir"`   // absolute path on the node's machine; exists, and is empty on first start
 	Ports []int  `json:"ports"` // free ports on Host, as many as Provisioner.Ports asked for
+	// LogDir is like Dir, but for the write-ahead log. It is empty if the log belongs with the data.
+	LogDir string `json:"log_dir,omitempty"`
 }
 
 // Address returns host:port for the port at the given index, such as 127.0.0.1:2379.

@@ -196,6 +196,12 @@ type Setup struct {
 	// NodeCores is the number of cores that each node has to itself, or 0 if all processes share
 	// the machine's cores. A driver may ignore this field.
 	NodeCores int `json:"node_cores,omitempty"`
+	// NodeCPU is each node's CPU quota in cores, such as 0.5, and NodeMemory its memory limit, such as 256MiB.
+	// They are empty without a limit. benchctl enforces them, so a driver may ignore these fields.
+	NodeCPU    string `json:"node_cpu,omitempty"`
+	NodeMemory string `json:"node_memory,omitempty"`
+	// LogDir is the directory that the user chose for the write-ahead logs. A node uses its [Place.LogDir].
+	LogDir string `json:"log_dir,omitempty"`
 	// Clients is "leader" or "followers" if the sessions connect only to those nodes, and otherwise
 	// "spread" or empty. The load generator chooses session numbers accordingly, so a driver may
 	// ignore this field.

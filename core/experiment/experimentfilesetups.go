@@ -93,7 +93,7 @@ func (p *reading) dimensionValue(d *dimension.Dimension, e yamlfile.Entry) strin
 	if err != nil {
 		p.Fail(at, "%s: %v", e.Name, err)
 	}
-	if value == "" {
+	if value == "" && !d.Optional {
 		p.Fail(at, "%s: invalid %s %s: omit the field to leave it unset", e.Name, d.Noun, text)
 	}
 	return value

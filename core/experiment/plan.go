@@ -176,6 +176,11 @@ type Setup struct {
 	// NodeCores pins each node to this many cores of its own, and the load generator to the cores
 	// that the largest cluster leaves. It may be 0.
 	NodeCores int
+	// NodeCPU lists CPU quotas for each node, such as 0.5 or 500m, and NodeMemory memory limits, such as 256MiB.
+	// LogDir lists directories for the nodes' write-ahead logs. In each list, "" means runs without the setting.
+	NodeCPU    []string
+	NodeMemory []string
+	LogDir     []string
 	// Clients lists placements of the clients: spread, leader or followers. Empty means spread.
 	Clients []string
 	// NoServerMetrics turns the collection of server metrics off.

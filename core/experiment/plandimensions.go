@@ -24,6 +24,9 @@ var (
 func (s Setup) checkDimensions() error {
 	for _, d := range dimension.All {
 		for _, value := range setupDimensions.List(&s, d) {
+			if value == "" && d.Optional {
+				continue
+			}
 			_, err := d.Parse(value)
 			if err != nil && d == dimension.Distance {
 				return errkind.Errorf(ErrNetwork, "%w", err)
@@ -73,6 +76,9 @@ func (s Setup) sweep(run Run) []Run {
 		if d.Location && len(run.Endpoints) > 0 { // benchctl does not place an existing cluster
 			continue
 		}
+		if d.Optional { // a program may have given any spelling
+			values = normalForms(d, values)
+		}
 		perRun := len(values)
 		if d.Arity == dimension.Swept {
 			perRun = 1
@@ -87,4 +93,13 @@ func (s Setup) sweep(run Run) []Run {
 		runs = expanded
 	}
 	return runs
+}
+
+// normalForms returns the normal forms of values that checkDimensions has accepted.
+func normalForms(d *dimension.Dimension, values []string) []string {
+	forms := make([]string, len(values))
+	for i, value := range values {
+		forms[i], _ = d.Normalize(value) // fails only for "", which it returns
+	}
+	return forms
 }

@@ -51,6 +51,10 @@ type Run struct {
 	// BriefWarmUp makes the run's automatic warm-ups brief: see [load.Auto].
 	BriefWarmUp bool `json:"brief_warm_up,omitempty"`
 
+	NodeCPU    string `json:"node_cpu,omitempty"`    // each node's CPU quota in cores, such as 0.5; optional
+	NodeMemory string `json:"node_memory,omitempty"` // each node's memory limit, such as 256MiB; optional
+	LogDir     string `json:"log_dir,omitempty"`     // parent of the nodes' write-ahead logs; optional
+
 	NoServerMetrics bool `json:"no_server_metrics,omitempty"`
 
 	// Axis names the axis of a step of a capacity search.

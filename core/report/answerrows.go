@@ -131,7 +131,8 @@ func positionsOf(lines []comparison.Part) (all []position) {
 }
 
 func headingOfKey(key string) string {
-	return phrase.If(slices.Contains(dimension.AxisKeys(), key), "emulated ") + selection.Short(key)
+	d := dimension.Find(key)
+	return phrase.If(d != nil && d.Preset, "emulated ") + selection.Short(key)
 }
 
 // shownKeys returns the keys that the heading cannot state. The one with the most values is last.

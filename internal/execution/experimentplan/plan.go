@@ -131,6 +131,9 @@ type Run struct {
 	Fsync           string             `json:"fsync,omitempty"`
 	NodeCores       int                `json:"node_cores,omitempty"`
 	Clients         string             `json:"clients,omitempty"`
+	NodeCPU         string             `json:"node_cpu,omitempty"`
+	NodeMemory      string             `json:"node_memory,omitempty"`
+	LogDir          string             `json:"log_dir,omitempty"`
 	Threads         int                `json:"threads"`
 	Workload        string             `json:"workload"`
 	Params          map[string]string  `json:"params"`

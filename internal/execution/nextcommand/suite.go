@@ -24,7 +24,7 @@ func Sizing(stores []string) string {
 
 // SuiteFlags are the flags of `run` that [AsComparisonSuite] passes on. Each takes a value.
 var SuiteFlags = []string{"store", "nodes", "threads", "option", "env", "reads", "hardware", "disk", "fsync", "distance",
-	"node-hosts", "node-cores", "clients", "label", "seed", "data-dir", "archive"}
+	"node-hosts", "node-cores", "node-cpu", "node-memory", "log-dir", "clients", "label", "seed", "data-dir", "archive"}
 
 // AsComparisonSuite returns the command line that compares the same stores and setups with the
 // suite, which has its own workload and repeats. It returns "" if the command chooses a workload or

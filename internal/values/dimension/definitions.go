@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/limits"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // All lists the dimensions, in the order of columns and of the parts of a series name.
@@ -17,6 +18,9 @@ var All = numbered(
 	Fsync,
 	NodeCores,
 	Clients,
+	NodeCPU,
+	NodeMemory,
+	LogDir,
 )
 
 func numbered(all ...*Dimension) []*Dimension {
@@ -151,3 +155,50 @@ var Clients = &Dimension{
 }
 
 const spread = "spread"
+
+// NodeCPU is the CPU quota of each node.
+var NodeCPU = &Dimension{
+	Key:         "node-cpu",
+	Noun:        "CPU limit",
+	Help:        "CPU quota of each node in cores, such as 0.5",
+	Usage:       "limit each node to these CPU `QUOTAS`, such as 250m,0.5,none (see docs/guides/hardware.md)",
+	UsageOfOne:  "limit each node to this CPU `QUOTA`, such as 500m",
+	Heading:     HardwareHeading,
+	Syntax:      orNone(cores()),
+	PlanVersion: 7,
+	Describe:    func(value string) string { return "a CPU quota of " + format.Cores(Cores(value)) + " for each node" },
+	Condition: func(value string) string {
+		return phrase.If(value != "", value+" CPU per node")
+	},
+	Axis: "the CPU quota of each node",
+}
+
+// NodeMemory is the memory limit of each node.
+var NodeMemory = &Dimension{
+	Key:         "node-memory",
+	Noun:        "memory limit",
+	Help:        "memory limit of each node, such as 256MiB",
+	Usage:       "limit each node to these memory `SIZES`, such as 256MiB,1Gi,none (see docs/guides/hardware.md)",
+	UsageOfOne:  "limit each node to this memory `SIZE`, such as 256MiB",
+	Heading:     HardwareHeading,
+	Syntax:      orNone(memorySize()),
+	PlanVersion: 7,
+	Describe:    func(value string) string { return "a memory limit of " + value + " for each node" },
+	Condition: func(value string) string {
+		return phrase.If(value != "", value+" of memory per node")
+	},
+	Axis: "the memory limit of each node",
+}
+
+// LogDir is the directory beneath which the nodes keep their write-ahead logs.
+var LogDir = &Dimension{
+	Key:         "log-dir",
+	Noun:        "log directory",
+	Help:        "directory that held the nodes' write-ahead logs, apart from their data",
+	Usage:       "put the write-ahead logs beneath these `DIRECTORIES`, such as none,/mnt/log (see docs/guides/hardware.md)",
+	UsageOfOne:  "put the write-ahead logs beneath this `DIRECTORY`",
+	Heading:     HardwareHeading,
+	Syntax:      orNone(directory()),
+	PlanVersion: 7,
+	Describe:    func(value string) string { return "the log in " + value },
+}

@@ -16,6 +16,8 @@ import (
 type Syntax struct {
 	Choices []string // all values in order, if they can be listed
 	Numeric bool     // tables align the values to the right
+	// Optional means that a sweep may include the unset value, which the user writes as [None].
+	Optional bool
 	// Examples holds at least two different values. Each is a list of spellings, of which the first
 	// is the normal form. The tests that range over the table use them.
 	Examples [][]string
