@@ -71,4 +71,7 @@ type ConnectionLimit struct {
 	// it watches or waits.
 	PerLease int `json:"per_lease,omitempty"`
 	PerWatch int `json:"per_watch,omitempty"`
+	// Shared, if it is positive, is the number of connections that the sessions of a load generator use
+	// instead of one each: see [ConnectionSharer].
+	Shared int `json:"shared,omitempty"`
 }

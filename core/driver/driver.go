@@ -270,6 +270,9 @@ type Info struct {
 	// "license" or "config.cipher-key", and variables such as "env.MYSTORE_SEED". A * stands for any
 	// text, as in "config.*.seed". benchctl also masks the settings whose names suggest a password.
 	Secrets []string
+	// WatchEffect is a clause that says how watches and waits affect the other clients of an existing cluster,
+	// beyond their load, such as "delay other clients' commits". benchctl warns of it if a workload has any.
+	WatchEffect string
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An

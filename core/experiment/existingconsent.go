@@ -11,10 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/nativelock"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -53,6 +55,8 @@ type Admission struct {
 	terms   Terms
 	names   quota.Names // of the plan's clusters; later admissions add to them
 	paired  bool
+	// sideEffects warns of effects on other clients that need no consent.
+	sideEffects []record.Warning
 }
 
 // existingClusters holds what a plan has learned about its existing clusters. The name of a run's
@@ -118,6 +122,9 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	run = p.withoutForbiddenPhases(run, a)
 	a.Run = run
 	a.skipped = run.omitted[omittedBefore:]
+	if description.WatchEffect != "" && watches(run.load, description.Capabilities) {
+		a.sideEffects = append(a.sideEffects, warning.WatchesAffectOthers.New(warning.String("effect", description.WatchEffect)))
+	}
 	if err := a.checkTargets(); err != nil {
 		return a, err
 	}
@@ -138,6 +145,14 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 		a.Run.load = run.load.Without(a.omitted)
 	}
 	return a, nil
+}
+
+// watches reports whether a load has watchers, or recipes that wait for a key.
+func watches(l *load.Load, offered []driver.Capability) bool {
+	return slices.ContainsFunc(l.Ops(), func(op sample.Op) bool {
+		waits := slices.Contains(op.Needs(), driver.CapabilityAwait) && !nativelock.Throughout(l, op, offered)
+		return waits || op == sample.OpWatch
+	})
 }
 
 // notableWrites is the volume in bytes that a user should know about before consenting to a run.
@@ -225,6 +240,10 @@ func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error
 	}
 	if p.setup.Bool(driver.OptionSkipVerify) {
 		w := warning.TLSUnverified.New()
+		p.warn(w)
+		e.announce(warning.Line(w))
+	}
+	for _, w := range a.sideEffects {
 		p.warn(w)
 		e.announce(warning.Line(w))
 	}

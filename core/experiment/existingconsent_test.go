@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -116,6 +117,34 @@ func TestAdmit(t *testing.T) {
 					t.Errorf("an essential compaction: %v", err)
 				}
 			})
+		}
+	}
+}
+
+func TestWatchEffect(t *testing.T) {
+	const effect = "delay others"
+	for name, c := range map[string]struct {
+		declared string
+		phase    load.Phase
+		want     bool
+	}{
+		"watchers":    {effect, load.Phase{Watchers: 1}, true},
+		"lock recipe": {effect, load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}, true},
+		"native lock": {effect, load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}, Native: true}, false},
+		"writes":      {effect, load.Phase{Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}}, false},
+		"no effect":   {"", load.Phase{Watchers: 1}, false},
+	} {
+		w, plan, _ := sharedWorld(t, "", answering(protocol.Inspection{}), func(*Spec) {})
+		w.description.WatchEffect = c.declared
+		w.description.Capabilities = []driver.Capability{driver.CapabilityNativeLock}
+		plan.Runs[0].load.Phases[0] = c.phase
+		a, err := admitFirst(t, w, plan)
+		if err != nil {
+			t.Fatal(err)
+		}
+		reviewed := strings.Contains(strings.Join(ReviewSafety([]Admission{a}).Effects, "\n"), effect)
+		if warned := len(a.sideEffects) > 0; warned != c.want || reviewed != c.want {
+			t.Errorf("%s: warned %t, in the review %t", name, warned, reviewed)
 		}
 	}
 }

@@ -88,6 +88,9 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 			}
 			add(fmt.Sprintf("%s %s (%s)", a.Run.Workload, e.Consequence(), why))
 		}
+		for _, w := range a.sideEffects {
+			add(w.Message)
+		}
 		for _, w := range a.skipped {
 			add(fmt.Sprintf("%s runs without the phase %s, because %s", a.Run.Workload, w.Phase, w.Strings["reason"]))
 		}

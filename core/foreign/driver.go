@@ -71,8 +71,9 @@ func (f *foreign) Info() driver.Info {
 		Name: d.Name, Version: d.Version, StoreVersion: d.StoreVersion, Summary: d.Summary,
 		Options: append(slices.Clip(d.Options), aheadOption),
 		Session: &session{able: d.Capabilities}, MinWarmUp: d.MinWarmUp, MaxNodes: d.MaxNodes, TypicalWarmUp: d.TypicalWarmUp,
-		Requests: d.Requests,
-		Secrets:  d.Secrets,
+		Requests:    d.Requests,
+		Secrets:     d.Secrets,
+		WatchEffect: d.WatchEffect,
 	}
 }
 

@@ -41,6 +41,8 @@ type Description struct {
 	Requests map[string]string `json:"requests,omitempty"`
 	// Secrets is driver.Info.Secrets. Plugins of earlier releases omit it.
 	Secrets []string `json:"secrets,omitempty"`
+	// WatchEffect is driver.Info.WatchEffect. Plugins of earlier releases omit it.
+	WatchEffect string `json:"watch_effect,omitempty"`
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
@@ -108,6 +110,7 @@ func Describe(d driver.Driver) Description {
 		TypicalWarmUp:   info.TypicalWarmUp,
 		Requests:        info.Requests,
 		Secrets:         info.Secrets,
+		WatchEffect:     info.WatchEffect,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

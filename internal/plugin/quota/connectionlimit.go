@@ -38,7 +38,11 @@ func UsableConnections(limit driver.ConnectionLimit) int {
 // Connections returns the most connections that a run needs of one server's limit. The run has the
 // given numbers of endpoints and of load generator hosts.
 func Connections(limit driver.ConnectionLimit, l *load.Load, threads, endpoints, hosts int) int {
-	all := Sessions(l, threads) + l.LiveClients()*limit.PerLease + l.Watchers()*limit.PerWatch
+	all := Sessions(l, threads)
+	if limit.Shared > 0 {
+		all = limit.Shared * max(hosts, 1)
+	}
+	all += l.LiveClients()*limit.PerLease + l.Watchers()*limit.PerWatch
 	for _, m := range l.Members(threads) {
 		ops := l.Of(m.Group).Ops()
 		if needs(ops, sample.CapabilityCreateEphemeral) || needs(ops, sample.CapabilityEphemeralSequential) {

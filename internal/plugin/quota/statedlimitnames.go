@@ -97,6 +97,8 @@ func lookUp(store string, space *driver.Space) (resource Resource, known bool) {
 			return natsMemory, true
 		}
 		return natsFiles, true
+	case "postgres":
+		return disk, true
 	case "consul":
 		return memoryAndDisk, true
 	}

@@ -62,6 +62,7 @@ func TestConnections(t *testing.T) {
 		"one for each session": {driver.ConnectionLimit{}, 1, 2, 120},
 		"leases and watches":   {driver.ConnectionLimit{PerLease: 1, PerWatch: 1}, 1, 1, 230},
 		"spread":               {driver.ConnectionLimit{PerAddress: true}, 3, 2, 20},
+		"shared connections":   {driver.ConnectionLimit{Shared: 4, PerWatch: 1}, 1, 2, 18},
 		"one primary":          {driver.ConnectionLimit{OneServer: true}, 3, 1, 120},
 	} {
 		if got := Connections(c.limit, l, 10, c.endpoints, c.hosts) - ownConnections; got != c.want {

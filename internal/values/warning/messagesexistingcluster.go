@@ -10,6 +10,13 @@ var (
 		Effect:     "The results lack the cost of the omitted background activity, so they form a separate series.",
 		Remedy:     "Use a cluster that holds no other data, or give your consent with a flag such as `--allow compaction`.",
 	})
+	WatchesAffectOthers = define(Kind{
+		Code: "watches-affect-others", Scope: run, Severity: note,
+		Template: "the workload's watches and waits {effect}",
+		Meaning:  "On this store, watching a key affects the other clients of an existing cluster beyond the load itself.",
+		Effect:   "None on the results, but other applications may be slower during the run.",
+		Remedy:   "Run such workloads on a cluster that no other application uses, or outside its busy hours.",
+	})
 	ClusterSizeUnknown = define(Kind{
 		Code: "cluster-size-unknown", Scope: run, Severity: note,
 		Template: "the cluster did not report its members[ ({detail})], so its size is assumed from {endpoints}",
