@@ -1,0 +1,32 @@
+package postgres
+
+import (
+	"errors"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/clientlibrary"
+	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
+)
+
+// readsStandbys reports whether sessions have a second connection, to a standby, for their reads.
+func readsStandbys(setup driver.Setup) bool { return setup.Reads == driver.Stale && setup.Nodes > 1 }
+
+// declareClient validates the sessions' options, and declares the guarantees that follow from how sessions
+// work. In addition to its sessions' connections, each open store has one to the primary.
+func declareClient(g *driver.Guarantees, setup driver.Setup) error {
+	if setup.Duration(driver.OptionSessionTimeout) < time.Second {
+		return errors.New("postgres.session-timeout should be at least 1s")
+	}
+	g.Reads = driver.Linearizable
+	g.Connections = 1
+	g.WatchConnections = 1
+	if readsStandbys(setup) {
+		g.Reads = driver.Stale
+		g.Connections = 2
+	}
+	g.NativeLocks = driver.LocksInMemory
+	g.ClientLibrary = clientlibrary.Name("pgx", "github.com/jackc/pgx/v5")
+	// Advisory locks are re-entrant, so they would not exclude the other sessions of a connection.
+	return sharedconn.Declare(g, setup, name, driver.CapabilityNativeLock, driver.CapabilityNativeElection)
+}
