@@ -262,6 +262,9 @@ type Info struct {
 	// MaxNodes is the most nodes that the driver deploys, or 0 if it does not limit the
 	// default cluster sizes. Guarantees must still reject larger setups.
 	MaxNodes int
+	// SeparateLog declares that Provision puts each node's write-ahead log into [Place.LogDir], if that
+	// is set. benchctl rejects a log directory for any other driver.
+	SeparateLog bool
 	// Requests maps operations to the store's names for the requests that they send, such as "put"
 	// to "PUT /v1/kv". Reports state the entry for "put" or, if the session is no [Putter], the
 	// entry for "set" or "create", whichever replaced it.

@@ -74,6 +74,7 @@ func (f *foreign) Info() driver.Info {
 		Requests:    d.Requests,
 		Secrets:     d.Secrets,
 		WatchEffect: d.WatchEffect,
+		SeparateLog: d.SeparateLog,
 	}
 }
 

@@ -37,6 +37,8 @@ type Description struct {
 	MaxNodes   int           `json:"max_nodes,omitempty"`
 	// TypicalWarmUp is 0 if the driver declares none. Plugins of earlier releases omit it.
 	TypicalWarmUp time.Duration `json:"typical_warm_up_ns,omitempty"`
+	// SeparateLog is driver.Info.SeparateLog. Plugins of earlier releases omit it.
+	SeparateLog bool `json:"separate_log,omitempty"`
 	// Requests is driver.Info.Requests. Plugins of earlier releases omit it.
 	Requests map[string]string `json:"requests,omitempty"`
 	// Secrets is driver.Info.Secrets. Plugins of earlier releases omit it.
@@ -108,6 +110,7 @@ func Describe(d driver.Driver) Description {
 		MinWarmUp:       info.MinWarmUp,
 		MaxNodes:        info.MaxNodes,
 		TypicalWarmUp:   info.TypicalWarmUp,
+		SeparateLog:     info.SeparateLog,
 		Requests:        info.Requests,
 		Secrets:         info.Secrets,
 		WatchEffect:     info.WatchEffect,

@@ -58,6 +58,7 @@ func (etcd) Info() driver.Info {
 		Session:  (*session)(nil),
 		Requests: map[string]string{"put": "Put"},
 
+		SeparateLog:   true,
 		TypicalWarmUp: 10 * time.Second,
 	}
 }

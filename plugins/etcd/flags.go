@@ -23,7 +23,8 @@ const noFsync = "unsafe-no-fsync"
 
 var serverFlags = serverconfig.Family{Store: name, Option: optionFlags, Refused: []serverconfig.Refusal{
 	serverconfig.Refuse(serverconfig.Addresses, `(listen|advertise|initial-advertise)-.*urls`),
-	serverconfig.Refuse(serverconfig.Directories, `(data|wal)-dir`),
+	serverconfig.Refuse(serverconfig.Directories, `data-dir`),
+	serverconfig.Refuse(serverconfig.LogDir, `wal-dir`),
 	serverconfig.Refuse(serverconfig.Membership, `name|initial-cluster.*|force-new-cluster|discovery.*|proxy`),
 	serverconfig.Refuse("benchctl makes the certificates; set etcd.tls=true", `(peer-)?((client-)?(cert|key)-file|trusted-ca-file|auto-tls|client-cert-auth)`),
 	serverconfig.Refuse("etcd would ignore all other flags", `config-file`),

@@ -154,3 +154,14 @@ func TestNoFlagShadowsAVariable(t *testing.T) {
 		}
 	}
 }
+
+func TestLogDirHoldsTheWAL(t *testing.T) {
+	t.Parallel()
+	setup := driver.Setup{Options: must(driver.FillOptions(name, Driver().Info().Options, nil))(t)}
+	places := []driver.Place{{Ports: []int{1, 2}, LogDir: "/fast disk/node-1"}, {Ports: []int{3, 4}}}
+	nodes := must(etcd{}.Provision(t.Context(), setup, places))(t)
+	at := slices.Index(nodes[0].Command, "--wal-dir")
+	if at < 0 || nodes[0].Command[at+1] != "/fast disk/node-1/wal" || slices.Contains(nodes[1].Command, "--wal-dir") {
+		t.Errorf("with a log directory: %q; without: %q", nodes[0].Command, nodes[1].Command)
+	}
+}

@@ -3,6 +3,7 @@ package etcd
 import (
 	"context"
 	"maps"
+	"path"
 	"slices"
 	"strconv"
 	"strings"
@@ -80,6 +81,9 @@ func (etcd) Provision(_ context.Context, setup driver.Setup, places []driver.Pla
 			Leads: driver.Probe{Address: scheme + client + "/metrics", Expect: "etcd_server_is_leader 1", TLS: probe},
 			Data:  "data", Joins: []string{"--initial-cluster-state", "existing"},
 		})
+		if place.LogDir != "" { // a subdirectory, because etcd creates it by renaming a sibling
+			nodes[i].Command = append(nodes[i].Command, "--wal-dir", path.Join(place.LogDir, "wal"))
+		}
 		enableProfiles(&nodes[i], setup, place, scheme)
 	}
 	return nodes, nil

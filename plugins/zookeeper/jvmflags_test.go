@@ -105,3 +105,22 @@ func TestStartScriptVariablesReachTheJVM(t *testing.T) {
 		}
 	}
 }
+
+func TestLogDirIsEscapedInTheConfiguration(t *testing.T) {
+	t.Parallel()
+	for dir, want := range map[string]string{
+		"":             "",
+		"/a b:c/n":     "dataLogDir=/a b:c/n",
+		`/a\b/Müll😀/n`: `dataLogDir=/a\u005cb/M\u00fcll\ud83d\ude00/n`,
+	} {
+		got := ""
+		for line := range strings.Lines(configuration(setupWith(t), []driver.Place{{Ports: []int{1}, LogDir: dir}}, 0)) {
+			if strings.HasPrefix(line, "dataLogDir") {
+				got = strings.TrimSpace(line)
+			}
+		}
+		if got != want {
+			t.Errorf("%s: got %q, want %q", dir, got, want)
+		}
+	}
+}

@@ -10,6 +10,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+	"unicode"
+	"unicode/utf16"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/plugins/internal/clustertls"
@@ -35,8 +37,7 @@ func (zookeeper) Ports(_ context.Context, setup driver.Setup) (int, error) {
 // Provision returns the command line and configuration files of each node.
 //
 // The default heap is fixed, so that its growth is not measured, and small, so that seven nodes
-// fit on one machine. ZooKeeper's guide recommends a separate device for the log, but the other
-// stores get only one disk too. The admin server is off, because nodes cannot share its port.
+// fit on one machine. The admin server is off, because nodes cannot share its port.
 func (zookeeper) Provision(_ context.Context, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
 	java, jars, err := findInstallation(setup)
 	if err != nil {
@@ -147,6 +148,9 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 		set("maxSessionTimeout", longestSession(setup).Milliseconds())
 	}
 	set("dataDir", "./data") // relative, because Java could misread special characters in the full path
+	if dir := places[index].LogDir; dir != "" {
+		set("dataLogDir", escapeProperty(dir))
+	}
 	port := "clientPort"
 	if clustertls.Enabled(setup) {
 		port = "secureClientPort"
@@ -168,6 +172,19 @@ func configuration(setup driver.Setup, places []driver.Place, index int) string 
 	}
 	for _, key := range serverConfig.Keys(setup) { // the last line for a key wins
 		set(key, strings.ReplaceAll(serverConfig.Value(setup, key), `\`, `\\`))
+	}
+	return b.String()
+}
+
+// escapeProperty escapes a value for a Java properties file, which is read as Latin-1.
+func escapeProperty(value string) string {
+	var b strings.Builder
+	for _, unit := range utf16.Encode([]rune(value)) {
+		if unit == '\\' || unit > unicode.MaxASCII {
+			fmt.Fprintf(&b, `\u%04x`, unit)
+		} else {
+			b.WriteByte(byte(unit))
+		}
 	}
 	return b.String()
 }

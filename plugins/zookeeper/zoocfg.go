@@ -16,7 +16,8 @@ const optionConfig = "config.*"
 var serverConfig = serverconfig.Family{Store: name, Option: optionConfig, CheckValue: checkForceSync, Refused: []serverconfig.Refusal{
 	serverconfig.Refuse(serverconfig.Addresses,
 		`(client|secureClient)Port(Address)?|observerMasterPort|quorumListenOnAllIPs|admin\.(enableServer|serverPort|serverAddress)`),
-	serverconfig.Refuse(serverconfig.Directories, `data(Log)?Dir`),
+	serverconfig.Refuse(serverconfig.Directories, `dataDir`),
+	serverconfig.Refuse(serverconfig.LogDir, `dataLogDir`),
 	serverconfig.Refuse(serverconfig.Membership, `server|group.*|weight.*|peerType|dynamicConfigFile|reconfigEnabled|standaloneEnabled|oraclePath`),
 	serverconfig.Refuse("benchctl makes the certificates; set zookeeper.tls=true", `sslQuorum|(client\.)?portUnification|ssl\.(quorum\.)?(key|trust)Store`),
 	serverconfig.Refuse("benchctl monitors the servers with these commands", `4lw\.commands\.whitelist`),

@@ -65,6 +65,7 @@ func (zookeeper) Info() driver.Info {
 		}, driver.ExternalOptions(name)...),
 		Session:        (*session)(nil),
 		Requests:       map[string]string{"set": "setData", "create": "create"},
+		SeparateLog:    true,
 		WatchCoalesces: true, // see Guarantees
 		// The JVM's JIT compiler optimises a method after about 15,000 calls, and each
 		// kind of request has methods of its own. The compiler runs in the background, so

@@ -17,6 +17,7 @@ import (
 const (
 	Addresses   = "benchctl assigns the nodes' addresses"
 	Directories = "benchctl assigns the nodes' directories"
+	LogDir      = Directories + "; to put the log on another disk, use --log-dir"
 	Membership  = "benchctl manages the cluster's membership"
 	Access      = "benchctl manages the access to the nodes"
 	Outside     = "a node must not use files, programs or machines outside its cluster"
