@@ -85,6 +85,10 @@ type Node struct {
 	Ready Probe             `json:"ready"`          // passes once the node is ready
 	Leads Probe             `json:"leads,omitzero"` // passes while the node is the leader; a LeaderFinder may omit it
 
+	// User names the account that runs Command, Helpers and Finally if benchctl, or its agent on the
+	// node's host, is root. A machine without that account uses nobody. The account owns the node's
+	// directory, which is also its HOME, and [Place.LogDir]. Set User for a server that refuses to run as root.
+	User string `json:"user,omitempty"`
 	// After names earlier nodes in the list that must be ready before this node starts.
 	After []string `json:"after,omitempty"`
 	// Helpers are additional processes that the node needs. They start before Command, and

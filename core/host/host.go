@@ -141,6 +141,8 @@ type Command struct {
 	// descendants, including orphans. After SIGTERM, they may outlive the process until SIGKILL.
 	// It needs Linux. The process's parent is then a copy of this program, which never reaches main.
 	Tree bool
+	// User is nil if the process and Finally run as the host's own user.
+	User *User
 }
 
 // Process is a process that was started on a host.

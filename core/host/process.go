@@ -47,6 +47,10 @@ type process struct {
 // Start starts a process from an OS thread that stays alive as long as the process,
 // because Linux sends the parent-death signal when the starting thread exits.
 func (l *local) Start(_ context.Context, c Command) (Process, error) {
+	c, err := c.asUser()
+	if err != nil {
+		return nil, err
+	}
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
 	cmd.Dir, cmd.Env = c.Dir, append(envvars.Make(nil), c.Env...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords

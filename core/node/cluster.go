@@ -85,6 +85,7 @@ func newCluster(g *allocation, nodes []driver.Node, inside Controller, report fu
 	c := &Cluster{inside: inside, report: report, allocation: g}
 	for i, n := range nodes {
 		m := &member{Node: n, place: g.places[i], host: g.hosts[i]}
+		m.users = usersOf(m, g)
 		if err := c.add(m); err != nil {
 			return nil, fmt.Errorf("node %s %w: report this to the plugin's author", n.Name, err)
 		}

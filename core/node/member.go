@@ -19,7 +19,8 @@ type member struct {
 	driver.Node
 	host  host.Host
 	place driver.Place
-	after []*member // must be ready before this node starts
+	after []*member            // must be ready before this node starts
+	users map[string]host.User // by process name
 
 	program  string // name of the plugin's binary in the node's directory; empty if the node does not run it
 	uploaded string // identifies that binary, if the host is remote

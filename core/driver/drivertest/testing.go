@@ -4,9 +4,11 @@ package drivertest
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"net"
 	"os"
+	"path/filepath"
 	"slices"
 	"testing"
 
@@ -43,7 +45,9 @@ func Deploy(t testing.TB, d driver.Driver, setup driver.Setup) *Deployment {
 
 func deploy(t testing.TB, d driver.Driver, setup driver.Setup, disks bool) *Deployment {
 	t.Helper()
-	deployed, err := conformance.Deploy(t.Context(), t.TempDir(), d, setup, commandsCalled, func(e conformance.NodeEvent) {
+	dir := t.TempDir()
+	check := func(nodes []driver.Node) error { return errors.Join(commandsCalled(nodes), admitUsers(nodes, dir)) }
+	deployed, err := conformance.Deploy(t.Context(), dir, d, setup, check, func(e conformance.NodeEvent) {
 		t.Logf("%s %s %s", e.Kind, e.Node, e.Detail)
 	}, disks)
 	if err != nil {
@@ -60,6 +64,14 @@ func deploy(t testing.TB, d driver.Driver, setup driver.Setup, disks bool) *Depl
 		}
 	})
 	return deployed
+}
+
+// admitUsers lets nodes that run as another user pass through a test's temporary directory and its parent, which is also the test's.
+func admitUsers(nodes []driver.Node, dir string) error {
+	if os.Geteuid() != 0 || !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.User != "" }) {
+		return nil
+	}
+	return errors.Join(os.Chmod(dir, 0o711), os.Chmod(filepath.Dir(dir), 0o711)) //nolint:gosec // the nodes' directories are private
 }
 
 // Provisioned wraps a driver and overrides how its nodes are deployed.

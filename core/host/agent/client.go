@@ -267,9 +267,12 @@ type process struct {
 }
 
 func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error) {
+	if c.User != nil && !r.about.SwitchesUser {
+		return nil, errors.New("the host's agent is too old to run a server as an ordinary user: use the agent of this release")
+	}
 	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), delivered: make(chan error, 1), ended: make(chan struct{})}
 	var err error
-	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally, c.Tree}, &p.started); err != nil {
+	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally, c.Tree, c.User}, &p.started); err != nil {
 		return nil, err
 	}
 	go func() {

@@ -58,6 +58,8 @@ type (
 		Machine uint16 `json:"machine"` // CPU architecture, as an ELF machine code
 		// Compresses means that the agent knows the field Compressed of requests, which 0.7.0 does not.
 		Compresses bool `json:"compresses,omitempty"`
+		// SwitchesUser means that the agent knows the field User of commands, which 0.13.0 does not.
+		SwitchesUser bool `json:"switches_user,omitempty"`
 	}
 	written struct {
 		Path    string `json:"path"`
@@ -86,12 +88,13 @@ type (
 	// After a `command` request, the client may send signals. The agent replies and then
 	// sends `news` messages.
 	command struct {
-		Args    []string `json:"args"`
-		Env     []string `json:"env,omitempty"`
-		Dir     string   `json:"dir"`
-		Log     string   `json:"log,omitempty"`
-		Finally []string `json:"finally,omitempty"`
-		Tree    bool     `json:"tree,omitempty"`
+		Args    []string   `json:"args"`
+		Env     []string   `json:"env,omitempty"`
+		Dir     string     `json:"dir"`
+		Log     string     `json:"log,omitempty"`
+		Finally []string   `json:"finally,omitempty"`
+		Tree    bool       `json:"tree,omitempty"`
+		User    *host.User `json:"user,omitempty"`
 	}
 	started struct {
 		ID     int   `json:"id"`

@@ -73,7 +73,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	}
 	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
-		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true}, nil }),
+		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true, true}, nil }),
 		callMachine:   asked(s.Machine),
 		callMakeDir:   asked(s.MakeFolder),
 		callRemoveDir: told(s.RemoveFolder),
@@ -132,7 +132,7 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 	}
 	spoken := &sync.Mutex{} // held until the reply is sent, so that no output precedes the reply
 	spoken.Lock()
-	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally, Tree: c.Tree}
+	told := host.Command{Args: c.Args, Env: c.Env, Dir: c.Dir, Log: c.Log, Finally: c.Finally, Tree: c.Tree, User: c.User}
 	if c.Log == "" {
 		told.Stdout = printer{spoken, func(p []byte) error { return send(call, news{Stdout: p}) }}
 		told.Stderr = printer{spoken, func(p []byte) error { return send(call, news{Stderr: p}) }}
