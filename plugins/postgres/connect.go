@@ -1,20 +1,93 @@
 package postgres
 
 import (
+	"cmp"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"net"
+	"strings"
+
 	"github.com/jackc/pgx/v5"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
 
-// connConfig returns the settings for connections to one endpoint.
+const (
+	usualPort = 5432
+	// The role of deployed servers, and the role and the database that initdb creates.
+	deployedRole = "benchctl"
+	initialName  = "postgres"
+)
+
+var databaseOption = driver.Option{
+	Name: "database", Type: driver.String,
+	Help: "database of an existing server in which benchctl creates its schema; empty: " + initialName,
+}
+
+// pinnedSettings overrides every setting that pgx would take from a PG* variable or from a file in
+// the home directory, except for those that connConfig replaces afterwards.
+const pinnedSettings = "host=unset.invalid port=1 user=unset password=unset connect_timeout=0 target_session_attrs=any " +
+	"sslmode=disable sslnegotiation=postgres sslcertmode=allow sslrootcert='' sslcert='' sslkey='' " +
+	"channel_binding=prefer require_auth='' min_protocol_version=3.0 max_protocol_version=3.0"
+
+// connConfig returns the configuration of a connection to one endpoint. It depends only on the setup.
 func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
-	config, err := pgx.ParseConfig("postgres://benchctl@" + endpoint + "/postgres?sslmode=disable")
+	host, port, err := parseEndpoint(endpoint)
 	if err != nil {
 		return nil, err
 	}
-	config.Password = setup.Secret
+	config, err := pgx.ParseConfig(pinnedSettings)
+	if err != nil { // only PGSERVICE can cause this
+		return nil, fmt.Errorf("the driver uses no service file, so unset PGSERVICE: %w", errors.Unwrap(err))
+	}
+	config.Host, config.Port = host, port
+	config.Database = initialName
+	config.User, config.Password = deployedRole, setup.Secret
+	config.RuntimeParams = map[string]string{"application_name": "benchctl"}
+	if !setup.External {
+		return config, nil
+	}
+	user, password, err := setup.Credentials(name)
+	if err != nil {
+		return nil, err
+	}
+	config.Database = cmp.Or(setup.Option(databaseOption.Name), initialName)
+	config.User, config.Password = cmp.Or(user, initialName), password
+	config.TLSConfig, err = setup.TLS()
+	if err != nil {
+		return nil, err
+	}
+	if config.TLSConfig != nil {
+		config.TLSConfig.ServerName = cmp.Or(config.TLSConfig.ServerName, host)
+	}
 	return config, nil
 }
 
-// schemaName returns the unquoted name of the schema that holds everything that the driver stores.
-func schemaName(driver.Setup) string { return "benchctl" }
+// parseEndpoint accepts host:port, with or without the scheme of a connection URL. Its errors do
+// not repeat the rest of a URL, which may hold a password.
+func parseEndpoint(endpoint string) (host string, port uint16, err error) {
+	address := strings.TrimPrefix(strings.TrimPrefix(endpoint, "postgres://"), "postgresql://")
+	address = strings.TrimRight(address, "/")
+	if address == "" || strings.ContainsAny(address, `/\?@= `) {
+		return "", 0, errors.New("a postgres endpoint is only host:port or postgres://host:port: " +
+			"use the options postgres.database, postgres.credentials and postgres.tls-ca for the database, the role and TLS")
+	}
+	err = driver.Setup{External: true, Endpoints: []string{address}}.CheckEndpoints(usualPort)
+	if err != nil {
+		return "", 0, err
+	}
+	host, service, _ := net.SplitHostPort(address) // CheckEndpoints has parsed both
+	number, _ := net.LookupPort("tcp", service)
+	return host, uint16(number), nil
+}
+
+// schemaName returns the schema of the driver's tables. On an existing server each key prefix has
+// its own, so that teams with different roles can share a database.
+func schemaName(setup driver.Setup) string {
+	if !setup.External {
+		return "benchctl"
+	}
+	digest := sha256.Sum256([]byte(setup.Root()))
+	return fmt.Sprintf("benchctl_%x", digest[:6])
+}
