@@ -1,8 +1,10 @@
 package main
 
 import (
+	"os"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -37,6 +39,8 @@ var remedies = [hint.Count]string{
 	hint.GiveTarget:          "pass it with --require",
 	hint.AllowOverload:       "give that duration with --duration, or pass --allow overload",
 	hint.ChangeTimeout:       "to limit the time of a request, pass --timeout",
+	hint.LimitPods:           "set the pods' limits with --kube-patch",
+	hint.RunThrough:          "run ",
 
 	hint.LongerRuns: "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
 	hint.InspectRun: "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; " +
@@ -81,7 +85,23 @@ func hinted(err error) string {
 		if h.Remedy == hint.FewerConnections {
 			h.Value = strings.ReplaceAll(h.Value, " ", " --param ")
 		}
+		if h.Remedy == hint.RunThrough {
+			h.Value = "`" + commandThrough(h.Value, os.Args) + "`"
+		}
 		text += separator + remedies[h.Remedy] + h.Value
 	}
 	return text
+}
+
+// commandThrough returns benchctl's command line, with secrets masked, as the arguments of another command.
+func commandThrough(command string, args []string) string {
+	words := secret.Input.Args(args)
+	path, err := os.Executable()
+	if err == nil && strings.HasPrefix(command, "sudo") { // sudo has a PATH of its own
+		words[0] = path
+	}
+	for _, word := range words {
+		command += " " + escape.Shell(word)
+	}
+	return command
 }

@@ -110,6 +110,7 @@ var flagsLeft = []string{
 	"core/exchange/importwrongfiles.go",
 	"core/network/privileges_linux.go",
 	"internal/commands/revision",
+	"internal/deployment/cgroup",
 	"internal/plugin/adapter/shipped.go",
 	"internal/testing",
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
@@ -13,18 +14,29 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/deployment/cgroup"
 	"github.com/benchctl/benchctl/internal/deployment/syncdelay"
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// This file gives the nodes of a run their emulated latencies and their cores.
+// This file gives the nodes of a run their emulated latencies, their cores and their limits.
 
 // latencies returns the run's emulated latencies. Those that are not emulated are 0.
 func (r Run) latencies() hardware.Latencies { return hardware.Parse(r.Disk, r.Fsync, r.Distance) }
 
 // wrapsNodes reports whether the run's nodes must be started through another program.
-func (r Run) wrapsNodes() bool { return r.delaysSyncs() || r.NodeCores > 0 }
+func (r Run) wrapsNodes() bool { return r.delaysSyncs() || r.NodeCores > 0 || r.hasLimits() }
+
+func (r Run) hasLimits() bool { return r.NodeCPU != "" || r.NodeMemory != "" }
+
+// hasLimits reports whether some run of the setup limits its nodes.
+func (s Setup) hasLimits() bool {
+	return slices.ContainsFunc(slices.Concat(s.NodeCPU, s.NodeMemory), func(value string) bool { return value != "" && value != dimension.None })
+}
 
 // named returns the latencies of the setup's named conditions, without the unknown ones.
 func (s Setup) named() (all []hardware.Latencies) {
@@ -59,7 +71,7 @@ func (s Setup) onNamedHardware(run Run) (runs []Run) {
 	return runs
 }
 
-// checkHardware rejects unknown names, and emulation or pinning of nodes on other machines.
+// checkHardware rejects unknown names, and emulation, pinning or limits of nodes on other machines.
 func (s Setup) checkHardware() error {
 	for _, name := range s.Hardware {
 		if _, err := hardware.Find(name); err != nil {
@@ -71,22 +83,27 @@ func (s Setup) checkHardware() error {
 	if disk {
 		what = "emulate a disk"
 	}
+	if s.hasLimits() {
+		what = "limit the CPU or memory of nodes"
+	}
 	switch {
 	case len(s.Hardware) > 0 && len(s.Disk)+len(s.Fsync)+len(s.Distance) > 0:
 		return errors.New("named hardware sets the disk and the distance: give either its name or those values")
 	case len(s.Disk) > 0 && len(s.Fsync) > 0:
 		return errors.New("`disk` and `fsync` both set how long a sync takes: " +
 			"give only `disk` to emulate a real disk, or only `fsync` to delay every sync alike")
-	case !disk && s.NodeCores == 0:
+	case !disk && s.NodeCores == 0 && !s.hasLimits():
 	case len(s.Endpoints) > 0:
 		return fmt.Errorf("cannot %s in an existing cluster: let benchctl deploy the store", what)
+	case len(s.NodeHosts) > 0 && strings.HasPrefix(s.NodeHosts[0], "kube:") && s.hasLimits():
+		return hint.With(hint.LimitPods, fmt.Errorf("cannot %s in pods", what))
 	case len(s.NodeHosts) > 0 && s.NodeHosts[0] != selection.OnNetwork:
 		return fmt.Errorf("cannot %s on %s: run the nodes on this machine", what, s.NodeHosts[0])
 	}
 	return nil
 }
 
-// checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned.
+// checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned or limited.
 func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	if !r.wrapsNodes() {
 		return nil
@@ -94,6 +111,8 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 	what := "pin the nodes of "
 	if r.delaysSyncs() {
 		what = "emulate a disk for "
+	} else if r.hasLimits() {
+		what = "limit the nodes of "
 	}
 	refuse := func(why string) error { return &Refused{"cannot " + what + r.where() + ": " + why} }
 	switch {
@@ -121,6 +140,12 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 	for _, n := range described {
 		if lacks := lacksFor(managed, n, plugin); lacks != "" {
 			return refuse(lacks)
+		}
+	}
+	if r.hasLimits() {
+		err = cgroup.Check(hardware.ParseNodeLimits(r.NodeCPU, r.NodeMemory))
+		if err != nil {
+			return errkind.Errorf(&Refused{err.Error()}, "cannot limit the nodes: %w", err) // keeps the hint
 		}
 	}
 	if r.NodeCores > 0 {

@@ -27,6 +27,8 @@ type Event struct {
 	Node   string
 	Detail string
 	Cause  string // of an exit: the line of the node's log that shows a known cause, if any
+	// OutOfMemory is set for an exit after the kernel killed a process for the node's own memory limit.
+	OutOfMemory bool
 }
 
 // EventKind is the kind of an event.
@@ -198,7 +200,11 @@ func (c *Cluster) StartNode(ctx context.Context, name string) error {
 	if err != nil {
 		return err
 	}
-	return c.start(ctx, m)
+	err = c.start(ctx, m)
+	if err != nil {
+		return blameMemory(err, m)
+	}
+	return nil
 }
 
 func (c *Cluster) start(ctx context.Context, m *member) error {
@@ -259,6 +265,7 @@ func (c *Cluster) Close(keep bool) error {
 		}
 		for _, m := range c.nodes {
 			m.removeAttachSockets(ctx)
+			survivors = errors.Join(survivors, m.limited.Close())
 		}
 		err = c.closeDisks()
 		c.logs = c.readLogs()

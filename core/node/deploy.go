@@ -52,6 +52,10 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 	if err != nil {
 		return nil, err
 	}
+	err = c.limit(d.Setup)
+	if err != nil {
+		return nil, errors.Join(err, c.Close(false))
+	}
 	within := cmp.Or(d.Within, ReadyWithin)
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("timed out after %v", within))
 	defer cancel()
@@ -60,6 +64,7 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 		err = d.initiate(ctx, c)
 	}
 	if err != nil {
+		err = blameMemory(err, c.nodes...)
 		return c, errors.Join(err, c.Close(d.Keep))
 	}
 	return c, nil

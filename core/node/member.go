@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/deployment/cgroup"
 )
 
 // member is one node and its processes.
@@ -24,6 +25,9 @@ type member struct {
 
 	program  string // name of the plugin's binary in the node's directory; empty if the node does not run it
 	uploaded string // identifies that binary, if the host is remote
+
+	limited  *cgroup.Group  // nil without limits
+	watchers sync.WaitGroup // of the processes
 
 	control sync.Mutex // held while starting or stopping the node
 
@@ -154,6 +158,7 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 	if err := m.begin(); err != nil {
 		return nil, err
 	}
+	m.limited.Reset()
 	if err := m.host.CheckPorts(ctx, m.place.Ports...); err != nil {
 		return nil, err
 	}
@@ -186,7 +191,8 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 		if err := m.add(p); err != nil {
 			return errors.Join(err, kill([]*process{p}))
 		}
-		go c.watch(m, p)
+		watched := p
+		m.watchers.Go(func() { c.watch(m, watched) })
 		return nil
 	}
 	details := ""
@@ -215,10 +221,11 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 // watch waits for a process to exit. If the exit was unexpected, it kills the node's other
 // processes and reports an event.
 func (c *Cluster) watch(m *member, p *process) {
-	<-p.Ended()
+	m.awaitExit(p)
 	if p.told.Load() {
 		return
 	}
+	outOfMemory := m.limited.OutOfMemory() // before a restart can reset it
 	left, first := m.lose(p)
 	if !first {
 		return
@@ -228,8 +235,13 @@ func (c *Cluster) watch(m *member, p *process) {
 	if p.name != mainProcess {
 		detail = p.name + ": " + detail
 	}
-	e := Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: detail}
-	if e.Cause = c.exitCause(m, p); e.Cause != "" {
+	e := Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: detail, OutOfMemory: outOfMemory}
+	if outOfMemory {
+		e.Detail = m.describeMemoryKill()
+	} else {
+		e.Cause = c.exitCause(m, p)
+	}
+	if e.Cause != "" {
 		e.Detail += ": " + e.Cause
 	}
 	c.report(e)

@@ -41,6 +41,8 @@ const (
 	GiveTarget
 	AllowOverload
 	ChangeTimeout // of the clients' requests
+	LimitPods
+	RunThrough // the value is the start of a command line that runs benchctl with the permissions that it lacks
 
 	// Remedies for a bisection.
 
