@@ -111,6 +111,7 @@ var flagsLeft = []string{
 	"core/network/privileges_linux.go",
 	"internal/commands/revision",
 	"internal/deployment/cgroup",
+	"internal/deployment/nodeuser",
 	"internal/plugin/adapter/shipped.go",
 	"internal/testing",
 }
