@@ -3,10 +3,7 @@ package kine
 import (
 	"context"
 	"fmt"
-	"os"
 	"os/exec"
-	"path/filepath"
-	"strconv"
 	"strings"
 	"time"
 
@@ -68,26 +65,4 @@ func versionOf(ctx context.Context, binary string) (string, error) {
 	}
 	version, _, _ := strings.Cut(strings.TrimSpace(rest), " ")
 	return strings.TrimPrefix(version, "v"), nil
-}
-
-// debianPostgres is where Debian installs PostgreSQL, with one directory for each
-// major version. These directories are not on PATH.
-const debianPostgres = "/usr/lib/postgresql"
-
-// findPostgres returns the PostgreSQL server to deploy.
-func findPostgres(setup driver.Setup) (string, error) {
-	found, err := setup.Installed(name, optionPostgres, "install the package postgresql", "postgres")
-	if err == nil || setup.Option(optionPostgres) != "" {
-		return found, err
-	}
-	versions, _ := os.ReadDir(debianPostgres) // without the directory, err applies
-	newest := 0
-	for _, entry := range versions {
-		major, _ := strconv.Atoi(entry.Name()) // 0 for other names
-		if path, absent := exec.LookPath(filepath.Join(debianPostgres, entry.Name(), "bin", "postgres")); absent == nil && major > newest {
-			found, newest = path, major
-			err = nil
-		}
-	}
-	return found, err
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/internal/pgserver"
 	"github.com/benchctl/benchctl/plugins/internal/sharedconn"
 )
 
@@ -48,7 +49,10 @@ func (kine) Info() driver.Info {
 				Default: "true",
 				Help:    "fsync the database's log before a write is acknowledged; on SQLite, kine's own default is false",
 			},
-			{Name: optionPostgres, Type: driver.Program, Help: "PostgreSQL server to deploy; empty: postgres on PATH, or the newest in " + debianPostgres},
+			{
+				Name: optionPostgres, Type: driver.Program,
+				Help: "PostgreSQL server to deploy; empty: postgres on PATH, or the newest in " + pgserver.Installations,
+			},
 			sharedconn.Option(""),
 		}, tlsOptions()...),
 		Session:  (*session)(nil),

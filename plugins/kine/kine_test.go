@@ -172,7 +172,7 @@ func TestListensOnlyAtItsPlace(t *testing.T) {
 	}
 	for want, command := range map[string][]string{
 		"--listen-address 127.0.0.1:20001 --metrics-bind-address 127.0.0.1:20003 ": nodes[0].Command,
-		"-h 127.0.0.1 -p 20002 -c unix_socket_directories= ":                       nodes[0].Helpers[0].Command,
+		"-address 127.0.0.1:20002 ": nodes[0].Helpers[0].Command,
 	} {
 		if got := strings.Join(command, " "); !strings.Contains(got, want) {
 			t.Errorf("command %q lacks %q", got, want)

@@ -1,4 +1,4 @@
-package kine
+package pgserver
 
 import (
 	"errors"
@@ -11,7 +11,7 @@ import (
 
 func TestReleaseSegment(t *testing.T) {
 	t.Chdir(t.TempDir())
-	if err := os.Mkdir(postgresData, 0o700); err != nil {
+	if err := os.Mkdir(Data, 0o700); err != nil {
 		t.Fatal(err)
 	}
 	id, err := unix.SysvShmGet(unix.IPC_PRIVATE, 56, unix.IPC_CREAT|0o600)
@@ -23,7 +23,7 @@ func TestReleaseSegment(t *testing.T) {
 		if err := os.WriteFile("postgres/postmaster.pid", fmt.Appendf(nil, "%d\n\n\n\n\n\n 1 %d\nready\n", creator, id), 0o600); err != nil {
 			t.Fatal(err)
 		}
-		if err := releaseSegment(t.Context(), nil); err != nil {
+		if err := releaseSegments(t.Context(), nil); err != nil {
 			t.Fatal(err)
 		}
 		_, err := unix.SysvShmCtl(id, unix.IPC_STAT, new(unix.SysvShmDesc))
