@@ -163,6 +163,9 @@ type Setup struct {
 	Env map[string]string `json:"env,omitempty"`
 	// Places has the places that were passed to Provision. It is set only for a [DurabilityInspector].
 	Places []Place `json:"places,omitempty"`
+	// PeakConnections is the most connections that the cluster's runs open to one node, for a server that must be
+	// configured for them. It follows from the driver's Guarantees. It is set only for Provision, and is 0 if unknown.
+	PeakConnections int `json:"peak_connections,omitempty"`
 	// Endpoints has one client address per node, taken from Node.Endpoint. If External is
 	// set, it holds the user's endpoints verbatim: host:port, or any other form that the
 	// driver documents, such as a URL. It is empty if nothing is deployed.

@@ -77,6 +77,18 @@ func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
 	return sessions*max(g.Connections, 0) + further
 }
 
+// peakConnections returns driver.Setup.PeakConnections for a run, and for the other runs that may reuse its cluster.
+func (p *Plan) peakConnections(run Run, g driver.Guarantees) int {
+	each := driver.ConnectionLimit{PerLease: g.LeaseConnections, PerWatch: g.WatchConnections, Shared: g.SharedConnections}
+	peak := quota.Connections(each, run.load, run.Threads, 1, len(p.Hosts))
+	for _, other := range p.Runs {
+		if p.ReuseClusters && other.load != nil && other.Deployment() == run.Deployment() {
+			peak = max(peak, quota.Connections(each, other.load, other.Threads, 1, len(p.Hosts)))
+		}
+	}
+	return peak
+}
+
 // timersOf returns the number of threads that wait on a timer file descriptor.
 func timersOf(l *load.Load, threads int) (timers int) {
 	paced := func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 }

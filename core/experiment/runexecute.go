@@ -258,6 +258,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 
 // startNodes starts the run's cluster unless it is already running.
 func (r *running) startNodes(ctx context.Context, p prepared) error {
+	p.setup.PeakConnections = r.execution.plan.peakConnections(p.run, p.guarantees)
 	return r.execution.deployments.start(ctx, r.deployment, fmt.Sprintf("run-%d", r.writer.ID()), p)
 }
 

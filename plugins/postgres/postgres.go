@@ -33,8 +33,9 @@ func (postgres) Info() driver.Info {
 				Default: "5s",
 				Help:    "lease duration: ephemeral keys expire this long after their client's last renewal",
 			},
-		}, driver.ExternalOptions(name)...),
-		Session:  (*session)(nil),
-		Requests: map[string]string{"put": "INSERT ON CONFLICT DO UPDATE"},
+		}, append(serverOptions(), driver.ExternalOptions(name)...)...),
+		Session:     (*session)(nil),
+		Requests:    map[string]string{"put": "INSERT ON CONFLICT DO UPDATE"},
+		SeparateLog: true,
 	}
 }

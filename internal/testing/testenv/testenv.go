@@ -180,6 +180,8 @@ func Server(store string) (Requirement, bool) {
 	switch r := Requirement(store); r {
 	case ZooKeeper, Redis, Consul, Kine, Doozer:
 		return r, true
+	case "postgres":
+		return PostgreSQL, true
 	default:
 		return "", false
 	}

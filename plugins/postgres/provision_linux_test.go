@@ -1,0 +1,95 @@
+package postgres
+
+import (
+	"context"
+	"errors"
+	"maps"
+	"os"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/jackc/pgx/v5"
+	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/plugins/internal/pgserver"
+)
+
+func TestWritesNeedAMajority(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{Nodes: 4})
+	setup := deployed.Setup
+	check := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	write := func(within time.Duration) error {
+		ctx, cancel := context.WithTimeout(t.Context(), within)
+		defer cancel()
+		return postgres{}.AwaitWrite(ctx, setup, setup.Endpoints[0])
+	}
+	check(deployed.KillNode(t.Context(), "node-4"))
+	check(write(time.Minute))
+	check(deployed.PauseNode("node-3"))
+	if leader, err := deployed.Leader(t.Context()); leader != "node-1" {
+		t.Errorf("the leader is %q (%v)", leader, err)
+	}
+	if write(500*time.Millisecond) == nil {
+		t.Error("two of four nodes acknowledged a write")
+	}
+	check(deployed.StartNode(t.Context(), "node-4"))
+	check(write(time.Minute))
+	check(deployed.LoseNode(t.Context(), "node-2"))
+	check(deployed.StartNode(t.Context(), "node-2"))
+	check(write(time.Minute))
+	check(postgres{}.AwaitCatchUp(t.Context(), setup, setup.Endpoints[1]))
+	check(deployed.StopNode(t.Context(), "node-1"))
+	check(deployed.StartNode(t.Context(), "node-1"))
+	check(write(time.Minute))
+}
+
+func TestKilledServerLeavesNothing(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
+	lock, err := os.ReadFile(filepath.Join(deployed.Places()[0].Dir, pgserver.Data, "postmaster.pid"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	segment, _ := strconv.Atoi(strings.Fields(strings.Split(string(lock), "\n")[6])[1])
+	exists := func() bool {
+		_, err := unix.SysvShmCtl(segment, unix.IPC_STAT, new(unix.SysvShmDesc))
+		return err == nil
+	}
+	existed := exists()
+	err = visitPrimary(t.Context(), deployed.Setup, func(conn *pgx.Conn) error {
+		err := deployed.KillNode(t.Context(), "node-1")
+		if alive := unix.Kill(int(conn.PgConn().PID()), 0); !errors.Is(alive, unix.ESRCH) {
+			t.Errorf("the process of a connection has survived (%v)", alive)
+		}
+		return err
+	})
+	if err != nil || !existed || exists() {
+		t.Errorf("shared memory before: %t, after: %t (%v)", existed, exists(), err)
+	}
+}
+
+func TestSettingsAreReadBack(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Options: configOptions(
+		"synchronous_commit=No", "wal_writer_delay=1s", "jit=false", "shared_buffers=4096", "work_mem=1024kB", "wal_buffers=1",
+	)}).Setup
+	g, err := postgres{}.InspectDurability(t.Context(), setup)
+	if err != nil || g.Durability != driver.DurableInterval || g.Window != 3*time.Second {
+		t.Errorf("got %+v, %v", g, err)
+	}
+	ignored := postgres{}.InspectServers(t.Context(), setup).Ignored
+	if want := map[string]string{"config.wal_buffers": "4"}; !maps.Equal(ignored, want) {
+		t.Errorf("ignored: %v, want %v", ignored, want)
+	}
+}
