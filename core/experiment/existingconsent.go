@@ -122,7 +122,7 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	run = p.withoutForbiddenPhases(run, a)
 	a.Run = run
 	a.skipped = run.omitted[omittedBefore:]
-	if description.WatchEffect != "" && watches(run.load, description.Capabilities) {
+	if description.WatchEffect != "" && watches(run.load, description.Capabilities, setup) {
 		a.sideEffects = append(a.sideEffects, warning.WatchesAffectOthers.New(warning.String("effect", description.WatchEffect)))
 	}
 	if err := a.checkTargets(); err != nil {
@@ -148,7 +148,10 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 }
 
 // watches reports whether a load has watchers, or recipes that wait for a key.
-func watches(l *load.Load, offered []driver.Capability) bool {
+func watches(l *load.Load, offered []driver.Capability, setup driver.Setup) bool {
+	if setup.Int(driver.OptionConnections) > 0 {
+		offered = nil // shared connections may lack the native locks
+	}
 	return slices.ContainsFunc(l.Ops(), func(op sample.Op) bool {
 		waits := slices.Contains(op.Needs(), driver.CapabilityAwait) && !nativelock.Throughout(l, op, offered)
 		return waits || op == sample.OpWatch

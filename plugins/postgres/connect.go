@@ -82,6 +82,24 @@ func parseEndpoint(endpoint string) (host string, port uint16, err error) {
 	return host, uint16(number), nil
 }
 
+// explainLogin names the options that can fix a failed login, and marks the failure as final.
+func explainLogin(err error) error {
+	var advice string
+	switch code := sqlState(err); {
+	case code == "28P01":
+		advice = "see the option postgres.credentials"
+	case strings.HasPrefix(code, "28"): // an unknown role, or no matching line of pg_hba.conf
+		advice = "see the option postgres.credentials and, if the server requires TLS, postgres.tls-ca and postgres.tls-cert"
+	case code == unknownDatabase:
+		advice = "see the option postgres.database"
+	case err != nil && strings.Contains(err.Error(), "server refused TLS"): // pgx has no type for it
+		advice = "turn the server's setting ssl on, or omit the TLS options"
+	default:
+		return err
+	}
+	return driver.Refused(fmt.Errorf("%w: %s", err, advice))
+}
+
 // schemaName returns the schema of the driver's tables. On an existing server each key prefix has
 // its own, so that teams with different roles can share a database.
 func schemaName(setup driver.Setup) string {

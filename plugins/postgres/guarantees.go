@@ -22,7 +22,7 @@ var features = driver.Features{
 }
 
 // Guarantees leaves FailureDetection empty, because PostgreSQL itself never promotes a standby.
-func (postgres) Guarantees(_ context.Context, setup driver.Setup) (driver.Guarantees, error) {
+func (postgres) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Features: features}
 	err := cmp.Or(
 		setup.CheckExternal(name),
@@ -34,9 +34,10 @@ func (postgres) Guarantees(_ context.Context, setup driver.Setup) (driver.Guaran
 		return g, err
 	}
 	if setup.External {
-		return g, nil
+		err = declareExisting(ctx, &g, setup)
+	} else {
+		err = declareDeployed(&g, setup)
 	}
-	err = declareDeployed(&g, setup)
 	return g, err
 }
 

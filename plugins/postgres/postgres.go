@@ -35,6 +35,7 @@ func (postgres) Info() driver.Info {
 			},
 		}, append(serverOptions(), driver.ExternalOptions(name)...)...),
 		Session:     (*session)(nil),
+		WatchEffect: "delay the commits of other clients that use NOTIFY, in all databases of the server",
 		Requests:    map[string]string{"put": "INSERT ON CONFLICT DO UPDATE"},
 		SeparateLog: true,
 	}

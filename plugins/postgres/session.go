@@ -108,8 +108,10 @@ func (s *session) exec(ctx context.Context, p pool, unmatched error, row rowFunc
 }
 
 // unlessBehind ignores the error of a standby that has yet to replay the creation of the schema, and so has no keys.
+// An inspection does not create the schema, so any server may be without it.
 func (c *conn) unlessBehind(err error) error {
-	if err != nil && c.server != c.store.current.Load() && c.standby != toPrimary && sqlState(err) == undefinedTable {
+	mayLack := c.store.setup.Inspecting || c.server != c.store.current.Load() && c.standby != toPrimary
+	if err != nil && mayLack && sqlState(err) == undefinedTable {
 		return nil
 	}
 	return err

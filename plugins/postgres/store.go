@@ -28,6 +28,7 @@ type store struct {
 	writers pool   // the shared connections to the primary
 	readers []pool // the shared connections for stale reads, by preferred standby
 	leases  leases
+	claim   schemaClaim
 
 	lifetime     context.Context // cancelled when the store is closed
 	leave        context.CancelFunc
@@ -37,7 +38,7 @@ type store struct {
 
 // Open returns once there is a primary. It creates the schema, unless the setup is only inspected.
 func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	s := &store{setup: setup, statements: expandStatements(setup)}
+	s := &store{setup: setup, statements: expandStatements(setup), claim: schemaClaim{setup: setup}}
 	shared := max(setup.Int(driver.OptionConnections), 0)
 	s.writers = make(pool, shared)
 	for _, endpoint := range setup.Endpoints {
@@ -54,10 +55,10 @@ func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, err
 		if !setup.External && len(others) > 0 { // nothing promotes a deployed standby, so it is not asked again
 			candidates = others
 		}
-		if err != nil || setup.Inspecting {
+		if err != nil {
 			return err
 		}
-		return markRefusal(visit(ctx, setup, s.primary(), func(conn *pgx.Conn) error { return createSchema(ctx, setup, conn) }))
+		return markRefusal(s.prepareSchema(ctx))
 	})
 	if err != nil {
 		return nil, err
@@ -152,5 +153,5 @@ func (s *store) Close() error {
 	s.housekeeping.Wait()
 	s.cancelling.Lock()
 	defer s.cancelling.Unlock()
-	return nil
+	return s.claim.release(s.primary())
 }
