@@ -89,14 +89,15 @@ func (a *app) newestExperiment(ctx context.Context) (int64, error) {
 // adviseResume prints the command that resumes an experiment, if runs are missing.
 func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
 	outcome := result.Outcome
-	unfinished := outcome.Complete+outcome.Spared+outcome.Violated < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
+	settled := outcome.Complete + outcome.Spared + outcome.Violated + outcome.OutOfMemory
+	unfinished := settled < len(job.Plan.Runs) || result.Result != nil && result.Attempts.Lost > 0
 	if job.Plan.Kind().Search {
 		unfinished = result.Result == nil || result.Attempts.Missing > 0
 	} else if why := job.Plan.Kind().Spared; outcome.Spared > 0 && why != "" {
 		fmt.Fprintf(x.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
 	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
-		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > 0
+		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > outcome.OutOfMemory
 	}
 	if unfinished {
 		fmt.Fprintf(x.stderr, "to resume: %s%s\n", x.resumeCommand(outcome.Experiment), x.flags.reportFlag())

@@ -186,7 +186,7 @@ func Of(m Measured) (*Comparison, error) {
 	for i, g := range workloads {
 		narrowGuarantees(g.Rows, used[i])
 	}
-	lost := m.warnLostNodes(runs)
+	lost := slices.Concat(warnMemoryKills(runs), m.warnLostNodes(runs))
 	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(messages(lost), "; "), selected: runs, definitions: m.Definitions}
 	c.required = m.required
 	if m.gated {
@@ -197,7 +197,7 @@ func Of(m Measured) (*Comparison, error) {
 	var intervals repeats
 	var compared []*Run
 	for i, g := range workloads {
-		left := slices.Concat(m.incomplete(g.Rows), m.warnLostNodes(g.Rows))
+		left := slices.Concat(warnMemoryKills(g.Rows), m.incomplete(g.Rows), m.warnLostNodes(g.Rows))
 		if len(rows[i]) == 0 {
 			if !slices.ContainsFunc(g.Rows, m.compares) {
 				c.noteExcluded(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), messages(left))

@@ -60,8 +60,8 @@ func (r *Run) meanEvidence(name string) float64 {
 	return sum / n
 }
 
-// Limit names the resource that limited most phases of the series: "cores", "disk", "network",
-// "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
+// Limit names the resource that limited most phases of the series: "cores", "CPU quota", "disk",
+// "network", "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
 // if the series kept up with a fixed rate on cores that had time to spare.
 func (s *Series) Limit() string {
 	limits, measured := limitsOf(s.Rows)
@@ -76,15 +76,21 @@ func limitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 	}
 	throughput := map[phase]float64{}
 	for _, r := range rows {
-		if !watched(r.Op) && (r.fixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase)) && !r.hasFaultsIn(r.Phase) {
-			throughput[phase{r.Run, r.Phase}] += r.Throughput
+		at := phase{r.Run, r.Phase}
+		switch {
+		case watched(r.Op) || r.hasFaultsIn(r.Phase):
+		case r.fixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase):
+			throughput[at] += r.Throughput
+		case hardware.DelaysRequests(r.evidenceOf(r.Phase, metric.CPUThrottled)): // the latency is the result
+			limits = append(limits, hardware.Quota)
+			measured = true
 		}
 	}
 	for p, ops := range throughput {
 		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
 		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
 			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
-			Cores: p.run.nodesCores()}
+			Cores: p.run.nodesCores(), Throttled: of(metric.CPUThrottled)}
 		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
 		// Earlier releases have only the warning.
 		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) {

@@ -341,7 +341,7 @@ func (r *targetRun) storeFailed() bool {
 		return f.Status == sample.Other.String() || !r.expectsFailures(rowName{phase: f.Phase}, nil)
 	}
 	exited := func(e record.Event) bool { return e.Kind == "node-exited" && len(r.account.Summaries) > 0 } // also during a fault
-	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
+	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code, warning.NodeOutOfMemory.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
 		slices.ContainsFunc(r.account.Events, exited) || slices.ContainsFunc(r.account.Faults, func(f record.Fault) bool { return f.Unended })
 }
 

@@ -4,15 +4,30 @@ import (
 	"cmp"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // This file derives the side effects of the nodes' placement from a run's setup, so older runs have them too.
 
-// DefaultsToSerialGC reports whether the servers were JVMs that chose the serial collector because they had one core.
+// DefaultsToSerialGC reports whether the servers were JVMs that chose the serial collector because they had
+// one core or little memory.
 func (r *Run) DefaultsToSerialGC() bool {
-	return cmp.Or(r.Setup.NodeCores, r.cores) == 1 && jvmheap.SerialOnOneCore(r.Setup, r.Guarantees)
+	const leastMemoryForG1 = 1792 << 20
+	limits := hardware.ParseNodeLimits(r.Setup.NodeCPU, r.Setup.NodeMemory)
+	oneCore := cmp.Or(r.Setup.NodeCores, r.cores) == 1 || limits.MilliCPU > 0 && limits.Cores() <= 1
+	small := oneCore || limits.Memory > 0 && limits.Memory < leastMemoryForG1
+	return small && jvmheap.SerialOnOneCore(r.Setup, r.Guarantees)
 }
+
+// hasOwnCPU reports whether each node was pinned to cores, or had a quota that the machine could grant.
+func (r *Run) hasOwnCPU() bool {
+	return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" && r.warned(warning.QuotasExceedCores.Code).Code == ""
+}
+
+// killedForMemory reports whether a node was killed at its memory limit.
+func (r *Run) killedForMemory() bool { return r.warned(warning.NodeOutOfMemory.Code).Code != "" }
 
 // onLoopback reports whether some deployed nodes shared a host. Their packets then cross its loopback interface,
 // whatever their address. The emulated network gives each node a host with Ethernet's MTU.

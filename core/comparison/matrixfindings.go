@@ -111,12 +111,13 @@ func (s *Summary) averageMatrix(l *Workload, found *finding.Summary) {
 }
 
 // sharedCores returns the cores of the machine on which benchctl started all nodes of all runs. It
-// returns 0 if some nodes ran elsewhere or on cores of their own, or if the machine is unknown.
+// returns 0 if some nodes ran elsewhere or on cores of their own, if all had quotas that fit, or if the machine is unknown.
 func sharedCores(runs []*Run) int {
 	elsewhere := func(r *Run) bool {
 		return !r.deployedHere() || r.Setup.NodeCores > 0 || r.cores != runs[0].cores
 	}
-	if len(runs) == 0 || slices.ContainsFunc(runs, elsewhere) {
+	shares := func(r *Run) bool { return !r.hasOwnCPU() }
+	if !slices.ContainsFunc(runs, shares) || slices.ContainsFunc(runs, elsewhere) {
 		return 0
 	}
 	return runs[0].cores

@@ -107,7 +107,7 @@ func (r *targetRun) cpuPressure(host, phase string) float64 {
 // sharesCores reports whether the test bed made the nodes compete for cores. A single embedded node
 // shares the cores with its client in production too.
 func (r *Run) sharesCores() bool {
-	if !r.nodesHere() || r.Setup.NodeCores > 0 {
+	if !r.nodesHere() || r.hasOwnCPU() {
 		return false
 	}
 	loadIsHere := len(r.Setup.Hosts) == 0 || slices.Contains(r.Setup.Hosts, "local")

@@ -50,8 +50,8 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 	switch {
 	case r.Verified == record.Violated:
 		return []targetValue{{missing: "verification failed"}}
-	case r.filledDataDir():
-		return []targetValue{{missing: r.warned(warning.DataDirFull.Code).Message}}
+	case r.filledDataDir(), r.killedForMemory():
+		return []targetValue{{missing: r.warned(warning.DataDirFull.Code, warning.NodeOutOfMemory.Code).Message}}
 	case r.State != record.Interrupted && r.unended(t.Metric, scope) != nil: // nodes that never came back also void the run
 		return r.unended(t.Metric, scope)
 	case r.State != record.Complete:

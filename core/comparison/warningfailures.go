@@ -7,6 +7,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -138,7 +140,8 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
 			continue
 		}
-		if run.State != record.Complete && !m.compares(run) {
+		explained := run.killedForMemory() && run.Verified != record.Violated // see warnMemoryKills
+		if run.State != record.Complete && !m.compares(run) && !explained {
 			counts[run.State]++
 			n++
 			if run.Verified != record.Violated {
@@ -174,6 +177,26 @@ func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
 		return nil
 	}
 	return caveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
+}
+
+// warnMemoryKills names each store and memory limit at which a node was killed.
+func warnMemoryKills(runs []*Run) (all []Caveat) {
+	if !slices.ContainsFunc(runs, (*Run).killedForMemory) {
+		return nil
+	}
+	for _, g := range selection.GroupBy(runs, "store", dimension.NodeMemory.Key) {
+		killed := len(g.Rows) - len(slices.DeleteFunc(slices.Clone(g.Rows), (*Run).killedForMemory))
+		if killed == 0 {
+			continue
+		}
+		all = append(all, caveat(warning.RunsOutOfMemory.New(
+			warning.String("store", g.Values[0]),
+			warning.String("limit", g.Values[1]),
+			warning.Int("killed", killed),
+			warning.Count("runs", len(g.Rows), "run"),
+		))...)
+	}
+	return all
 }
 
 // Nothing explains why there is nothing to compare.

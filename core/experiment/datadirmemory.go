@@ -40,7 +40,7 @@ func (p *Plan) memoryDataBytes() (need float64) {
 		if len(run.Endpoints) > 0 || !run.Here() {
 			continue
 		}
-		if run.latencies().Storage() == 0 {
+		if run.latencies().Storage() == 0 || run.NodeMemory != "" { // files in memory would count towards the limit
 			return 0
 		}
 		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.load, run.Threads)))

@@ -58,6 +58,8 @@ type Outcome struct {
 	Failed     int
 	Violated   int // failed runs whose error is ErrViolated
 	Spared     int // skipped because their comparisons were already decided, or the budget had ended
+	// OutOfMemory counts the failed runs in which a node was killed at its memory limit. Like a violation, that is a result.
+	OutOfMemory int
 	// Failure is the first failed run's error.
 	Failure error
 }
@@ -160,6 +162,8 @@ func (o *Outcome) count(end runOutcome) {
 		o.Failed++
 		if errors.Is(end.failure, ErrViolated) {
 			o.Violated++
+		} else if reachedMemoryLimit(end.failure) {
+			o.OutOfMemory++
 		}
 		if o.Failure == nil {
 			o.Failure = end.failure

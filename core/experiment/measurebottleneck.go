@@ -26,6 +26,7 @@ type usageReading struct {
 	at               time.Time
 	nodes, generator float64 // CPU seconds on this machine
 	syncs            syncdelay.Counters
+	throttled        throttledPeriods
 	failure          error // of the emulated disk
 }
 
@@ -34,6 +35,7 @@ type phaseUsage struct {
 	wall             time.Duration
 	nodes, generator float64
 	syncs            syncdelay.Counters
+	throttled        throttledPeriods
 }
 
 // phaseUsages holds the usage of a run's measured phases.
@@ -68,6 +70,7 @@ func (u *phaseUsages) add(phase string, from, to usageReading) phaseUsage {
 	sum := u.of[phase]
 	sum.wall, sum.nodes, sum.generator = sum.wall+more.wall, sum.nodes+more.nodes, sum.generator+more.generator
 	sum.syncs.AddGrowth(from.syncs, to.syncs)
+	sum.throttled = sum.throttled.withGrowth(from.throttled, to.throttled)
 	u.of[phase], u.missed, u.failure = sum, to.syncs.Missed, cmp.Or(u.failure, from.failure, to.failure)
 	return more
 }
@@ -103,6 +106,9 @@ func (r *running) readUsage(ctx context.Context) usageReading {
 		if used, known := node.CPUSeconds(ctx, cluster, nil, nil); known || r.withoutServers {
 			now.nodes = used
 		}
+		if cluster != nil && r.run.NodeCPU != "" {
+			now.throttled = readThrottling(cluster)
+		}
 	}
 	if d.disk != nil {
 		now.syncs, now.failure = d.disk.Counters()
@@ -118,6 +124,7 @@ func (r *running) phaseMeter(ctx context.Context) func(load.Stage, time.Duration
 	return func(stage load.Stage, at time.Duration, end bool) {
 		switch {
 		case stage.Warmup:
+			r.liftQuota(!end)
 		case end:
 			if r.side == nil {
 				r.used.add(stage.Name, from, r.readUsage(ctx))
@@ -147,6 +154,7 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 	}
 	var syncs syncdelay.Counters
 	unsynced := false
+	loadCores := math.NaN() // in the busiest phase
 	for _, stage := range r.run.load.Stages() {
 		used := r.used.of[stage.Name]
 		used.wall = min(used.wall, r.used.lasted[stage.Name]) // the load idles at the boundaries of a phase
@@ -156,6 +164,11 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 			continue
 		}
 		values := r.cpuValues(p, used)
+		values[metric.CPUThrottled] = used.throttled.share(used.wall)
+		cores := used.generator / used.wall.Seconds()
+		if used.wall >= shortestUsage && (math.IsNaN(loadCores) || cores > loadCores) {
+			loadCores = cores
+		}
 		values[metric.FsyncTime], values[metric.DiskBusy] = diskValues(used, r.run.Nodes, servers, stage.Name)
 		if r.deployment.disk == nil {
 			values[metric.DiskLatency] = servers.diskLatency(stage.Name)
@@ -168,6 +181,7 @@ func (r *running) archiveLimits(p prepared, servers *serverMetrics) error {
 		}
 		unsynced = unsynced || used.wall >= shortestUsage && used.syncs.Syncs == 0 && len(stage.Faults) == 0 && mustSync(stage.Phase, p.guarantees)
 	}
+	warn(r.writer, r.run, r.run.quotaWarnings(loadCores, usable(r.execution.environment))...)
 	if d := r.deployment.disk; d != nil {
 		warn(r.writer, r.run, syncWarnings(r.run.latencies(), syncs, r.used.missed, unsynced)...)
 	}

@@ -12,6 +12,9 @@ func (r *running) nodeEvent(e node.Event) {
 	e = r.side.onClock(e)
 	r.journal.add(e)
 	r.metrics.Load().nodeEvent(e)
+	if e.OutOfMemory {
+		r.failOnMemoryKill(e)
+	}
 	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
 		if n, counts := r.losses.add(e); counts {
 			r.storeFailures.addCrash(e)

@@ -225,6 +225,8 @@ func (f *fitter) unshareable(r Run) string {
 		return "the data of workload " + r.Workload + " is too large to store several times"
 	case slices.ContainsFunc(r.load.Ops(), func(op sample.Op) bool { return op.Target() == sample.TargetFolder }):
 		return "workload " + r.Workload + " lists keys, and some stores then scan the keys of all runs"
+	case r.NodeMemory != "":
+		return "the data of other runs would count towards the memory limit"
 	case f.limitsMemory(r):
 		return "a target limits the memory of each run's own cluster"
 	}

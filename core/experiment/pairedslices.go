@@ -170,6 +170,9 @@ func (c *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *hando
 	if !c.execution.plan.loadIsLocal() {
 		p.shortest = shortestRemoteSlice
 	}
+	if slices.ContainsFunc(sides, func(s *side) bool { return s.run.NodeCPU != "" }) {
+		p.shortest = shortestQuotaSlice
+	}
 	for _, s := range sides {
 		p.tallies = append(p.tallies, &tally{side: s, over: s.withdrawn()})
 		// The sides of a gate have similar latencies, so short slices cost both the same.

@@ -16,7 +16,9 @@ func (s *side) withdraw() {
 			other.stopLoading()
 		}
 	}
-	if len(slices.DeleteFunc(slices.Clone(s.round.sides), (*side).withdrawn)) < fewestSides {
+	// A kill at a memory limit is the result of its side, with which the others are compared.
+	hasNoResult := func(s *side) bool { return s.withdrawn() && !s.killedForMemory() }
+	if len(slices.DeleteFunc(slices.Clone(s.round.sides), hasNoResult)) < fewestSides {
 		s.round.abort()
 	}
 }
@@ -52,7 +54,7 @@ func (r *round) abandonedFor(s *side) *side {
 	}
 	for _, other := range r.sides {
 		failed := other.failedOnCluster()
-		if failed == nil {
+		if failed == nil || failed.killedForMemory() {
 			intact++
 		}
 		cause = cmp.Or(cause, failed)

@@ -320,8 +320,12 @@ func (r *running) end(ctx context.Context, began time.Time, failure error) (runO
 
 // finish archives the outcome of a run whose deployment has been released.
 func (r *running) finish(ctx context.Context, began time.Time, failure error, interrupted bool) (runOutcome, error) {
+	failure = r.memoryKillOr(failure)
 	end := r.outcomeAfterBreak(failure)
 	r.journal.begin(began, r.writer) // no-op if the load has begun
+	if reachedMemoryLimit(failure) {
+		warn(r.writer, r.run, warning.NodeOutOfMemory.New(warning.String("limit", r.run.NodeMemory)))
+	}
 	switch {
 	case end.state != "":
 	case interrupted:

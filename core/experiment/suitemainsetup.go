@@ -99,7 +99,10 @@ func (s Spec) focus(run *Run, main experimentplan.Size, comparesSizes bool) {
 	if s.Adaptable != nil && !s.Adaptable.Duration {
 		return
 	}
-	run.ShortReads = inMain
+	if run.NodeCPU != "" && limit > 0 {
+		limit = max(limit, shortestQuotaSlice)
+	}
+	run.ShortReads = inMain && run.NodeCPU == ""
 	if !inMain {
 		run.MeasureFor = limit
 	}

@@ -56,7 +56,7 @@ func (c *Cluster) Throttling() map[string]Throttling {
 	return all
 }
 
-// LiftCPUQuota removes the nodes' CPU quota, or restores it. It does nothing if they have none.
+// LiftCPUQuota rounds the nodes' CPU quota up to whole cores, or restores it. It does nothing if they have none.
 func (c *Cluster) LiftCPUQuota(lifted bool) error {
 	var errs []error
 	for _, m := range c.nodes {

@@ -4,21 +4,30 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"syscall"
 
+	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
 // checkDataDir fails if nodes cannot keep their data in the plan's directory.
 func (j *Job) checkDataDir(ctx context.Context) error {
 	directory := j.Plan.DataHere()
-	if _, err := machine.Read(ctx, directory); err != nil || !j.deploys {
+	e, err := machine.Read(ctx, directory)
+	if err != nil || !j.deploys {
 		return err
 	}
-	_, err := host.Fsync(directory)
+	limited := slices.ContainsFunc(j.Plan.Runs, func(r experiment.Run) bool { return r.NodeMemory != "" })
+	if limited && machine.KeptInMemory(e.Filesystem) {
+		return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder,
+			"data directory %s is in memory (%s), where files would count towards the nodes' memory limit", directory, e.Filesystem))
+	}
+	_, err = host.Fsync(directory)
 	return err
 }
 

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/jvmheap"
 )
 
 // usableHeap is the part of a heap that data may fill. In a fuller heap, a run would measure the
@@ -56,6 +57,25 @@ func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error
 		return text, nil
 	}
 	return "", nil
+}
+
+// checkHeapLimit returns a warning if a server's heap leaves its runtime too little of the node's memory limit.
+func checkHeapLimit(store string, setup driver.Setup, declared *driver.Heap) string {
+	const mostForHeap = 0.8
+	heap := jvmheap.Bytes(&setup)
+	if declared != nil {
+		heap = declared.Bytes
+	}
+	limit := setup.MemoryLimit()
+	if limit == 0 || float64(heap) <= mostForHeap*float64(limit) {
+		return ""
+	}
+	text := fmt.Sprintf("the heap of %s (%s) and its runtime do not fit in the memory limit of %s, so a node may be killed",
+		store, byteSize(float64(heap)), setup.NodeMemory)
+	if setup.Option("heap") != "" {
+		text += ": lower the heap, or set the option " + store + ".heap=auto, which follows the limit"
+	}
+	return text
 }
 
 func writesAfterFill(p load.Phase) bool {

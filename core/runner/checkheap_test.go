@@ -48,3 +48,24 @@ func TestHeap(t *testing.T) {
 		}
 	}
 }
+
+func TestHeapAgainstTheMemoryLimit(t *testing.T) {
+	for name, c := range map[string]struct {
+		heap, flags, limit string
+		warns              bool
+	}{
+		"no limit":            {"512m", "", "", false},
+		"fits":                {"512m", "", "1GiB", false},
+		"equal":               {"512m", "", "512MiB", true},
+		"larger":              {"2G", "", "500MB", true},
+		"follows the limit":   {"auto", "", "128MiB", false},
+		"overridden by -Xmx":  {"128m", "-Xmx1g", "1GiB", true},
+		"a server without it": {"", "", "64MiB", false},
+	} {
+		setup := driver.Setup{NodeMemory: c.limit, Options: map[string]string{"heap": c.heap, "jvm-flags": c.flags}}
+		warning := checkHeapLimit("s", setup, nil)
+		if (warning != "") != c.warns {
+			t.Errorf("%s: warning %q", name, warning)
+		}
+	}
+}

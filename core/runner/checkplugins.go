@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
@@ -66,6 +67,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 	sides := j.Plan.Sides()
 	here := readCapacity(j.Plan.DataHere())
 	warned := false
+	var heapWarnings []string
 	for _, run := range runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
 		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
@@ -110,6 +112,11 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		}
 		if err := j.Plan.CheckReach(run, of.guarantees); err != nil {
 			return err
+		}
+		heapAboveLimit := checkHeapLimit(run.Store, setup, of.guarantees.Heap)
+		if heapAboveLimit != "" && !slices.Contains(heapWarnings, heapAboveLimit) {
+			heapWarnings = append(heapWarnings, heapAboveLimit)
+			j.runner.warn(heapAboveLimit)
 		}
 		if j.Plan.Capacity != nil {
 			continue // this machine's limits are checked before each step

@@ -50,6 +50,9 @@ func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
 		return []string{"-Xms" + heap, "-Xmx" + heap}
 	}
 	const percent = 60.0 // of a host's memory, for all its nodes
+	if limit := setup.MemoryLimit(); limit > 0 { // older JVMs cannot read every kernel's cgroups
+		return []string{fmt.Sprintf("-Xmx%dk", int64(float64(limit)*percent/100)>>10)}
+	}
 	sharing := 0
 	for _, place := range places {
 		if onThisMachine(setup) || place.Host == places[index].Host {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -35,6 +36,9 @@ func onScale(l *comparison.Workload, key string, values []string) []string {
 		if x, ok := l.OnScale(key, value); ok {
 			numbers[i] = strconv.FormatFloat(x, 'f', -1, 64)
 		}
+		if key == dimension.NodeMemory.Key && value != "" {
+			numbers[i] = strconv.FormatInt(dimension.Bytes(value), 10)
+		}
 		if i > 0 && numbers[i] == numbers[i-1] {
 			return values
 		}
@@ -42,8 +46,11 @@ func onScale(l *comparison.Workload, key string, values []string) []string {
 	return numbers
 }
 
-// unitOf returns the unit of a key that is a parameter.
+// unitOf returns the unit of a key that is a parameter or a size.
 func unitOf(l *comparison.Workload, key string) (unit workload.Unit) {
+	if key == dimension.NodeMemory.Key {
+		return workload.UnitBytes
+	}
 	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
 		unit = l.Params[name].Unit
 	}

@@ -198,6 +198,8 @@ const (
 // concernByKind lists the cautions that a chart shows whatever its title claims.
 var concernByKind = map[*warning.Kind]concern{
 	warning.RunsLostNodes:           ofLostRuns,
+	warning.RunsOutOfMemory:         ofLostRuns,
+	warning.QuotasExceedCores:       ofDoubt,
 	warning.UnequalGuarantees:       ofUnequal,
 	warning.DifferentTransports:     ofUnequal,
 	warning.UnequalSessionTimeouts:  ofUnequal,

@@ -135,7 +135,7 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 		settings = append(settings, text)
 	}
 	if slices.ContainsFunc(runs, (*comparison.Run).DefaultsToSerialGC) {
-		settings = append(settings, "the serial collector (Java's choice for 1 core)")
+		settings = append(settings, "the serial collector (Java's choice for small nodes)")
 	}
 	// Some stores skip the fsync by default, which no option would reveal.
 	mayFsync := slices.ContainsFunc(runs, func(r *comparison.Run) bool {

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -84,7 +85,7 @@ var cpuFamily = regexp.MustCompile(`Xeon|EPYC|Ryzen|Neoverse|Cortex`)
 
 // describePlacement says whether the nodes and the load competed for one machine.
 func describePlacement(l *comparison.Workload) string {
-	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 })
+	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
 	for _, e := range l.Details.Environments {
 		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(l) {
 			core := strings.TrimSpace(cpuFamily.FindString(e.CPU) + " core")
@@ -200,6 +201,9 @@ func describeEmulation(l *comparison.Workload) string {
 		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
 			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
 		}
+	}
+	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" }) {
+		texts = append(texts, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
 	}
 	return phrase.JoinNames(texts...)
 }

@@ -1,13 +1,16 @@
 package cgroup
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 
+	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
@@ -91,20 +94,20 @@ func (g *Group) limitCPU(p parent, dir string) error {
 	return g.LiftCPUQuota(false)
 }
 
-// LiftCPUQuota removes the CPU quota, or restores it.
+// LiftCPUQuota rounds the CPU quota up to whole cores, or restores it. Go and Java round it up too when they
+// count their processors, so they keep the same numbers of threads.
 func (g *Group) LiftCPUQuota(lifted bool) error {
 	if g == nil || g.cpuDir == "" {
 		return nil
 	}
 	period := hardware.QuotaPeriod.Microseconds()
 	quota := period * int64(g.Limits.MilliCPU) / 1000
-	switch {
-	case g.cpuUnified && lifted:
-		return write(g.cpuDir, "cpu.max", fmt.Sprintf("max %d", period))
-	case g.cpuUnified:
+	if lifted {
+		cores := math.Ceil(g.Limits.Cores())
+		quota = int64(float64(period) * min(cores, cmp.Or(machine.CPUQuota(), cores))) // v1 rejects more than the parent has
+	}
+	if g.cpuUnified {
 		return write(g.cpuDir, "cpu.max", fmt.Sprintf("%d %d", quota, period))
-	case lifted:
-		quota = -1
 	}
 	return write(g.cpuDir, "cpu.cfs_quota_us", strconv.FormatInt(quota, 10))
 }

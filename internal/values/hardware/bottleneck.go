@@ -8,6 +8,7 @@ type Limit string
 // The limits.
 const (
 	CPU       Limit = "cores"
+	Quota     Limit = "CPU quota"
 	Disk      Limit = "disk"
 	Network   Limit = "network"
 	Generator Limit = "load generator"
@@ -15,7 +16,7 @@ const (
 )
 
 // Limits lists all limits.
-var Limits = []Limit{CPU, Disk, Network, Generator, Unknown}
+var Limits = []Limit{CPU, Quota, Disk, Network, Generator, Unknown}
 
 // GeneratorBusy is the fraction of its cores above which a load generator may limit throughput.
 const GeneratorBusy = 0.9
@@ -30,7 +31,13 @@ const (
 	nearlyAllTime = 0.85
 	mostOfTime    = 0.6
 	muchOfTime    = 0.25
+	// The fractions of a quota's periods in which throttling limits throughput, and in which it shapes the p99.
+	mostlyThrottled    = 0.5
+	sometimesThrottled = 0.02
 )
+
+// DelaysRequests reports whether a node that was throttled in a fraction of the periods has a higher tail latency.
+func DelaysRequests(throttled float64) bool { return throttled >= sometimesThrottled }
 
 // Saturated reports whether cores that were busy for a fraction of the time limited throughput.
 func Saturated(busy float64) bool { return busy >= coresSaturated }
@@ -54,6 +61,8 @@ type Evidence struct {
 	Latency         float64 // of an operation, in nanoseconds
 
 	Cores float64 // the number of cores that CPU refers to
+
+	Throttled float64 // the fraction of the periods in which a node used up its CPU quota
 }
 
 // dominates reports whether a wait that takes a share of the time outweighs the computation. The wait
@@ -78,6 +87,8 @@ func (e Evidence) Limit() Limit {
 	switch {
 	case e.Generator > GeneratorBusy:
 		return Generator
+	case e.Throttled >= mostlyThrottled:
+		return Quota
 	case Saturated(e.CPU), Contended(e.CPU) && !disk && !network:
 		return CPU
 	case disk && network: // a log can be busy all the time while writes mostly wait for the network

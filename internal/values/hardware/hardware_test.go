@@ -16,20 +16,22 @@ func TestLimit(t *testing.T) {
 		Evidence
 		want Limit
 	}{
-		"nothing measured":              {Evidence{unknown, unknown, unknown, unknown, unknown, unknown, 2}, Unknown},
-		"one thread on a fast disk":     {Evidence{0.45, 0.1, 0.3, 0.1 * ms, unknown, 0.4 * ms, 2}, Unknown},
-		"saturated cores":               {Evidence{0.95, 0.2, 0.7, 0.2 * ms, unknown, 5 * ms, 2}, CPU},
-		"group commit on shared cores":  {Evidence{0.78, 0.16, 0.66, 1.3 * ms, unknown, 16 * ms, 2}, CPU},
-		"busy cores and a busier disk":  {Evidence{0.78, 0.16, 1, 3 * ms, unknown, 16 * ms, 2}, Disk},
-		"neither is busy enough":        {Evidence{0.7, 0.16, 0.66, 0.3 * ms, unknown, 2 * ms, 2}, Unknown},
-		"much syncing on unknown cores": {Evidence{unknown, 0.1, 0.7, ms, unknown, 2 * ms, 2}, Disk},
-		"starved generator":             {Evidence{0.95, 0.95, unknown, unknown, unknown, ms, 2}, Generator},
-		"slow disk":                     {Evidence{0.2, 0.05, 0.45, 3 * ms, 0, 7 * ms, 2}, Disk},
-		"some syncing on unknown cores": {Evidence{unknown, 0.1, 0.45, ms, unknown, 2 * ms, 2}, Unknown},
-		"long distance":                 {Evidence{0.1, 0.05, 0.02, 0.1 * ms, 10 * ms, 11 * ms, 2}, Network},
-		"busy log at a long distance":   {Evidence{0.1, 0.05, 0.9, 3 * ms, 20 * ms, 28 * ms, 2}, Network},
-		"slow disk at a short distance": {Evidence{0.1, 0.05, 0.7, 3 * ms, 2 * ms, 6 * ms, 2}, Disk},
-		"local reads":                   {Evidence{0.5, 0.2, 0, unknown, 10 * ms, 0.2 * ms, 2}, Unknown},
+		"nothing measured":              {Evidence{unknown, unknown, unknown, unknown, unknown, unknown, 2, unknown}, Unknown},
+		"one thread on a fast disk":     {Evidence{0.45, 0.1, 0.3, 0.1 * ms, unknown, 0.4 * ms, 2, unknown}, Unknown},
+		"saturated cores":               {Evidence{0.95, 0.2, 0.7, 0.2 * ms, unknown, 5 * ms, 2, unknown}, CPU},
+		"group commit on shared cores":  {Evidence{0.78, 0.16, 0.66, 1.3 * ms, unknown, 16 * ms, 2, unknown}, CPU},
+		"busy cores and a busier disk":  {Evidence{0.78, 0.16, 1, 3 * ms, unknown, 16 * ms, 2, unknown}, Disk},
+		"neither is busy enough":        {Evidence{0.7, 0.16, 0.66, 0.3 * ms, unknown, 2 * ms, 2, unknown}, Unknown},
+		"much syncing on unknown cores": {Evidence{unknown, 0.1, 0.7, ms, unknown, 2 * ms, 2, unknown}, Disk},
+		"starved generator":             {Evidence{0.95, 0.95, unknown, unknown, unknown, ms, 2, unknown}, Generator},
+		"slow disk":                     {Evidence{0.2, 0.05, 0.45, 3 * ms, 0, 7 * ms, 2, unknown}, Disk},
+		"some syncing on unknown cores": {Evidence{unknown, 0.1, 0.45, ms, unknown, 2 * ms, 2, unknown}, Unknown},
+		"long distance":                 {Evidence{0.1, 0.05, 0.02, 0.1 * ms, 10 * ms, 11 * ms, 2, unknown}, Network},
+		"busy log at a long distance":   {Evidence{0.1, 0.05, 0.9, 3 * ms, 20 * ms, 28 * ms, 2, unknown}, Network},
+		"slow disk at a short distance": {Evidence{0.1, 0.05, 0.7, 3 * ms, 2 * ms, 6 * ms, 2, unknown}, Disk},
+		"a quota that is used up":       {Evidence{0.4, 0.1, 0.9, 3 * ms, unknown, 16 * ms, 2, 0.9}, Quota},
+		"a quota with time to spare":    {Evidence{0.2, 0.05, 0.45, 3 * ms, 0, 7 * ms, 2, 0.1}, Disk},
+		"local reads":                   {Evidence{0.5, 0.2, 0, unknown, 10 * ms, 0.2 * ms, 2, unknown}, Unknown},
 	} {
 		if got := c.Limit(); got != c.want {
 			t.Errorf("%s: got %s, want %s", name, got, c.want)

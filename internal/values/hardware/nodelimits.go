@@ -8,7 +8,7 @@ import (
 )
 
 // QuotaPeriod is the period in which a node may use its CPU quota. It is the default of Kubernetes and Docker,
-// so a throttled node pauses for as long as it would there.
+// so a throttled node pauses for as long as it would there. Runs do not record it, so it must not change.
 const QuotaPeriod = 100 * time.Millisecond
 
 // NodeLimits are the limits of each node of a cluster. A limit of 0 means none.

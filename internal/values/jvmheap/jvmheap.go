@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/serverenv"
 )
 
@@ -26,12 +27,12 @@ func Size(setup *driver.Setup) string {
 		return ""
 	}
 	env := serverenv.Of(*setup)
-	// The last flag wins. The option's own -Xmx follows those of two variables, but `auto` has none.
+	// The last flag wins. The option's own -Xmx follows those of two variables, but `auto` has one only under a memory limit.
 	flags := strings.Join([]string{env["JAVA_OPTS"], env["SERVER_JVMFLAGS"], env["JVMFLAGS"], setup.Option("jvm-flags"), env["_JAVA_OPTIONS"]}, " ")
 	if env["ZK_SERVER_HEAP"] != "" {
 		flags = "-Xmx" + env["ZK_SERVER_HEAP"] + "m " + flags
 	}
-	if size == "auto" {
+	if size == "auto" && setup.NodeMemory == "" {
 		flags = env["JAVA_TOOL_OPTIONS"] + " " + env["JDK_JAVA_OPTIONS"] + " " + flags
 	}
 	for flag := range strings.FieldsSeq(unquote.Replace(flags)) {
@@ -44,6 +45,16 @@ func Size(setup *driver.Setup) string {
 		}
 	}
 	return size
+}
+
+// Bytes returns [Size] in bytes, or 0 if it is no fixed size.
+func Bytes(setup *driver.Setup) int64 {
+	size := strings.ToLower(Size(setup))
+	unit := strings.TrimLeft(size, "0123456789")
+	if unit == "" {
+		return dimension.Bytes(size + "B")
+	}
+	return dimension.Bytes(size + "i") // Java's k, m and g are binary
 }
 
 // Options returns a copy of a setup's options for display. It omits a `heap` that did not apply.

@@ -31,6 +31,7 @@ const (
 	CPUBusy       = "cpu-busy"
 	GeneratorBusy = "generator-busy"
 	DiskBusy      = "disk-busy"
+	CPUThrottled  = "cpu-throttled"
 	FsyncTime     = "fsync-time"
 	DiskLatency   = "disk-latency"
 	RoundTrip     = "round-trip"
@@ -62,7 +63,7 @@ func UnitOfValue(name string) Unit {
 		return Fraction
 	}
 	switch name {
-	case CPUBusy, GeneratorBusy, DiskBusy, ThroughputRise:
+	case CPUBusy, GeneratorBusy, DiskBusy, CPUThrottled, ThroughputRise:
 		return Fraction
 	case FsyncTime, DiskLatency, RoundTrip, LoadRoundTrip, StoreOutage, StoreOutageAtLeast:
 		return Nanoseconds

@@ -92,6 +92,14 @@ var (
 		Effect:     "The results describe only the runs that went well. A store that violated a guarantee should not be judged by its speed.",
 		Remedy:     "Find the runs with `benchctl runs`, fix the cause, and resume the experiment.",
 	})
+	RunsOutOfMemory = define(Kind{
+		Code: "runs-out-of-memory", Scope: run, Severity: caution,
+		Prominence: Essential,
+		Template:   "a node of {store} was killed at its memory limit of {limit}, in {killed} of {runs} with that limit",
+		Meaning:    "Some selected runs have the warning node-out-of-memory.",
+		Effect:     "Those runs have no results. The limit is too low for this store and load, even if other runs with it completed.",
+		Remedy:     "Give the nodes more memory.",
+	})
 	RunsLostNodes = define(Kind{
 		Code: "runs-lost-nodes", Scope: run, Severity: caution,
 		Prominence: Essential,
