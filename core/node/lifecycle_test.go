@@ -44,8 +44,9 @@ func ended(pid int) bool {
 // control deploys a single-node cluster, prints the node's process ID and waits to be
 // killed.
 func control(dir string) {
+	setup := driver.Setup{Nodes: 1, NodeCPU: os.Getenv("NODE_TEST_CPU"), NodeMemory: os.Getenv("NODE_TEST_MEMORY")}
 	c, err := Deploy(context.Background(), Deployment{
-		Dir: dir, Name: "cluster", Setup: driver.Setup{Nodes: 1}, Ports: 1, Report: func(Event) {},
+		Dir: dir, Name: "cluster", Setup: setup, Ports: 1, Report: func(Event) {},
 		Provision: func(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
 			address := Host + ":" + strconv.Itoa(places[0].Ports[0])
 			return []driver.Node{{

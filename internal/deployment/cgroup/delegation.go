@@ -90,9 +90,8 @@ func managedBySystemd(dir string) bool {
 }
 
 // delegatingCommand returns the start of a command line that runs a program in a delegated cgroup.
-func (p parent) delegatingCommand(controllers []string) string {
+func (p parent) delegatingCommand(user int, controllers []string) string {
 	const scope = "--scope -p Delegate=yes"
-	user := os.Geteuid()
 	if user == 0 {
 		return "systemd-run " + scope
 	}

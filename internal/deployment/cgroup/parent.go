@@ -132,7 +132,7 @@ func (s system) check(controllers []string) error {
 		}
 		err := s.checkParent(p, controller)
 		if err != nil && p.unified {
-			return hint.WithValue(hint.RunThrough, p.delegatingCommand(controllers), err)
+			return hint.WithValue(hint.RunThrough, p.delegatingCommand(os.Geteuid(), controllers), err)
 		}
 		if err != nil {
 			return err
