@@ -74,8 +74,9 @@ func managedBySystemd(dir string) bool {
 	if !strings.HasSuffix(unit, ".scope") && !strings.HasSuffix(unit, ".service") {
 		return false
 	}
-	if answer, known := unitAnswers.Load(dir); known {
-		return answer == true
+	answer, known := unitAnswers.Load(dir)
+	if known {
+		return answer.(bool)
 	}
 	manager := "--system"
 	if strings.Contains(dir, "/user@") {
