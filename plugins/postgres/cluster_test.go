@@ -174,6 +174,7 @@ func TestExistingServerKeepsNoTrace(t *testing.T) {
 
 func TestExistingCleanSparesALiveRun(t *testing.T) {
 	e := startExisting(t, Driver(), 1)
+	e.exec("CREATE ROLE team ROLE bench; GRANT CREATE ON DATABASE app TO team; ALTER ROLE bench SET role = team")
 	setup, before := e.setup(e.endpoints), e.state()
 	live, session := e.open(setup)
 	dead, _ := e.open(setup)

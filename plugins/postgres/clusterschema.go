@@ -115,14 +115,15 @@ type schemaObject struct {
 	Kind     string // as in DROP
 	Name     string
 	Identity string // quoted and qualified
-	Owner    string
+	Owner    string // empty if it is the current role
 	Marked   bool
 }
 
 // schemaObjects returns nothing if the schema does not exist.
 func schemaObjects(ctx context.Context, setup driver.Setup, conn *pgx.Conn) ([]schemaObject, error) {
 	rows, _ := conn.Query(ctx, `WITH s AS (SELECT * FROM pg_namespace WHERE nspname = $1)
-		SELECT kind, name::text, identity, pg_get_userbyid(owner)::text, comment IS NOT DISTINCT FROM $2 FROM (
+		SELECT kind, name::text, identity, coalesce(nullif(pg_get_userbyid(owner), current_user), '')::text,
+			comment IS NOT DISTINCT FROM $2 FROM (
 			SELECT 'SCHEMA', nspname, quote_ident(nspname), nspowner, obj_description(oid, 'pg_namespace') FROM s
 			UNION ALL SELECT 'TABLE', relname, c.oid::regclass::text, relowner, obj_description(c.oid, 'pg_class')
 				FROM pg_class c JOIN s ON s.oid = relnamespace WHERE relkind IN ('r', 'p', 'v', 'f')
@@ -146,7 +147,7 @@ func checkSchema(ctx context.Context, setup driver.Setup, conn *pgx.Conn) (exist
 		case !used:
 		case !o.Marked:
 			return true, driver.Refused(fmt.Errorf("benchctl did not create the %s, and leaves it alone: choose another --key-prefix", what))
-		case o.Owner != conn.Config().User:
+		case o.Owner != "":
 			return true, driver.Refused(fmt.Errorf("the %s belongs to the role %s: use that role, or choose another --key-prefix", what, o.Owner))
 		}
 	}

@@ -25,6 +25,14 @@ var databaseOption = driver.Option{
 	Help: "database of an existing server in which benchctl creates its schema; empty: " + initialName,
 }
 
+// checkDatabase rejects the option for a deployed server, which would ignore it.
+func checkDatabase(setup driver.Setup) error {
+	if !setup.External && setup.Option(databaseOption.Name) != "" {
+		return errors.New("database applies only to existing clusters: omit it")
+	}
+	return nil
+}
+
 // pinnedSettings overrides every setting that pgx would take from a PG* variable or from a file in
 // the home directory, except for those that connConfig replaces afterwards.
 const pinnedSettings = "host=unset.invalid port=1 user=unset password=unset connect_timeout=0 target_session_attrs=any " +

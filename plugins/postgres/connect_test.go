@@ -37,6 +37,13 @@ func TestEndpointForms(t *testing.T) {
 	}
 }
 
+func TestDatabaseNeedsAnExistingServer(t *testing.T) {
+	options := map[string]string{databaseOption.Name: "app"}
+	if checkDatabase(driver.Setup{Options: options}) == nil || checkDatabase(driver.Setup{Options: options, External: true}) != nil {
+		t.Error("the option is accepted for a deployed server, or rejected for an existing one")
+	}
+}
+
 func TestEnvironmentDoesNotRedirect(t *testing.T) {
 	passwords := filepath.Join(t.TempDir(), "pgpass")
 	err := os.WriteFile(passwords, []byte("*:*:*:*:ambient\n"), 0o600)

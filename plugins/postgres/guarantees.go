@@ -26,6 +26,7 @@ func (postgres) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guar
 	g := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Features: features}
 	err := cmp.Or(
 		setup.CheckExternal(name),
+		checkDatabase(setup),
 		serverConfig.Check(setup),
 		setup.CheckReads(name, driver.ReadConsistencies...),
 		declareClient(&g, setup),
