@@ -59,16 +59,17 @@ func (c *schemaClaim) acquire(ctx context.Context, primary string) error {
 		return err
 	}
 	err = c.change(ctx, conn, func() error {
-		_, err := conn.Exec(ctx, `SELECT pg_advisory_lock_shared($1, $2),
-			(SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, schemaSpace, c.useKey())
+		exists, err := checkSchema(ctx, c.setup, conn)
+		if err == nil && !exists {
+			err = createMarked(ctx, c.setup, conn)
+		}
 		if err != nil {
 			return err
 		}
-		exists, err := checkSchema(ctx, c.setup, conn)
-		if err != nil || exists {
-			return err
-		}
-		return createMarked(ctx, c.setup, conn)
+		// The lock comes last, because a rollback would not release it.
+		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock_shared($1, $2),
+			(SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, schemaSpace, c.useKey())
+		return err
 	})
 	if err != nil {
 		_ = conn.Close(ctx) // the first error is the cause
