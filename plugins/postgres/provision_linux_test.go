@@ -6,6 +6,7 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strconv"
 	"strings"
 	"testing"
@@ -91,5 +92,38 @@ func TestSettingsAreReadBack(t *testing.T) {
 	ignored := postgres{}.InspectServers(t.Context(), setup).Ignored
 	if want := map[string]string{"config.wal_buffers": "4"}; !maps.Equal(ignored, want) {
 		t.Errorf("ignored: %v, want %v", ignored, want)
+	}
+}
+
+// The guide for plugin authors prepares PostgreSQL with a shell command, which must also work under root.
+func TestCommandOfThePluginGuide(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	guide, err := os.ReadFile("../../docs/plugins.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	script := regexp.MustCompile("`sh -c '(.*initdb.*)'`").FindSubmatch(guide)
+	if script == nil {
+		t.Fatal("the guide has no such command")
+	}
+	provision := func(_ context.Context, _ driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		binary, err := findServer(setup)
+		return []driver.Node{{
+			Name:     "node-1",
+			Endpoint: places[0].Address(0),
+			Command:  []string{"sh", "-c", string(script[1])},
+			Env:      []string{"PATH=" + filepath.Dir(binary) + ":" + os.Getenv("PATH"), "PGPORT=" + strconv.Itoa(places[0].Ports[0])},
+			User:     "postgres",
+			Ready:    driver.Probe{Address: places[0].Address(0)},
+		}}, err
+	}
+	type plain interface { // without Initiate
+		driver.Driver
+		driver.Provisioner
+	}
+	deployed := drivertest.Deploy(t, drivertest.Provisioned{Driver: struct{ plain }{postgres{}}, By: provision}, driver.Setup{})
+	err = errors.Join(deployed.StopNode(t.Context(), "node-1"), deployed.StartNode(t.Context(), "node-1"), deployed.StopNode(t.Context(), "node-1"))
+	if err != nil {
+		t.Error(err)
 	}
 }

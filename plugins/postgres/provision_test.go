@@ -120,6 +120,8 @@ func TestProvisionedSettings(t *testing.T) {
 		{nodes: 3, peak: 1000, want: "max_connections = '2100'"},
 		{nodes: 1, peak: 1000, user: "max_connections=50", want: "max_connections = '50'"},
 		{nodes: 1, want: "shared_buffers = '131072kB'"},
+		{nodes: 1, memory: "256MiB", want: "shared_buffers = '65536kB'"},
+		{nodes: 1, memory: "2GiB", want: "shared_buffers = '131072kB'"},
 		{nodes: 1, user: `cluster_name=it's\`, want: `cluster_name = 'it''s\\'`},
 	} {
 		setup := plannedSetup(t, c.nodes, strings.Fields(c.user)...)

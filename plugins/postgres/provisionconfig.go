@@ -78,7 +78,7 @@ func plannedSettings(setup driver.Setup) map[string]string {
 // sharedBuffers returns PostgreSQL's usual 128 MiB, or the quarter of a memory limit that its manual recommends.
 func sharedBuffers(setup driver.Setup) int64 {
 	const usual = 128 << 20
-	var limit int64
+	limit := setup.MemoryLimit()
 	if limit == 0 {
 		return usual
 	}
