@@ -9,11 +9,12 @@ license: MIT
 description: |
   benchmark tool for coordination stores
   benchctl runs the same versioned workload against etcd, ZooKeeper, Consul, kine,
-  NATS, Redis and other stores, records every operation in an SQLite file, and
-  compares and charts the results.
+  NATS, PostgreSQL, Redis and other stores, records every operation in an SQLite
+  file, and compares and charts the results.
 depends:
   - libc6 (>= ${LIBC_VERSION})
 suggests:
+  - postgresql
   - python3
   - python3-kazoo
   - redis-server

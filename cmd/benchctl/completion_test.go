@@ -98,7 +98,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1,3 --duration 20ms --warmup 20ms --label host=x1 --label 'rack=a b' --env GOGC=150")
 	archive := filepath.Join(dir, "a.db")
 	for line, want := range map[string]string{
-		"run --store ":                              "consul doozer etcd kine memory nats raftembed redis zookeeper",
+		"run --store ":                              "consul doozer etcd kine memory nats postgres raftembed redis zookeeper",
 		"run --store etcd,mem":                      "etcd,memory",
 		"run create-s":                              "create-set-delete",
 		"run find-max-rate --param ":                "bound= from= to=",
@@ -123,7 +123,7 @@ func TestCompletionOffersExistingValues(t *testing.T) {
 		"report label.":                             "label.host: label.rack:",
 		"plot throughput env.":                      "env.GOGC:",
 		"runs env.GOGC:":                            "env.GOGC:150",
-		"run --store etcd,":                         "etcd,consul etcd,kine etcd,memory etcd,nats etcd,redis etcd,zookeeper",
+		"run --store etcd,":                         "etcd,consul etcd,kine etcd,memory etcd,nats etcd,postgres etcd,redis etcd,zookeeper",
 		"runs NOT store:":                           "store:memory",
 		"runs state:":                               "state:complete state:failed state:interrupted state:running",
 		"runs label.host:":                          "label.host:x1",

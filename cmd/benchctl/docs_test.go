@@ -30,7 +30,7 @@ func exceptions(t *testing.T, path, name string) (stores []string, lacking map[s
 		t.Fatalf("%s has no table of %s", path, name)
 	}
 	stores, lacking = strings.Split(table[1], ","), map[string][]string{}
-	if want := []string{"etcd", "zookeeper", "raftembed", "nats", "redis", "consul", "kine", "memory"}; !slices.Equal(stores, want) {
+	if want := []string{"etcd", "zookeeper", "raftembed", "nats", "redis", "consul", "postgres", "kine", "memory"}; !slices.Equal(stores, want) {
 		t.Errorf("the table covers %v, want %v", stores, want)
 	}
 	for line := range strings.Lines(table[2]) {

@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/kine"
 	"github.com/benchctl/benchctl/plugins/nats"
+	"github.com/benchctl/benchctl/plugins/postgres"
 	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -33,7 +34,8 @@ func TestLibraryClientsWorkBeforeACrashAndReturnAfterIt(t *testing.T) {
 	testenv.Quiet(t) // the clients need a core to keep their rate
 	flags := map[string]string{"zookeeper": " --option zookeeper.jvm-flags=" + quickCompiler}
 	for _, d := range []driver.Driver{
-		consul.Driver(), doozer.Driver(), etcd.Driver(), kine.Driver(), nats.Driver(), raftembed.Driver(), redis.Driver(), zookeeper.Driver(),
+		consul.Driver(), doozer.Driver(), etcd.Driver(), kine.Driver(), nats.Driver(),
+		postgres.Driver(), raftembed.Driver(), redis.Driver(), zookeeper.Driver(),
 	} {
 		_, hasLibrary := d.(driver.LibraryOpener)
 		if !hasLibrary {

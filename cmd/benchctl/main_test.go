@@ -29,6 +29,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/kine"
 	"github.com/benchctl/benchctl/plugins/nats"
+	"github.com/benchctl/benchctl/plugins/postgres"
 	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -54,6 +55,7 @@ func TestMain(m *testing.M) {
 		"benchctl-plugin-etcd":      func() { plugin.Serve(noting(onTakenPorts(probelessIfAsked(etcd.Driver())))) },
 		"benchctl-plugin-kine":      func() { plugin.Serve(kine.Driver()) },
 		"benchctl-plugin-nats":      func() { plugin.Serve(nats.Driver()) },
+		"benchctl-plugin-postgres":  func() { plugin.Serve(postgres.Driver()) },
 		"benchctl-plugin-redis":     func() { plugin.Serve(redis.Driver()) },
 		"benchctl-plugin-zookeeper": func() { plugin.Serve(noting(onTakenPorts(zookeeper.Driver()))) },
 

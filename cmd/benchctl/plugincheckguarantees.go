@@ -15,7 +15,7 @@ import (
 )
 
 // rivalStores are the bundled stores that `plugin check` compares a plugin's guarantees with.
-var rivalStores = []string{"etcd", "zookeeper", "consul", "nats", "redis", "kine", "raftembed"}
+var rivalStores = []string{"etcd", "zookeeper", "consul", "nats", "redis", "postgres", "kine", "raftembed"}
 
 // fairnessOptions are the options of those stores that change their durability or transport.
 var fairnessOptions = []string{"sync", "sync-interval", "appendfsync", "placement"}

@@ -21,6 +21,7 @@ import (
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/kine"
+	"github.com/benchctl/benchctl/plugins/postgres"
 	"github.com/benchctl/benchctl/plugins/raftembed"
 	"github.com/benchctl/benchctl/plugins/redis"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
@@ -202,7 +203,9 @@ func TestDocumentedWorkloadTable(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	stores, lacking := exceptions(t, "reference/workloads.md", "workloads")
-	installable := map[string]driver.Driver{"zookeeper": zookeeper.Driver(), "redis": redis.Driver(), "consul": consul.Driver(), "kine": kine.Driver()}
+	installable := map[string]driver.Driver{
+		"zookeeper": zookeeper.Driver(), "redis": redis.Driver(), "consul": consul.Driver(), "kine": kine.Driver(), "postgres": postgres.Driver(),
+	}
 	for _, store := range stores {
 		t.Run(store, func(t *testing.T) {
 			if _, ok := testenv.Server(store); ok {

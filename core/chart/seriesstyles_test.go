@@ -168,7 +168,7 @@ func TestColoursContrastWithBackground(t *testing.T) {
 }
 
 // everyHue begins with the four stores that must differ by leastStores.
-var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "a", "b"})
+var everyHue = seriesOf([]string{"etcd", "zookeeper", "raftembed", "memory", "consul", "nats", "kine", "redis", "postgres", "a"})
 
 func (p palette) hues(series []Series, stores ...string) (hues []color.RGBA) {
 	for _, l := range p.looks(series, stores...) {
@@ -224,7 +224,7 @@ func TestASetupHasOneStyleInAllStores(t *testing.T) {
 }
 
 func TestAStoreHasOneHueInEveryChart(t *testing.T) {
-	stores := []string{"consul", "etcd", "kine", "memory", "nats", "raftembed", "redis", "zookeeper"}
+	stores := []string{"consul", "etcd", "kine", "memory", "nats", "postgres", "raftembed", "redis", "zookeeper"}
 	var all []Series
 	for _, store := range stores {
 		all = append(all, Series{Store: store})

@@ -52,6 +52,9 @@ var probes = []probe{
 	{"\x0e\x00\x00\x00\x00\x00\x5e\x40\x3b\x00\x00\x00\x00\x13\x00\x00\x00\x00", map[string]*regexp.Regexp{ // raftembed's describe
 		"raftembed": regexp.MustCompile(`(?s)^.\x00\x00\x00\x00.(\x05fsync|\x06memory)\x00\x00$`),
 	}},
+	{"\x00\x00\x00\x08\x04\xd2\x16\x2f", map[string]*regexp.Regexp{ // PostgreSQL's SSLRequest
+		"postgres": regexp.MustCompile(`^[SN]$`),
+	}},
 }
 
 // Store returns the name of the store that answers at an endpoint, or "" if it is unknown.

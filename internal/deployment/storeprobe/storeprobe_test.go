@@ -46,6 +46,7 @@ func TestStore(t *testing.T) {
 	}{
 		"doozer":               {always("\x00\x00\x00\x05\x08\x81\x01\x18\x3e"), "doozer"},
 		"doozer with a secret": {always("\x00\x00\x00\x06\x08\x81\x01\xa0\x06\x7f"), "doozer"},
+		"postgres":             {always("N"), "postgres"},
 		"a web server":         {always("HTTP/1.1 200 OK\r\n\r\netcd and Consul are stores"), ""},
 		"an echo":              {func(request string) string { return request }, ""},
 		"no reply":             {always(""), ""},

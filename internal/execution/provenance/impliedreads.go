@@ -23,6 +23,7 @@ var readPaths = map[string]ReadPath{
 	"doozer":    LocalReads,
 	"etcd":      LocalReads,
 	"nats":      LeaderReads,
+	"postgres":  LeaderReads,
 	"raftembed": LocalReads,
 	"redis":     LeaderReads,
 	"zookeeper": LocalReads,

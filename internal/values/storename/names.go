@@ -99,7 +99,8 @@ func (n Names) product(store string) string {
 // contested reports whether a product's name could also mean a store of another driver.
 func (n Names) contested(store, product string) bool {
 	for other, d := range n.stores {
-		if (strings.EqualFold(product, Driver(other)) || slices.Contains(d.products, product)) && Driver(other) != Driver(store) {
+		namesDriver := strings.EqualFold(product, Driver(other)) || product == Label(Driver(other))
+		if (namesDriver || slices.Contains(d.products, product)) && Driver(other) != Driver(store) {
 			return true
 		}
 	}

@@ -47,7 +47,7 @@ func TestNames(t *testing.T) {
 		}},
 		"two drivers of one product": {false, []side{
 			{"pg", "PostgreSQL 16.1", "pg", "pg (PostgreSQL 16.1)"},
-			{"postgres", "PostgreSQL 15.4", "postgres", "postgres (PostgreSQL 15.4)"},
+			{"postgre", "PostgreSQL 15.4", "postgre", "postgre (PostgreSQL 15.4)"},
 			{"zookeeper", "ZooKeeper 3.8.0", "ZooKeeper", "ZooKeeper 3.8.0"},
 			{"curator", "ZooKeeper 3.8.0", "curator", "curator (ZooKeeper 3.8.0)"},
 		}},

@@ -13,6 +13,7 @@ var products = map[string]string{
 	"memcached": "Memcached",
 	"mongodb":   "MongoDB",
 	"nats":      "NATS",
+	"postgres":  "PostgreSQL",
 	"redis":     "Redis",
 	"zookeeper": "ZooKeeper",
 }

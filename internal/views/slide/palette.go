@@ -87,7 +87,7 @@ var hues = []Ink{
 }
 
 // hueOwners lists the stores that have the first hues.
-var hueOwners = []string{"etcd", "zookeeper", "memory", "raftembed", "consul", "nats", "kine", "redis"}
+var hueOwners = []string{"etcd", "zookeeper", "memory", "raftembed", "consul", "nats", "kine", "redis", "postgres"}
 
 // reservedHues is the number of hues that no other store borrows.
 const reservedHues = 3
