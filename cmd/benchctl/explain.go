@@ -19,7 +19,9 @@ import (
 var remedyFlags = map[*warning.Kind][]string{
 	warning.BackgroundOrStoreLoad: {"--hosts"},
 	warning.CPUSteal:              {"--paired"},
-	warning.DataInMemory:          {"--data-dir"},
+	warning.DataInMemory:          {"--data-dir", "--log-dir"},
+	warning.LogOnDataDisk:         {"--log-dir"},
+	warning.OnlyLogOnDisk:         {"--data-dir"},
 	warning.DifferentTransports:   {"--option raftembed.placement=processes"},
 	warning.Drift:                 {"--paired"},
 	warning.EmulatedNetwork:       {"--node-hosts"},

@@ -19,6 +19,7 @@ var remedies = [hint.Count]string{
 	hint.ChangeNodes:         "change --nodes",
 	hint.ChangeOption:        "remove that --option, or add the store to --store",
 	hint.OtherDataDir:        "choose another directory with --data-dir",
+	hint.OtherLogDir:         "choose another directory for the log with --log-dir",
 	hint.FreeDataDir:         "free some space there, or choose another directory with --data-dir",
 	hint.LongerReadyTimeout:  "allow more time with --ready-timeout",
 	hint.LocalLoad:           "omit --hosts",

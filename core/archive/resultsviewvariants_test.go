@@ -13,6 +13,7 @@ func TestVariantsCoverTheKeysOfSelections(t *testing.T) {
 	for _, key := range selection.Keys {
 		switch {
 		case key.Role == selection.Always, key.Role == selection.Single:
+		case key.Name == "mount": // within an experiment, it follows from log-dir and node-hosts
 		case key.Planned:
 			planned = append(planned, key.Name)
 		default:

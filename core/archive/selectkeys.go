@@ -31,6 +31,7 @@ var keyColumns = withRunKeys(withDimensions(map[string]string{
 	"controller": controllerNumber,
 	"filesystem": "case when r.fsync_ns > 0 or r.origin is not null " +
 		"then (select nullif(e.filesystem, '') from environments e where e.id = r.environment) end",
+	"mount":              "(r.guarantees ->> '$.data_mount') || coalesce('+' || (r.guarantees ->> '$.log_mount'), '')",
 	transport.SharingKey: "coalesce(nullif(" + givenConnections + ", ''), '" + transport.NoSharing + "')",
 	"phase":              orSkipped("phase", "phase"),
 	"op":                 orSkipped("op", "ops[0]"),

@@ -119,9 +119,13 @@ func Of(m Measured) (*Comparison, error) {
 		if r.Fsync > 0 || r.Origin != nil { // an import can name a filesystem without its fsync time
 			run.filesystem = m.Environments[r.Environment].Filesystem
 		}
+		run.mount = run.recordedMount()
 		configured.assign(run)
 		runs[i] = run
 		at[r.ID] = run
+	}
+	if !m.gated && !m.unaggregated && m.required == nil { // the disks of CI jobs may be mounted anywhere
+		separateDisks(runs)
 	}
 	m.markCeilings(runs)
 	m.assignInvocations(runs)

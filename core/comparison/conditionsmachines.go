@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // withoutBootNoise gives environments with nearly the same memory exactly the same memory. The
@@ -78,17 +79,12 @@ func machineNotes(runs []*Run, known map[int64]record.Environment) []string {
 	return notes
 }
 
-// diskNote returns a clause for each filesystem that held the nodes' data.
+// diskNote returns a clause for each disk that held the nodes' data.
 func diskNote(runs []*Run) (note string) {
 	for _, byFilesystem := range selection.GroupBy(runs, "filesystem") {
-		var times []time.Duration
-		for _, run := range byFilesystem.Rows {
-			if run.Fsync > 0 {
-				times = append(times, run.Fsync)
-			}
-		}
-		if len(times) > 0 {
-			note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", byFilesystem.Values[0], spread(times))
+		for _, d := range disksOf(byFilesystem.Rows) {
+			where := byFilesystem.Values[0] + phrase.If(d.data != "", " ("+d.data+")") + phrase.If(d.log != "", " and log on "+d.log)
+			note += fmt.Sprintf("; data directory on %s, where an fsync takes %s", where, spread(d.fsyncs))
 		}
 	}
 	return note

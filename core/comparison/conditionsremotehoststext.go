@@ -18,7 +18,7 @@ type remoteMachines struct {
 	mostHosts   int  // of the nodes of one run
 	shared      bool // some load generator was on a node's machine
 
-	fsync, nodeDistance, loadDistance time.Duration
+	nodeDistance, loadDistance time.Duration
 }
 
 func remoteMachinesOf(runs []*Run) (m remoteMachines) {
@@ -30,7 +30,6 @@ func remoteMachinesOf(runs []*Run) (m remoteMachines) {
 			m.shared = m.shared || slices.ContainsFunc(r.bed.Nodes, func(node testbed.Process) bool { return node.Machine() == load.Machine() })
 		}
 	}
-	m.fsync = time.Duration(medianOf(runs, func(r *Run) float64 { return float64(r.Fsync) }))
 	m.nodeDistance = time.Duration(medianOf(runs, func(r *Run) float64 { return float64(r.bed.NodeDistance()) }))
 	m.loadDistance = time.Duration(medianOf(runs, func(r *Run) float64 { return float64(r.loadDistance(r.evidence)) }))
 	return m
@@ -49,7 +48,7 @@ func summarizeRemote(runs []*Run) string {
 	m := remoteMachinesOf(remote)
 	var parts []string
 	if len(m.nodes) > 0 {
-		facts := phrase.JoinNames(testbed.Summarize(m.nodes), labelledTime("fsync", m.fsync), labelledTime("RTT", m.nodeDistance))
+		facts := phrase.JoinNames(testbed.Summarize(m.nodes), describeFsyncs(remote), labelledTime("RTT", m.nodeDistance))
 		parts = append(parts, "nodes on "+format.Count(m.mostHosts, "host")+" ("+facts+")")
 	}
 	if len(m.load) > 0 {

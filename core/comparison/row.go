@@ -20,7 +20,9 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/display"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -65,6 +67,9 @@ type Run struct {
 	phases     map[string]bool           // the measured phases; nil unless the run has warnings
 	ceilings   []string                  // the phases whose rate search ended at its ceiling
 	timedOut   []string                  // the phases in which operations timed out
+
+	mount         string // see separateDisks
+	severalMounts bool
 
 	recipeTimedOut []string              // the phases in which recipes timed out
 	leaderChanges  record.ServerReadings // empty unless the run has faults
@@ -168,6 +173,10 @@ func (r *Run) Value(key string) string {
 		return strconv.FormatInt(r.controller, 10)
 	case "filesystem":
 		return r.filesystem
+	case hardware.MountKey:
+		return r.mount
+	case hardware.SeveralMountsKey:
+		return phrase.If(r.severalMounts, "true")
 	case "durability":
 		return string(r.Guarantees.Durability)
 	case "held-by":

@@ -86,6 +86,11 @@ type Guarantees struct {
 	// workload has no put. A driver does not set this field.
 	PutRequest string `json:"put_request,omitempty"`
 
+	// DataMount and LogMount are the mount points of the disks that held the nodes' data and, with
+	// Setup.LogDir, their logs. They are empty if that is unknown. A driver does not set these fields.
+	DataMount string `json:"data_mount,omitempty"`
+	LogMount  string `json:"log_mount,omitempty"`
+
 	// ClientLibrary names the library that the sessions use, with its version, such as "clientv3 3.7.4".
 	// It only describes a run: comparisons and histories ignore it.
 	ClientLibrary string `json:"client_library,omitempty"`

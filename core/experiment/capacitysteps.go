@@ -221,6 +221,16 @@ func (r *running) lacksRoom(ctx context.Context, p prepared) string {
 			return fmt.Sprintf("it may need %s of memory, and %s has %s available", format.Size(int64(min(n.memory, 1<<62))), n.name, format.Size(m.FreeMemory))
 		case n.disk > float64(m.FreeDisk):
 			return fmt.Sprintf("it may need %s of disk space, and %s has %s free", format.Size(int64(min(n.disk, 1<<62))), n.name, format.Size(m.FreeDisk))
+		case n.disk <= 0 || p.run.LogDir == "":
+			continue
+		}
+		m, err = n.on.Machine(ctx, p.run.LogDir) // the forecast does not say how much of the space the log takes
+		switch {
+		case err != nil:
+			return fmt.Sprintf("the free space of the log directory on %s is unknown: %v", n.name, err)
+		case n.disk > float64(m.FreeDisk):
+			return fmt.Sprintf("it may need %s of disk space, and the log directory on %s has %s free",
+				format.Size(int64(min(n.disk, 1<<62))), n.name, format.Size(m.FreeDisk))
 		}
 	}
 	return ""

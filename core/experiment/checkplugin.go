@@ -18,6 +18,9 @@ import (
 // node needs.
 func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	refuse := r.refuseOldPlugin
+	if err := r.checkLogDir(plugin); err != nil {
+		return err
+	}
 	if err := r.checkLeader(ctx, plugin, nodes, setup, ports); err != nil {
 		return err
 	}
@@ -28,8 +31,6 @@ func (p *Plan) CheckFeatures(ctx context.Context, r Run, plugin protocol.Descrip
 		return err
 	}
 	switch {
-	case r.LogDir != "" && !plugin.SeparateLog:
-		return &Refused{fmt.Sprintf("cannot put the log of %s into %s: its plugin does not declare a separate log directory", r.Store, r.LogDir)}
 	case r.hasFaults() && !plugin.Supports(protocol.FeatureFaults):
 		return refuse("fault injection")
 	case r.load.Keys.Choose == load.ChooseScrambledZipfian && !slices.Contains(plugin.KeyChoices, load.ChooseScrambledZipfian):

@@ -91,6 +91,9 @@ func (s Spec) checkSetup(setup Setup) error {
 	if err := setup.checkHardware(); err != nil {
 		return err
 	}
+	if err := setup.checkLogDir(); err != nil {
+		return err
+	}
 	if err := setup.checkNetwork(); err != nil {
 		return err
 	}

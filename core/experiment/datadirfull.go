@@ -45,10 +45,14 @@ func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, fai
 		case low.Exhausted(), troubled && low.Scarce():
 			w := warning.DataDirFull.New(warning.Detail(low.String()))
 			warn(r.writer, r.run, w)
-			if failure == nil {
-				return hint.With(hint.FreeDataDir, errors.New(w.Message))
+			remedy := hint.FreeDataDir
+			if low.OfLog {
+				remedy = hint.OtherLogDir
 			}
-			return hint.With(hint.FreeDataDir, fmt.Errorf("%s; %w", w.Message, failure))
+			if failure == nil {
+				return hint.With(remedy, errors.New(w.Message))
+			}
+			return hint.With(remedy, fmt.Errorf("%s; %w", w.Message, failure))
 		case troubled && low.Err != nil && r.execution.contact.confirm() == nil:
 			warn(r.writer, r.run, warning.DataDirUnknown.New(warning.Detail(low.String())))
 		}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/machine"
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/kind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -40,7 +41,8 @@ func (p *Plan) memoryDataBytes() (need float64) {
 		if len(run.Endpoints) > 0 || !run.Here() {
 			continue
 		}
-		if run.latencies().Storage() == 0 || run.NodeMemory != "" { // files in memory would count towards the limit
+		// Files in memory would count towards a memory limit, and a log directory asks for real disks.
+		if run.latencies().Storage() == 0 || run.NodeMemory != "" || run.LogDir != "" {
 			return 0
 		}
 		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.load, run.Threads)))
@@ -87,11 +89,15 @@ func (s *site) warnOfMemory(on, filesystem string) {
 	if !machine.KeptInMemory(filesystem) {
 		return
 	}
-	w := warning.DataInMemory.New(
+	s.warn(warning.DataInMemory.New(
+		warning.String("part", ""),
 		warning.String("filesystem", filesystem),
 		warning.String("directory", cmp.Or(s.dir, "the temporary directory")),
 		warning.String("host", on),
-	)
+	))
+}
+
+func (s *site) warn(w record.Warning) {
 	if !slices.Contains(warning.Texts(s.warnings), w.Text) {
 		s.warnings = append(s.warnings, w)
 	}

@@ -181,6 +181,7 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 	d.cluster, err = k.deploy(ctx, node.Deployment{
 		Hosts:      d.hosts(p.site),
 		Dir:        p.site.dir,
+		LogDir:     p.run.LogDir,
 		Name:       name,
 		Setup:      p.setup,
 		Ports:      p.ports,

@@ -21,20 +21,26 @@ type site struct {
 	names          []string           // names of the hosts
 	dir            string             // data directory
 	environment    record.Environment // the local machine, but with the data directory's filesystem
-	fsync          time.Duration      // fsync latency in dir, on the slowest host
+	fsync          time.Duration      // fsync latency of the logs' disk, on the slowest host
 	writesAccurate bool               // bytes written to dir are counted accurately
+	dataMounts     []string           // of each host
+	logMounts      []string           // empty without a log directory
 	notes          []string
 	warnings       []record.Warning
 }
 
 // site inspects the machines that a run's nodes will be deployed on.
 func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
-	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: e.writesAccurate}
+	s = site{dir: e.dataDir, environment: e.environment, writesAccurate: true}
 	if run.Here() {
-		s.fsync, err = e.executor.Fsync(e.dataDir)
+		data := host.Machine{Environment: e.environment, CountsWrites: e.writesAccurate, Mount: e.mountHere(e.dataDir)}
+		data.Fsync, err = e.executor.Fsync(e.dataDir)
+		if err != nil {
+			return s, err
+		}
+		err = e.addDisks(ctx, &s, run, nil, "", data)
 		switch {
 		case !e.plan.EmulatesDisksInMemory():
-			s.warnOfMemory("", e.environment.Filesystem)
 		case machine.KeptInMemory(e.environment.Filesystem):
 			s.notes = append(s.notes, "the emulated disks kept their data in memory, so that no real disk delayed them")
 		default:
@@ -51,8 +57,7 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 		s.hosts, s.names = append(s.hosts, hosts...), append(s.names, uniqueHostNames(name, hosts)...)
 	}
 	s.hosts = s.hosts[:min(len(s.hosts), run.Nodes)] // one name may expand to several hosts
-	s.writesAccurate = true
-	s.dir = e.plan.DataDir // if empty, each host uses its own default
+	s.dir = e.plan.DataDir                           // if empty, each host uses its own default
 	var filesystems []string
 	machines := machineNotes{}
 	for i, on := range s.hosts {
@@ -61,13 +66,14 @@ func (e *execution) site(ctx context.Context, run Run) (s site, err error) {
 			return s, &runFault{err}
 		}
 		e.machines[s.names[i]] = m.Environment
-		s.fsync, s.writesAccurate = max(s.fsync, m.Fsync), s.writesAccurate && m.CountsWrites
 		if !slices.Contains(filesystems, m.Filesystem) {
 			filesystems = append(filesystems, m.Filesystem)
 		}
 		about := on.About()
 		machines.add(about, m.Environment)
-		s.warnOfMemory(cmp.Or(about.Made, about.Name), m.Filesystem)
+		if err := e.addDisks(ctx, &s, run, on, cmp.Or(about.Made, about.Name), m); err != nil {
+			return s, &runFault{err}
+		}
 	}
 	s.notes = machines.of("nodes on")
 	s.environment.Filesystem = strings.Join(filesystems, ", ")

@@ -129,6 +129,9 @@ func (p *Plan) Outside() []string {
 		for _, endpoint := range run.Endpoints {
 			seen[run.Store+" at "+endpoint] = true
 		}
+		if run.LogDir != "" {
+			seen["the log directory "+run.LogDir] = true
+		}
 		for _, name := range run.NodeHosts {
 			seen["nodes on "+name] = true
 		}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/capabilities"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -130,6 +131,8 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 		p.warn(cost)
 	}
 	p.guarantees.Notes = append(p.guarantees.Notes, p.site.notes...)
+	p.guarantees.DataMount = hardware.JoinMounts(p.site.dataMounts)
+	p.guarantees.LogMount = hardware.JoinMounts(p.site.logMounts)
 	p.warn(p.site.warnings...)
 	return p, nil
 }

@@ -64,6 +64,8 @@ type Machine struct {
 	// The bytes of memory, and of space in the data directory, that are available now. 0 if unknown.
 	FreeMemory int64 `json:"free_memory,omitempty"`
 	FreeDisk   int64 `json:"free_disk,omitempty"`
+	// Mount identifies the disk of the data directory: see machine.MountPoint.
+	Mount string `json:"mount,omitempty"`
 }
 
 // ErrLost matches errors from a host that is no longer reachable.

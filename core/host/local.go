@@ -72,6 +72,7 @@ func (l *local) Machine(ctx context.Context, dir string) (m Machine, err error) 
 	if err == nil {
 		m.CountsWrites, m.FreeMemory = machine.CountsWrites(dir), machine.FreeMemory(ctx)
 		m.FreeDisk, _ = machine.FreeDisk(dir)
+		m.Mount = machine.MountPoint(dir)
 	}
 	return m, err
 }

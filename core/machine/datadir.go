@@ -71,7 +71,7 @@ func CheckName(dir string) error {
 func checkDir(dir string) error {
 	info, err := os.Stat(dir)
 	if err == nil && !info.IsDir() {
-		return errors.New("not a directory")
+		return unix.ENOTDIR
 	}
 	return err
 }

@@ -24,6 +24,8 @@ type Deployment struct {
 	Name  string      // the directory's name starts with "benchctl-" and Name
 	Setup driver.Setup
 	Ports int // per node
+	// LogDir is like Dir, but for the write-ahead logs. If it is empty, the places have no log directory.
+	LogDir string
 	// Provision returns how to start each node.
 	Provision func(context.Context, driver.Setup, []driver.Place) ([]driver.Node, error)
 	// Own is the plugin's binary. It is placed on the host of each node that runs this
@@ -93,6 +95,11 @@ func (d Deployment) describe(ctx context.Context) (*Cluster, error) {
 	g, err := take(ctx, hosts, host.Folder{In: d.Dir, Name: d.Name, Keep: d.Keep, Data: true}, d.Setup.Nodes, d.Ports)
 	if err != nil {
 		return nil, err
+	}
+	if d.LogDir != "" {
+		if err := g.addLogDirs(ctx, host.Folder{In: d.LogDir, Name: d.Name + "-log", Keep: d.Keep, Data: true}); err != nil {
+			return nil, errors.Join(err, g.leave(false))
+		}
 	}
 	d.Setup.Secret = newSecret()
 	c, err := d.provision(ctx, g)

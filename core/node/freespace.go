@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deployment/freespace"
 )
 
-// WatchSpace watches the file system of the cluster's directory on each host, until `stop` is called.
+// WatchSpace watches the file systems of the cluster's directories on each host, until `stop` is called.
 func (c *Cluster) WatchSpace(ctx context.Context) (stop func() []freespace.Low) {
 	ctx, cancel := context.WithCancel(ctx)
 	lows := make([]freespace.Low, len(c.allocation.hostDirs))
@@ -19,7 +19,10 @@ func (c *Cluster) WatchSpace(ctx context.Context) (stop func() []freespace.Low) 
 			place += " on " + about.Name
 		}
 		read := func(ctx context.Context) (freespace.Reading, error) { return freespace.On(ctx, dir.on, dir.path) }
-		watching.Go(func() { lows[i] = freespace.Watch(ctx, place, read) })
+		watching.Go(func() {
+			lows[i] = freespace.Watch(ctx, place, read)
+			lows[i].OfLog = dir.ofLog
+		})
 	}
 	return func() []freespace.Low {
 		cancel()

@@ -73,18 +73,29 @@ func (c *Cluster) withLog(m *member, p *process, failure error) (explained bool,
 		err = fmt.Errorf("%w; its log is empty", failure)
 	default:
 		if explained, err = explainLog(c.hide(text), failure); explained {
-			return true, err
+			return true, m.withLogDirHint(err)
 		}
 	}
 	// On a full disk, a server cannot log its error. Writes to a disk with injected faults may hang.
-	if len(c.disks) == 0 && m.diskIsFull() {
+	if m.place.LogDir != "" && m.diskIsFull(m.place.LogDir) {
+		return true, hint.With(hint.OtherLogDir, fmt.Errorf("a test write in the log directory of node %s finds no space left: %w", m.Name, err))
+	}
+	if len(c.disks) == 0 && m.diskIsFull(m.place.Dir) {
 		return true, hint.With(hint.FreeDataDir, fmt.Errorf("a test write in the directory of node %s finds no space left: %w", m.Name, err))
 	}
 	return false, err
 }
 
-// diskIsFull reports whether a small write in the node's directory fails for lack of space.
-func (m *member) diskIsFull() bool {
+// withLogDirHint adds the log directory to the remedy for a full disk, because a server's message need not say which is full.
+func (m *member) withLogDirHint(err error) error {
+	if m.place.LogDir != "" && slices.ContainsFunc(hint.Of(err), func(h hint.Hint) bool { return h.Remedy == hint.FreeDataDir }) {
+		return hint.With(hint.OtherLogDir, err)
+	}
+	return err
+}
+
+// diskIsFull reports whether a small write in one of the node's directories fails for lack of space.
+func (m *member) diskIsFull(parent string) bool {
 	m.mu.Lock() // otherwise the write could recreate the directory while Close removes it
 	defer m.mu.Unlock()
 	if m.closed {
@@ -92,7 +103,7 @@ func (m *member) diskIsFull() bool {
 	}
 	ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
 	defer cancel()
-	dir := filepath.Join(m.place.Dir, "write-test")
+	dir := filepath.Join(parent, "write-test")
 	err := m.host.WriteFile(ctx, filepath.Join(dir, "block"), make([]byte, 4096))
 	_ = m.host.RemoveFolder(ctx, dir)                                          // at the latest, it is removed with the node's directory
 	return err != nil && strings.Contains(err.Error(), syscall.ENOSPC.Error()) // a remote host returns only the text

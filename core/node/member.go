@@ -252,10 +252,27 @@ func (m *member) loseData(ctx context.Context) error {
 	if err := m.host.RemoveFolder(ctx, filepath.Join(m.place.Dir, m.Data)); err != nil {
 		return err
 	}
+	if m.place.LogDir != "" {
+		if err := m.emptyLogDir(ctx); err != nil {
+			return err
+		}
+	}
 	m.mu.Lock()
 	m.joins = true
 	m.mu.Unlock()
 	return m.writeFiles(ctx)
+}
+
+// emptyLogDir replaces the log directory. A host creates a directory with a given name only for a file in it.
+func (m *member) emptyLogDir(ctx context.Context) error {
+	if err := m.host.RemoveFolder(ctx, m.place.LogDir); err != nil {
+		return err
+	}
+	placeholder := filepath.Join(m.place.LogDir, "placeholder")
+	if err := m.host.WriteFile(ctx, filepath.Join(placeholder, "file"), nil); err != nil {
+		return err
+	}
+	return m.host.RemoveFolder(ctx, placeholder)
 }
 
 // command returns the node's command line, with the join arguments if it lost its data.

@@ -31,8 +31,9 @@ type allocation struct {
 
 // hostDir is a cluster's directory on one host.
 type hostDir struct {
-	on   host.Host
-	path string
+	on    host.Host
+	path  string
+	ofLog bool // it holds the nodes' write-ahead logs
 }
 
 // take assigns nodes to hosts round-robin. On each host it creates a directory with one
@@ -56,7 +57,7 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 			if err != nil {
 				return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder, "create a data directory for the nodes: %w", err))
 			}
-			hostDirs[first] = hostDir{on, path}
+			hostDirs[first] = hostDir{on: on, path: path}
 			free, err := on.TakePorts(ctx, len(mine)*ports)
 			if err != nil {
 				return err
@@ -78,6 +79,29 @@ func take(ctx context.Context, hosts []host.Host, f host.Folder, n, ports int) (
 		return nil, errors.Join(err, g.leave(false))
 	}
 	return g, nil
+}
+
+// addLogDirs creates a second directory on each host, with one subdirectory for each node's log.
+func (g *allocation) addLogDirs(ctx context.Context, f host.Folder) error {
+	for _, data := range slices.Clone(g.hostDirs) {
+		var mine []int
+		f.Below = nil
+		for i, place := range g.places {
+			if filepath.Dir(place.Dir) == data.path {
+				mine = append(mine, i)
+				f.Below = append(f.Below, driver.NodeName(i))
+			}
+		}
+		path, err := data.on.MakeFolder(ctx, f)
+		if err != nil {
+			return hint.With(hint.OtherLogDir, errkind.Errorf(machine.ErrDataFolder, "create a log directory for the nodes: %w", err))
+		}
+		g.hostDirs = append(g.hostDirs, hostDir{on: data.on, path: path, ofLog: true})
+		for _, i := range mine {
+			g.places[i].LogDir = filepath.Join(path, driver.NodeName(i))
+		}
+	}
+	return nil
 }
 
 // checkAddresses rejects a mix of loopback and non-loopback addresses, because such hosts
@@ -120,7 +144,7 @@ func (g *allocation) leave(keep bool) error {
 
 // here returns the directories and ports of a local cluster in dir.
 func here(dir string, places []driver.Place) *allocation {
-	return &allocation{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), hostDirs: []hostDir{{host.This, dir}}}
+	return &allocation{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), hostDirs: []hostDir{{on: host.This, path: dir}}}
 }
 
 // Places creates a local directory under dir for each of n nodes and reserves their ports.

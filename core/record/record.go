@@ -109,7 +109,7 @@ type Run struct {
 	Repeat          int               `json:"repeat"` // from 0
 	Seed            uint64            `json:"seed"`
 	Environment     int64             `json:"-"` // an Environment.ID
-	// median time of a small write and fsync in the data directory before the run; 0 if no node uses the directory
+	// median time of a small write and fsync on the disk of the nodes' logs before the run; 0 if no node uses a directory
 	Fsync          time.Duration     `json:"fsync_ns,omitempty"`
 	LostNodes      int               `json:"lost_nodes,omitempty"` // nodes that exited unexpectedly during the run
 	Labels         map[string]string `json:"labels,omitempty"`

@@ -233,7 +233,10 @@ func (g *grid) changesAlike(setup *gridSetup, side int, verdict comparison.Verdi
 // appendRow adds a row, unless no side has anything to show in it.
 func (g *grid) appendRow(rows []answer.Row, keys []string, at position, m metric.Metric, beside []answer.Column) []answer.Row {
 	values := g.stores.Values(keys, g.valuesOf(at.setup, keys))
-	row := answer.Row{Setup: document.Map(values, func(value string) string { return cmp.Or(value, "–") }), Op: at.Name, Metric: m}
+	row := answer.Row{Setup: make([]string, len(values)), Op: at.Name, Metric: m}
+	for i, value := range values {
+		row.Setup[i] = cmp.Or(value, dimension.Unset(keys[i], "–"))
+	}
 	if len(keys) > 1 {
 		row.Title = cmp.Or(condition.NameSetup(keys[:len(keys)-1], values), "default settings")
 	}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"io"
 	"slices"
@@ -9,6 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
@@ -192,7 +194,7 @@ func facts(r record.Account) Table {
 			add("system", "%s, kernel %s, clock %s", e.OS, e.Kernel, e.ClockSource)
 		}
 		if r.Fsync > 0 {
-			add("data directory", "%s, fsync takes %s", e.Filesystem, format.Duration(r.Fsync))
+			add("data directory", "%s", describeDisks(r.Run, e.Filesystem))
 		}
 	}
 	return t
@@ -301,4 +303,14 @@ func phaseValues(r record.Account) Table {
 		t.Rows = append(t.Rows, []string{v.Phase, v.Name, metric.UnitOfValue(v.Name).Format(v.Value)})
 	}
 	return t
+}
+
+// describeDisks gives the filesystem of a run's data, and the fsync time of the disk that held the log.
+func describeDisks(r record.Run, filesystem string) string {
+	var g driver.Guarantees
+	_ = json.Unmarshal(r.Guarantees, &g) // the row of the guarantees reports a corrupt document
+	if g.LogMount == "" {
+		return filesystem + ", fsync takes " + format.Duration(r.Fsync)
+	}
+	return fmt.Sprintf("%s (%s); the log is on %s, where an fsync takes %s", filesystem, g.DataMount, g.LogMount, format.Duration(r.Fsync))
 }

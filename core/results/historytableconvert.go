@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -90,6 +91,9 @@ func newResult(l *comparison.Workload) *overtime.Result {
 		r.Runs = append(r.Runs, run.ID)
 	}
 	for _, name := range selection.KeysOf(l.Runs) {
+		if name == hardware.MountKey {
+			continue
+		}
 		key, _ := selection.Lookup(name)
 		ofSizing := sizing.IsParam(strings.TrimPrefix(name, selection.ParamPrefix))
 		if key.Role != selection.Always && key.Role != selection.Single && !isCondition(name) && !ofSizing && !selection.Varies(l.Runs, name) {

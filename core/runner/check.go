@@ -45,6 +45,10 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	err = j.checkLogDirs(ctx)
+	if err != nil {
+		return err
+	}
 	j.warnOfDataInMemory(ctx)
 	j.warnOfMixedVersions()
 	j.warnOfFreeze(host.CheckDropPackets)

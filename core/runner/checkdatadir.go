@@ -31,6 +31,35 @@ func (j *Job) checkDataDir(ctx context.Context) error {
 	return err
 }
 
+// checkLogDirs fails if local nodes cannot keep their logs in a run's log directory, and warns of one in memory.
+func (j *Job) checkLogDirs(ctx context.Context) error {
+	for _, dir := range logDirs(j.Runs, experiment.Run.Here) {
+		log, err := host.This.Machine(ctx, dir)
+		limited := slices.ContainsFunc(j.Runs, func(r experiment.Run) bool { return r.LogDir == dir && r.NodeMemory != "" })
+		switch {
+		case err != nil:
+			return hostcheck.UnusableLogDir(dir, err)
+		case !machine.KeptInMemory(log.Filesystem):
+		case limited:
+			return hostcheck.UnusableLogDir(dir, errors.New("it is in memory, where files would count towards the nodes' memory limit"))
+		default:
+			j.runner.warn(fmt.Sprintf("the nodes will keep their logs in memory (%s at %s), so the results will not describe a real disk",
+				log.Filesystem, dir))
+		}
+	}
+	return nil
+}
+
+// logDirs returns the distinct log directories of the chosen runs.
+func logDirs(runs []experiment.Run, chosen func(experiment.Run) bool) (dirs []string) {
+	for _, run := range runs {
+		if run.LogDir != "" && !slices.Contains(dirs, run.LogDir) && chosen(run) {
+			dirs = append(dirs, run.LogDir)
+		}
+	}
+	return dirs
+}
+
 // warnOfDataInMemory warns before the first run if local nodes will keep their data in memory,
 // or on a disk although it is meant to be in memory.
 func (j *Job) warnOfDataInMemory(ctx context.Context) {
@@ -54,6 +83,11 @@ func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Memb
 		if m.Node {
 			c.tasks.Go(func() {
 				c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, checkRemoteDataDir(ctx, m.Host, c.Plan.DataDir))
+				usesHost := func(run experiment.Run) bool { return slices.Contains(c.reached(run.NodeHosts, run.Nodes), m) }
+				for _, dir := range logDirs(c.Runs, usesHost) {
+					_, err := m.Host.Machine(ctx, dir)
+					c.report.Add(hostcheck.DataDirectory, m.Host.About().Name, hostcheck.UnusableLogDir(dir, err))
+				}
 			})
 		}
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -120,9 +121,12 @@ func KeysOf[R Row](rows []R) []string {
 			more[LabelPrefix+name] = true
 		}
 	}
-	names := make([]string, len(Keys))
-	for i, key := range Keys {
-		names[i] = key.Name
+	severalMounts := slices.ContainsFunc(rows, func(row R) bool { return row.Value(hardware.SeveralMountsKey) != "" })
+	names := make([]string, 0, len(Keys))
+	for _, key := range Keys {
+		if key.Name != hardware.MountKey || severalMounts {
+			names = append(names, key.Name)
+		}
 	}
 	return append(names, slices.Sorted(maps.Keys(more))...)
 }

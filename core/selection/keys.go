@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 // Key is an attribute by which runs and operations are selected and grouped.
@@ -59,6 +60,7 @@ var Keys = slices.Concat([]Key{
 	{machineKey, Runs, false, Decides, "the machine's number, as listed below a comparison; a remote run also matches that of its controller"},
 	{controllerKey, Runs, false, Single, "the number of the machine that ran benchctl"},
 	{"filesystem", Runs, false, Decides, "filesystem of the nodes' data directory"},
+	{hardware.MountKey, Runs, false, Decides, "mount point of the data's disk, with that of a separate log after a plus sign"},
 	{"generators", Runs, false, Decides, "number of load generators"},
 	{"hosts", Runs, false, Decides, "hosts of the load generators if any is remote, such as ssh:load1"},
 	{"endpoints", Runs, false, Decides, "endpoints of an external cluster, sorted alphabetically"},

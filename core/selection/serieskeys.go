@@ -16,7 +16,8 @@ import (
 func Series[R Row](rows []R) []string {
 	var keys []string
 	var stores []Group[R]
-	for _, name := range KeysOf(rows) {
+	names := KeysOf(rows)
+	for _, name := range names {
 		key, _ := Lookup(name)
 		switch {
 		case key.Role == Always:
@@ -35,7 +36,7 @@ func Series[R Row](rows []R) []string {
 	series := GroupBy(rows, keys...)
 	for _, key := range Keys {
 		mixed := func(g Group[R]) bool { return Varies(g.Rows, key.Name) }
-		if key.Role == Decides && slices.ContainsFunc(series, mixed) {
+		if key.Role == Decides && slices.Contains(names, key.Name) && slices.ContainsFunc(series, mixed) {
 			keys = append(keys, key.Name)
 		}
 	}

@@ -9,6 +9,9 @@ import (
 	"strings"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 // Keywords that select by time. Since and Until apply to a run's start time.
@@ -344,7 +347,8 @@ func (t *translation) value(key string) (value, error) {
 			return value{text: date, plain: true}, nil
 		}
 	}
-	if strings.HasPrefix(t.rest, "/") {
+	takesPaths := key == dimension.LogDir.Key || key == hardware.MountKey
+	if strings.HasPrefix(t.rest, "/") && !takesPaths {
 		end := endOfRegexp(t.rest)
 		if end < 0 {
 			return value{}, errors.New("the regular expression has no closing /")

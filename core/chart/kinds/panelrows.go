@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -96,6 +97,11 @@ func (rows setupRows) has(row int, series []*comparison.Series) bool {
 // nameRow names a setup. Among few keys, separate connections are named too, so that all names have the same parts.
 func nameRow(keys, values []string) string {
 	names := words(keys, values)
+	for i, key := range keys {
+		if values[i] == "" {
+			names[i] = selection.Name([]string{key}, []string{dimension.Unset(key, "")})
+		}
+	}
 	i := slices.Index(keys, transport.SharingKey)
 	if i >= 0 && values[i] == transport.NoSharing && len(keys) <= 2 {
 		names[i] = "separate connections"

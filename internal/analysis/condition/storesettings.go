@@ -163,7 +163,7 @@ func describeSetting(runs []*comparison.Run, key string) string {
 	byNodes := follows("nodes")
 	var texts []string
 	for _, g := range groups {
-		text := name + "=" + cmp.Or(shortSetting(name, g.Values[0]), "default")
+		text := name + "=" + cmp.Or(shortSetting(name, g.Values[0]), dimension.Unset(key, "default"))
 		switch {
 		case byStore:
 			text += " for " + finding.List(storename.Of(runs).Each(selection.ValuesOf(g.Rows, "store")))

@@ -7,14 +7,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -108,7 +106,8 @@ func describeMemory(l *comparison.Workload) string {
 		return ""
 	}
 	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
-	return "data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
+	onlyLogs := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return inMemory(r) && r.Setup.LogDir == "" })
+	return phrase.If(onlyLogs, "log ") + "data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
 }
 
 func inMemory(r *comparison.Run) bool {
@@ -159,17 +158,12 @@ func describeDisk(l *comparison.Workload) string {
 	if emulatesDisksInMemory(l) { // the fsync time of that filesystem describes no disk
 		return "disks emulated in memory"
 	}
-	var fsyncs []float64
-	for _, r := range l.Runs {
-		if r.Fsync > 0 {
-			fsyncs = append(fsyncs, float64(r.Fsync))
-		}
-	}
-	if len(fsyncs) == 0 || len(machines) > 1 {
+	fsyncs := l.Fsyncs()
+	if fsyncs == "" || len(machines) > 1 {
 		return ""
 	}
 	emulated := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
-	return phrase.If(emulated, "real ") + "fsync " + format.Duration(time.Duration(stats.Summarize(fsyncs).Value))
+	return phrase.If(emulated, "real ") + fsyncs
 }
 
 // emulatesDisksInMemory reports whether every run had an emulated disk on a filesystem in memory.

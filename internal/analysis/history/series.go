@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/transport"
@@ -105,7 +106,7 @@ func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 		case name == "threads" && grouped: // follows from the parameters
 		case known && key.Role == selection.Always:
 			fixed = append(fixed, name)
-		case key.Role == selection.Single, !selection.Varies(setups, name):
+		case key.Role == selection.Single, name == hardware.MountKey, !selection.Varies(setups, name):
 		case strings.HasPrefix(name, selection.ParamPrefix): // it may come and go with a version
 			if versions == nil {
 				versions = selection.GroupBy(setups, "workload-version") // see Setup.Value

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 const (
@@ -92,7 +93,8 @@ func (s Setups) numbersBuilds(key int) bool {
 // belongsToStore reports whether different stores, or builds of one, can be expected to differ in a key.
 func belongsToStore(name string) bool {
 	key, _ := selection.Lookup(name)
-	return key.Role == selection.Property || name == "endpoints" || name == "filesystem" || strings.HasPrefix(name, selection.EnvPrefix)
+	onDisk := name == "filesystem" || name == hardware.MountKey
+	return key.Role == selection.Property || name == "endpoints" || onDisk || strings.HasPrefix(name, selection.EnvPrefix)
 }
 
 // configuration returns the keys of a store with its version and options.
@@ -113,7 +115,7 @@ func Follows(key, other string) bool {
 	case selection.NodeHosts:
 		return other == "nodes" || other == selection.Distance
 	}
-	if key == "endpoints" && other == "nodes" {
+	if key == "endpoints" && other == "nodes" || key == hardware.MountKey && other == dimension.LogDir.Key {
 		return true
 	}
 	return belongsToStore(key) && (other == storeKey || belongsToStore(other) || strings.HasPrefix(other, selection.LabelPrefix))

@@ -26,6 +26,7 @@ const (
 // Low is the low point of a file system during a run.
 type Low struct {
 	Place string // names the directory and its host
+	OfLog bool   // the directory holds only the write-ahead logs
 	Err   error  // set if the last reading failed
 
 	known       bool

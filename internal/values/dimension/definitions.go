@@ -201,4 +201,5 @@ var LogDir = &Dimension{
 	Syntax:      orNone(directory()),
 	PlanVersion: 7,
 	Describe:    func(value string) string { return "the log in " + value },
+	Condition:   func(value string) string { return phrase.If(value != "", "the log in "+value) },
 }

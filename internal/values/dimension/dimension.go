@@ -71,6 +71,14 @@ func Find(key string) *Dimension {
 	return nil
 }
 
+// Unset returns the word for a key without a value: [None] if a sweep can ask for that, and otherwise `usual`.
+func Unset(key, usual string) string {
+	if d := Find(key); d != nil && d.Optional {
+		return None
+	}
+	return usual
+}
+
 // Keys returns the keys of all dimensions.
 func Keys() []string { return KeysWhere(func(*Dimension) bool { return true }) }
 

@@ -3,9 +3,12 @@ package dimension
 import (
 	"errors"
 	"math"
+	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
+	"unicode"
+	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/internal/values/input"
 )
@@ -109,8 +112,11 @@ func memorySize() Syntax {
 // directory is the syntax of a path on the nodes' machine.
 func directory() Syntax {
 	return Syntax{
-		Examples:  [][]string{{"/mnt/log"}, {"/mnt/other"}},
-		want:      "a directory",
-		normalize: func(text string) (string, bool) { return text, true },
+		Examples: [][]string{{"/mnt/log", "/mnt/log/", "/mnt/./log"}, {"/mnt/other"}},
+		want:     "a directory",
+		normalize: func(text string) (string, bool) {
+			path, err := filepath.Abs(text) // the experiment may be resumed from another directory
+			return path, err == nil && utf8.ValidString(path) && !strings.ContainsFunc(path, unicode.IsControl)
+		},
 	}
 }

@@ -22,6 +22,7 @@ const (
 	ChangeOption
 	OtherDataDir
 	FreeDataDir
+	OtherLogDir
 	LongerReadyTimeout
 	LocalLoad      // generate the load in one local process
 	SeparateNodes  // run embedded nodes as processes, or else apply LocalLoad

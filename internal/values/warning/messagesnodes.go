@@ -27,7 +27,7 @@ var (
 	DataDirFull = define(Kind{
 		Code: "data-dir-full", Scope: run, Severity: invalid,
 		Template: "the data directory filled up: {detail}",
-		Meaning:  "The file system of the nodes' data had no space or inodes left, or had few left in a run in which a node or a request failed.",
+		Meaning:  "The file system of the nodes' data or logs had no space or inodes left, or had few left in a run in which a node or a request failed.",
 		Effect:   "The run fails, and counts neither for nor against the store. A resumed experiment repeats it.",
 		Remedy:   "Free some space or choose another data directory, and resume the experiment.",
 	})
@@ -40,10 +40,24 @@ var (
 	})
 	DataInMemory = define(Kind{
 		Code: "data-in-memory", Scope: run, Severity: caution,
-		Template: "the nodes' data is on a {filesystem} ({directory}[ on {host}]), where fsync costs nothing",
-		Meaning:  "The data directory is on an in-memory filesystem.",
+		Template: "the nodes' [{part} ]data is on a {filesystem} ({directory}[ on {host}]), where fsync costs nothing",
+		Meaning:  "The directory that holds the write-ahead logs is on an in-memory filesystem.",
 		Effect:   "Durable writes are faster than on any disk, which favours stores that fsync often.",
+		Remedy:   "Put that directory on the kind of disk that production uses.",
+	})
+	OnlyLogOnDisk = define(Kind{
+		Code: "only-log-on-disk", Scope: run, Severity: caution, Prominence: NotAsAsked,
+		Template: "only the log is on a disk: the nodes' other data is on a {filesystem}[ on {host}], and would not survive a power loss",
+		Meaning:  "The log directory is on a disk, but the data directory is on an in-memory filesystem.",
+		Effect:   "Writes wait for a real fsync of the log, but snapshots and database commits cost less than on any disk.",
 		Remedy:   "Put the data directory on the kind of disk that production uses.",
+	})
+	LogOnDataDisk = define(Kind{
+		Code: "log-on-data-disk", Scope: run, Severity: caution, Prominence: NotAsAsked,
+		Template: "the log directory {directory} is on the same disk as the data ({mount}[ on {host}])",
+		Meaning:  "The log directory and the data directory are on the same filesystem. Two partitions of one device are not detected.",
+		Effect:   "The results do not show the effect of a separate disk for the log.",
+		Remedy:   "Choose a log directory on another device.",
 	})
 	NodeUnresponsive = define(Kind{
 		Code: "node-unresponsive", Scope: node, Severity: invalid,
