@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
@@ -42,7 +43,7 @@ selects the runs. Nothing is deleted if a negated term matches no run.`,
 					return usagef("invalid --older-than %q: %w", olderThan, err)
 				}
 				before = before.Add(-age)
-			} else if len(args) == 0 {
+			} else if strings.TrimSpace(strings.Join(args, "")) == "" { // as from a variable that is not set
 				return usagef("choose the runs to prune with SELECT, --older-than or both")
 			}
 			from, err := a.readArchive(cmd.Context()) // open read-only, because opening for writing would create a missing archive

@@ -341,7 +341,8 @@ func (r *targetRun) storeFailed() bool {
 		return f.Status == sample.Other.String() || !r.expectsFailures(rowName{phase: f.Phase}, nil)
 	}
 	exited := func(e record.Event) bool { return e.Kind == "node-exited" && len(r.account.Summaries) > 0 } // also during a fault
-	return r.LostNodes > 0 || r.warned(warning.SessionsRefused.Code, warning.NodeOutOfMemory.Code).Code != "" || slices.ContainsFunc(r.account.Failures, unexpected) ||
+	overwhelmed := r.warned(warning.SessionsRefused.Code, warning.NodeOutOfMemory.Code).Code != ""
+	return r.LostNodes > 0 || overwhelmed || slices.ContainsFunc(r.account.Failures, unexpected) ||
 		slices.ContainsFunc(r.account.Events, exited) || slices.ContainsFunc(r.account.Faults, func(f record.Fault) bool { return f.Unended })
 }
 

@@ -143,6 +143,6 @@ func intSetting(setup driver.Setup, flag string, fallback int) int {
 
 // synced reports whether deployed servers fsync their logs. The user's flag or variable overrides the option `sync`.
 func synced(setup driver.Setup) bool {
-	unsafe, _ := strconv.ParseBool(setting(setup, noFsync))
+	unsafe, _ := strconv.ParseBool(setting(setup, noFsync)) // etcd does not start with an invalid value
 	return !unsafe && (setting(setup, noFsync) != "" || setup.Bool("sync"))
 }
