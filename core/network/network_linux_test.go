@@ -471,3 +471,14 @@ func TestWhatANetworkCosts(t *testing.T) {
 		t.Errorf("%+v", cost)
 	}
 }
+
+func TestSharedMemoryEndsWithTheNetwork(t *testing.T) {
+	own, err := os.Readlink("/proc/self/ns/ipc")
+	must(t, err)
+	differs := `theirs=$(readlink /proc/self/ns/ipc) && test "$theirs" != "$0"`
+	p, err := start(t, 1).Hosts[0].Start(t.Context(), network.Command{Args: []string{"sh", "-c", differs, own}})
+	must(t, err)
+	if how := p.How(); how != "exit status 0" {
+		t.Errorf("a host shares the machine's IPC namespace: %s", how)
+	}
+}

@@ -33,7 +33,9 @@ func startHub(program string) (*hubProcess, error) {
 	cmd.Args = []string{hubName}
 	cmd.ExtraFiles = append(cmd.ExtraFiles, theirs)
 	cmd.Stderr = words
-	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL, Cloneflags: syscall.CLONE_NEWPID | syscall.CLONE_NEWNET}
+	// No cleanup command survives the network, so the servers' System V shared memory must end with it.
+	const namespaces = syscall.CLONE_NEWPID | syscall.CLONE_NEWNET | syscall.CLONE_NEWIPC
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL, Cloneflags: namespaces}
 	if !mayMakeNamespaces() {
 		cmd.SysProcAttr.Cloneflags |= syscall.CLONE_NEWUSER
 		cmd.SysProcAttr.UidMappings = []syscall.SysProcIDMap{{ContainerID: 0, HostID: syscall.Geteuid(), Size: 1}}
