@@ -30,7 +30,8 @@ had it in --require or a parameter. No other verdict changes.
 Commands that need the samples report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
-selects the runs. Nothing is deleted if a negated term matches no run.`,
+selects the runs. Nothing is deleted if a negated term matches no run, unless it
+names an outcome, as state:failed, invalid:true and lost:1.. do.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
 		Args:        cobra.ArbitraryArgs,
@@ -83,13 +84,33 @@ func (a *app) prunable(ctx context.Context, from *archive.Archive, words []strin
 	if err != nil {
 		return archive.Pruned{}, a.explainNoRuns(ctx, from, err)
 	}
-	negated := slices.DeleteFunc(slices.Clone(missing), func(m selection.Missing) bool { return !expression.Excludes(m) })
-	err = rejectUnmatched(ctx, from, expression, negated, matchesAnyRun(ctx, from))
+	negated := slices.DeleteFunc(slices.Clone(missing), func(m selection.Missing) bool {
+		term, err := selection.Parse(m.Text)
+		return !expression.Excludes(m) || err == nil && namesOutcome(term)
+	})
+	err = rejectUnmatched(ctx, from, expression, negated, func(condition *selection.Expression) (bool, error) {
+		if namesOutcome(condition) {
+			return true, nil
+		}
+		return matchesAnyRun(ctx, from)(condition)
+	})
 	if err != nil {
 		return archive.Pruned{}, err
 	}
 	a.warnOfUnmatched(ctx, from, missing)
 	return from.Prunable(ctx, before, ids...)
+}
+
+// namesOutcome reports whether a condition describes how a run may end, as state:failed does. That is no typo,
+// although a healthy archive has no such run.
+func namesOutcome(condition *selection.Expression) bool {
+	outcomes := map[string][]string{
+		"state":        selection.ValuesOfKey("state"),
+		"invalid":      selection.ValuesOfKey("invalid"),
+		selection.Lost: {"1"},
+	}
+	keys := condition.Keys()
+	return len(keys) == 1 && slices.ContainsFunc(outcomes[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
 }
 
 func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, error) {

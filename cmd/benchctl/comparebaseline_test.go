@@ -153,6 +153,20 @@ func TestDatesSayWhichRowsOfATableCameFirst(t *testing.T) {
 	}
 }
 
+func TestNoGatePassesOnlyBecauseItsBaselineWasMeasuredAgain(t *testing.T) {
+	t.Parallel()
+	for rate, want := range map[int]int{slowRate: exitFailed, healthyRate: exitDone} {
+		rows := "store,op,ops,throughput,label.branch,started_at\n"
+		for i := range 6 {
+			rows += fmt.Sprintf("a,put,1000,%d,main,2026-03-02\na,put,1000,%d,feature,2026-03-01\n", healthyRate+i, rate+i)
+		}
+		b := newGatedBuilds(t)
+		orFatal(t, os.WriteFile(b.archive+".csv", []byte(rows), 0o600))
+		expectExit(t, exitDone, b.archive, "import", b.archive+".csv")
+		b.expectGate("--by label.branch", want)
+	}
+}
+
 func TestAGateNamesTheBaselineThatItTook(t *testing.T) {
 	t.Parallel()
 	b := newGatedBuilds(t)

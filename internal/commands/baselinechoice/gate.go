@@ -58,6 +58,10 @@ func (c Comparison) CheckGate(ctx context.Context, exitCode func(error) int) (*D
 		if err != nil {
 			return nil, err
 		}
+		// The dates decide, but no gate passes on them alone if a table lists another side first.
+		if first.name == sides[0].name && c.Result.Err() == nil {
+			first = topOfTable(sides)
+		}
 		if first.name == sides[0].name || isPlainlyEarlier(c.Query.By, sides, first) {
 			continue
 		}

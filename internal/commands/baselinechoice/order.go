@@ -105,3 +105,21 @@ func listedFirst(e record.Experiment, runs []*comparison.Run) (*comparison.Run, 
 	}
 	return slices.MinFunc(runs, func(a, b *comparison.Run) int { return rank(a) - rank(b) }), nil
 }
+
+// topOfTable returns the side of the first row, if one imported table holds all sides. Otherwise it returns sides[0].
+func topOfTable(sides []side) side {
+	top := sides[0]
+	topRun := top.runs[0]
+	for _, s := range sides {
+		for _, run := range s.runs {
+			if run.Origin == nil || run.Experiment != topRun.Experiment {
+				return sides[0]
+			}
+			if run.ID < topRun.ID {
+				top = s
+				topRun = run
+			}
+		}
+	}
+	return top
+}
