@@ -31,7 +31,7 @@ var settingName = regexp.MustCompile(`^[a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)*$`)
 // checkSetting rejects the values from which no guarantee could be derived. The server checks the others when it starts.
 func checkSetting(key, value string) error {
 	value = unquote(value)
-	want := ""
+	var want string
 	switch {
 	case !settingName.MatchString(key):
 		return fmt.Errorf("invalid setting postgres.config.%s: write its name as in postgresql.conf, with underscores", key)
