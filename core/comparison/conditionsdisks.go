@@ -15,35 +15,37 @@ func (r *Run) recordedMount() string {
 	return r.Guarantees.DataMount + phrase.If(r.Guarantees.LogMount != "", "+"+r.Guarantees.LogMount)
 }
 
-// separateDisks marks the runs that could be pooled although they are known to have used different disks. A run
-// without a recorded mount point matches any disk, so it joins the first one that was used.
+// separateDisks marks the runs that could be pooled or compared although they are known to have used different disks.
+// A run without a recorded mount point matches any disk, so it joins the one that was used first, by its store if possible.
 func separateDisks(runs []*Run) {
 	type subject struct {
 		machine                             int64
-		filesystem, logDir, store, workload string
+		filesystem, logDir, workload, store string
 	}
-	subjectOf := func(r *Run) subject {
-		return subject{r.machine, r.filesystem, r.Setup.LogDir, r.Store, r.WorkloadSHA256}
+	subjectOf := func(r *Run, store string) subject {
+		return subject{r.machine, r.filesystem, r.Setup.LogDir, r.WorkloadSHA256, store}
 	}
+	const anyStore = ""
 	first := map[subject]*Run{}
 	several := map[subject]bool{}
 	for _, r := range runs {
 		if r.mount == "" {
 			continue
 		}
-		of := subjectOf(r)
-		earlier := first[of]
-		if earlier != nil && earlier.mount != r.mount {
-			several[of] = true
-		}
-		if earlier == nil || r.StartedAt.Before(earlier.StartedAt) {
-			first[of] = r
+		for _, of := range [...]subject{subjectOf(r, anyStore), subjectOf(r, r.Store)} {
+			earlier := first[of]
+			if earlier != nil && earlier.mount != r.mount {
+				several[of] = true
+			}
+			if earlier == nil || r.StartedAt.Before(earlier.StartedAt) {
+				first[of] = r
+			}
 		}
 	}
 	for _, r := range runs {
-		if len(several) > 0 && r.Origin == nil && several[subjectOf(r)] {
+		if len(several) > 0 && r.Origin == nil && several[subjectOf(r, anyStore)] {
 			r.severalMounts = true
-			r.mount = cmp.Or(r.mount, first[subjectOf(r)].mount)
+			r.mount = cmp.Or(r.mount, cmp.Or(first[subjectOf(r, r.Store)], first[subjectOf(r, anyStore)]).mount)
 		}
 	}
 }

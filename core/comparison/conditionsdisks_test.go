@@ -3,12 +3,14 @@ package comparison
 import (
 	"encoding/json"
 	"maps"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/selection"
 )
 
 // onDisks returns one run for each mount point, which may be DATA+LOG, in one experiment.
@@ -56,6 +58,20 @@ func TestTwoDisksAreNeverPooled(t *testing.T) {
 		}
 		if !maps.Equal(got, c.want) {
 			t.Errorf("%s: got %v, want %v", name, got, c.want)
+		}
+	}
+}
+
+func TestStoresOnDifferentDisksDifferInTheMount(t *testing.T) {
+	for _, other := range []string{"/a", "/b", ""} {
+		m := onDisks(t, "/a", other)
+		m.Runs[1].Store = "zookeeper"
+		compared, err := Of(m)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if named := slices.Contains(selection.KeysOf(compared.Workloads[0].Runs), "mount"); named != (other == "/b") {
+			t.Errorf("with /a and %q, mount is a key: %v", other, named)
 		}
 	}
 }

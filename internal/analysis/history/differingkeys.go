@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 // Settings holds the values of one side of a comparison, or of one point in time, by selection key.
@@ -27,7 +28,7 @@ func DifferingKeys(sides ...Settings) []string {
 
 // differs reports whether the values of a key are a difference between their sides.
 func differs(key string, values ...string) bool {
-	if key == "filesystem" { // a store that writes nothing to disk has none, on any machine
+	if key == "filesystem" || key == hardware.MountKey { // a store that writes nothing to disk has none, on any machine
 		return varies(slices.DeleteFunc(values, func(value string) bool { return value == "" }))
 	}
 	return varies(values)
