@@ -88,7 +88,7 @@ func (m *member) awaitExit(p *process) {
 }
 
 func (m *member) describeMemoryKill() string {
-	return "killed for exceeding its memory limit of " + format.Size(m.limited.Limits.Memory)
+	return "killed for exceeding its memory limit of " + format.ExactSize(float64(m.limited.Limits.Memory))
 }
 
 // blameMemory replaces the error of a start if one of the nodes was killed for memory. Another
