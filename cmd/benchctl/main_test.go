@@ -21,9 +21,11 @@ import (
 	"github.com/benchctl/benchctl/core/host/agent"
 	"github.com/benchctl/benchctl/core/network"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/deployment/cgroup"
 	"github.com/benchctl/benchctl/internal/deployment/hostcheck"
 	"github.com/benchctl/benchctl/internal/testing/buggystore"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/doozer"
 	"github.com/benchctl/benchctl/plugins/etcd"
@@ -143,6 +145,8 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 	switch r := testenv.Requirement(strings.Join(args, " ")); r {
 	case testenv.Root:
 		testenv.NeedRoot(t)
+	case "cgroups":
+		testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
 	case testenv.Time:
 		testenv.Slow(t)
 	case testenv.QuietMachine:

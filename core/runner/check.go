@@ -49,7 +49,10 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	j.warnOfDataInMemory(ctx)
+	err = j.checkDataInMemory(ctx)
+	if err != nil {
+		return err
+	}
 	j.warnOfMixedVersions()
 	j.warnOfFreeze(host.CheckDropPackets)
 	return j.checkHosts(ctx, j.Runs)

@@ -18,14 +18,9 @@ import (
 // checkDataDir fails if nodes cannot keep their data in the plan's directory.
 func (j *Job) checkDataDir(ctx context.Context) error {
 	directory := j.Plan.DataHere()
-	e, err := machine.Read(ctx, directory)
+	_, err := machine.Read(ctx, directory)
 	if err != nil || !j.deploys {
 		return err
-	}
-	limited := slices.ContainsFunc(j.Plan.Runs, func(r experiment.Run) bool { return r.NodeMemory != "" })
-	if limited && machine.KeptInMemory(e.Filesystem) {
-		return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder,
-			"data directory %s is in memory (%s), where files would count towards the nodes' memory limit", directory, e.Filesystem))
 	}
 	_, err = host.Fsync(directory)
 	return err
@@ -60,12 +55,13 @@ func logDirs(runs []experiment.Run, chosen func(experiment.Run) bool) (dirs []st
 	return dirs
 }
 
-// warnOfDataInMemory warns before the first run if local nodes will keep their data in memory,
-// or on a disk although it is meant to be in memory.
-func (j *Job) warnOfDataInMemory(ctx context.Context) {
+// checkDataInMemory warns before the first run if local nodes will keep their data in memory, or on a disk
+// although it is meant to be in memory. It rejects data in memory under a memory limit.
+func (j *Job) checkDataInMemory(ctx context.Context) error {
 	if !j.deploys {
-		return
+		return nil
 	}
+	limited := slices.ContainsFunc(j.Runs, func(r experiment.Run) bool { return r.NodeMemory != "" })
 	directory := j.Plan.DataHere()
 	e, err := machine.Read(ctx, directory) // an unusable directory is reported later
 	switch inMemory := machine.KeptInMemory(e.Filesystem); {
@@ -73,9 +69,13 @@ func (j *Job) warnOfDataInMemory(ctx context.Context) {
 	case !inMemory:
 		j.runner.warn(fmt.Sprintf("/dev/shm is unusable or too small for the emulated disks, so they will keep their data in %s, "+
 			"where a stall of the real disk can cause a miss", directory))
+	case limited:
+		return hint.With(hint.OtherDataDir, errkind.Errorf(machine.ErrDataFolder,
+			"data directory %s is in memory (%s), where files would count towards the nodes' memory limit", directory, e.Filesystem))
 	default:
 		j.runner.warn(fmt.Sprintf("the nodes will keep their data in memory (%s at %s), so the results will not describe a real disk", e.Filesystem, directory))
 	}
+	return nil
 }
 
 func (c *hostCheck) checkDataDirs(ctx context.Context, members []*hostcheck.Member) {
