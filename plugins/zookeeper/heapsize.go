@@ -49,8 +49,9 @@ func heapFlags(setup driver.Setup, places []driver.Place, index int) []string {
 	if heap := setup.Option("heap"); heap != heapAuto {
 		return []string{"-Xms" + heap, "-Xmx" + heap}
 	}
-	const percent = 60.0 // of a host's memory, for all its nodes
-	if limit := setup.MemoryLimit(); limit > 0 { // older JVMs cannot read every kernel's cgroups
+	const percent = 60.0 // of a node's limit, or of a host's memory for all its nodes
+	limit := setup.MemoryLimit()
+	if limit > 0 { // older JVMs cannot read every kernel's cgroups
 		return []string{fmt.Sprintf("-Xmx%dk", int64(float64(limit)*percent/100)>>10)}
 	}
 	sharing := 0
