@@ -11,8 +11,10 @@ import (
 // file, as the kernel does when there are too many dirty pages.
 var mostHeld int64 = 1 << 30
 
-// Open opens a file.
-func (v *volume) Open(_ <-chan struct{}, in *fuse.OpenIn, _ *fuse.OpenOut) fuse.Status {
+// Open opens a file, and keeps its cached pages. If the kernel dropped a page during a write to it,
+// a concurrent read could cache the old data again. Only a power loss drops pages: see refresh.
+func (v *volume) Open(_ <-chan struct{}, in *fuse.OpenIn, out *fuse.OpenOut) fuse.Status {
+	out.OpenFlags |= fuse.FOPEN_KEEP_CACHE
 	return fuse.ToStatus(v.open(v.node(in.NodeId)))
 }
 

@@ -81,6 +81,8 @@ func mount(o Options) (*volume, error) {
 		Name: "benchctl", FsName: "benchctl", DirectMountStrict: true, AllowOther: true, Options: []string{"default_permissions"},
 		MaxWrite: 1 << 20, DisableReadDirPlus: true, DisableXAttrs: true,
 		DisableSplice: true, // large reads do not fit in a pipe, and go-fuse would log each one
+
+		ExplicitDataCacheControl: true, // see Open
 	})
 	if err != nil {
 		return nil, fmt.Errorf("mount: %w", err)
