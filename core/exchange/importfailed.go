@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
@@ -112,6 +113,31 @@ func attemptsOf(r *pendingRun, phase, op string) [2]attempt {
 	return [2]attempt{own, anyBuild}
 }
 
+// isOldestFirst reports whether the times of a file show that it is in chronological order. Otherwise the order of the rows
+// that have the same time is unknown.
+func isOldestFirst(missing []missingResult, rows []resultRowAt) bool {
+	all := slices.Clone(rows)
+	for _, m := range missing {
+		all = append(all, resultRowAt{m.line, m.run, &record.Summary{Phase: m.written[0], Op: m.written[1]}})
+	}
+	slices.SortFunc(all, func(a, b resultRowAt) int { return cmp.Compare(a.line, b.line) })
+	above := map[attempt]time.Time{} // a file may be sorted by setup first
+	rises := false
+	for _, r := range all {
+		series := attempt{common: r.run.common, setup: fmt.Sprintln(r.run.Threads, r.run.Params), phase: r.summary.Phase, op: r.summary.Op}
+		if r.run.StartedAt.IsZero() {
+			continue
+		}
+		last, known := above[series]
+		if r.run.StartedAt.Before(last) {
+			return false
+		}
+		rises = rises || known && r.run.StartedAt.After(last)
+		above[series] = r.run.StartedAt
+	}
+	return rises
+}
+
 // identifyDated also finds the retries that only the order of the rows shows. A failure after a retry is a new one.
 func identifyDated(missing []missingResult, rows []resultRowAt) {
 	lines := map[attempt][]int{}
@@ -123,6 +149,7 @@ func identifyDated(missing []missingResult, rows []resultRowAt) {
 			lines[a] = append(lines[a], r.line)
 		}
 	}
+	isOrdered := isOldestFirst(missing, rows)
 	firstAbove := map[string]int{} // by UID, the number of results above the first failure
 	for i := range missing {
 		m := &missing[i]
@@ -135,7 +162,7 @@ func identifyDated(missing []missingResult, rows []resultRowAt) {
 			results = lines[attempts[1]]
 		}
 		above, _ := slices.BinarySearch(results, m.line)
-		if above < len(results) {
+		if isOrdered && above < len(results) {
 			m.retryLine = results[above]
 		}
 		m.uid = m.run.UID
