@@ -76,6 +76,10 @@ gives the commands that replace the earlier import.`,
 			if err != nil {
 				return err
 			}
+			err = a.warnSkippedLatencies(cmd.Context(), into.Archive, runs, holders)
+			if err != nil {
+				return err
+			}
 			overlap, err := a.findOverlap(cmd.Context(), into.Archive, args, runs)
 			if err != nil {
 				return err

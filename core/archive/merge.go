@@ -260,7 +260,7 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	}
 	reread := here.readings.match(readings, func(r *reading) bool { return isImported(r.id) })
 	isDuplicate := func(r *archivedRun) bool {
-		if isImported(r.ID) || reread[r.ID] {
+		if isImported(r.ID) || reread[r.ID] != 0 {
 			return true // both archives imported the same rows, possibly into different experiments
 		}
 		result, isBundled := results[r.ID]
@@ -284,6 +284,9 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		duplicate := isDuplicate(r)
 		needed[r.Experiment] = needed[r.Experiment] || !duplicate && !present
 		switch {
+		case reread[r.ID] == addsValues:
+			m.leave(r.ID, "the destination imported the same row of the same file, but lacks latencies or the setting none: "+
+				"to keep those values, merge the source and then the destination into a new archive")
 		case duplicate:
 			m.Present++
 		case present && differ(&known, r):

@@ -5,6 +5,7 @@ import (
 	"crypto/sha256"
 	"fmt"
 	"maps"
+	"path/filepath"
 	"slices"
 	"time"
 
@@ -18,6 +19,7 @@ import (
 type reading struct {
 	id       int64
 	uid      string
+	file     string            // without its directory
 	required [sha256.Size]byte // a digest of the setup and the rates
 	optional []string          // the values that a release may have omitted, sorted
 	times    []int64           // the run's time, and 0 if that may be the time of its import
@@ -38,25 +40,40 @@ func (x readings) add(r *reading) {
 	}
 }
 
-// match returns the ids of the source's runs that are in the index in another reading. Repeats may have equal values, so each
+// rereading says how a run of the source relates to a run of the destination that holds the same rows.
+type rereading int
+
+const (
+	addsNothing rereading = iota + 1
+	addsValues
+)
+
+// match returns the source's runs that are in the index in another reading, by id. Repeats may have equal values, so each
 // indexed run stands for at most one run, and for none if the source has it too. `isPresent` excludes the source's runs that
 // are known by their UIDs.
-func (x readings) match(source []*reading, isPresent func(*reading) bool) map[int64]bool {
+func (x readings) match(source []*reading, isPresent func(*reading) bool) map[int64]rereading {
 	taken := map[string]bool{}
 	for _, r := range source {
 		taken[r.uid] = true
 	}
-	matched := map[int64]bool{}
+	matched := map[int64]rereading{}
 	for _, r := range source {
 		if isPresent(r) {
 			continue
 		}
 		for _, t := range r.times {
 			candidates := x[readingKey{r.required, t}]
-			i := slices.IndexFunc(candidates, func(other *reading) bool { return (r.extends(other) || other.extends(r)) && !taken[other.uid] })
+			i := slices.IndexFunc(candidates, func(other *reading) bool {
+				// Equal rates alone prove nothing: a load at a fixed rate has them every night.
+				isSameFile := r.file == other.file
+				return !taken[other.uid] && (other.extends(r) && (isSameFile || t != 0) || r.extends(other) && isSameFile)
+			})
 			if i >= 0 {
 				taken[candidates[i].uid] = true
-				matched[r.id] = true
+				matched[r.id] = addsNothing
+				if r.extends(candidates[i]) {
+					matched[r.id] = addsValues
+				}
 				break
 			}
 		}
@@ -76,21 +93,26 @@ func (r *reading) extends(other *reading) bool {
 // readReadings returns the imported runs that have results, in the order of their ids.
 func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 	const longestImport = 5 * time.Minute // a run without a time has that of the import's start
-	const query = `select r.id, r.uid, r.started_at, x.created_at, r.params, r.labels,
+	const query = `select r.id, r.uid, coalesce(iif(json_valid(r.origin), r.origin ->> '$.source', null), ''),
+			r.started_at, x.created_at, r.params, r.labels,
 			json_array(r.store, r.store_version, r.nodes, r.threads, r.workload, r.setup, r.guarantees, r.fsync_ns, r.lost_nodes,
-				e.cpu, e.cores, e.memory_bytes, e.kernel, e.filesystem),
-			json_array(s.phase, s.op, s.warmup, s.ops, s.errors, s.throughput),
+				r.watchers, r.plugin_version,
+				(select json_group_array(value -> '$.code' || coalesce(value -> '$.phase', '') || coalesce(value -> '$.ops', ''))
+					from json_each(iif(json_valid(r.warning_details), r.warning_details, '[]')) where value ->> '$.severity' = 'invalid'),
+				e.cpu, e.cores, e.memory_bytes, e.kernel, e.filesystem, e.os, e.virtualization, e.cpu_limit, e.memory_limit_bytes),
+			json_array(s.phase, s.op, s.warmup, s.ops, s.errors, s.throughput, s.seconds, s.error_mean_ns, s.error_max_ns, s.service_mean_ns,
+				s.service_p50_ns, s.service_p90_ns, s.service_p95_ns, s.service_p99_ns, s.service_p999_ns, s.service_max_ns),
 			coalesce(s.mean_ns, 0), coalesce(s.p50_ns, 0), coalesce(s.p90_ns, 0), coalesce(s.p95_ns, 0), coalesce(s.p99_ns, 0),
 			coalesce(s.p999_ns, 0), coalesce(s.max_ns, 0)
 		from runs r cross join experiments x on x.id = r.experiment cross join environments e on e.id = r.environment
 			cross join summaries s on s.run_id = r.id
 		where r.origin is not null order by r.id, s.phase, s.op`
 	var id int64
-	var uid, setup, result string
+	var uid, file, setup, result string
 	var started, imported time.Time
 	var params, labels map[string]string
 	var latencies [7]int64
-	fields := []any{&id, &uid, moment{&started}, moment{&imported}, sharedIn(&params), sharedIn(&labels), &setup, &result}
+	fields := []any{&id, &uid, &file, moment{&started}, moment{&imported}, sharedIn(&params), sharedIn(&labels), &setup, &result}
 	for i := range latencies {
 		fields = append(fields, &latencies[i])
 	}
@@ -108,7 +130,7 @@ func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 			return nil, err
 		}
 		if r == nil || r.id != id {
-			r = &reading{id: id, uid: uid, times: []int64{started.UnixMilli()}}
+			r = &reading{id: id, uid: uid, file: filepath.Base(file), times: []int64{started.UnixMilli()}}
 			if age := imported.Sub(started); age >= 0 && age < longestImport {
 				r.times = append(r.times, 0)
 			}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // readRows reads a table whose lines are separated by spaces.
@@ -74,13 +75,56 @@ func TestMergeRecognizesAnotherReading(t *testing.T) {
 	imported(t, a, readRows(t, old, "zip>param.zip"))
 	imported(t, b, readRows(t, fresh, "zip>param.zip"))
 	dry, err := archive.Lacking(t.Context(), nil, b, a)
-	if err != nil || dry[0].Runs != 9 || dry[1].Runs != 4 || dry[1].Present != 4 {
+	if err != nil || dry[0].Runs != 9 || dry[1].Runs != 4 || dry[1].Present != 4 || len(dry[1].LeftOut) != 0 {
 		t.Errorf("dry run: %+v, %v", dry, err)
 	}
-	for _, want := range []int{5, 0} {
+	for _, want := range []int{5, 0} { // a run with further values is never reported as present
 		m, err := a.Merge(t.Context(), b, func(int, int) {})
-		if err != nil || m.Runs != want || m.Present != 9-want {
+		if err != nil || m.Runs != want || m.Present != 5-want || len(m.LeftOut) != 4 {
 			t.Errorf("merge: %+v, %v; want %d runs", m, err, want)
+		}
+	}
+}
+
+func TestMergeKeepsTheValuesOfAnotherTable(t *testing.T) {
+	const header = "op,ops,rps,p99_ms,date,invalid "
+	for name, c := range map[string]struct {
+		here, there, file string
+		want              int
+	}{
+		"a further latency":        {"a,10,5,,2026-03-01,", "a,10,5,2,2026-03-01,", "other.csv", 1},
+		"a fixed rate":             {"a,10,5,,,", "a,10,5,2,,", "other.csv", 1},
+		"a night without latency":  {"a,10,5,2,,", "a,10,5,,,", "other.csv", 1},
+		"a dated row without more": {"a,10,5,2,2026-03-01,", "a,10,5,,2026-03-01,", "other.csv", 0},
+		"another directory":        {"a,10,5,2,,", "a,10,5,,,", "old/t.csv", 0},
+		"an invalid row":           {"a,10,5,2,2026-03-01,", "a,10,5,,2026-03-01,1", "t.csv", 1},
+	} {
+		holding := func(row, file string) *archive.Archive {
+			runs := readRows(t, header+row)
+			runs[0].Origin = &record.Origin{Kind: record.External, Source: file}
+			a := opened(t)
+			imported(t, a, runs)
+			return a
+		}
+		m, err := archive.Lacking(t.Context(), holding(c.here, "t.csv"), holding(c.there, c.file))
+		if err != nil || m[0].Runs != c.want || m[0].Present != 1-c.want {
+			t.Errorf("%s: %+v, %v; want %d runs", name, m, err, c.want)
+		}
+	}
+}
+
+func TestRetryNeedsAKnownOrder(t *testing.T) {
+	const retry = "a,0,2026-03-02 a,6,2026-03-02"
+	for table, want := range map[string]bool{
+		"a,5,2026-03-01 " + retry:                     true,
+		"a,5,2026-03-01 " + retry + " b,5,2026-03-01": true,
+		retry + " a,5,2026-03-01":                     false,
+		"a,5,2026-03-03 a,5,2026-03-01 " + retry:      false,
+		retry:                                         false,
+	} {
+		runs := readRows(t, "op,rps,date "+table)
+		if got := warning.IsRetried(runs[len(runs)-1].WarningDetails[0]); got != want {
+			t.Errorf("%s: retried is %t", table, got)
 		}
 	}
 }
