@@ -256,6 +256,7 @@ func (s sharedRows) add(ctx context.Context, a *Archive, tx *sql.Tx, r External)
 //   - "label" or "param" for the key of a label or parameter
 //   - "label.KEY" or "param.KEY" for a value of that key
 //   - "unset" for a name such as param.KEY whose value "none" earlier imports may have omitted
+//   - "restored" for such a name if later imports have "none", so that comparisons read the empty values as "none"
 func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error {
 	const doing = "read names"
 	rows, err := a.reader.QueryContext(ctx, `
@@ -282,7 +283,7 @@ func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error
 		}
 		take(kind, name)
 	}
-	return explain(a.path, doing, errors.Join(rows.Err(), a.unsetNames(ctx, take)))
+	return explain(a.path, doing, errors.Join(rows.Err(), a.unsetNames(ctx, take), a.restoredNames(ctx, take)))
 }
 
 // insertImported adds and seals at least one run, and returns the ids.

@@ -1,12 +1,11 @@
 package archive
 
 import (
-	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
 	"slices"
-	"strings"
+	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/importnone"
@@ -52,22 +51,24 @@ func (a *Archive) unsetNames(ctx context.Context, take func(kind, name string)) 
 
 // readNones returns the settings "none" that imports omitted.
 func (a *Archive) readNones(ctx context.Context) (importnone.Omitted, error) {
-	const query = `with named as materialized (select id, command from experiments e where ` + namesColumns + `)
-		select r.id, r.experiment, e.command, r.store, r.workload, r.environment, r.started_at, r.params, r.labels
+	const query = `with named as materialized (select id, command, created_at from experiments e where ` + namesColumns + `)
+		select r.id, e.created_at, e.command, r.store, r.workload, r.environment, r.started_at, r.params, r.labels
 		from named e cross join runs r on r.experiment = e.id
 		where r.origin is not null and exists (select 1 from runs where experiment in (select id from named) and params || labels like '%"none"%')`
 	var runs []importnone.Run
 	var r record.Run
 	var command string
+	var imported time.Time
 	fields := []any{
-		&r.ID, &r.Experiment, &command, &r.Store, &r.Workload, &r.Environment, moment{&r.StartedAt}, sharedIn(&r.Params), sharedIn(&r.Labels),
+		&r.ID, moment{&imported}, &command, &r.Store, &r.Workload, &r.Environment, moment{&r.StartedAt},
+		sharedIn(&r.Params), sharedIn(&r.Labels),
 	}
 	named := map[string][]string{}
 	err := eachRow(ctx, a.reader, query, nil, fields, func() error {
 		if _, known := named[command]; !known {
 			named[command] = nextcommand.NamedSettings(command)
 		}
-		runs = append(runs, importnone.RunOf(&r, named[command]))
+		runs = append(runs, importnone.RunOf(&r, importnone.Import{Keys: named[command], At: imported}))
 		return nil
 	})
 	if err != nil {
@@ -86,19 +87,17 @@ func (a *Archive) restoreNones(ctx context.Context, runs []record.Run) error {
 	return err
 }
 
-// withNones is like restoreNones for the values of selection keys.
-func (a *Archive) withNones(ctx context.Context, keys []string, take func(int64, []string)) (func(int64, []string), error) {
-	if !slices.ContainsFunc(keys, func(key string) bool { return strings.HasPrefix(key, "param.") || strings.HasPrefix(key, "label.") }) {
-		return take, nil
-	}
+// restoredNames reports the parameters and labels whose empty values are read as "none".
+func (a *Archive) restoredNames(ctx context.Context, take func(kind, name string)) error {
 	omitted, err := a.readNones(ctx)
-	if len(omitted) == 0 {
-		return take, err
-	}
-	return func(run int64, values []string) {
-		for i, key := range keys {
-			values[i] = cmp.Or(values[i], omitted[run][key])
+	seen := map[string]bool{}
+	for _, values := range omitted {
+		for name := range values {
+			if !seen[name] {
+				seen[name] = true
+				take("restored", name)
+			}
 		}
-		take(run, values)
-	}, nil
+	}
+	return err
 }

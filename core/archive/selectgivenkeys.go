@@ -39,10 +39,6 @@ func (a *Archive) withDerivedValues(ctx context.Context, keys []string, take fun
 	if err != nil {
 		return nil, err
 	}
-	take, err = a.withNones(ctx, keys, take)
-	if err != nil {
-		return nil, err
-	}
 	take, err = a.withRespelled(ctx, keys, take)
 	if err != nil {
 		return nil, err

@@ -63,6 +63,8 @@ type Measured struct {
 	impliedOptions map[int64]map[string]string
 	// renamings holds the names of old imported results, by run.
 	renamings map[int64]importrenames.Renamings
+	// usedBefore holds the skipped rows whose operation has an earlier result, by run.
+	usedBefore map[int64]bool
 	// leaderChanges holds the readings of that server metric, by run.
 	leaderChanges map[int64]record.ServerReadings
 	// unaggregated omits series, estimates and caveats. A history forms its own series.
@@ -181,7 +183,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		*own = append(*own, &all[i])
 	}
-	peers := &selectedResults{all, ops}
+	peers := &selectedResults{all, ops, m.usedBefore}
 	for _, r := range runs {
 		if r.skipped() {
 			r.peers = peers

@@ -1,7 +1,9 @@
 package comparison
 
 import (
+	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -11,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/execution/importnone"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -22,8 +25,70 @@ func (r *Run) skipped() bool { return warning.IsSkipped(r.Run) }
 
 // selectedResults holds what the selected runs measured, whether or not a gate goes on to judge it.
 type selectedResults struct {
-	rows []Row
-	ops  usages // also has the operations that the selection omits
+	rows       []Row
+	ops        usages         // also has the operations that the selection omits
+	usedBefore map[int64]bool // see Measured.readEarlierUse
+}
+
+// skippedOp returns the operation of a skipped row.
+func skippedOp(r *record.Run) string { return strings.Join(r.WarningDetails[0].Ops, "") }
+
+// readEarlierUse finds the skipped rows whose operation has an earlier result in the same setup, selected or not. A tool does
+// not merely print such an operation: it has stopped working.
+func (m *Measured) readEarlierUse(ctx context.Context, from Source) error {
+	type subject struct{ store, workload, op string }
+	skipped := map[subject][]*record.Run{}
+	for i := range m.Runs {
+		if r := &m.Runs[i]; warning.IsSkipped(r) && !m.usedBefore[r.ID] {
+			s := subject{r.Store, r.Workload, skippedOp(r)}
+			skipped[s] = append(skipped[s], r)
+		}
+	}
+	if len(skipped) == 0 {
+		return nil
+	}
+	subjects := map[int64][]subject{} // by run
+	err := from.Values(ctx, []string{"store", "workload", "op", "state"}, func(run int64, values []string) {
+		s := subject{values[0], values[1], values[2]}
+		if skipped[s] != nil && values[3] == string(record.Complete) {
+			subjects[run] = append(subjects[run], s)
+		}
+	})
+	if err != nil || len(subjects) == 0 {
+		return err
+	}
+	results, err := from.Compared(ctx, slices.Sorted(maps.Keys(subjects))...)
+	if m.usedBefore == nil {
+		m.usedBefore = map[int64]bool{}
+	}
+	decoder := newDecoder()
+	for i := range results {
+		for _, s := range subjects[results[i].ID] {
+			skipped[s] = slices.DeleteFunc(skipped[s], func(r *record.Run) bool {
+				m.usedBefore[r.ID] = decoder.precedesInSetup(&results[i], r)
+				return m.usedBefore[r.ID]
+			})
+		}
+	}
+	return err
+}
+
+// precedesInSetup reports whether a result may be older than a skipped row, and has its setup. That row may leave numbers blank.
+func (d decoder) precedesInSetup(result, skipped *record.Run) bool {
+	same := func(stated, other int) bool { return stated == 0 || stated == other }
+	if !same(skipped.Nodes, result.Nodes) || !same(skipped.Threads, result.Threads) {
+		return false
+	}
+	a, errA := d.run(result, "")
+	b, errB := d.run(skipped, "")
+	if errA != nil || errB != nil { // an unreadable setup may be the same
+		return true
+	}
+	differs := func(key string) bool {
+		isNone := func(r *Run) bool { return r.Value(key) == "" || importnone.Is(r.Value(key)) }
+		return describesSetup(key) && !slices.Contains(placeKeys, key) && a.Value(key) != b.Value(key) && (!isNone(a) || !isNone(b))
+	}
+	return b.mayFollow(a) && !slices.ContainsFunc(selection.KeysOf([]*Run{a, b}), differs)
 }
 
 // judgeSkipped returns a decision for each skipped row that a threshold covers, and that no newer result clears.
@@ -36,8 +101,9 @@ func judgeSkipped(selected []*Run, judged []*Row, thresholds []Threshold, overTi
 			continue
 		}
 		w := run.storedWarnings[0]
-		row := &Row{run, run.noteGroup(&record.Summary{Phase: w.Phase, Op: strings.Join(w.Ops, "")})}
+		row := &Row{run, run.noteGroup(&record.Summary{Phase: w.Phase, Op: skippedOp(run.Run)})}
 		_, isUsed := run.peers.ops[row.Op] // tools also print the operations that their load does not use
+		isUsed = isUsed || run.peers.usedBefore[run.ID]
 		covered := len(thresholds) == 0 || slices.ContainsFunc(thresholds, func(t Threshold) bool { return t.covers(row.part()) })
 		if row.Op != "" && (!isUsed || !covered) {
 			continue
@@ -72,7 +138,7 @@ func (r *Run) clears(skipped *Run, overTime bool) bool {
 	case overTime && warning.IsRetried(skipped.storedWarnings[0]):
 		return true
 	case overTime:
-		return r.StartedAt.After(skipped.StartedAt)
+		return !skipped.mayFollow(r)
 	}
 	return r.Experiment != skipped.Experiment && history.StartsSession(skipped.StartedAt, r.StartedAt)
 }
@@ -88,18 +154,19 @@ func (r *Run) mayFollow(other *Run) bool {
 
 // newestResults indexes the newest results outside the baseline's archive.
 type newestResults struct {
-	varying     []string // the keys of describesSetup in which the runs differ
-	keys        []string // those that are not in a resultPlace
-	setups      map[*Run]string
-	bySetup     map[string]map[resultPlace]*newestOfPlace
-	last        *Run
-	hasBaseline bool
+	varying []string // the keys of describesSetup in which the runs differ
+	keys    []string // those that are not in a resultPlace
+	setups  map[*Run]string
+	bySetup map[string]map[resultPlace]*newestOfPlace
+	last    *Run
 }
+
+var placeKeys = []string{"nodes", "threads", "machine", "filesystem"} // those of a resultPlace
 
 // resultPlace holds the part of a result's setup that the row of a crashed run may leave blank.
 type resultPlace struct {
 	nodes, threads int
-	machine        int64
+	hardware       string // an update of the kernel or the OS makes no other machine
 	filesystem     string
 	phase, op      string
 }
@@ -112,7 +179,7 @@ type newestOfPlace struct {
 }
 
 func (r *Row) place() resultPlace {
-	return resultPlace{r.Nodes, r.Threads, r.machine, r.filesystem, r.Phase, r.part().Label()}
+	return resultPlace{r.Nodes, r.Threads, r.host.Hardware(), r.filesystem, r.Phase, r.part().Label()}
 }
 
 func (r *Run) versionAndLabels() string { return fmt.Sprintln(r.StoreVersion, r.Labels) }
@@ -126,14 +193,13 @@ func describesSetup(key string) bool {
 
 func indexNewest(selected []*Run, rows []Row, judged []*Row) *newestResults {
 	n := &newestResults{setups: map[*Run]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}}
-	n.hasBaseline = slices.ContainsFunc(selected, func(r *Run) bool { return sideOf(r.ID) == 0 })
 	distinct := onePerConfiguration(selected)
 	for _, key := range selection.KeysOf(distinct) {
 		if !describesSetup(key) || !selection.Varies(distinct, key) {
 			continue
 		}
 		n.varying = append(n.varying, key)
-		if !slices.Contains([]string{"nodes", "threads", "machine", "filesystem"}, key) {
+		if !slices.Contains(placeKeys, key) {
 			n.keys = append(n.keys, key)
 		}
 	}
@@ -209,8 +275,8 @@ func (n *newestResults) like(skipped *Row) (runs []*Run) {
 		if own.filesystem == "" {
 			place.filesystem = ""
 		}
-		if *skipped.host == (history.Host{}) {
-			place.machine = own.machine
+		if own.hardware == "" {
+			place.hardware = ""
 		}
 		if own.op == "" {
 			place.phase, place.op = own.phase, own.op
@@ -229,7 +295,8 @@ func (p *newestOfPlace) newestFor(skipped *Run) *Run {
 	return p.run
 }
 
-// exclusionOf returns a selection that omits a run's machine or setup, unless the newest result has the same.
+// exclusionOf returns a selection that omits the failed runs of a run's machine or setup, unless the newest result has the same.
+// Their results stay selected, because they may be the reference level.
 func (n *newestResults) exclusionOf(r *Run) string {
 	if n.last == nil {
 		return ""
@@ -245,17 +312,12 @@ func (n *newestResults) exclusionOf(r *Run) string {
 		differs = differs || value != n.last.Value(key)
 	}
 	switch {
-	case r.machine != n.last.machine && n.hasBaseline: // that number may be another machine in the baseline's archive
-		terms = []string{"machine:" + r.Value("machine"), "state:failed"}
-	case r.machine != n.last.machine:
+	case r.host.Hardware() != "" && r.host.Hardware() != n.last.host.Hardware():
 		terms = []string{"machine:" + r.Value("machine")}
 	case !differs:
 		return ""
 	}
-	if len(terms) == 1 {
-		return "NOT " + escape.Shell(terms[0])
-	}
-	return "NOT " + escape.Shell("("+strings.Join(terms, " ")+")")
+	return "NOT " + escape.Shell("("+strings.Join(terms, " ")+" state:failed)")
 }
 
 func (j Judgement) skippedResults() []gate.Decision {

@@ -25,7 +25,9 @@ func (k Criteria) History(ctx context.Context, from Source, e *selection.Express
 	if e.OfOperations() {
 		m.Keep = rowsOf(e)
 	}
-	if err := m.read(ctx, from, k.Needs(), ids); err != nil {
+	needs := k.Needs()
+	needs.gated = needs.gated || k.Nightly
+	if err := m.read(ctx, from, needs, ids); err != nil {
 		return nil, nil, err
 	}
 	if err := m.checkDeclared(ctx, from); err != nil {

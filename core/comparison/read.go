@@ -236,6 +236,11 @@ func (m *Measured) read(ctx context.Context, from Source, needs Needs, ids []int
 	if l, ok := from.(Lenient); ok {
 		m.dropCorrupt(l.LeftOut(), ids)
 	}
+	if needs.gated {
+		if err := m.readEarlierUse(ctx, from); err != nil {
+			return err
+		}
+	}
 	m.markReplaced()
 	m.Runs = experimentplan.DeleteRepeatedVoids(m.Runs)
 	return m.readAcceptances(ctx, from)

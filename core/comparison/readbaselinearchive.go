@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/execution/importnone"
@@ -55,8 +56,12 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 			missing = lacking
 		}
 	}
+	err := both[1].readEarlierUse(ctx, baseline.Source)
+	if err != nil {
+		return nil, nil, fmt.Errorf("%s: %w", baseline.Name, err)
+	}
 	of := both[1].with(both[0].offsetIDs(runchoice.BaselineOffset))
-	err := of.readImpliedOptions(ctx, from.Source, baseline.Source)
+	err = of.readImpliedOptions(ctx, from.Source, baseline.Source)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -86,25 +91,43 @@ func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selec
 // restoreNones does for the runs of two archives what each archive does for its own: see package importnone.
 func (m *Measured) restoreNones(ctx context.Context, from planSources) error {
 	var runs []importnone.Run
-	named := map[int64][]string{} // by experiment
+	imports := map[int64]importnone.Import{} // by experiment
 	for i := range m.Runs {
 		r := &m.Runs[i]
 		if r.Origin == nil {
 			continue
 		}
-		if _, known := named[r.Experiment]; !known {
+		if _, known := imports[r.Experiment]; !known {
 			found, err := from.Experiments(ctx, r.Experiment)
 			if err != nil {
 				return err
 			}
-			named[r.Experiment] = nil
+			imports[r.Experiment] = importnone.Import{}
 			for _, e := range found {
-				named[r.Experiment] = nextcommand.NamedSettings(e.Command)
+				imports[r.Experiment] = importnone.Import{Keys: nextcommand.NamedSettings(e.Command), At: e.CreatedAt}
 			}
 		}
-		runs = append(runs, importnone.RunOf(r, named[r.Experiment]))
+		runs = append(runs, importnone.RunOf(r, imports[r.Experiment]))
 	}
 	importnone.Find(runs).Restore(m.Runs)
+	return nil
+}
+
+// keepStoredValues undoes the restoring of "none" for the keys of selections, which go by the stored values.
+func (m *Measured) keepStoredValues(ctx context.Context, from Source, keys []string) error {
+	for _, key := range keys {
+		isSetting := strings.HasPrefix(key, selection.ParamPrefix) || strings.HasPrefix(key, selection.LabelPrefix)
+		hasNone := func(r record.Run) bool { return r.Origin != nil && importnone.Is(importnone.Value(&r, key)) }
+		if !isSetting || !slices.ContainsFunc(m.Runs, hasNone) {
+			continue
+		}
+		isEmpty := map[int64]bool{}
+		err := from.Values(ctx, []string{key}, func(run int64, values []string) { isEmpty[run] = values[0] == "" })
+		if err != nil {
+			return err
+		}
+		importnone.Undo(m.Runs, key, isEmpty)
+	}
 	return nil
 }
 

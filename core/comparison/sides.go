@@ -69,6 +69,9 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	if err := of.read(ctx, from, k.Needs(), both); err != nil {
 		return nil, nil, err
 	}
+	if err := of.keepStoredValues(ctx, from, asked); err != nil {
+		return nil, nil, err
+	}
 	c, err := of.compare(Sided)
 	if err != nil {
 		return nil, nil, err

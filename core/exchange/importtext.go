@@ -16,15 +16,20 @@ func (t *csvTable) isName(c *csvColumn, cell string) bool {
 		return false
 	case c.source == exactly, c.keepsText:
 		return true
-	case !strings.EqualFold(cell, "none"), c.value != "", t.omitsNone:
+	case !strings.EqualFold(cell, "none"), c.value != "", t.omitsNone && t.isRestored(c):
 		return false
 	case t.archived[[2]string{"unset", c.meaning()}]:
 		t.warnOnce("unset "+c.meaning(), "%s is read as empty, to continue the earlier imports that lack %s; to keep it, add `%s`",
 			input.Quote(cell), c.meaning(), nextcommand.ColumnFlag(c.title, c.meaning()+":text"))
 		return false
 	}
-	t.keptNone = t.keptNone || c.key != ""
+	t.keptNone = t.keptNone || t.isRestored(c)
 	return c.key != "" || c.name == "store" || c.name == "op" && !t.has("phase")
+}
+
+// isRestored reports whether the archive reads a column's empty values as "none". Only then does a run without the value hold that row.
+func (t *csvTable) isRestored(c *csvColumn) bool {
+	return t.archived[[2]string{"restored", c.meaning()}]
 }
 
 // readAsBefore reads a table again as 0.12.0 did, which ignored headings such as latency_ms_p99 and took the setting "none"

@@ -118,6 +118,9 @@ func (s *Setup) displayValue(key string) string {
 // Host describes an environment. Its fields are empty if they are not known.
 type Host struct{ hardware, kernel string }
 
+// Hardware describes the machine without its software.
+func (h *Host) Hardware() string { return h.hardware }
+
 // HostOf describes an environment.
 func HostOf(e record.Environment) *Host {
 	w := &Host{kernel: e.Kernel}

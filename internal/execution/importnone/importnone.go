@@ -2,6 +2,7 @@
 //
 // Up to 0.12.0, that cell of a column that the user named was stored as if it were empty. An import cannot know the archives
 // that its runs will be merged into or compared with, and a merge never changes a run. So readers restore the value.
+// A run does not record its release, so that is an inference, and selections go by the stored value.
 package importnone
 
 import (
@@ -39,17 +40,23 @@ type column struct{ store, workload, key string }
 
 type cell struct {
 	column
-	value                        string
-	run, experiment, environment int64
-	started                      time.Time
+	value             string
+	run, environment  int64
+	started, imported time.Time
 }
 
-// RunOf describes a run whose import read the given keys from named columns.
-func RunOf(r *record.Run, keys []string) (run Run) {
-	for _, key := range keys {
+// Import describes the command that stored a run.
+type Import struct {
+	Keys []string // those that it read from named columns
+	At   time.Time
+}
+
+// RunOf describes an imported run.
+func RunOf(r *record.Run, from Import) (run Run) {
+	for _, key := range from.Keys {
 		value := Value(r, key)
 		if value == "" || Is(value) {
-			run.cells = append(run.cells, cell{column{r.Store, r.Workload, key}, value, r.ID, r.Experiment, r.Environment, r.StartedAt})
+			run.cells = append(run.cells, cell{column{r.Store, r.Workload, key}, value, r.ID, r.Environment, r.StartedAt, from.At})
 		}
 	}
 	return run
@@ -58,7 +65,7 @@ func RunOf(r *record.Run, keys []string) (run Run) {
 // Omitted holds the values that runs lack, by run and key.
 type Omitted map[int64]map[string]string
 
-// Find takes the empty cells of a column for "none" if other imports have that value there, unless both were measured side by side.
+// Find takes the empty cells of a column for "none" if only later imports have that value there, unless both were measured side by side.
 func Find(runs []Run) Omitted {
 	columns := map[column][]cell{}
 	for _, r := range runs {
@@ -71,7 +78,7 @@ func Find(runs []Run) Omitted {
 		// "none" sorts before an empty cell of the same time.
 		slices.SortFunc(cells, func(a, b cell) int { return cmp.Or(a.started.Compare(b.started), cmp.Compare(b.value, a.value)) })
 		first := slices.IndexFunc(cells, func(c cell) bool { return c.value != "" })
-		if first < 0 || areSideBySide(cells) {
+		if first < 0 || !mayPrecedeUpgrade(cells) || areSideBySide(cells) {
 			continue
 		}
 		for _, c := range cells {
@@ -87,17 +94,22 @@ func Find(runs []Run) Omitted {
 	return omitted
 }
 
-// areSideBySide reports whether one import has both values, or a machine went on from "none" to an empty cell within an hour.
-// An upgrade explains neither. The cells are in the order of their times.
+// mayPrecedeUpgrade reports whether every empty cell was imported before the first "none". The releases since then keep that value.
+func mayPrecedeUpgrade(cells []cell) bool {
+	var lastEmpty time.Time
+	for _, c := range cells {
+		if c.value == "" && c.imported.After(lastEmpty) {
+			lastEmpty = c.imported
+		}
+	}
+	return !slices.ContainsFunc(cells, func(c cell) bool { return c.value != "" && !c.imported.After(lastEmpty) })
+}
+
+// areSideBySide reports whether a machine went on from "none" to an empty cell within an hour, which no upgrade explains.
+// The cells are in the order of their times.
 func areSideBySide(cells []cell) bool {
-	isEmpty := map[int64]bool{}       // by experiment
 	lastNone := map[int64]time.Time{} // by environment
 	for _, c := range cells {
-		empty, known := isEmpty[c.experiment]
-		if known && empty != (c.value == "") {
-			return true
-		}
-		isEmpty[c.experiment] = c.value == ""
 		if c.value != "" {
 			lastNone[c.environment] = c.started
 		} else if c.started.Sub(lastNone[c.environment]) < time.Hour {
@@ -107,10 +119,28 @@ func areSideBySide(cells []cell) bool {
 	return false
 }
 
-// Restore adds the omitted values to runs. It does not modify their maps, which runs may share.
+// Undo takes back the "none" of a key in the runs that are stored without it. Like Restore, it does not modify their maps.
+func Undo(runs []record.Run, key string, isEmpty map[int64]bool) {
+	for i := range runs {
+		if isEmpty[runs[i].ID] {
+			pairs, name := pairsOf(&runs[i], key)
+			*pairs = maps.Clone(*pairs)
+			delete(*pairs, name)
+		}
+	}
+}
+
+// Restore adds the omitted values to runs, if others among them have "none". It does not modify their maps, which runs may share.
 func (o Omitted) Restore(runs []record.Run) {
+	hasNone := map[string]bool{} // by key
 	for i := range runs {
 		for key, value := range o[runs[i].ID] {
+			if _, known := hasNone[key]; !known {
+				hasNone[key] = slices.ContainsFunc(runs, func(r record.Run) bool { return Is(Value(&r, key)) })
+			}
+			if !hasNone[key] {
+				continue
+			}
 			pairs, name := pairsOf(&runs[i], key)
 			restored := map[string]string{}
 			maps.Copy(restored, *pairs)

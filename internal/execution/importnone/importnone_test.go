@@ -17,12 +17,14 @@ func TestRestore(t *testing.T) {
 		rows []row
 		want string
 	}{
-		"an upgrade":             {[]row{{1, 0, "a", ""}, {1, 0, "a", "lz4"}, {2, 24, "a", "None"}}, "None,lz4,None"},
-		"a later old release":    {[]row{{1, 0, "a", "none"}, {2, 24, "a", ""}}, "none,none"},
-		"never none":             {[]row{{1, 0, "a", ""}, {2, 24, "a", "lz4"}}, ",lz4"},
-		"another store":          {[]row{{1, 0, "a", ""}, {2, 24, "b", "none"}}, ",none"},
-		"both in one import":     {[]row{{1, 0, "a", ""}, {2, 24, "a", ""}, {2, 48, "a", "none"}}, ",,none"},
-		"a table for each value": {[]row{{1, 0, "a", ""}, {2, 0, "a", "none"}}, ",none"},
+		"an upgrade":                {[]row{{1, 0, "a", ""}, {1, 0, "a", "lz4"}, {2, 24, "a", "None"}}, "None,lz4,None"},
+		"empty after none":          {[]row{{1, 0, "a", "none"}, {2, 24, "a", ""}}, "none,"},
+		"older rows imported later": {[]row{{1, 24, "a", "none"}, {2, 0, "a", ""}}, "none,"},
+		"empty before and after":    {[]row{{1, 0, "a", ""}, {2, 24, "a", "none"}, {3, 48, "a", ""}}, ",none,"},
+		"never none":                {[]row{{1, 0, "a", ""}, {2, 24, "a", "lz4"}}, ",lz4"},
+		"another store":             {[]row{{1, 0, "a", ""}, {2, 24, "b", "none"}}, ",none"},
+		"both in one import":        {[]row{{1, 0, "a", ""}, {2, 24, "a", ""}, {2, 48, "a", "none"}}, ",,none"},
+		"a table for each value":    {[]row{{1, 0, "a", ""}, {2, 0, "a", "none"}}, ",none"},
 	} {
 		var runs []record.Run
 		var described []Run
@@ -32,7 +34,7 @@ func TestRestore(t *testing.T) {
 				r.Labels = map[string]string{"zip": row.value}
 			}
 			runs = append(runs, r)
-			described = append(described, RunOf(&r, []string{"label.zip"}))
+			described = append(described, RunOf(&r, Import{Keys: []string{"label.zip"}, At: time.Unix(row.experiment, 0)}))
 		}
 		Find(described).Restore(runs)
 		var got []string

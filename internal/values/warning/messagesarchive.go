@@ -33,7 +33,7 @@ var (
 		Code: "result-skipped", Scope: run, Severity: note,
 		Template: "the import skipped line {line} of {source}, which has no rate[ for {ops}]",
 		Meaning:  "An imported row has neither a rate nor failed requests, and is recorded as a failed run.",
-		Effect:   "A gate that covers the row does not pass until the same setup has a newer result on the same machine.",
+		Effect:   "A gate that covers the row does not pass until the same setup has a newer result on the same hardware.",
 		Remedy:   "Measure the setup again, and import its result.",
 	})
 	Published = define(Kind{
