@@ -21,6 +21,8 @@ type User struct {
 	// Enters lists those of their parents that may be opened for the user to pass through.
 	Owns   []string `json:"owns,omitempty"`
 	Enters []string `json:"enters,omitempty"`
+	// Reaches lists the directories that the process opens by their paths. It does not start if the user cannot.
+	Reaches []string `json:"reaches,omitempty"`
 }
 
 // asUser prepares the directories of a command's user, and returns the command that switches to that user.
@@ -35,7 +37,7 @@ func (c Command) asUser() (Command, error) {
 	if c.User.Args < 1 || c.User.Args > len(c.Args) {
 		return c, fmt.Errorf("cannot run %d of %d arguments as the user %s", c.User.Args, len(c.Args), c.User.Name)
 	}
-	err = account.Admit(c.User.Enters, c.User.Owns)
+	err = account.Admit(c.User.Enters, c.User.Owns, c.User.Reaches)
 	if err != nil {
 		return c, err
 	}

@@ -1,6 +1,10 @@
 package node
 
 import (
+	"maps"
+	"slices"
+	"strings"
+
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 )
@@ -10,6 +14,11 @@ func usersOf(m *member, g *allocation) map[string]host.User {
 	user := host.User{Name: m.User, Owns: []string{m.place.Dir}}
 	if m.place.LogDir != "" {
 		user.Owns = append(user.Owns, m.place.LogDir)
+	}
+	for _, dir := range user.Owns {
+		if mentions(m.Node, dir) {
+			user.Reaches = append(user.Reaches, dir)
+		}
 	}
 	for _, dir := range g.hostDirs {
 		if dir.on == m.host {
@@ -22,6 +31,16 @@ func usersOf(m *member, g *allocation) map[string]host.User {
 		users[p.Name] = user
 	}
 	return users
+}
+
+// mentions reports whether a node's commands, variables or files have a path. A process needs no access to the
+// parents of its working directory unless it uses that directory's path.
+func mentions(n driver.Node, path string) bool {
+	texts := slices.Concat(n.Command, n.Env, slices.Collect(maps.Values(n.Files)))
+	for _, h := range n.Helpers {
+		texts = slices.Concat(texts, h.Command, h.Env)
+	}
+	return slices.ContainsFunc(texts, func(text string) bool { return strings.Contains(text, path) })
 }
 
 // userOf returns the user of a process that is about to start, or nil if the node names none.

@@ -1,6 +1,7 @@
 package node
 
 import (
+	"context"
 	"os"
 	"path/filepath"
 	"strings"
@@ -72,7 +73,14 @@ func TestUnreachableDirectoryStaysPrivate(t *testing.T) {
 	t.Parallel()
 	dir := reachableDir(t)
 	must(os.Chmod(dir, 0o700))
-	_, err := startScript(dir, host.This, driver.Node{User: "nobody", Command: []string{"sleep", "600"}}, false)
+	_, err := Deploy(t.Context(), Deployment{
+		Dir:    dir,
+		Setup:  driver.Setup{Nodes: 1},
+		Report: func(Event) {},
+		Provision: func(_ context.Context, _ driver.Setup, places []driver.Place) ([]driver.Node, error) {
+			return []driver.Node{{Name: "node-1", User: "nobody", Command: []string{"ls", places[0].Dir}}}, nil
+		},
+	})
 	if err == nil || !strings.Contains(err.Error(), dir) || !strings.Contains(err.Error(), "nobody") || modeOf(dir) != 0o700 {
 		t.Errorf("got mode %v and error %v", modeOf(dir), err)
 	}

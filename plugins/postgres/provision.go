@@ -50,12 +50,12 @@ func (postgres) Provision(_ context.Context, setup driver.Setup, places []driver
 	nodes := make([]driver.Node, len(places))
 	for i, place := range places {
 		server := pgserver.Server{
-			Binary:    binary,
-			Role:      deployedRole,
-			Password:  setup.Secret,
-			Address:   place.Address(0),
-			LogDir:    place.LogDir,
-			Arguments: []string{"--config-file=" + configFile},
+			Binary:     binary,
+			Role:       deployedRole,
+			Password:   setup.Secret,
+			Address:    place.Address(0),
+			LogDir:     place.LogDir,
+			ConfigFile: configFile,
 		}
 		settings := plannedSettings(setup)
 		var after []string

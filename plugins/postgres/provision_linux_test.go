@@ -80,6 +80,21 @@ func TestKilledServerLeavesNothing(t *testing.T) {
 	}
 }
 
+func TestServersRunBeneathAPrivateDirectory(t *testing.T) {
+	drivertest.Needs(t, Driver())
+	deployed := drivertest.Deploy(t, Driver(), driver.Setup{})
+	clusterDir := filepath.Dir(deployed.Places()[0].Dir)
+	err := errors.Join(
+		deployed.KillNode(t.Context(), "node-1"),
+		os.RemoveAll(filepath.Join(deployed.Places()[0].Dir, pgserver.Data)),
+		os.Chmod(filepath.Dir(clusterDir), 0o700),
+		deployed.StartNode(t.Context(), "node-1"),
+	)
+	if err != nil {
+		t.Error(err)
+	}
+}
+
 func TestSettingsAreReadBack(t *testing.T) {
 	drivertest.Needs(t, Driver())
 	setup := drivertest.Deploy(t, Driver(), driver.Setup{Options: configOptions(

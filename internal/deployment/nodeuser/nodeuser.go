@@ -51,8 +51,8 @@ func (a *Account) Prefix(self string) []string {
 }
 
 // Admit makes the account the owner of the directories in `owned` and of their contents, and lets it pass through
-// their `parents`. It changes no other directory, and fails if one of those keeps the account out.
-func (a *Account) Admit(parents, owned []string) error {
+// their `parents`. It changes no other directory, and fails if one keeps the account out of a directory in `reached`.
+func (a *Account) Admit(parents, owned, reached []string) error {
 	if !a.mapped() { // the account is only another name for the present owner
 		return nil
 	}
@@ -67,7 +67,9 @@ func (a *Account) Admit(parents, owned []string) error {
 		if err != nil {
 			return fmt.Errorf("give %s to the user %s, because the server does not run as root: %w", dir, a.name, err)
 		}
-		err = a.checkReaches(dir)
+	}
+	for _, dir := range reached {
+		err := a.checkReaches(dir)
 		if err != nil {
 			return err
 		}

@@ -53,7 +53,10 @@ type Server struct {
 	LogDir         string // holds the write-ahead log, unless it is empty
 	// Primary is the address of the server that a standby copies, and Slot names its replication slot there.
 	Primary, Slot string
+	ConfigFile    string   // relative to the node's directory; empty means the one that initdb writes
 	Arguments     []string // of the server
+
+	dir string // see workingDirectory
 }
 
 // Process returns the process that runs the server, and the node's Finally command.
@@ -65,7 +68,8 @@ func (s Server) Process() (p driver.Process, finally []string, err error) {
 	p.Name = commandRun
 	p.Env = []string{passwordVariable + "=" + s.Password}
 	p.Command = []string{
-		self, commandRun, "-role", s.Role, "-address", s.Address, "-log-dir", s.LogDir, "-primary", s.Primary, "-slot", s.Slot, s.Binary,
+		self, commandRun, "-role", s.Role, "-address", s.Address, "-log-dir", s.LogDir, "-primary", s.Primary, "-slot", s.Slot,
+		"-config-file", s.ConfigFile, s.Binary,
 	}
 	p.Command = append(p.Command, s.Arguments...)
 	// The probe is a startup message. A server asks for the password only once it accepts connections.

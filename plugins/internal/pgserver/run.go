@@ -11,6 +11,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 	"syscall"
 )
@@ -30,6 +31,7 @@ func run(ctx context.Context, args []string) error {
 	flags.StringVar(&s.LogDir, "log-dir", "", "the directory for the write-ahead log")
 	flags.StringVar(&s.Primary, "primary", "", "the host:port of a standby's primary")
 	flags.StringVar(&s.Slot, "slot", "", "a standby's replication slot")
+	flags.StringVar(&s.ConfigFile, "config-file", "", "the server's settings")
 	err := flags.Parse(args)
 	if err != nil {
 		return err
@@ -45,7 +47,11 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	_, err = os.Stat(Data)
+	s.dir, err = workingDirectory()
+	if err != nil {
+		return err
+	}
+	_, err = os.Stat(s.path(Data))
 	if errors.Is(err, fs.ErrNotExist) {
 		err = s.createData(ctx)
 	}
@@ -53,15 +59,38 @@ func run(ctx context.Context, args []string) error {
 		return err
 	}
 	command := []string{
-		s.Binary, "-D", Data, "-h", host, "-p", port, "-c", "unix_socket_directories=",
+		s.Binary, "-D", s.path(Data), "-h", host, "-p", port, "-c", "unix_socket_directories=",
 		"-c", "dynamic_shared_memory_type=mmap", // a killed server would leave files in /dev/shm
+	}
+	if s.ConfigFile != "" {
+		command = append(command, "--config-file="+s.path(s.ConfigFile))
 	}
 	return fmt.Errorf("run %s: %w", s.Binary, syscall.Exec(s.Binary, append(command, flags.Args()[1:]...), os.Environ()))
 }
 
+// workingDirectory returns a path of the node's directory that PostgreSQL can use. The server makes every path
+// absolute, so if this user cannot enter a parent, as in root's home, the path leads through an inherited descriptor.
+func workingDirectory() (string, error) {
+	dir, err := syscall.Getwd()
+	if err != nil {
+		return "", err
+	}
+	_, err = os.Stat(dir)
+	if !errors.Is(err, fs.ErrPermission) {
+		return ".", err
+	}
+	fd, err := syscall.Open(".", syscall.O_RDONLY|syscall.O_DIRECTORY, 0) // os.Open would close it on exec
+	if err != nil {
+		return "", err
+	}
+	return "/proc/self/fd/" + strconv.Itoa(fd), os.Chdir("/")
+}
+
+func (s Server) path(names ...string) string { return filepath.Join(s.dir, filepath.Join(names...)) }
+
 func (s Server) createData(ctx context.Context) error {
-	where := []string{"--pgdata", unfinished}
-	err := os.RemoveAll(unfinished)
+	where := []string{"--pgdata", s.path(unfinished)}
+	err := os.RemoveAll(s.path(unfinished))
 	if s.LogDir != "" {
 		log := filepath.Join(s.LogDir, "wal")
 		where = append(where, "--waldir", log)
@@ -78,7 +107,7 @@ func (s Server) createData(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	return errors.Join(os.Rename(unfinished, Data), syncFile("."))
+	return errors.Join(os.Rename(s.path(unfinished), s.path(Data)), syncFile(s.dir))
 }
 
 func (s Server) initialize(ctx context.Context, where []string) error {
@@ -87,7 +116,7 @@ func (s Server) initialize(ctx context.Context, where []string) error {
 	if err != nil {
 		return err
 	}
-	rules := filepath.Join(unfinished, "pg_hba.conf")
+	rules := s.path(unfinished, "pg_hba.conf")
 	return errors.Join(os.WriteFile(rules, []byte(logins), 0o600), syncFile(rules))
 }
 
@@ -110,7 +139,7 @@ func (s Server) copyPrimary(ctx context.Context, where []string) error {
 	if err != nil {
 		return err
 	}
-	return os.WriteFile(filepath.Join(unfinished, "standby.signal"), nil, 0o600)
+	return os.WriteFile(s.path(unfinished, "standby.signal"), nil, 0o600)
 }
 
 // tool runs a program of the server's installation, with the password as its input.
