@@ -18,11 +18,12 @@ func declareClient(g *driver.Guarantees, setup driver.Setup) error {
 	if setup.Duration(driver.OptionSessionTimeout) < time.Second {
 		return errors.New("postgres.session-timeout should be at least 1s")
 	}
-	g.Reads = driver.Linearizable
+	// The primary answers without a quorum check, like another store's leader in a sequential mode. Such
+	// reads are also linearizable, but only as long as nothing promotes a standby.
+	g.Reads = setup.Reads
 	g.Connections = 1
 	g.WatchConnections = 1
 	if readsStandbys(setup) {
-		g.Reads = driver.Stale
 		g.Connections = 2
 	}
 	g.NativeLocks = driver.LocksInMemory

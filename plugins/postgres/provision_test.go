@@ -69,6 +69,18 @@ func TestDeployedGuarantees(t *testing.T) {
 	}
 }
 
+// A stronger declaration would keep PostgreSQL out of every ranking with ZooKeeper.
+func TestReadsAreDeclaredAsRequested(t *testing.T) {
+	for _, mode := range driver.ReadConsistencies {
+		var g driver.Guarantees
+		setup := driver.Setup{Nodes: 3, Reads: mode, Options: map[string]string{driver.OptionSessionTimeout: "5s"}}
+		err := declareClient(&g, setup)
+		if err != nil || g.Reads != mode {
+			t.Errorf("%s: declared %s, %v", mode, g.Reads, err)
+		}
+	}
+}
+
 func TestHoldersFollowTheStandbyNames(t *testing.T) {
 	for _, c := range []struct {
 		names string

@@ -132,6 +132,10 @@ func (f feature) describe(runs []*Run) string {
 	case driver.ByDriver:
 		text = f.byDriver
 	}
+	inMemory := func(r *Run) bool { return r.Guarantees.NativeLocks == driver.LocksInMemory }
+	if text == "yes" && f.comesWith(driver.CapabilityNativeLock) && slices.ContainsFunc(runs, inMemory) {
+		text += ", only in memory"
+	}
 	if f.capability == driver.CapabilityWatch && slices.ContainsFunc(runs, func(r *Run) bool { return r.Guarantees.WatchCoalesces }) {
 		text += ", may skip changes"
 	}
