@@ -30,8 +30,7 @@ had it in --require or a parameter. No other verdict changes.
 Commands that need the samples report that they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
-selects the runs. Nothing is deleted if a negated term matches no run, unless it
-names an outcome, as state:failed, invalid:true and lost:1.. do.`,
+selects the runs. Nothing is deleted if a negated term matches no run.`,
 		Example: `  benchctl archive prune --older-than 90d --dry-run
   benchctl archive prune workload:create-set-delete --older-than 90d`,
 		Args:        cobra.ArbitraryArgs,

@@ -1,6 +1,7 @@
 package cgroup
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"os"
@@ -10,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
@@ -176,7 +178,8 @@ func TestV1Quota(t *testing.T) {
 	}
 	expectFiles(t, root, limited)
 	must(t, g.LiftCPUQuota(true))
-	expectFiles(t, root, files{"cpu/own/a-node-1/cpu.cfs_quota_us": "-1"})
+	lifted := min(1, cmp.Or(machine.CPUQuota(), 1)) // a whole core, unless this test has less
+	expectFiles(t, root, files{"cpu/own/a-node-1/cpu.cfs_quota_us": fmt.Sprint(int64(lifted * float64(period)))})
 	must(t, g.LiftCPUQuota(false))
 	expectFiles(t, root, limited)
 	if _, _, known := g.Throttling(); known {

@@ -131,9 +131,6 @@ type Run struct {
 	Fsync           string             `json:"fsync,omitempty"`
 	NodeCores       int                `json:"node_cores,omitempty"`
 	Clients         string             `json:"clients,omitempty"`
-	NodeCPU         string             `json:"node_cpu,omitempty"`
-	NodeMemory      string             `json:"node_memory,omitempty"`
-	LogDir          string             `json:"log_dir,omitempty"`
 	Threads         int                `json:"threads"`
 	Workload        string             `json:"workload"`
 	Params          map[string]string  `json:"params"`
@@ -142,6 +139,9 @@ type Run struct {
 	Span            string             `json:"round_span,omitempty"`
 	Guest           bool               `json:"guest,omitempty"`
 	BriefWarmUp     bool               `json:"brief_warm_up,omitempty"`
+	NodeCPU         string             `json:"node_cpu,omitempty"`
+	NodeMemory      string             `json:"node_memory,omitempty"`
+	LogDir          string             `json:"log_dir,omitempty"`
 	NoServerMetrics bool               `json:"no_server_metrics,omitempty"`
 	Axis            string             `json:"axis,omitempty"`
 	EarlierLooks    []int              `json:"earlier_looks,omitempty"`
