@@ -97,7 +97,7 @@ func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
 		fmt.Fprintf(x.stderr, "%s of at most %d %s\n", format.Count(outcome.Spared, "run"), len(job.Plan.Runs), why)
 	}
 	if !result.Finished && result.Result != nil { // the outcome may predate the last analysis
-		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > outcome.OutOfMemory
+		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > result.Attempts.OutOfMemory
 	}
 	if unfinished {
 		fmt.Fprintf(x.stderr, "to resume: %s%s\n", x.resumeCommand(outcome.Experiment), x.flags.reportFlag())

@@ -86,3 +86,22 @@ func TestAMemoryKillIsStatedWithItsLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestARepeatDoesNotClearAMemoryKill(t *testing.T) {
+	for _, killed := range []bool{true, false} {
+		records := onTheRealDisk(1)[:2] // two attempts at position 0
+		c := compareLimited(t, records, func(r *record.Run, s *driver.Setup) {
+			s.NodeMemory = "48MiB"
+			if r.ID == records[0].Run {
+				r.State = record.Failed
+			}
+			if r.State == record.Failed && killed {
+				warning.Add(r, warning.NodeOutOfMemory.New(warning.String("limit", s.NodeMemory)))
+			}
+		})
+		v := comparison.Judgement{Attempts: c.Attempts(1)}.Verdict()
+		if strings.Contains(strings.Join(v.Obstacles, " "), "48MiB") != killed || killed && v.Status == comparison.StatusPass {
+			t.Errorf("killed %t: %s, %q", killed, v.Status, v.Obstacles)
+		}
+	}
+}

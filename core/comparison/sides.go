@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -163,7 +164,7 @@ func (c *Comparison) between(a, b string, asked []string, side func(run int64) i
 	}
 	pins := c.versionsToPin(side)
 	if len(all) == 0 {
-		reasons := append([]string{c.workloadsOf(side)}, warning.Texts(pins)...)
+		reasons := slices.Concat([]string{c.workloadsOf(side)}, warning.Texts(pins), messages(warnMemoryKills(c.selected)))
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(reasons, "; "))
 	}
 	c.noteSkipped(pins...)
@@ -230,6 +231,7 @@ func (c *Comparison) groupBy(keys []string, base string, preferred []string) ([]
 	if len(c.Workloads) == 0 {
 		return nil, fmt.Errorf("%w: %s", ErrSides, c.Nothing())
 	}
+	kills := phrase.If(c.memoryKills() != "", "; "+c.memoryKills())
 	var names []string
 	for name := range known {
 		names = append(names, name)
@@ -237,9 +239,9 @@ func (c *Comparison) groupBy(keys []string, base string, preferred []string) ([]
 	slices.Sort(names)
 	by := strings.Join(keys, ",")
 	if base != "" && !known[base] && !known[masked] {
-		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s", ErrSides, by, masked, strings.Join(names, ", "))
+		return nil, fmt.Errorf("%w: no complete run has %s %s; available values: %s%s", ErrSides, by, masked, strings.Join(names, ", "), kills)
 	}
-	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s", ErrSides, by, strings.Join(names, ", "))
+	return nil, fmt.Errorf("%w: the complete runs of each workload have only one %s: %s%s", ErrSides, by, strings.Join(names, ", "), kills)
 }
 
 // sideName returns the normal form of a side's name, unless a side has the name as it was written.

@@ -96,6 +96,10 @@ type Attempts struct {
 	Lost     int // lost a node, and not repeated since
 	Violated int // failed verification, even if repeated since
 	Repeated int // failed or lost a node, and were repeated
+	// OutOfMemory counts those of Missing in which a node was killed at its memory limit, even if repeated since.
+	OutOfMemory int
+
+	memoryKills string // names their limits
 }
 
 // Attempts counts the selected runs that have no usable result. If `planned` is above 0, the
@@ -117,6 +121,9 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 		switch {
 		case r.Verified == record.Violated:
 			a.Violated++
+		case r.killedForMemory():
+			a.Missing++
+			a.OutOfMemory++
 		case r.usable(), r.skipped(), r.State != record.Failed && r.State != record.Complete:
 			continue
 		case settled[at] && r.Position >= 0:
@@ -129,6 +136,7 @@ func (c *Comparison) Attempts(planned int) (a Attempts) {
 		settled[at] = true
 	}
 	a.Missing += max(0, planned-len(settled))
+	a.memoryKills = c.memoryKills()
 	return a
 }
 
@@ -211,7 +219,7 @@ func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 	}
 	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
-	if t.Unusable > 0 {
+	if t.Unusable > t.Final {
 		v.noteRemedies(remedyForUnusable)
 	}
 }
@@ -249,7 +257,7 @@ func (j Judgement) tally() gate.Tally {
 }
 
 func (a Attempts) tally() gate.Tally {
-	return gate.Tally{Violated: a.Violated, Unusable: a.Missing + a.Lost}
+	return gate.Tally{Violated: a.Violated, Unusable: a.Missing + a.Lost, Final: a.OutOfMemory}
 }
 
 // Obstacles describes the runs that prevent a pass.
@@ -257,8 +265,11 @@ func (a Attempts) Obstacles() (reasons []string) {
 	if a.Violated > 0 {
 		reasons = append(reasons, "verification failed in "+format.Count(a.Violated, "run"))
 	}
-	if a.Missing > 0 {
-		reasons = append(reasons, "no result for "+format.Count(a.Missing, "planned run"))
+	if a.OutOfMemory > 0 {
+		reasons = append(reasons, a.memoryKills)
+	}
+	if a.Missing > a.OutOfMemory {
+		reasons = append(reasons, "no result for "+format.Count(a.Missing-a.OutOfMemory, "planned run"))
 	}
 	if a.Lost > 0 {
 		reasons = append(reasons, "a node exited or stopped responding in "+format.Count(a.Lost, "run"))

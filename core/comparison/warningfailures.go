@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -179,24 +180,31 @@ func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
 	return caveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
 }
 
-// warnMemoryKills names each store and memory limit at which a node was killed.
-func warnMemoryKills(runs []*Run) (all []Caveat) {
+// warnMemoryKills names each store and memory limit at which a node was killed, the highest limit first.
+func warnMemoryKills(runs []*Run) []Caveat {
 	if !slices.ContainsFunc(runs, (*Run).killedForMemory) {
 		return nil
 	}
-	for _, g := range selection.GroupBy(runs, "store", dimension.NodeMemory.Key) {
-		killed := len(g.Rows) - len(slices.DeleteFunc(slices.Clone(g.Rows), (*Run).killedForMemory))
-		if killed == 0 {
-			continue
+	var kills []string
+	for _, store := range selection.GroupBy(runs, "store") {
+		var limits []string
+		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
+			survived := slices.DeleteFunc(slices.Clone(g.Rows), (*Run).killedForMemory)
+			killed := len(g.Rows) - len(survived)
+			if killed > 0 {
+				limits = append(limits, fmt.Sprintf("%s (%d of %s)", g.Values[0], killed, format.Count(len(g.Rows), "run")))
+			}
 		}
-		all = append(all, caveat(warning.RunsOutOfMemory.New(
-			warning.String("store", g.Values[0]),
-			warning.String("limit", g.Values[1]),
-			warning.Int("killed", killed),
-			warning.Count("runs", len(g.Rows), "run"),
-		))...)
+		if limits != nil {
+			kills = append(kills, store.Values[0]+" at "+finding.List(limits))
+		}
 	}
-	return all
+	return caveat(warning.RunsOutOfMemory.New(warning.String("kills", strings.Join(kills, "; "))))
+}
+
+// memoryKills returns the message of warnMemoryKills for the selected runs, or "".
+func (c *Comparison) memoryKills() string {
+	return strings.Join(messages(warnMemoryKills(c.selected)), "")
 }
 
 // Nothing explains why there is nothing to compare.

@@ -111,3 +111,15 @@ func (r *running) memoryKillOr(failure error) error {
 
 // killedForMemory reports whether a node of the side's cluster was killed at its memory limit.
 func (s *side) killedForMemory() bool { return reachedMemoryLimit(s.memoryKillOr(nil)) }
+
+// noticeMemoryKill looks for a kill that the cluster has yet to report. It is called after the load or a turn has ended.
+func (r *running) noticeMemoryKill() {
+	cluster, deployed := r.deployment.cluster.(*node.Cluster)
+	if !deployed {
+		return
+	}
+	e, killed := cluster.MemoryKill()
+	if killed {
+		r.failOnMemoryKill(e)
+	}
+}

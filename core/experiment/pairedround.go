@@ -203,6 +203,7 @@ func (s *side) take(ctx context.Context, turn protocol.Turn) (protocol.TurnResul
 	if err == nil {
 		return result, nil
 	}
+	s.noticeMemoryKill()
 	s.withdraw()
 	s.round.awaitWithdrawn()
 	if own, ok := errors.AsType[*turnError](err); ok {

@@ -118,6 +118,7 @@ func (r *running) begin(ctx context.Context, experiment int64) (p prepared, fail
 // load starts the nodes and executes the run's load.
 func (r *running) load(ctx context.Context, p prepared) error {
 	x := r.execution.executor
+	defer r.noticeMemoryKill()
 	if p.deployed() {
 		if !r.side.isGuest() {
 			x.Observer.Doing("starting " + count(p.setup.Nodes, "node"))

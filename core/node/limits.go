@@ -87,6 +87,17 @@ func (m *member) awaitExit(p *process) {
 	}
 }
 
+// MemoryKill returns the event of a node that was killed for its memory limit. A client can notice such a kill
+// before the cluster has reported it.
+func (c *Cluster) MemoryKill() (_ Event, killed bool) {
+	for _, m := range c.nodes {
+		if m.limited.OutOfMemory() {
+			return Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: m.describeMemoryKill(), OutOfMemory: true}, true
+		}
+	}
+	return Event{}, false
+}
+
 func (m *member) describeMemoryKill() string {
 	return "killed for exceeding its memory limit of " + format.ExactSize(float64(m.limited.Limits.Memory))
 }

@@ -53,6 +53,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
+	j.warnOfQuotas()
 	j.warnOfMixedVersions()
 	j.warnOfFreeze(host.CheckDropPackets)
 	return j.checkHosts(ctx, j.Runs)

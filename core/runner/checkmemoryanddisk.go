@@ -1,8 +1,10 @@
 package runner
 
 import (
+	"cmp"
 	"fmt"
 	"math"
+	"runtime"
 	"slices"
 	"syscall"
 
@@ -15,6 +17,8 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/hardware"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // threadMemory is the minimum memory that a thread or watcher uses in the load generator:
@@ -136,3 +140,15 @@ func groupKeys(l *load.Load, threads int) float64 {
 
 // byteSize formats a size that may be too large for an integer.
 func byteSize(bytes float64) string { return format.Size(int64(min(bytes, 1<<62))) }
+
+// warnOfQuotas warns before the first run if the CPU quotas of a cluster leave no core to the load.
+func (j *Job) warnOfQuotas() {
+	var most float64
+	for _, run := range j.Runs {
+		most = max(most, float64(run.Nodes)*hardware.ParseNodeLimits(run.NodeCPU, "").Cores())
+	}
+	cores := min(float64(runtime.NumCPU()), cmp.Or(machine.CPUQuota(), math.Inf(1)))
+	if most >= cores {
+		j.runner.warn(warning.QuotasExceedCores.New(warning.Float("quotas", most), warning.Cores(cores)).Message)
+	}
+}

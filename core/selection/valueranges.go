@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // span is an inclusive range. One end may be unbounded.
@@ -43,13 +44,16 @@ const (
 
 func (q quantity) known() bool { return q.unit != none }
 
-// quantityOf parses a number, a duration or an RFC 3339 timestamp.
+// quantityOf parses a number, a duration, a size or an RFC 3339 timestamp.
 func quantityOf(text string) quantity {
 	if n, err := strconv.ParseFloat(text, 64); err == nil {
 		return quantity{unit: number, size: n}
 	}
 	if d, err := time.ParseDuration(text); err == nil {
 		return quantity{unit: duration, size: d.Seconds()}
+	}
+	if bytes := dimension.Bytes(text); bytes > 0 {
+		return quantity{unit: number, size: float64(bytes)}
 	}
 	if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
 		return momentOf(at)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
 // lines groups runs into series for a line chart. One key is on the x axis, and the other
@@ -150,9 +151,13 @@ func (b *briefing) align(series []*comparison.Series, compared string) {
 // addLines adds panels with a line for each series.
 func (b *briefing) addLines(f *chart.Figure, over lines, of workload.Figure, panels []panelValues) {
 	f.XLabel = keyLabel(b.l, over.key)
+	names := make([]string, len(over.values))
+	for i, value := range over.values {
+		names[i] = cmp.Or(value, dimension.Unset(over.key, ""))
+	}
 	for _, values := range panels {
 		panel := b.linePanel(of, values, chart.Lines{Estimates: each(over, b.shown, values.of), Alerts: each(over, b.shown, values.alert)})
-		panel.Groups = over.values
+		panel.Groups = names
 		panel.X = axisOf(onScale(b.l, over.key, over.values), unitOf(b.l, over.key))
 		f.Panels = append(f.Panels, panel)
 	}

@@ -40,6 +40,7 @@ type Tally struct {
 	Selected []Selected
 	Violated int // the runs that failed verification
 	Unusable int // the runs that are missing, failed or lost a node
+	Final    int // those of them that a repeat does not clear
 
 	FailOnInconclusive bool
 }

@@ -133,7 +133,10 @@ func (d *Dimension) Parse(text string) (string, error) {
 }
 
 // Compare orders two of the dimension's choices. It returns 0 for other values, such as numbers and
-// durations, which have their usual order.
+// durations, which have their usual order. No limit comes after every limit.
 func (d *Dimension) Compare(a, b string) int {
+	if d.Optional && d.Numeric && (a == "" || b == "") {
+		return cmp.Compare(b, a)
+	}
 	return cmp.Compare(slices.Index(d.Choices, a), slices.Index(d.Choices, b))
 }

@@ -29,3 +29,9 @@ func TestDriversReadEveryNormalFormOfAMemoryLimit(t *testing.T) {
 		}
 	}
 }
+
+func TestNoLimitSortsLast(t *testing.T) {
+	if NodeCPU.Compare("", "0.5") <= 0 || NodeMemory.Compare("1GiB", "") >= 0 || LogDir.Compare("", "/mnt") != 0 {
+		t.Error("no limit must follow every limit, and other dimensions keep their order")
+	}
+}

@@ -14,12 +14,12 @@ var (
 		Code: "node-out-of-memory", Scope: run, Severity: invalid,
 		Template: "a node was killed at its memory limit of {limit}",
 		Meaning:  "The kernel killed a process of a node, because the node needed more memory than its limit allows.",
-		Effect:   "The run fails, and passes no gate or target. The experiment goes on with its next run.",
+		Effect:   "The run fails, and no gate or target passes, even after a repeat. The experiment goes on with its next run.",
 		Remedy:   "Give the nodes more memory, or lower the store's own use of it, such as its heap.",
 	})
 	QuotasExceedCores = define(Kind{
 		Code: "quotas-exceed-cores", Scope: run, Severity: caution, Prominence: Essential, Rank: "quotas",
-		Template: "the load and the nodes' CPU quotas ({quotas} cores together) do not fit on {cores}, so the nodes shared them",
+		Template: "the load and the nodes' CPU quotas ({quotas} cores together) do not fit on {cores}, so the nodes share them",
 		Meaning:  "The machine has fewer cores than the quotas of all nodes and the CPU usage of the load generator together.",
 		Effect:   "A node may have had less CPU time than its quota, so cluster sizes are compared as on shared cores.",
 		Remedy:   "Lower the quota, or use a machine with more cores.",
