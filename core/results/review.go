@@ -205,7 +205,7 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	for i := first; i < len(b.Rows); i++ {
 		b.Rows[i].Experiment = p.Experiment
 		b.Rows[i].Group += phrase.If(alike, " ("+p.name+")")
-		b.Rows[i].Topic += phrase.If(alike, " ("+p.name+")")
+		b.Rows[i].Topic += phrase.If(alike, " ("+b.shortName(p)+")")
 		markInvalid(b.Rows[i].Cells, p.distrusted)
 	}
 	p.finding = b.stateFinding(p, b.Rows[first:])
@@ -220,6 +220,15 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 		}
 	}
 	b.note(slices.Concat(notes, own)...)
+}
+
+// shortName tells a source from the others on a slide: by its workload if no other has it, and otherwise by its experiment.
+func (b *reviewBuilder) shortName(p *reviewPart) string {
+	shares := func(other *reviewPart) bool { return other != p && other.workloadName() == p.workloadName() }
+	if p.Sizing || slices.ContainsFunc(b.parts, shares) {
+		return p.name
+	}
+	return p.workloadName()
 }
 
 func (b *reviewBuilder) hasAlike(p *reviewPart) bool {

@@ -61,7 +61,7 @@ func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Rev
 			first = false
 			for i, text := range slices.Concat(figure.Warnings, figure.Caveats) {
 				c := caution{text: text, sentence: figure.Wordings[text], red: i < len(figure.Warnings)}
-				if strings.HasPrefix(c.sentence, condition.VoidedOpening) { // it is among the review's doubts
+				if c.isAmong(r.Doubts) {
 					continue
 				}
 				if (c.red || c.sentence != "") && !slices.Contains(found[source.Experiment], c) {
@@ -71,4 +71,11 @@ func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Rev
 		}
 	}
 	return found, nil
+}
+
+// isAmong reports whether a review's doubts already state the caution.
+func (c caution) isAmong(doubts []string) bool {
+	message, _, _ := strings.Cut(c.text, " [") // without its severity and code
+	quotes := func(doubt string) bool { return strings.Contains(doubt, message) }
+	return strings.HasPrefix(c.sentence, condition.VoidedOpening) || slices.ContainsFunc(doubts, quotes)
 }
