@@ -75,3 +75,50 @@ func TestHistoryStatesNoSizeAcrossWorkloadVersions(t *testing.T) {
 		}
 	}
 }
+
+// Six series of each store, of which the first `series` are invalid from a night on.
+func TestHistoryCountsOnlyTheResultsThatItSearched(t *testing.T) {
+	for _, c := range []struct {
+		all, series, from, last int
+		want                    string
+	}{
+		{1, 0, 0, 11, "12 results from"},
+		{1, 1, 9, 8, "9 valid results from"},
+		{7, 6, 9, 11, "9 to 12 valid results from"},
+		{7, 6, 0, 11, "12 valid results of NATS from"},
+	} {
+		h := nightly{nights: 12, series: c.all, plant: func(night int, r *comparisontest.Record) {
+			if r.Position < c.series && night >= c.from {
+				disturbed(r)
+			}
+		}}.history(t)
+		list := history.FindingsIn(h).List(nil)
+		counted := strings.HasPrefix(list.Period, c.want) && strings.HasSuffix(list.Title+" from", c.want)
+		if !counted || !strings.HasSuffix(list.Period, h.Date(firstNight.AddDate(0, 0, c.last))) {
+			t.Errorf("%+v: %s: %s", c, list.Title, list.Period)
+		}
+		if slices.ContainsFunc(h.Notes, func(note string) bool { return strings.Contains(note, "8 results") }) {
+			t.Errorf("%+v: %q", c, h.Notes)
+		}
+	}
+}
+
+func TestHistoryDatesNoLevelToAnInvalidResult(t *testing.T) {
+	for _, upgrade := range []bool{false, true} {
+		h := nightly{nights: 24, plant: func(night int, r *comparisontest.Record) {
+			slowNights(10, 24, nil)(night, r)
+			if upgrade && night >= 10 {
+				r.StoreVersion = "3.6.0"
+			}
+			if night >= 10 && night < 13 {
+				disturbed(r)
+			}
+		}}.history(t)
+		text := h.Headline + strings.Join(h.Changes[0].Notes, " ")
+		for night := 9; night <= 13; night++ {
+			if strings.Contains(text, h.Date(firstNight.AddDate(0, 0, night))) != (night == 9 || night == 13) {
+				t.Errorf("night %d: %s", night, text)
+			}
+		}
+	}
+}

@@ -55,6 +55,15 @@ func (y changeList) document() (doc document.Document) {
 	return doc
 }
 
+// command compares the levels in the headline's table, with the flags that the caller added to the first change's command.
+func (y changeList) command() string {
+	if len(y.Entries) == 0 {
+		return ""
+	}
+	own := history.FindingsIn(y.of).CommandFor(y.Lead)
+	return phrase.If(own != "", strings.Replace(y.of.Changes[0].Command, y.Entries[0].Command, own, 1))
+}
+
 // detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
 func detailsOfChange(c *comparison.HistoryChange) document.Block {
 	var effects []string
@@ -84,7 +93,7 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 	var rows []numberedClaim
 	for _, e := range y.Entries {
 		s := e.Claims[0].Typical
-		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: history.FindingsIn(y.of).ShortDate(s.Line.Series.Points[s.At].Time)}
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: history.FindingsIn(y.of).ShortDate(s.Line.TimeFrom(s.At))}
 		if len(e.Events) > 0 {
 			first.recorded = e.Events[0].Label(s.Line.Series.Store)
 		}

@@ -78,8 +78,8 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	for _, c := range h.Changes[min(len(list.Entries), len(h.Changes)):] { // those that were read from JSON have no lines
 		doc.Add(document.Paragraph(c.Sentence+"."), detailsOfChange(c))
 	}
-	if len(h.Changes) > 0 && !t.detailed() && h.Changes[0].Effects[0].Low != nil { // otherwise too few results can be compared
-		doc.Add(optional(answer.RankNextStep, document.Command(h.Changes[0].Command)))
+	if command := list.command(); command != "" && !t.detailed() {
+		doc.Add(optional(answer.RankNextStep, document.Command(command)))
 	}
 	first := h.firstResults()
 	if len(first) > 0 && h.Verdict == nil {

@@ -132,7 +132,7 @@ func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (t
 	case len(list.Lines) == 0 || !part.HasHistory():
 		return slideTitle(b.load, topic, historyQuestion), b.rename(asSentence(list.Ignored))
 	case len(b.Trellises) > 0 || b.changed:
-		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title), topic, historyQuestion)
+		title = slideTitle(b.load, topic+": "+strings.ToLower(list.Title[:1])+list.Title[1:], topic, historyQuestion)
 		detail = list.Detail
 	default:
 		title = slideTitle(b.load, list.Title, historyQuestion)

@@ -51,6 +51,14 @@ func (h *History) when(l *Line, at int) string {
 	return "on " + h.Date(until)
 }
 
+// TimeFrom returns the time of the first known result from a point on, or else of the last point.
+func (l *Line) TimeFrom(at int) time.Time {
+	for at+1 < len(l.Values) && math.IsNaN(l.Values[at]) {
+		at++
+	}
+	return l.Series.Points[at].Time
+}
+
 // intervalBefore returns the times of the known results around a step, and whether they are unusually far apart.
 func (l *Line) intervalBefore(at int) (from, until time.Time, isGap bool) {
 	points := l.Series.Points
@@ -58,16 +66,13 @@ func (l *Line) intervalBefore(at int) (from, until time.Time, isGap bool) {
 	for previous > 0 && math.IsNaN(l.Values[previous]) {
 		previous--
 	}
-	for at+1 < len(points) && math.IsNaN(l.Values[at]) {
-		at++
-	}
 	var intervals []time.Duration
 	for i, p := range points[1:] {
 		intervals = append(intervals, p.Time.Sub(points[i].Time))
 	}
 	slices.Sort(intervals)
 	usual := max(intervals[(len(intervals)-1)/2], 24*time.Hour)
-	from, until = points[previous].Time, points[at].Time
+	from, until = points[previous].Time, l.TimeFrom(at)
 	return from, until, until.Sub(from) > usual*3/2
 }
 
@@ -78,11 +83,13 @@ func (h *History) describe() {
 	}
 	var recent []*Shift
 	searched, unsearched := 0, 0
+	ignored := false
 	for _, s := range h.Series {
 		if slices.ContainsFunc(s.Lines, func(l *Line) bool { return l.Searched }) {
 			searched++
 		} else {
 			unsearched++
+			ignored = ignored || slices.ContainsFunc(s.Lines, (*Line).hasIgnored)
 			h.listValues(s)
 		}
 		for _, l := range s.Lines {
@@ -109,8 +116,8 @@ func (h *History) describe() {
 		h.Notes = append(h.Notes, fmt.Sprintf("not listed: %s below the margin of %s", format.Count(h.Small, "change"), percent(h.Margin)))
 	}
 	if searched > 0 && unsearched > 0 {
-		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d results on one machine and workload version",
-			countSeries(unsearched), stats.FewestForChanges))
+		h.Notes = append(h.Notes, fmt.Sprintf("not searched: %s with fewer than %d %s on one machine and workload version",
+			countSeries(unsearched), stats.FewestForChanges, phrase.If(ignored, "valid ")+"results"))
 	}
 	h.noteGaps()
 	h.noteConditions()
@@ -175,7 +182,6 @@ func (h *History) describeChange(c *Change) {
 		e.Text = fmt.Sprintf("%s %s, %s to %s, in %s", h.Subject(s.Line), movement, s.Line.Format(s.Before), s.Line.Format(s.After), e.seriesNames())
 	}
 	lead := c.Effects[0].Typical
-	points := lead.Line.Series.Points
 	if i := slices.IndexFunc(c.Events, func(e Event) bool { return e.Key == endpointsKey && !e.Routine }); i > 0 && !c.Conditions {
 		c.Events[0], c.Events[i] = c.Events[i], c.Events[0] // another cluster brings its own version and options
 	}
@@ -187,7 +193,7 @@ func (h *History) describeChange(c *Change) {
 	if lead.End > 0 {
 		c.Cause = "a drift of " + lead.rate()
 	}
-	c.Time = points[lead.At].Time
+	c.Time = lead.Line.Series.Points[lead.At].Time
 	c.Sentence = h.claimsOf(c.Shifts)[0].Sentence
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
@@ -196,12 +202,13 @@ func (h *History) describeChange(c *Change) {
 		}
 		c.Notes = append(c.Notes, note)
 	}
-	if first, last := c.window(); first < last && lead.End == 0 {
-		earliest, latest := h.Date(points[first].Time), h.Date(points[last].Time)
+	if first, last := c.window(); lead.End == 0 && lead.Line.TimeFrom(first).Before(lead.Line.TimeFrom(last)) {
+		earliest := h.Date(lead.Line.TimeFrom(first))
+		latest := h.Date(lead.Line.TimeFrom(last))
 		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", earliest, latest))
 	}
 	if c.undone() && (c.Regression || lead.wentBack(h.Margin)) {
-		note := "back at the earlier level since " + h.Date(points[lead.Undone].Time)
+		note := "back at the earlier level since " + h.Date(lead.Line.TimeFrom(lead.Undone))
 		if c.Regression {
 			note = "fixed " + h.when(lead.Line, lead.Undone)
 		}
@@ -210,7 +217,7 @@ func (h *History) describeChange(c *Change) {
 	if why := lead.invalidNote(); why != "" {
 		c.Notes = append(c.Notes, why)
 	}
-	h.setCommand(c)
+	h.setCommand(c, lead)
 }
 
 // CauseOf writes the clause about the events of a change.

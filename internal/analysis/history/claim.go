@@ -186,7 +186,7 @@ func movementOf(shifts []*Shift) (verb, size string) {
 }
 
 // scopeOf counts the setups of an effect among those in which its stores have a history, and names a single one. The count is a lower
-// bound if a further setup moved alike without passing the test.
+// bound if a further setup moved alike without passing the test, or has no values to test.
 func (h *History) scopeOf(e Effect) string {
 	all := map[string]bool{}
 	listed := setupsOf(e.Shifts)
@@ -197,7 +197,7 @@ func (h *History) scopeOf(e Effect) string {
 			all[s.Setup] = true
 			if e.Typical.Change != nil && !further && !slices.Contains(listed, s.Setup) {
 				moved := e.Typical.Along(s, e.Typical.Line.Metric.Name)
-				further = moved != nil && e.Typical.resembles(moved)
+				further = moved != nil && (math.IsNaN(moved.Effect) || e.Typical.resembles(moved))
 			}
 		}
 	}
@@ -226,6 +226,7 @@ func (h *History) stateOthers(e Effect) (moved, clause string) {
 		if own == s || own == e.Shifts[0] { // the machine must explain the largest shift too
 			alike = alike && !slices.ContainsFunc(controls, func(other *Shift) bool { return !own.resembles(other) })
 		}
+		alike = alike && (!own.isTotal() || h.sharedThroughout(own))
 	}
 	if len(others) > 0 {
 		clause = phrase.If(s.leftOthers(), "with "+formatRange(e.Shifts)+" ") + "against " + formatRange(others) + " for " + finding.List(SidesOf(others))

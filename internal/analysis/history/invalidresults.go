@@ -41,6 +41,8 @@ func (h *History) IgnoreInvalid() {
 	}
 }
 
+func (l *Line) hasIgnored() bool { return l.ignored != nil }
+
 // describeIgnored counts the ignored results of some lines, and gives the reason for the newest.
 func (h *History) describeIgnored(lines []*Line) string {
 	lines = slices.DeleteFunc(slices.Clone(lines), func(l *Line) bool { return l.ignored == nil })

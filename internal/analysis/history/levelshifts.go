@@ -30,6 +30,7 @@ type Shift struct {
 	earliest, latest int // the points at which the new level may have begun
 	Step             stats.Step
 	undoer           *Shift      // the shift at Undone
+	steps            []*Shift    // those that a total adds up
 	mark             *Mark       // nil if the search found the shift
 	skipped          []time.Time // see Mark.Disturbed
 }

@@ -40,30 +40,25 @@ type Entry struct {
 // List words the changes of the lines that meet a condition, or of all lines if it is nil. It searches nothing.
 func (h *History) List(keep func(*Line) bool) *List {
 	omits := func(l *Line) bool { return keep != nil && !keep(l) }
-	list := &List{Lines: slices.DeleteFunc(h.lines(), omits), Title: "Too few results to find a change"}
+	list := &List{Lines: slices.DeleteFunc(h.lines(), omits)}
 	for i, c := range h.Changes {
 		claims := h.claimsOf(slices.DeleteFunc(slices.Clone(c.Shifts), func(s *Shift) bool { return omits(s.Line) }))
 		if claims != nil {
 			list.Entries = append(list.Entries, Entry{c, i + 1, claims})
 		}
 	}
-	var times []time.Time
-	results := 0
 	for _, l := range list.Lines {
 		list.Outliers = append(list.Outliers, l.outliers...)
-		if points := l.Series.Points; len(points) > 1 {
-			times = append(times, points[0].Time, points[len(points)-1].Time)
-			results = max(results, len(points))
-		}
 	}
 	list.Ignored = h.describeIgnored(list.Lines)
+	list.Title = "Too few " + phrase.If(list.Ignored != "", "valid ") + "results to find a change"
 	list.Headline = list.Title
-	if results == 0 {
+	results, dates := h.countResults(list.Lines)
+	if results == "" {
 		return list
 	}
 	list.Unusual = h.describeOutliers(list.Outliers)
-	dates := " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
-	list.Period = format.Count(results, "result") + dates
+	list.Period = results + dates
 	if list.Entries != nil {
 		list.Lead = list.Entries[0].Claims[0].Headline()
 		list.Title = list.Lead.Title
@@ -73,11 +68,49 @@ func (h *History) List(keep func(*Line) bool) *List {
 	}
 	list.Ends = endsOf(list.Lines)
 	if list.Ends != nil {
-		list.Title = "No clear change" + phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + format.Count(results, "result")
+		list.Title = "No clear change" + phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + results
 		list.Detail = h.describeEnds(list.Ends)
 		list.Headline = list.Title + "," + dates + ". " + list.Detail
 	}
 	return list
+}
+
+// countResults words the results that the search saw, as "30 valid results" and " from 1 to 30 Mar 2026". Both are empty
+// if no line has a history. Invalid results make the count a range, or limit it to the sides that can be compared.
+func (h *History) countResults(lines []*Line) (results, dates string) {
+	anyListed := slices.ContainsFunc(lines, (*Line).Listed)
+	lines = slices.DeleteFunc(slices.Clone(lines), func(l *Line) bool { return len(l.Values) < 2 || anyListed && !l.Listed() })
+	var times []time.Time
+	var compared []*Line
+	most := 0
+	fewest := math.MaxInt
+	for _, l := range lines {
+		known := 0
+		for at, v := range l.Measured {
+			if !math.IsNaN(v) {
+				known++
+				times = append(times, l.Series.Points[at].Time)
+			}
+		}
+		most = max(most, known)
+		if known > 1 {
+			compared = append(compared, l)
+		}
+		if known > 1 && l.hasIgnored() {
+			fewest = min(fewest, known)
+		}
+	}
+	if most == 0 {
+		return "", ""
+	}
+	dates = " from " + h.period(slices.MinFunc(times, time.Time.Compare), slices.MaxFunc(times, time.Time.Compare))
+	if !slices.ContainsFunc(lines, (*Line).hasIgnored) {
+		return format.Count(most, "result"), dates
+	}
+	side := func(l *Line) string { return l.Series.Side }
+	sides := distinct(compared, side)
+	results = phrase.If(fewest < most, format.Integer(fewest)+" to ") + format.Count(most, "valid result")
+	return results + phrase.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
 }
 
 // endsOf returns the differences in each series' first metric, and in those that the user named.
@@ -131,7 +164,7 @@ func (h *History) describeEnds(ends []*Shift) string {
 	for _, s := range ends {
 		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
 		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
-		ignored = ignored || s.Line.ignored != nil
+		ignored = ignored || s.Line.hasIgnored()
 		otherLoads = otherLoads || slices.ContainsFunc(s.Line.Series.Events, Event.changesLoad)
 		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
 		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)

@@ -2,6 +2,7 @@ package history
 
 import (
 	"maps"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,10 +15,26 @@ import (
 // MostCompared limits the points on each side of a change that its command compares.
 const MostCompared = 12
 
-// setCommand sets the selections around a change, and the command that compares them. They cover
+// CommandFor returns the command that compares the levels of a claim, or "" if they have too few results.
+// For a total it takes the largest, because the others may lack a step.
+func (h *History) CommandFor(claim Claim) string {
+	s := claim.Typical
+	if i := slices.IndexFunc(claim.Shifts, (*Shift).isTotal); i >= 0 {
+		s = claim.Shifts[i]
+	}
+	before, after := s.sides()
+	fewest := min(s.Line.Segments.Known(s.From, before), s.Line.Segments.Known(after, s.Until))
+	if s.isTotal() && fewest < FewestInLevel || math.IsNaN(s.Low) || math.IsInf(s.Low, 0) {
+		return ""
+	}
+	var c Change
+	h.setCommand(&c, s)
+	return c.Command
+}
+
+// setCommand sets the selections around a shift of a change, and the command that compares them. They cover
 // one series, because a comparison pools the values of every key that its selections name.
-func (h *History) setCommand(c *Change) {
-	s := c.Effects[0].Typical
+func (h *History) setCommand(c *Change, s *Shift) {
 	l := s.Line
 	var sides [2][]Point
 	before, after := s.sides()

@@ -17,24 +17,51 @@ func (c Claim) Headline() Claim {
 func (h *History) totalOf(e Effect) *Claim {
 	var totals []*Shift
 	var starts, ends []time.Time
-	var events []Event
+	var steps []*Shift
 	for _, s := range e.Shifts {
-		steps := s.succession()
-		total := s.across(steps, h.Margin)
+		total := s.across(s.succession(), h.Margin)
 		totals = append(totals, total)
-		points := s.Line.Series.Points
-		starts = append(starts, points[total.At].Time)
-		ends = append(ends, points[max(total.At, total.End)].Time)
-		for _, step := range steps {
-			events = append(events, step.Change.Events...)
+		steps = append(steps, total.parts()...)
+		start, known, isGap := s.Line.intervalBefore(total.At)
+		if !isGap {
+			start = known
 		}
+		starts = append(starts, start)
+		ends = append(ends, s.Line.TimeFrom(max(total.At, total.End)))
 	}
 	if slices.Equal(totals, e.Shifts) {
 		return nil
 	}
 	when := "in several steps from " + h.period(slices.MinFunc(starts, time.Time.Compare), slices.MaxFunc(ends, time.Time.Compare))
-	c := h.claimOf(effectsOf(totals)[0], when, events)
+	whole := effectsOf(totals)[0]
+	c := h.claimOf(whole, when, sharedCauses(whole.Typical, steps))
 	return &c
+}
+
+// parts returns the steps of a total, or else the shift itself.
+func (s *Shift) parts() []*Shift {
+	if s.steps == nil {
+		return []*Shift{s}
+	}
+	return s.steps
+}
+
+// sharedCauses returns the events during a total whose keys changed at every step. A drift has no cause.
+func sharedCauses(total *Shift, steps []*Shift) []Event {
+	return slices.DeleteFunc(total.Line.Series.CausesIn(total.At, max(total.At, total.End)), func(cause Event) bool {
+		hasKey := func(e Event) bool { return e.Key == cause.Key }
+		return slices.ContainsFunc(steps, func(s *Shift) bool {
+			return s.End > 0 || !slices.ContainsFunc(s.Line.Series.eventsIn(s.At, s.At), hasKey)
+		})
+	})
+}
+
+// sharedThroughout reports whether the other stores moved like a total, both overall and at each step.
+func (h *History) sharedThroughout(total *Shift) bool {
+	return !slices.ContainsFunc(append(slices.Clip(total.steps), total), func(s *Shift) bool {
+		controls := h.Controls(s)
+		return len(controls) == 0 || slices.ContainsFunc(controls, func(other *Shift) bool { return !s.resembles(other) })
+	})
 }
 
 // succession returns the listed shifts of a line that follow each other in the direction of one of them, which is included.
@@ -68,7 +95,7 @@ func (s *Shift) across(steps []*Shift, margin float64) *Shift {
 	first, last := steps[0], steps[len(steps)-1]
 	total := &Shift{
 		Line: s.Line, From: first.From, At: first.At, End: max(last.At, last.End), Until: last.Until,
-		Undone: first.Undone, undoer: first.undoer, Change: s.Change,
+		Undone: first.Undone, undoer: first.undoer, Change: s.Change, steps: steps,
 	}
 	values := s.Line.Values[total.From:total.Until]
 	switch {
@@ -76,6 +103,10 @@ func (s *Shift) across(steps []*Shift, margin float64) *Shift {
 		total.At = total.From + 1
 		total.End = total.Until - 1
 		total.setLevels(values[0], values[len(values)-1])
+		total.steps = nil
+		for at := total.At; at < total.Until; at++ {
+			total.steps = append(total.steps, s.Line.Between(at-1, at, at+1))
+		}
 	case len(steps) > 1:
 		total.setLevels(first.Before, last.After)
 	default:

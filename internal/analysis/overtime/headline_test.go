@@ -19,14 +19,17 @@ func scaled(random *rand.Rand, n noise, length, setups int, factor func(result, 
 	results := shape{n, 2, setups, 4}.unchanged(random, length)
 	for i, r := range results {
 		for k, c := range r.Cases {
-			v := &c.Values[0]
-			v.Estimate.Value *= factor(i, k/2)
-			for run := range v.Runs {
-				v.Runs[run] *= factor(i, k/2)
-			}
+			scale(&c.Values[0], factor(i, k/2))
 		}
 	}
 	return results
+}
+
+func scale(v *overtime.Value, factor float64) {
+	v.Estimate.Value *= factor
+	for run := range v.Runs {
+		v.Runs[run] *= factor
+	}
 }
 
 func withLevels(length int, levels ...float64) []*overtime.Result {
@@ -137,6 +140,43 @@ func TestLawNoiseOfDeploymentsIsNoChange(t *testing.T) {
 		t.Logf("%d results: of %d histories, %d list noise, and %d a loss of 40 %%", length, histories, listing[1], listing[0.6])
 		if listing[1] > histories/20 || listing[0.6] < histories*9/10 {
 			t.Errorf("%d results: want at most 5 %% and at least 90 %%", length)
+		}
+	}
+}
+
+// Each of two losses comes with an upgrade of alpha or without, and hits beta too or not.
+func TestLawATotalNamesOnlyTheCauseOfAllItsSteps(t *testing.T) {
+	const length = 6
+	for plan := range 16 {
+		upgrades := []bool{plan&1 > 0, plan&2 > 0}
+		shared := []bool{plan&4 > 0, plan&8 > 0}
+		results := withLevels(length, 1, 0.6, 0.45)
+		for step, factor := range []float64{0.6, 0.75} {
+			for _, r := range results[(step+1)*length:] {
+				for _, c := range r.Cases {
+					if upgrades[step] {
+						c.Values[0].Version += ".1"
+						c.Values[0].Conditions = map[string]string{"store-version": c.Values[0].Version}
+					}
+					if shared[step] {
+						scale(&c.Values[1], factor)
+					}
+				}
+			}
+		}
+		h, _ := analyze(results)
+		lead := h.List(nil).Lead
+		if lead.Shifts[0].Line.Series.Side != "alpha" {
+			continue // beta's step comes first, and is no total
+		}
+		namesUpgrade := strings.Contains(h.Headline, "went from")
+		namesMachine := strings.Contains(h.Headline, "machine")
+		if namesUpgrade != (upgrades[0] && upgrades[1]) || namesMachine != (shared[0] && shared[1]) {
+			t.Errorf("upgrades %v, shared %v: %s", upgrades, shared, h.Headline)
+		}
+		if command := h.CommandFor(lead); !strings.Contains(command, "experiment:1..6' ") || !strings.HasSuffix(command, "experiment:13..18'") ||
+			strings.Contains(command, "beta") {
+			t.Errorf("upgrades %v, shared %v: %s", upgrades, shared, command)
 		}
 	}
 }
