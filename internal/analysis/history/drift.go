@@ -9,8 +9,17 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
-// shortestDrift is the number of results below which a gradual change counts as steps.
-const shortestDrift = 12
+// driftRule says when a gradual change replaces steps.
+type driftRule struct {
+	shortest int     // the number of results below which it counts as steps
+	better   float64 // the factor by which it must reduce the squared error, beyond the information criterion
+}
+
+var (
+	usualDrift = driftRule{shortest: 12, better: 1}
+	// A mark dates a drift to the result at which it first exceeds the noise. A clear one needs fewer results to refute that date.
+	markedDrift = driftRule{shortest: stats.FewestForChanges - 1, better: 3}
+)
 
 // trend holds the cumulative sums of the logarithms of a line's known values, so that a model can
 // be fitted to any range in constant time.
@@ -118,10 +127,10 @@ func (t *trend) jumps(r ramp, from, at, until int) bool {
 
 // driftOf returns one gradual shift if that explains the values around some adjacent shifts better
 // than they do, by the Bayesian information criterion.
-func (t *trend) driftOf(shifts []*Shift) *Shift {
+func (t *trend) driftOf(shifts []*Shift, rule driftRule) *Shift {
 	const prior = 4 // in favour of steps, because they have causes to name
 	l, from, until := shifts[0].Line, t.rank(shifts[0].From), t.rank(shifts[len(shifts)-1].Until)
-	if until-from <= shortestDrift {
+	if until-from <= rule.shortest {
 		return nil
 	}
 	steps := t.flat(from, t.rank(shifts[0].At))
@@ -130,7 +139,8 @@ func (t *trend) driftOf(shifts []*Shift) *Shift {
 	}
 	const rounding = 1e-9
 	r, n := t.bestRamp(from, until), float64(until-from)
-	if r.last-r.first < shortestDrift || n*math.Log(max(r.error, rounding)/max(steps, rounding))+prior > float64(2*len(shifts)-3)*math.Log(n) {
+	misfit := n * math.Log(rule.better*max(r.error, rounding)/max(steps, rounding))
+	if r.last-r.first < rule.shortest || misfit+prior > float64(2*len(shifts)-3)*math.Log(n) {
 		return nil
 	}
 	if slices.ContainsFunc(shifts, func(s *Shift) bool { return t.jumps(r, from, t.rank(s.At), until) }) {
@@ -150,7 +160,7 @@ func (t *trend) driftOf(shifts []*Shift) *Shift {
 
 // findDrifts sets the line's drifts. The shifts that they explain stay in place until
 // [Line.insertDrifts], because they bound the levels of the other shifts.
-func (l *Line) findDrifts() {
+func (l *Line) findDrifts(rule driftRule) {
 	if len(l.Shifts) == 0 || l.Metric.Unit == metric.Fraction {
 		return
 	}
@@ -168,12 +178,28 @@ func (l *Line) findDrifts() {
 			end++
 		}
 		for ; end > i; end-- {
-			if d := t.driftOf(l.Shifts[i:end]); d != nil {
+			if d := t.driftOf(l.Shifts[i:end], rule); d != nil {
 				l.drifts, i = append(l.drifts, d), end-1
 				break
 			}
 		}
 	}
+}
+
+// withoutMarkedDrifts finds the drifts of the lines that have marks, and returns the shifts that these do not explain.
+func (h *History) withoutMarkedDrifts(shifts []*Shift) []*Shift {
+	marked := map[*Line]bool{}
+	for _, m := range h.Marks {
+		if m.Shift != nil {
+			marked[m.Shift.Line] = true
+		}
+	}
+	for l := range marked {
+		if l.drifts == nil && !slices.ContainsFunc(l.Shifts, (*Shift).leftOthers) {
+			l.findDrifts(markedDrift)
+		}
+	}
+	return slices.DeleteFunc(shifts, func(s *Shift) bool { return s.Line.driftsAt(s.At) })
 }
 
 func (s *Shift) rose() bool { return s.After > s.Before }

@@ -48,7 +48,7 @@ type History struct {
 // change, however many series and metrics they have.
 func (h *History) Analyze() {
 	found := h.detect()
-	h.group(append(found, h.addMarks()...))
+	h.group(h.withoutMarkedDrifts(append(found, h.addMarks()...)))
 	h.describe()
 }
 

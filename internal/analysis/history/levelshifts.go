@@ -50,7 +50,7 @@ func (h *History) detect() (shifts []*Shift) {
 	for i, l := range lines {
 		l.Segments = found[i]
 		l.findShifts(h.level)
-		l.findDrifts()
+		l.findDrifts(usualDrift)
 		for _, s := range l.Shifts {
 			if !l.driftsAt(s.At) {
 				shifts = append(shifts, s)
