@@ -49,7 +49,7 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	open := strings.TrimSuffix(keyPrefix, "/") + "-open"
 	err := step("create the participant's key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
 	if err == nil {
-		err = r.awaitAll(ctx, keyPrefix, open)
+		err = r.awaitAll(ctx, keyPrefix, string(own), open)
 	}
 	if !r.part(sample.OpBarrierEnter, err) {
 		return
@@ -65,8 +65,8 @@ func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 
 // awaitAll returns once all threads have entered. A thread that sees that all have entered
 // opens the barrier for the others.
-func (r *recipe) awaitAll(ctx context.Context, keyPrefix, open string) error {
-	entered, err := r.session.List(ctx, []byte(keyPrefix))
+func (r *recipe) awaitAll(ctx context.Context, keyPrefix, own, open string) error {
+	entered, err := r.listAfterCreate(ctx, keyPrefix, own)
 	if err != nil {
 		return step("list the barrier's participants", err)
 	}

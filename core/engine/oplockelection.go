@@ -118,7 +118,7 @@ func (r *recipe) queue(ctx context.Context, keyPrefix string) (place string, err
 		return place, step("join the queue", err)
 	}
 	for {
-		places, err := r.session.List(ctx, []byte(keyPrefix))
+		places, err := r.listAfterCreate(ctx, keyPrefix, place)
 		if err != nil {
 			return place, step("list the queue", err)
 		}

@@ -88,6 +88,24 @@ func (r *recipe) part(op sample.Op, err error) (ok bool) {
 	return whole && err == nil
 }
 
+// listAfterCreate lists a prefix below which the thread has created the key `own`. A stale read may come from a
+// replica that lacks that key, and so is repeated. A listing with the key also reflects all earlier writes.
+func (r *recipe) listAfterCreate(ctx context.Context, keyPrefix, own string) ([]string, error) {
+	const longestPause = 10 * time.Millisecond
+	began := time.Now()
+	for {
+		keys, err := r.session.List(ctx, []byte(keyPrefix))
+		if err != nil || r.setup.Reads != driver.Stale || slices.Contains(keys, own) {
+			return keys, err
+		}
+		waited := time.Since(began)
+		if waited >= r.setup.Timeout || ctx.Err() != nil {
+			return nil, driver.Classed(sample.Unavailable, fmt.Errorf("stale reads do not show %s: the replica lags, or the session has expired", own))
+		}
+		time.Sleep(min(waited/4+time.Microsecond, longestPause))
+	}
+}
+
 // compareAndSet reads a key's version, and then writes the key if the version is
 // unchanged.
 func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
