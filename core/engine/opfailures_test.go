@@ -192,8 +192,8 @@ func TestFailuresAreReportedPerPhase(t *testing.T) {
 	}
 }
 
-// If a driver ends a watch early, the earlier events stay in the results, and the verdict
-// explains why the rest are missing.
+// If a driver ends a watch early, the earlier events stay in the results, and the run
+// is unverified. The store has violated no guarantee.
 func TestWatchEndedByDriver(t *testing.T) {
 	t.Parallel()
 	w := reads(50)
@@ -207,7 +207,7 @@ func TestWatchEndedByDriver(t *testing.T) {
 		t.Fatal(err)
 	}
 	verdict := s.verdicts[1]["watch"]
-	if verdict.Result != record.Violated || !strings.HasSuffix(verdict.Detail, "50 changes were acknowledged: the store or its driver ended the watch") {
+	if verdict.Result != record.Undecided || verdict.Checked != 0 || !strings.Contains(verdict.Detail, "10 of 50") {
 		t.Errorf("%+v", verdict)
 	}
 	if s.samples != 1000+50+10 {

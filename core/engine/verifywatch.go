@@ -15,6 +15,7 @@ type received struct {
 	Changes      int64  // acknowledged changes
 	Uneven       bool   // the watchers of some groups expected fewer changes
 	Broken       string // how the store violated its guarantee; empty if it did not
+	Ended        string // which watch ended early, so that its events cannot be checked; empty if none did
 }
 
 // add merges in the results of another load generator.
@@ -23,6 +24,7 @@ func (h *received) add(other received) {
 	h.Told += other.Told
 	h.Missed += other.Missed
 	h.Broken = cmp.Or(h.Broken, other.Broken)
+	h.Ended = cmp.Or(h.Ended, other.Ended)
 }
 
 func (h *received) verdict() record.Verdict {
@@ -32,8 +34,11 @@ func (h *received) verdict() record.Verdict {
 		expected = "up to " + expected
 	}
 	v.Detail = fmt.Sprintf("%d watchers received %d events in total and missed %d; %s were expected per watcher", h.Watchers, h.Told, h.Missed, expected)
-	if h.Broken != "" {
+	switch {
+	case h.Broken != "":
 		v.Result, v.Detail = record.Violated, h.Broken
+	case h.Ended != "": // without a checked event, the run fails as unverified
+		return record.Verdict{Property: propertyWatch, Result: record.Undecided, Detail: h.Ended}
 	}
 	return v
 }
@@ -62,6 +67,8 @@ func (on *watching) received() *received {
 		h.Changes = max(h.Changes, least)
 		told, missed := w.told.Load(), w.missed.Load()
 		h.Told, h.Missed = h.Told+told, h.Missed+missed
+		short := !coalesces && told+missed < least
+		key := w.behind(expected)
 		switch {
 		case w.disorder != "":
 			violate("watcher %d: %s", w.number, w.disorder)
@@ -69,23 +76,18 @@ func (on *watching) received() *received {
 			violate("watcher %d received %d events and missed %d, but there were only %d changes", w.number, told, missed, most)
 		case on.hasFaults && w.broke.Load(): // the driver reported the end; the gap already counts as missed events
 			continue
-		case !coalesces && told+missed < least:
-			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged%s", w.number, told, missed, least, w.why())
+		case w.broke.Load() && (short || key != ""): // the store owes no events to a watch that has ended
+			h.Ended = fmt.Sprintf("watcher %d lost its connection, or the store cancelled its watch, after %d of %d events", w.number, told, least)
+			continue
+		case short:
+			violate("watcher %d received %d events and is known to have missed %d, but %d changes were acknowledged", w.number, told, missed, least)
 		}
-		if key := w.behind(expected); key != "" {
-			violate("watcher %d did not receive the last change of %s%s", w.number, key, w.why())
+		if key != "" {
+			violate("watcher %d did not receive the last change of %s", w.number, key)
 		}
 	}
 	on.engine.missed += h.Missed
 	return h
-}
-
-// why returns the known reason why a watcher missed events, as a suffix for a message.
-func (w *watcher) why() string {
-	if w.broke.Load() {
-		return ": the store or its driver ended the watch"
-	}
-	return ""
 }
 
 // behind returns a key whose last write the watcher has not received, or "".
