@@ -2,6 +2,7 @@ package main
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"path"
 	"slices"
@@ -115,6 +116,16 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 	found, err := a.findLeftovers(ctx, plugin.Client, setup, named)
 	if err != nil {
 		return err
+	}
+	if f.remove && len(found) == 0 && description.CleansWithoutKeys {
+		setup.Inspecting = true
+		err := plugin.Clean(ctx, setup, setup.Root()+"/0-00000000/") // no run has the number 0
+		if left, ok := driver.AsLeftBehind(err); ok {
+			return errors.New(left)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	runs := make([]cleanedRun, len(found))
 	for i, run := range found {

@@ -279,6 +279,9 @@ type Info struct {
 	// WatchEffect is a clause that says how watches and waits affect the other clients of an existing cluster,
 	// beyond their load, such as "delay other clients' commits". benchctl warns of it if a workload has any.
 	WatchEffect string
+	// CleansWithoutKeys means that something of the driver's, such as a schema, can outlast the keys of all runs. If
+	// `benchctl clean --remove` finds no run, it then calls the [Cleaner] with Setup.Inspecting and a prefix without keys.
+	CleansWithoutKeys bool
 }
 
 // WarmUp is the minimum load that a freshly deployed cluster needs to reach full speed. An

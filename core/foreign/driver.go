@@ -75,6 +75,8 @@ func (f *foreign) Info() driver.Info {
 		Secrets:     d.Secrets,
 		WatchEffect: d.WatchEffect,
 		SeparateLog: d.SeparateLog,
+
+		CleansWithoutKeys: d.CleansWithoutKeys,
 	}
 }
 

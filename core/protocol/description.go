@@ -45,6 +45,8 @@ type Description struct {
 	Secrets []string `json:"secrets,omitempty"`
 	// WatchEffect is driver.Info.WatchEffect. Plugins of earlier releases omit it.
 	WatchEffect string `json:"watch_effect,omitempty"`
+	// CleansWithoutKeys is driver.Info.CleansWithoutKeys.
+	CleansWithoutKeys bool `json:"cleans_without_keys,omitempty"`
 	// LoadFeatures lists the parts of the workload language that the plugin's engine
 	// implements. Plugins of earlier releases omit it.
 	LoadFeatures []load.Feature `json:"load_features,omitempty"`
@@ -114,6 +116,8 @@ func Describe(d driver.Driver) Description {
 		Requests:        info.Requests,
 		Secrets:         info.Secrets,
 		WatchEffect:     info.WatchEffect,
+
+		CleansWithoutKeys: info.CleansWithoutKeys,
 	}
 	for _, op := range sample.Ops() {
 		if driver.Can(info.Session, op) {

@@ -11,7 +11,7 @@ import (
 
 // maintenanceSettings begins the transactions that create or remove the driver's data. They do not wait for
 // standbys, so that a lost standby cannot prevent a cleanup, nor for long behind another client's lock.
-const maintenanceSettings = "SET LOCAL synchronous_commit = local; SET LOCAL statement_timeout = 0; SET LOCAL lock_timeout = '10s';"
+const maintenanceSettings = "SET LOCAL synchronous_commit = local; SET LOCAL lock_timeout = '10s';"
 
 // releaseTimeout exceeds that lock_timeout.
 const releaseTimeout = 15 * time.Second
@@ -26,6 +26,9 @@ var deletions = []string{
 // Clean removes the keys below a prefix, with their counters and the registrations of their watches. Close then
 // drops the schema on an existing server, but cannot report a failure to the user, so Clean does that.
 func (s *store) Clean(ctx context.Context, prefix []byte) error {
+	if s.setup.Inspecting { // no run has keys: see driver.Info.CleansWithoutKeys
+		return s.claim.drop(ctx, s.primary())
+	}
 	end := string(prefix[:len(prefix)-1]) + "0" // which follows the slash
 	err := visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) error {
 		for _, deletion := range deletions {
@@ -48,8 +51,12 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return s.claim.checkDroppable(ctx)
 }
 
-// maintain calls a function in a transaction with maintenanceSettings.
+// maintain calls a function in a transaction with maintenanceSettings. The connection keeps the sessionSettings.
 func maintain(ctx context.Context, conn *pgx.Conn, apply func() error) error {
+	_, err := conn.Exec(ctx, sessionSettings)
+	if err != nil {
+		return err
+	}
 	begin := pgx.TxOptions{BeginQuery: "BEGIN ISOLATION LEVEL READ COMMITTED;" + maintenanceSettings}
 	return pgx.BeginTxFunc(ctx, conn, begin, func(pgx.Tx) error { return apply() })
 }

@@ -352,13 +352,21 @@ func TestExistingConnectionLimit(t *testing.T) {
 	}
 }
 
-// TestExistingWriteCost compares the declared cost with the growth of the tables and the WAL. The
-// checkpoints make each pass write images of its pages.
+// TestExistingWriteCost compares the declared cost with the growth of the tables, the WAL and the
+// notification queue, which a listener in a transaction holds. The checkpoints make each pass write images of its pages.
 func TestExistingWriteCost(t *testing.T) {
 	e := startExisting(t, Driver(), 1)
-	const keys, usage = 300, "pg_current_wal_insert_lsn() - '0/0' + pg_database_size('app')"
-	for _, size := range []int{0, 1024, 2100, 100_000} {
+	const keys = 300
+	const usage = "pg_current_wal_insert_lsn() - '0/0' + pg_database_size('app') + pg_notification_queue_usage() * 2 ^ 33"
+	holder := e.connect(0, "app")
+	for _, sql := range []string{"LISTEN other", "BEGIN"} {
+		_, err := holder.Exec(t.Context(), sql)
+		e.must(err)
+	}
+	for _, size := range []int{0, 1024, 2100, 3000, 100_000} {
 		opened, session := e.open(e.setup(e.endpoints))
+		events, err := session.(driver.Watcher).Watch(t.Context(), []byte("/benchctl/"))
+		e.must(err)
 		before := e.text(usage)
 		value, declared := make([]byte, size), 0.0
 		for _, write := range []func(context.Context, []byte, []byte) error{session.Create, session.Set} {
@@ -366,6 +374,7 @@ func TestExistingWriteCost(t *testing.T) {
 				rand.Read(value)
 				key := fmt.Appendf(nil, "/benchctl/1-0123456789abcdef/%08d", i)
 				e.must(write(t.Context(), key, value))
+				<-events
 				declared += opened.WriteCost().Copies*float64(len(key)+size) + float64(opened.WriteCost().Overhead)
 			}
 			e.exec("CHECKPOINT")
@@ -376,6 +385,6 @@ func TestExistingWriteCost(t *testing.T) {
 		if err != nil || used > declared {
 			t.Errorf("values of %d bytes: %.0f bytes used, %.0f declared, %v", size, used, declared, err)
 		}
-		e.must(opened.Close())
+		e.must(errors.Join(session.Close(), opened.Close()))
 	}
 }

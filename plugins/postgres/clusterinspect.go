@@ -25,7 +25,8 @@ func (s *store) CheckAccess(ctx context.Context) error {
 			return err
 		}
 		level, names := primary.settings[synchronousCommit], primary.settings[standbyNames]
-		if level != off && level != local && awaitedStandbys(names) > primary.confirming {
+		confirming := min(primary.confirming, len(listedStandbys(names, primary.senders)))
+		if level != off && level != local && awaitedStandbys(names) > confirming {
 			return fmt.Errorf("every commit would hang, because too few of the standbys in %s (%s) are connected", standbyNames, names)
 		}
 		return nil

@@ -67,8 +67,7 @@ func (c *schemaClaim) acquire(ctx context.Context, primary string) error {
 			return err
 		}
 		// The lock comes last, because a rollback would not release it.
-		_, err = conn.Exec(ctx, `SELECT pg_advisory_lock_shared($1, $2),
-			(SELECT set_config(name, '0', false) FROM pg_settings WHERE name = 'idle_session_timeout')`, schemaSpace, c.useKey())
+		_, err = conn.Exec(ctx, "SELECT pg_advisory_lock_shared($1, $2)", schemaSpace, c.useKey())
 		return err
 	})
 	if err != nil {
@@ -103,7 +102,9 @@ func createMarked(ctx context.Context, setup driver.Setup, conn *pgx.Conn) error
 	if err != nil {
 		return err
 	}
-	script := ""
+	// Without these privileges, the owner's pg_dump of the database fails. The tables hold only generated data.
+	script := expand(setup, `DO $$ BEGIN EXECUTE format('GRANT USAGE ON SCHEMA {schema} TO %s; GRANT SELECT ON ALL TABLES IN SCHEMA {schema} TO %1$s',
+		(SELECT datdba::regrole FROM pg_database WHERE datname = current_database())); END $$;`)
 	for _, o := range objects {
 		script += fmt.Sprintf("COMMENT ON %s %s IS '%s';", o.Kind, o.Identity, createdMark)
 	}
@@ -185,6 +186,11 @@ func (c *schemaClaim) release(primary string) error {
 	_, _ = c.conn.Exec(ctx, "SELECT pg_advisory_unlock_all()")
 	_ = c.conn.Close(ctx)
 	c.conn = nil
+	return c.drop(ctx, primary)
+}
+
+// drop drops the schema if it is unused, on a connection that has no claim.
+func (c *schemaClaim) drop(ctx context.Context, primary string) error {
 	return c.leftBehind(visit(ctx, c.setup, primary, func(conn *pgx.Conn) error {
 		return c.change(ctx, conn, func() error { return c.dropUnused(ctx, conn) })
 	}))
@@ -230,5 +236,6 @@ func (c *schemaClaim) leftBehind(err error) error {
 	if refusal, ok := errors.AsType[*pgconn.PgError](err); ok && refusal.Detail != "" {
 		err = errors.New(strings.ReplaceAll(refusal.Detail, "\n", "; ")) // it names the dependent objects
 	}
-	return driver.LeftBehind(fmt.Errorf("the schema %s, which benchctl created, is left behind: %w", schemaName(c.setup), err))
+	return driver.LeftBehind(fmt.Errorf("the schema %s, which benchctl created, is left behind: %w; "+
+		"once that is resolved, `benchctl clean --remove` drops it", schemaName(c.setup), err))
 }

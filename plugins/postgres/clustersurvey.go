@@ -24,6 +24,8 @@ type serverState struct {
 	systemID string // shared by a primary and its standbys; empty if it is hidden
 	standby  bool
 	settings map[string]string // of a session, so with those of the role and the database
+	name     string            // a standby's application_name; without pg_read_all_stats, only its default
+	senders  []string          // the application_name of each replication connection
 
 	// These count the server's replication connections. Most of their details need pg_read_all_stats.
 	confirming int // may confirm a commit
@@ -36,10 +38,13 @@ func describeServer(ctx context.Context, conn *pgx.Conn) (s serverState, err err
 			(SELECT json_object_agg(name, setting) FROM pg_settings WHERE name = ANY ($1)),
 			count(*) FILTER (WHERE r.sync_state IS NULL OR r.sync_state IN ('sync', 'quorum')),
 			count(*) FILTER (WHERE a.datid IS NULL AND r.replay_lsn IS NOT NULL),
-			count(*) FILTER (WHERE a.datid IS NULL AND r.state IS NULL)
+			count(*) FILTER (WHERE a.datid IS NULL AND r.state IS NULL),
+			array_agg(coalesce(r.application_name, '')),
+			coalesce((SELECT substring(conninfo FROM ' application_name=([^ ]+)') FROM pg_stat_wal_receiver),
+				nullif(current_setting('cluster_name'), ''), 'walreceiver')
 		FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)`,
 		[]string{"fsync", synchronousCommit, standbyNames, fullPageWrites, walWriterDelay},
-	).Scan(&s.standby, &s.settings, &s.confirming, &s.replaying, &s.hidden)
+	).Scan(&s.standby, &s.settings, &s.confirming, &s.replaying, &s.hidden, &s.senders, &s.name)
 	if err != nil {
 		return s, fmt.Errorf("read the server's settings: %w", err)
 	}
@@ -112,6 +117,32 @@ func (t topology) nodes() int {
 	return 1 + least
 }
 
+// standbyDurability returns the weakest durability of the standbys that may confirm a commit.
+func (t topology) standbyDurability() driver.Durability {
+	listed := listedStandbys(t.primary.settings[standbyNames], t.primary.senders)
+	connected := slices.Clone(t.primary.senders)
+	for _, standby := range t.standbys {
+		connected = append(connected, standby.senders...)
+	}
+	unseen := len(listed)
+	doubtful := false
+	for _, standby := range t.standbys {
+		syncs := standby.settings["fsync"] != off
+		switch {
+		case !slices.Contains(listed, standby.name): // it is asynchronous, unless it connects under another name
+			doubtful = doubtful || !syncs && !slices.Contains(connected, standby.name)
+		case syncs:
+			unseen--
+		default:
+			return driver.DurableMemory
+		}
+	}
+	if doubtful || unseen > 0 && len(t.standbys) < t.nodes()-1 {
+		return driver.NotKnown
+	}
+	return driver.DurableFsync
+}
+
 // declareExisting declares the guarantees that an existing server gives to the run's sessions.
 func declareExisting(ctx context.Context, g *driver.Guarantees, setup driver.Setup) error {
 	for _, endpoint := range setup.Endpoints {
@@ -137,12 +168,12 @@ func declareExisting(ctx context.Context, g *driver.Guarantees, setup driver.Set
 	switch {
 	case nodes == 1 && g.HeldBy == driver.Primary:
 		g.HeldBy = driver.Majority // as for a single deployed node
-	case g.HeldBy != driver.Majority || g.Durability != driver.DurableFsync:
-	case slices.ContainsFunc(t.standbys, func(s serverState) bool { return s.settings["fsync"] == off }):
-		g.Durability = driver.DurableMemory
-	case len(t.standbys) < nodes-1:
-		g.Durability = driver.NotKnown
-		g.Notes = append(g.Notes, "cannot determine whether a standby fsyncs its log unless it is among the endpoints")
+	case g.HeldBy == driver.Majority && g.Durability == driver.DurableFsync:
+		g.Durability = t.standbyDurability()
+		if g.Durability == driver.NotKnown {
+			g.Notes = append(g.Notes, "cannot determine whether the synchronous standbys fsync their logs: "+
+				"list them as endpoints, and grant pg_read_all_stats to the role")
+		}
 	}
 	if nodes != 1 && g.Reads == driver.Linearizable {
 		g.Reads = driver.Sequential
@@ -155,7 +186,7 @@ func declareExisting(ctx context.Context, g *driver.Guarantees, setup driver.Set
 // process ID that it announces, and a connection's backend changes when a second client takes it.
 func rejectPooler(ctx context.Context, conn *pgx.Conn) error {
 	backend := func(conn *pgx.Conn) (pid uint32, err error) {
-		err = conn.QueryRow(ctx, "SELECT pg_backend_pid()", pgx.QueryExecModeSimpleProtocol).Scan(&pid)
+		err = conn.QueryRow(ctx, "SELECT pg_backend_pid()", pgx.QueryExecModeExec).Scan(&pid)
 		return pid, err
 	}
 	first, err := backend(conn)

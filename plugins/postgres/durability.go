@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"math"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -27,6 +28,7 @@ const (
 
 var (
 	standbyCount = regexp.MustCompile(`(?i)^\s*(?:(?:any|first)\s+)?([0-9]+)\s*\(`)
+	standbyEntry = regexp.MustCompile(`"((?:[^"]|"")*)"|([^\s,)]+)`)
 	timeSetting  = regexp.MustCompile(`^\s*(0|[1-9][0-9]*)(\.[0-9]*)?\s*(us|ms|s|min)?\s*$`) // a leading zero means octal
 	unitsOfTime  = map[string]float64{"us": 1e-3, "": 1, "ms": 1, "s": 1e3, "min": 60e3}
 )
@@ -82,6 +84,17 @@ func awaitedStandbys(names string) int {
 	}
 	count, _ := strconv.Atoi(match[1]) // the server has accepted it
 	return count
+}
+
+// listedStandbys returns the application names that match a value of synchronous_standby_names.
+func listedStandbys(names string, connected []string) []string {
+	entries := standbyEntry.FindAllStringSubmatch(standbyCount.ReplaceAllString(names, ""), -1)
+	return slices.DeleteFunc(slices.Clone(connected), func(name string) bool {
+		return !slices.ContainsFunc(entries, func(entry []string) bool {
+			listed := strings.ReplaceAll(entry[1], `""`, `"`) + entry[2]
+			return listed == "*" || strings.EqualFold(listed, name)
+		})
+	})
 }
 
 // commitLevel returns the usual spelling of a value of synchronous_commit, or "" if it is invalid.

@@ -38,5 +38,7 @@ func (postgres) Info() driver.Info {
 		WatchEffect: "delay the commits of other clients that use NOTIFY, in all databases of the server",
 		Requests:    map[string]string{"put": "INSERT ON CONFLICT DO UPDATE"},
 		SeparateLog: true,
+
+		CleansWithoutKeys: true,
 	}
 }

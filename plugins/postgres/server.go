@@ -3,6 +3,7 @@ package postgres
 import (
 	"context"
 	"errors"
+	"fmt"
 	"net"
 	"sync/atomic"
 	"time"
@@ -15,8 +16,15 @@ import (
 
 // sessionSettings overrides what a database or a role may have set. The statements rely on the isolation level
 // and on warnings. A plan that is made while a table is small must not scan the table once it has grown.
-const sessionSettings = `SET default_transaction_isolation = 'read committed'; SET client_min_messages = warning;
-	SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off; SELECT pg_is_in_recovery()`
+// The driver has its own timeouts, and the server's would end waits and watches; some exist only in newer versions.
+// The role `replica` disables the trigger and the cascade of leases. Only a privileged role can override it.
+const sessionSettings = `SET statement_timeout = 0; SET lock_timeout = 0; SET exit_on_error = off;
+	SET default_transaction_isolation = 'read committed'; SET client_min_messages = warning;
+	SET plan_cache_mode = force_generic_plan; SET enable_seqscan = off; SET jit = off;
+	SELECT set_config(name, '0', false) FROM unnest('{idle_session_timeout, idle_in_transaction_session_timeout, transaction_timeout}'::text[]) name
+		WHERE current_setting(name, true) <> '0';
+	SELECT set_config('session_replication_role', 'origin', false) WHERE current_setting('session_replication_role') = 'replica';
+	SELECT pg_is_in_recovery()`
 
 // server opens connections to one endpoint. Each attempt costs the server a process, which would slow down its
 // recovery. So after a failure, all sessions share one attempt per driver.ReconnectPause.
@@ -88,6 +96,9 @@ func (s *server) login(ctx context.Context, primary bool) (*pgconn.PgConn, error
 		return nil, err
 	}
 	results, err := pg.Exec(ctx, sessionSettings).ReadAll()
+	if sqlState(err) == insufficientPrivilege {
+		err = fmt.Errorf("session_replication_role is replica, which disables watches and leases: set it to origin for the role: %w", err)
+	}
 	if err == nil && primary && string(results[len(results)-1].Rows[0][0]) == "t" {
 		err = errStandby
 	}

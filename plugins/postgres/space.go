@@ -18,7 +18,8 @@ func (*store) Space(context.Context) (driver.Space, error) {
 
 // WriteCost allows for a row version, which stays until a vacuum, and for its copies in the WAL: the
 // write itself, and the image of its page at the first change after a checkpoint. The overhead
-// includes the index entry, the commit record and the row's deletion.
+// includes the index entry, the commit record and the row's deletion. Three more copies are for a notification,
+// which is in base64 and may take a whole page of a queue that another client's transaction can keep.
 func (*store) WriteCost() driver.WriteCost {
-	return driver.WriteCost{Copies: 4, Overhead: 1024, History: true}
+	return driver.WriteCost{Copies: 7, Overhead: 1024, History: true}
 }
