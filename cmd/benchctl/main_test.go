@@ -46,6 +46,7 @@ func TestMain(m *testing.M) {
 	}
 	drivertest.Commands(etcd.Driver())
 	drivertest.Commands(nats.Driver())
+	drivertest.Commands(postgres.Driver())
 	serveBuggyRaftembed()
 	drivertest.Commands(raftembed.Driver())
 	testscript.Main(suite{m}, map[string]func(){
