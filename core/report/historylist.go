@@ -93,7 +93,8 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 	var rows []numberedClaim
 	for _, e := range y.Entries {
 		s := e.Claims[0].Typical
-		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: history.FindingsIn(y.of).ShortDate(s.Line.TimeFrom(s.At))}
+		since := history.FindingsIn(y.of).ShortDate(s.Line.TimeFrom(s.At))
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: since}
 		if len(e.Events) > 0 {
 			first.recorded = e.Events[0].Label(s.Line.Series.Store)
 		}
