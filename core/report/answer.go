@@ -140,6 +140,8 @@ func (b *builder) section(g *grid) (s answer.Section) {
 		s.Tables[i].Bars = b.Bars
 	}
 	s.Footer = g.footer(s.Tables, shown)
+	ofTables := *g // the appendix adds to g.shown
+	s.FooterOf = func(tables []answer.Table) string { return b.rename.Note(ofTables.footer(tables, shown)) }
 	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.summary.Targets+" "+withoutContest(g.summary).Brief)
 	s.Appendix = b.rename.Document(b.otherTables(g))
 	overTime := b.tablesOverTime(g.selected)

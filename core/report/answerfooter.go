@@ -30,7 +30,6 @@ type shownValues struct {
 	mayBeChance      bool
 	equivalent       bool
 	unlike           bool
-	timeouts         bool
 	widened          bool     // some interval is a gate's, and wider than its level
 	unlikeValues     bool     // some change is not the ratio of the values in its row
 	keptRate         bool     // the table omits throughput, because every run reached the offered rate
@@ -71,7 +70,7 @@ func (g *grid) footer(tables []answer.Table, shown *comparison.Workload) string 
 	runs := phrase.JoinNames(g.describeValues(tables), phrase.If(apart && !condition.OfOneImport(g.Runs), "not interleaved"), limit)
 	worse := finding.List(slices.Compact(slices.Sorted(slices.Values(g.shown.alsoWorse))))
 	sentences := []string{phrase.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs}
-	return paragraph(slices.Concat(sentences, g.describeChanges(), g.legends(tables), conditions, []string{g.describeChecks(), describeSource(shown)})...)
+	return paragraph(slices.Concat(sentences, g.describeChanges(tables), g.legends(tables), conditions, []string{g.describeChecks(), describeSource(shown)})...)
 }
 
 // paragraph makes a sentence of each text that is not empty.
@@ -109,19 +108,22 @@ func (g *grid) describeValues(tables []answer.Table) string {
 	return kinds.Plural() + " of " + finding.CountRange(runs) + " " + noun + "s" + each + phrase.If(intervals, " with the "+g.Interval)
 }
 
-func (g *grid) describeChanges() (sentences []string) {
+func (g *grid) describeChanges(tables []answer.Table) (sentences []string) {
 	s := g.shown
-	if len(s.levels) > 0 {
+	hasInterval := anyCell(tables, func(c answer.Cell) bool { return c.Change.Interval != "" })
+	if len(s.levels) > 0 && hasInterval {
 		levels := slices.Compact([]string{format.Confidence(slices.Min(s.levels)), format.Confidence(slices.Max(s.levels))})
 		widened := phrase.If(s.widened, ", which the gate widens in the rows with a limit")
 		corrected := phrase.If(s.mayBeChance, "; the verdicts also allow for the number of tests")
 		sentences = append(sentences, "parentheses hold "+strings.Join(levels, " to ")+" intervals"+widened+corrected)
+	} else if s.mayBeChance {
+		sentences = append(sentences, "the verdicts allow for the number of tests")
 	}
 	if s.equivalent {
 		sentences = append(sentences, "equivalent means within "+Margin(g.sides.Margin))
 	}
 	return append(sentences,
-		phrase.If(s.untested, "too few runs for a verdict"+phrase.If(s.tested, " where there is no interval")),
+		phrase.If(s.untested, "too few runs for a verdict"+phrase.If(s.tested, " where there is "+cmp.Or(phrase.If(hasInterval, "no interval"), "none"))),
 		phrase.If(s.unlikeValues, finding.UnlikeValues),
 	)
 }
@@ -130,7 +132,6 @@ func (g *grid) describeChanges() (sentences []string) {
 func (g *grid) legends(tables []answer.Table) (legends []string) {
 	var metrics []metric.Metric
 	hasMean := false
-	lacksSamples := false
 	for _, t := range tables {
 		for i, c := range t.Beside {
 			if t.IsFilled(i) {
@@ -139,7 +140,6 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 		}
 		for _, row := range t.Rows {
 			hasMean = hasMean || row.Op == meanLine.Name
-			lacksSamples = lacksSamples || slices.ContainsFunc(row.Cells, hasTooFewSamples)
 			if len(metrics) == 0 || metrics[len(metrics)-1].Name != row.Metric.Name {
 				metrics = append(metrics, row.Metric)
 			}
@@ -165,12 +165,23 @@ func (g *grid) legends(tables []answer.Table) (legends []string) {
 		}
 	}
 	return append(legends,
-		phrase.If(g.shown.timeouts, "a time marked"+timeoutMark+" reflects benchctl's timeout, and not the store"),
+		phrase.If(anyCell(tables, hasTimeout), "a time marked"+timeoutMark+" reflects benchctl's timeout, and not the store"),
 		phrase.If(hasMean, "the mean stands for operations that agree"),
-		phrase.If(lacksSamples, "a latency of – had too few samples"),
+		phrase.If(anyCell(tables, hasTooFewSamples), "a latency of – had too few samples"),
 		phrase.If(g.shown.keptRate, "throughput reached the offered rate"),
 		describePipelining(g.Workload),
 	)
+}
+
+func anyCell(tables []answer.Table, holds func(answer.Cell) bool) bool {
+	return slices.ContainsFunc(tables, func(t answer.Table) bool {
+		return slices.ContainsFunc(t.Rows, func(r answer.Row) bool { return slices.ContainsFunc(r.Cells, holds) })
+	})
+}
+
+func hasTimeout(c answer.Cell) bool {
+	isMarked := func(v answer.Value) bool { return v.Instead == "" && v.Remark == timeoutMark[1:] }
+	return isMarked(c.Value) || slices.ContainsFunc(c.Beside, isMarked)
 }
 
 func hasTooFewSamples(c answer.Cell) bool {

@@ -138,6 +138,7 @@ func checkLawsOfTheAnswer(t *testing.T, firstSeed, endSeed int) {
 			holds("notes keep every row", checkNotesKeepRows)
 			holds("a change is the ratio of its values", checkChangesMatchValues)
 			holds("a section is short", checkSectionsAreShort)
+			holds("the footer explains only what is printed", checkFooterExplainsTable)
 			later := c.other
 			later.workload = "later"
 			later.flaw = (later.flaw + 1) % flawCount
@@ -265,6 +266,26 @@ func checkRowsArePrinted(t *testing.T, rows []answer.Row, views []view) {
 					words[word]--
 				}
 			}
+		}
+	}
+}
+
+func checkFooterExplainsTable(t *testing.T, query string, r reply) {
+	for _, v := range r.views {
+		checkLegends(t, query, v)
+	}
+}
+
+var cellOfLegend = map[string]*regexp.Regexp{
+	"Parentheses hold":  regexp.MustCompile(`\([−+]?\d[^()]*(–| to )[^()]*\)`),
+	"A time marked (ti": regexp.MustCompile(`s \(timeout\)`),
+	"A latency of –":    regexp.MustCompile(` – [^h]`),
+}
+
+func checkLegends(t *testing.T, query string, v view) {
+	for legend, cell := range cellOfLegend {
+		if strings.Contains(v.prose(), legend) && !cell.MatchString(v.prose()) {
+			t.Errorf("%s has %q without such a cell %s", query, legend, v)
 		}
 	}
 }

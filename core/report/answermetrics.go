@@ -167,20 +167,33 @@ func (g *grid) keptEveryRate() bool {
 	return len(g.setups) > 0
 }
 
+// missedAnyRate reports whether a side fell behind the rate that a line offered.
+func (g *grid) missedAnyRate() bool {
+	for _, s := range g.Series {
+		missed := func(line comparison.Part) bool {
+			return s.Answer(workload.FigureOffered, line).N > 0 && !s.KeptRate(line)
+		}
+		if slices.ContainsFunc(g.lines, missed) {
+			return true
+		}
+	}
+	return false
+}
+
 // keptRate reports whether no side fell behind the fixed rate of a line.
 func keptRate(at position) bool {
 	return !slices.ContainsFunc(slices.Concat(at.setup.series...), func(s *comparison.Series) bool { return !s.KeptRate(at.Part) })
 }
 
 // withoutBeside gives a row to each column that must be kept, and drops the other metrics beside the value. In a table
-// of several metrics, a row holds only the metric that it names.
-func (c metricChoice) withoutBeside() metricChoice {
+// of several metrics, a row holds only the metric that it names, its failures and, if that is wanted, the offered rate.
+func (c metricChoice) withoutBeside(wantsOffered bool) metricChoice {
 	own := c
 	own.rows = slices.Clone(c.rows)
 	own.beside = nil
 	own.valueAt = 0
 	for i, column := range c.beside {
-		isCondition := column.Name == failedRequests.Name || column.Name == string(workload.FigureOffered)
+		isCondition := column.Name == failedRequests.Name || column.Name == string(workload.FigureOffered) && wantsOffered
 		switch {
 		case isCondition:
 			own.beside = append(own.beside, column)

@@ -41,7 +41,7 @@ func (g *grid) operationsTable(choice metricChoice) answer.Table {
 		return t
 	}
 	g.shown = before
-	return g.table(choice.withoutBeside())
+	return g.table(choice.withoutBeside(!choice.omitsKeptRates || g.missedAnyRate()))
 }
 
 // withoutEmptyRows omits a row without any value, unless its operation would then have no row in that setup.

@@ -140,7 +140,6 @@ func (g *grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	if v.N == 0 && unended {
 		v.Instead = "not over"
 	}
-	g.shown.timeouts = g.shown.timeouts || v.Remark == timeoutMark[1:]
 	o := s.Operation(at.Part)
 	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {
 		v.Instead = unknownCell

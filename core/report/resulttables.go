@@ -34,7 +34,7 @@ func detailedGrid(s subject) *grid {
 func (g *grid) named(choice metricChoice) Named {
 	g.shown = shownValues{}
 	tables := []answer.Table{g.table(choice)}
-	name := paragraph(slices.Concat([]string{g.describeValues(tables)}, g.describeChanges(), g.legends(tables))...)
+	name := paragraph(slices.Concat([]string{g.describeValues(tables)}, g.describeChanges(tables), g.legends(tables))...)
 	return Named{Name: strings.TrimSuffix(name, "."), Table: flatTable(tables[0].Flat()), Folds: g.sides != nil}
 }
 
@@ -131,7 +131,7 @@ func gatedResults(v *comparison.FinalVerdict) (sections []answer.Section) {
 		sections = append(sections, s)
 	}
 	if g != nil {
-		sections[len(sections)-1].Footer = paragraph(append([]string{g.describeValues(all)}, g.describeChanges()...)...)
+		sections[len(sections)-1].Footer = paragraph(append([]string{g.describeValues(all)}, g.describeChanges(all)...)...)
 	}
 	return sections
 }

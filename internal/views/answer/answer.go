@@ -32,6 +32,9 @@ type Section struct {
 	Further  string // names the warnings that are not shown
 	Footer   string // on the runs, their limits, failed requests and verification
 
+	// FooterOf returns the footer for the part of Tables that a terminal shows. It may be nil.
+	FooterOf func(shown []Table) string
+
 	// Headline stands for the section if a terminal is too short for several.
 	Headline string
 }

@@ -61,8 +61,16 @@ func (s Section) document(fit func(tables document.Block) document.Block) docume
 		s.differs(),
 		document.Compact{alerts(s.Alerts), document.Sentences(s.Finding)},
 		fit(append(tables, s.Appendix)),
-		document.Compact{notes, document.Paragraph(s.Footer)},
+		document.Compact{notes, document.ByWidth(s.footer)},
 	}
+}
+
+// footer explains only the columns and intervals that fit the width.
+func (s Section) footer(width int) document.Block {
+	if width == 0 || s.FooterOf == nil {
+		return document.Paragraph(s.Footer)
+	}
+	return document.Paragraph(s.FooterOf(document.Map(s.Tables, func(t Table) Table { return t.shownIn(width) })))
 }
 
 func (n Note) String() string { return strings.TrimSpace(n.Mark + " " + n.Text) }

@@ -20,6 +20,8 @@ type layout struct {
 	wrapped bool // a change is one text that can be wrapped
 	least   Need // of the columns that are shown
 	bars    int  // their width
+
+	arrange func(Table) Table // is costly, so it applies only if the layout is tried; may be nil
 }
 
 // line is a printed row. Unless the sides are stacked, it has the change of the last side.
@@ -34,12 +36,16 @@ func (t Table) Flat() document.Table {
 	return layout{Table: t, flat: true, stacked: len(t.Sides) > 2}.columns().Flat()
 }
 
-// Block returns the table for a terminal or for Markdown. A narrow terminal loses the columns beside the value.
+// Block returns the table for a terminal or for Markdown.
+func (t Table) Block() document.Block {
+	return document.Alternative{Text: blocksOf(t.layouts()), Markdown: document.Lazy(t.Flat)}
+}
+
+// layouts returns the arrangements for ever narrower terminals. A narrow terminal loses the columns beside the value.
 // Then each side gets a row, then all keys become titles, and then the changes are wrapped. At last the names of the rows
 // become titles, and each column that must be kept gets a row.
-func (t Table) Block() document.Block {
+func (t Table) layouts() (steps []layout) {
 	const longBar, shortBar = 12, 5
-	var steps []layout
 	if t.Bars && len(t.Sides) == 1 && len(t.Keys) > 0 {
 		steps = []layout{{Table: t, bars: longBar}, {Table: t, bars: shortBar}}
 	}
@@ -51,36 +57,61 @@ func (t Table) Block() document.Block {
 			}
 		}
 	}
-	var layouts document.Layouts
-	for _, y := range steps {
-		layouts = append(layouts, document.Lazy(y.text))
-	}
 	for _, y := range []layout{{least: Usual}, {least: Kept}, {least: Kept, terse: true}} {
-		layouts = append(layouts, document.Lazy(func() document.Table {
-			y.Table = t.withKeysAsTitles()
-			y.stacked = len(t.Sides) > 2
-			return y.text()
-		}))
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, least: y.least, terse: y.terse})
 	}
 	if len(t.Sides) == 2 {
-		short := func(wrapped bool) document.Table {
-			return layout{Table: t.withKeysAsTitles().withSharedWordAbove(), least: Kept, wrapped: wrapped}.text()
+		short := func(t Table) Table { return t.withKeysAsTitles().withSharedWordAbove() }
+		steps = append(steps, layout{Table: t, arrange: short, least: Kept}, layout{Table: t, arrange: short, least: Kept, wrapped: true})
+	}
+	several := len(t.Sides) > 1
+	if several {
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: true, titled: true, least: Kept})
+	}
+	narrowest := func(t Table) Table { return t.withKeptAsRows().withKeysAsTitles() }
+	return append(steps, layout{Table: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, least: Kept})
+}
+
+func blocksOf(layouts []layout) (blocks document.Layouts) {
+	for _, y := range layouts {
+		if y.wrapped {
+			blocks = append(blocks, document.Wrapping(y.text))
+		} else {
+			blocks = append(blocks, document.Lazy(y.text))
 		}
-		layouts = append(layouts, document.Lazy(func() document.Table { return short(false) }))
-		layouts = append(layouts, document.Wrapping(func() document.Table { return short(true) }))
 	}
-	if len(t.Sides) > 1 {
-		layouts = append(layouts, document.Lazy(func() document.Table {
-			return layout{Table: t.withKeysAsTitles(), stacked: true, titled: true, least: Kept}.text()
-		}))
-	}
-	layouts = append(layouts, document.Lazy(func() document.Table {
-		return layout{Table: t.withKeptAsRows().withKeysAsTitles(), stacked: len(t.Sides) > 1, titled: len(t.Sides) > 1, wrapped: len(t.Sides) > 1}.text()
-	}))
-	return document.Alternative{Text: layouts, Markdown: document.Lazy(t.Flat)}
+	return blocks
+}
+
+// shownIn returns the table without the columns and intervals that a terminal of some width omits.
+func (t Table) shownIn(width int) Table {
+	layouts := t.layouts()
+	chosen, _ := blocksOf(layouts).Choose(width)
+	y := layouts[chosen]
+	t.Rows = document.Map(t.Rows, func(r Row) Row {
+		r.Cells = document.Map(r.Cells, func(c Cell) Cell {
+			c.Change.Interval = y.interval(c.Change, r.Metric)
+			c.Beside = slices.Clone(c.Beside)
+			for i := range c.Beside {
+				if t.Beside[i].Need < y.least {
+					c.Beside[i] = Value{}
+				}
+			}
+			return c
+		})
+		return r
+	})
+	return t
+}
+
+func (y layout) interval(c Change, m metric.Metric) string {
+	return phrase.If(!y.terse || !y.Leads || c.Verdict == "" || m.Unit == metric.Fraction, c.Interval)
 }
 
 func (y layout) text() document.Table {
+	if y.arrange != nil {
+		y.Table = y.arrange(y.Table)
+	}
 	name := Row.result
 	if y.soleMetric() != "" && !y.wrapped {
 		name = func(r Row) string { return r.Op }
@@ -286,7 +317,7 @@ func (y layout) addChanges(t *document.Columns[line]) {
 	}
 	inWords := func(l line) string {
 		c := of(l)
-		size := words(c.Effect, phrase.If(!y.terse || c.Verdict == "" || l.Metric.Unit == metric.Fraction, c.Interval))
+		size := words(c.Effect, y.interval(c, l.Metric))
 		return words(phrase.JoinNames(size, c.Verdict), phrase.If(c.Unlike, Unlike))
 	}
 	switch {

@@ -37,6 +37,22 @@ type Layouts []Block
 
 func (l Layouts) render(f Format) string { return l[0].render(f) }
 
+// Choose returns the index of the layout that a terminal of some width shows, and that layout.
+func (l Layouts) Choose(width int) (int, Block) {
+	for i, layout := range l {
+		built, needed := build(layout)
+		if i == len(l)-1 || needed <= width {
+			return i, built
+		}
+	}
+	return 0, nil
+}
+
+// ByWidth is content that depends on the width of the terminal, which is 0 if nothing is fitted.
+type ByWidth func(width int) Block
+
+func (b ByWidth) render(f Format) string { return b(0).render(f) }
+
 // rendered is terminal text in its final form.
 type rendered string
 
@@ -117,12 +133,10 @@ func (l *layout) fit(block Block) Block {
 		l.notices = append(l.notices, c)
 		return c
 	case Layouts:
-		for i, layout := range b {
-			built, needed := build(layout)
-			if i == len(b)-1 || needed <= width {
-				return l.fit(built)
-			}
-		}
+		_, chosen := b.Choose(width)
+		return l.fit(chosen)
+	case ByWidth:
+		return l.fit(b(width))
 	case Table:
 		return rendered(b.fit(width).render(Text))
 	case GroupedTable:

@@ -29,6 +29,8 @@ func (r Renamer) block(block Block) Block {
 		return Map(b, r.block)
 	case Layouts:
 		return Map(b, r.block)
+	case ByWidth:
+		return ByWidth(func(width int) Block { return r.block(b(width)) })
 	case Alternative:
 		return Alternative{r.block(b.Text), r.block(b.Markdown)}
 	case Optional:
