@@ -39,6 +39,9 @@ func (b *briefing) briefMetrics() []workload.Figure {
 		latencies++
 	}
 	for _, of := range answersOf(b.l) {
+		if of == workload.FigurePerThread {
+			of = defaultThroughput(b.l, b.o)
+		}
 		switch {
 		case slices.Contains(figures, of), groupOf(of) == metric.Arrivals, !b.l.Ranks(string(of)):
 		case isThroughput(of) && (prescribed || slices.ContainsFunc(figures, isThroughput)):

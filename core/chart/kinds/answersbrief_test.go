@@ -125,3 +125,16 @@ func TestEveryFaultHasWords(t *testing.T) {
 		}
 	}
 }
+
+func TestTheBriefChartIsPerThreadOnlyIfItsWorkloadListsThat(t *testing.T) {
+	for answers, want := range map[string]bool{"": false, ", answers: {figures: [p99, throughput-per-thread]}": true} {
+		records := ownRuns("mix: {set: 1}", answers, "set")
+		for i := range records {
+			records[i].Faults = faultyRun().faults[:1]
+		}
+		f := briefAnswers(t, records)
+		if slices.ContainsFunc(f.Panels, func(p chart.Panel) bool { return strings.Contains(p.Title, "thread") }) != want {
+			t.Errorf("%q: want a panel per thread = %v: %+v", answers, want, f.Panels)
+		}
+	}
+}

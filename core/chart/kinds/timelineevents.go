@@ -71,6 +71,11 @@ func eventsOf(f measured.Fault) []measured.Event {
 	return events
 }
 
+// isAboutMetrics reports whether an event only says how a metric was obtained, or why it is missing, as "no-node-cpu" does.
+func isAboutMetrics(e measured.Event) bool {
+	return strings.HasPrefix(e.Kind, "no-") || e.Kind == "reads-checked" || e.Kind == "slices"
+}
+
 // loadEvents returns the events during the load, with nearly simultaneous ones grouped.
 func (t timed) loadEvents() [][]measured.Event {
 	end := t.end()
@@ -78,7 +83,7 @@ func (t timed) loadEvents() [][]measured.Event {
 	for _, f := range t.faults {
 		during = append(during, eventsOf(f)...)
 	}
-	during = slices.DeleteFunc(during, func(e measured.Event) bool { return e.At < 0 || e.At > end })
+	during = slices.DeleteFunc(during, func(e measured.Event) bool { return e.At < 0 || e.At > end || isAboutMetrics(e) })
 	slices.SortStableFunc(during, func(a, b measured.Event) int { return cmp.Compare(a.At, b.At) })
 	var moments [][]measured.Event
 	for _, e := range during {

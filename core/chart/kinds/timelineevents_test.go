@@ -19,7 +19,7 @@ func TestSimultaneousEventsAreMerged(t *testing.T) {
 		event(-5, "node-ready", "node-3"),
 		event(2905, "session-lost", "127.0.0.1:30996"), event(2906, "session-lost", "127.0.0.1:30996"),
 		event(2909, "node-exited", "node-3"), event(2910, "session-resumed", "127.0.0.1:23427"),
-		event(7000, "session-lost", "127.0.0.1:23427"),
+		event(7000, "session-lost", "127.0.0.1:23427"), event(9000, "no-node-cpu", ""), event(9000, "reads-checked", ""),
 	}}
 	rules, said, more := timed{runTimeline: runTimeline}.events()
 	if got, want := fmt.Sprint(rules.X), "[{2.909e+09 node-3 exited} {7e+09 1 session lost}]"; got != want {
