@@ -56,6 +56,7 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	drift := func(store string, day int) float64 { return speedOfAlpha(1.25-0.01*float64(day), 0, 0, 0)(store, day) }
+	shortDrift := func(store string, day int) float64 { return speedOfAlpha(1.15-0.035*float64(day), 0, 0, 0)(store, day) }
 	weekends := func(store string, day int) float64 {
 		return speedOfAlpha(1.3, 0, 0, 0)(store, day) * []float64{1, 1, 1, 1, 1, 1.25, 1.25}[day%7]
 	}
@@ -69,6 +70,7 @@ func TestPoolsOfSingleRuns(t *testing.T) {
 		"a step of under 10 %":      {singleRuns{30, 0.01, speedOfAlpha(1.3, 20, 30, 1.2)}, 10, true, true},
 		"a step two days ago":       {singleRuns{30, 0.04, speedOfAlpha(1.15, 28, 30, 0.85)}, 2, false, true},
 		"a drift":                   {singleRuns{42, 0.01, drift}, 6, true, true},
+		"a short drift":             {singleRuns{12, 0.002, shortDrift}, 6, true, true},
 		"an unlisted contradiction": {singleRuns{42, 0.005, weekends}, 2, false, false},
 	} {
 		t.Run(name, func(t *testing.T) {

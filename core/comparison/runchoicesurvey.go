@@ -188,6 +188,11 @@ func (m *mixture) surveyExperiments() *survey {
 	l := m.all
 	found := l.describeExperiments(nil)
 	l.surveyResults(found.metric, found.runs, func(r *Row) bool { return found.metric.fault || l.Answers.Of(r.Phase, r.Op) })
+	for _, r := range l.Rows {
+		if (r.Errors > 0 || len(r.Warnings) > 0) && r.Value("invalid") == "true" {
+			found.runs[r.Run].cell.Invalid = true
+		}
+	}
 	found.runs = nil
 	stopped := map[int64]bool{}
 	for _, r := range l.selected {

@@ -30,6 +30,8 @@ func (h *History) Periods() map[int64]Period {
 func periodAt(point int, shifts []*Shift) (p Period) {
 	for _, s := range shifts {
 		switch {
+		case s.endsDrift():
+			p.Drift += min(point, s.At)
 		case point < s.At:
 		case s.End == 0:
 			p.Steps++
@@ -38,4 +40,20 @@ func periodAt(point int, shifts []*Shift) (p Period) {
 		}
 	}
 	return p
+}
+
+// endsDrift reports whether a step only continues a drift that is too short to be listed: each of the three results
+// before it had already gone a quarter of the way to the new level.
+func (s *Shift) endsDrift() bool {
+	const considered, leastWay = 3, 0.25
+	if s.End != 0 || s.At < considered {
+		return false
+	}
+	moved := 0
+	for _, v := range s.Line.Values[s.At-considered : s.At] {
+		if (v-s.Before)/(s.After-s.Before) >= leastWay {
+			moved++
+		}
+	}
+	return moved == considered
 }

@@ -43,9 +43,6 @@ func byDesign(experiments []*Experiment) (designs [][]*Experiment) {
 	return designs
 }
 
-// runsDuringDrift is the size of a pool during a drift: the fewest runs that give a median a confidence interval.
-const runsDuringDrift = 6
-
 // addPools forms the pool of the newest experiment of one design. If that has too few repeats, the newest
 // experiment with enough gets a pool too. All others are superseded.
 func (c *Candidates) addPools(experiments []*Experiment) {
@@ -53,11 +50,10 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 		experiments = c.currentSessions(experiments)
 	}
 	p := poolOf(experiments[:1])
-	c.repeats = append(c.repeats, p)
+	listed := c.request.Pooled || c.request.Listed
 	for len(p.experiments) < len(experiments) {
 		older := experiments[len(p.experiments):]
 		change, contradicts := p.changeSince(older)
-		listed := c.request.Pooled || c.request.Listed
 		wanted := listed || !experiments[0].standsAlone() && !older[0].standsAlone()
 		if contradicts {
 			change.EndsPool = wanted
@@ -72,25 +68,30 @@ func (c *Candidates) addPools(experiments []*Experiment) {
 		}
 		p.add(older[0])
 	}
+	if !listed {
+		p.keep(steadyPart(p.experiments))
+	}
+	c.repeats = append(c.repeats, p)
 	i := slices.IndexFunc(experiments, (*Experiment).standsAlone)
 	if i >= 0 && !p.weight.repeated {
 		c.repeats = append(c.repeats, poolOf(experiments[i:i+1]))
 	}
 }
 
-// currentSessions omits the sessions of each import that precede a listed change within that import.
+// currentSessions keeps the steady sessions of each import that follow the last listed change within that import.
 func (c *Candidates) currentSessions(experiments []*Experiment) (kept []*Experiment) {
-	newest := map[int64]*Experiment{}
+	sessions := map[int64][]*Experiment{}
 	runs := map[int64]int{}
 	for _, e := range experiments {
-		if newest[e.ID] == nil {
-			newest[e.ID] = e
-		} else if c.changedSince(e, newest[e.ID], runs[e.ID]) {
-			continue
+		if sessions[e.ID] == nil || !c.changedSince(e, sessions[e.ID][0], runs[e.ID]) {
+			sessions[e.ID] = append(sessions[e.ID], e)
+			runs[e.ID] += e.repeats()
 		}
-		kept = append(kept, e)
-		runs[e.ID] += e.repeats()
 	}
+	for _, own := range sessions {
+		kept = append(kept, steadyPart(own)...)
+	}
+	slices.SortFunc(kept, newerFirst)
 	return kept
 }
 
@@ -129,6 +130,12 @@ func (p *pool) add(e *Experiment) {
 		p.totals[i].add(cell)
 	}
 	p.weight.repeated = p.weight.repeated || p.runs() >= e.FewestRepeats
+}
+
+// keep reduces the pool to its newest experiments.
+func (p *pool) keep(newest []*Experiment) {
+	p.experiments = newest
+	p.totals = poolOf(newest).totals
 }
 
 // runs returns the typical runs of a setup.

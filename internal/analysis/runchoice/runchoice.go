@@ -42,6 +42,7 @@ type Cell struct {
 	// Results summarizes the logarithms of the primary metric, for each operation. All cells of a
 	// setup have the operations in the same order.
 	Results []Moments
+	Invalid bool // a result is invalid, even if only because most of its requests failed
 }
 
 // Request says what a selection asks for.
