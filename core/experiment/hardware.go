@@ -103,6 +103,9 @@ func (s Setup) checkHardware() error {
 	return nil
 }
 
+// checkLimits is replaced by tests whose clusters have no processes.
+var checkLimits = cgroup.Check
+
 // checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned or limited.
 func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	if !r.wrapsNodes() {
@@ -143,7 +146,7 @@ func (p *Plan) checkWrapping(ctx context.Context, r Run, plugin protocol.Descrip
 		}
 	}
 	if r.hasLimits() {
-		err = cgroup.Check(hardware.ParseNodeLimits(r.NodeCPU, r.NodeMemory))
+		err = checkLimits(hardware.ParseNodeLimits(r.NodeCPU, r.NodeMemory))
 		if err != nil {
 			return errkind.Errorf(&Refused{err.Error()}, "cannot limit the nodes: %w", err) // keeps the hint
 		}

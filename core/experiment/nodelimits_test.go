@@ -10,13 +10,22 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
 func (c *fakeCluster) killForMemory(name string) {
 	c.report(node.Event{At: time.Now(), Kind: node.Exited, Node: name, Detail: "killed", OutOfMemory: true})
 }
 
+// allowLimits lets a test that is not parallel limit fake nodes, whether or not it may create cgroups.
+func allowLimits(t *testing.T) {
+	original := checkLimits
+	t.Cleanup(func() { checkLimits = original })
+	checkLimits = func(hardware.NodeLimits) error { return nil }
+}
+
 func TestAMemoryKillFailsOnlyItsRun(t *testing.T) {
+	allowLimits(t)
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = lasting(func() {
@@ -37,6 +46,7 @@ func TestAMemoryKillFailsOnlyItsRun(t *testing.T) {
 }
 
 func TestTheLastSideOfARoundOutlivesAMemoryKill(t *testing.T) {
+	allowLimits(t)
 	w := newPairedWorld(t)
 	w.on["turn a warm"] = func() error {
 		at := slices.IndexFunc(w.runs, func(r *fakeRun) bool { return r.Store == "a" })
@@ -50,6 +60,7 @@ func TestTheLastSideOfARoundOutlivesAMemoryKill(t *testing.T) {
 }
 
 func TestASliceSpansManyPeriodsOfAQuota(t *testing.T) {
+	allowLimits(t)
 	w := newPairedWorld(t)
 	_, err := w.Execute(t.Context(), pairedPlan(t, func(s *Spec) { s.Setups[0].NodeCPU = []string{"200m"} }))
 	steps, _ := w.steps()
