@@ -35,7 +35,8 @@ func (r Run) hasLimits() bool { return r.NodeCPU != "" || r.NodeMemory != "" }
 
 // hasLimits reports whether some run of the setup limits its nodes.
 func (s Setup) hasLimits() bool {
-	return slices.ContainsFunc(slices.Concat(s.NodeCPU, s.NodeMemory), func(value string) bool { return value != "" && value != dimension.None })
+	isLimit := func(value string) bool { return value != "" && value != dimension.None }
+	return slices.ContainsFunc(s.NodeCPU, isLimit) || slices.ContainsFunc(s.NodeMemory, isLimit)
 }
 
 // named returns the latencies of the setup's named conditions, without the unknown ones.

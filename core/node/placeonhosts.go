@@ -144,7 +144,11 @@ func (g *allocation) leave(keep bool) error {
 
 // here returns the directories and ports of a local cluster in dir.
 func here(dir string, places []driver.Place) *allocation {
-	return &allocation{places: places, hosts: slices.Repeat([]host.Host{host.This}, len(places)), hostDirs: []hostDir{{on: host.This, path: dir}}}
+	return &allocation{
+		places:   places,
+		hosts:    slices.Repeat([]host.Host{host.This}, len(places)),
+		hostDirs: []hostDir{{on: host.This, path: dir}},
+	}
 }
 
 // Places creates a local directory under dir for each of n nodes and reserves their ports.

@@ -70,7 +70,9 @@ func (g *grid) footer(tables []answer.Table, shown *comparison.Workload) string 
 	runs := phrase.JoinNames(g.describeValues(tables), phrase.If(apart && !condition.OfOneImport(g.Runs), "not interleaved"), limit)
 	worse := finding.List(slices.Compact(slices.Sorted(slices.Values(g.shown.alsoWorse))))
 	sentences := []string{phrase.If(g.gate != nil && worse != "", "also worse, without a threshold: "+worse), runs}
-	return paragraph(slices.Concat(sentences, g.describeChanges(tables), g.legends(tables), conditions, []string{g.describeChecks(), describeSource(shown)})...)
+	sentences = slices.Concat(sentences, g.describeChanges(tables), g.legends(tables), conditions)
+	sentences = append(sentences, g.describeChecks(), describeSource(shown))
+	return paragraph(sentences...)
 }
 
 // paragraph makes a sentence of each text that is not empty.

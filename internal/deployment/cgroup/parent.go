@@ -81,7 +81,8 @@ func (s system) findParent(controller string) (_ parent, found bool) {
 		if !unified && !slices.Contains(strings.Split(right[2], ","), controller) {
 			continue
 		}
-		root, mount := unescape.Replace(left[3]), unescape.Replace(left[4])
+		root := unescape.Replace(left[3])
+		mount := unescape.Replace(left[4])
 		below, err := filepath.Rel(root, path)
 		outsideNamespace := strings.HasPrefix(root, "/..") || strings.HasPrefix(path, "/..")
 		if err == nil && filepath.IsLocal(below) && !outsideNamespace {
