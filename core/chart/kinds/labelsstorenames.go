@@ -19,7 +19,7 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	}
 	wordings := map[string]string{}
 	for text, short := range f.Wordings {
-		wordings[renameNote(text)] = short
+		wordings[renameNote(text)] = renameNote(short)
 	}
 	f.Wordings = wordings
 	if names.OnlySpelling() { // package chart corrects that as it draws
@@ -29,9 +29,6 @@ func withNames(f chart.Figure, runs []*comparison.Run) chart.Figure {
 	f.Title = rename(f.Title)
 	f.Subtitle = rename(f.Subtitle)
 	f.Conditions = document.Map(f.Conditions, renameNote)
-	for text, short := range wordings {
-		wordings[text] = renameNote(short)
-	}
 	f.XLabel = rename(f.XLabel)
 	f.Findings = document.Map(f.Findings, rename)
 	f.Table = document.Map(f.Table, rename.Each)
