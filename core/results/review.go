@@ -222,13 +222,15 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	b.note(slices.Concat(notes, own)...)
 }
 
-// shortName tells a source from the others on a slide: by its workload if no other has it, and otherwise by its experiment.
+// shortName tells a source from the others on a slide: by its workload, with the version if necessary, or else by its experiment.
 func (b *reviewBuilder) shortName(p *reviewPart) string {
-	shares := func(other *reviewPart) bool { return other != p && other.workloadName() == p.workloadName() }
-	if p.Sizing || slices.ContainsFunc(b.parts, shares) {
-		return p.name
+	for _, nameOf := range []func(*reviewPart) string{(*reviewPart).workloadName, (*reviewPart).workloadRef} {
+		shares := func(other *reviewPart) bool { return other != p && nameOf(other) == nameOf(p) }
+		if !p.Sizing && !slices.ContainsFunc(b.parts, shares) {
+			return nameOf(p)
+		}
 	}
-	return p.workloadName()
+	return p.name
 }
 
 func (b *reviewBuilder) hasAlike(p *reviewPart) bool {
@@ -240,6 +242,13 @@ func (p *reviewPart) workloadName() string {
 		return p.of.runs[0].Workload
 	}
 	return p.Workload.Name
+}
+
+func (p *reviewPart) workloadRef() string {
+	if p.Workload == nil {
+		return fmt.Sprintf("%s@%d", p.of.runs[0].Workload, p.of.runs[0].WorkloadVersion)
+	}
+	return p.Workload.Ref()
 }
 
 // within limits a sentence to a source.
