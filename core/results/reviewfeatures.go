@@ -1,6 +1,7 @@
 package results
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -73,4 +74,14 @@ func watchDelay(l *comparison.Workload, c *comparison.Candidate) string {
 	}
 	// A run that failed later has no rows, and may have been the worst.
 	return phrase.If(len(measuredRuns) < len(runs), "≥ ") + metric.Nanoseconds.Format(slices.Max(values))
+}
+
+// unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".
+func unlikeWatches(l *comparison.Workload, store string) (code string) {
+	for _, s := range l.Series {
+		if s.Store == store {
+			code = cmp.Or(code, unlikeWork(l, s.Name, comparison.Part{Op: sample.OpWatch.String()}))
+		}
+	}
+	return code
 }

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
@@ -93,6 +94,18 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 		markInvalid(row.Cells, unjudged)
 	}
 	b.addFailures(s, p.columns)
+	for _, row := range b.Rows[first:] {
+		for column := range candidates {
+			cell := &row.Cells[column]
+			if cell.State != comparison.ScorecardMeasured {
+				continue
+			}
+			cell.Incomparable = phrase.If(!s.LikeForLike() && len(candidates) > 1, notLikeForLike)
+			if strings.HasPrefix(row.Name, watchDelayRow) {
+				cell.Caution = unlikeWatches(p.Workload, b.Columns[column].Store)
+			}
+		}
+	}
 }
 
 // describeUnjudged names the candidates whose results were invalid at the stated load. Those whose causes differ only

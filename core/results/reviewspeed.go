@@ -238,7 +238,7 @@ func (s speedRows) addResults(detail int, setup finding.Setup, connections strin
 		name := overtime.ValueHeading(m, overtime.Operation{Name: cmp.Or(r.Name, phrase.If(len(r.Operations) == 1, r.Operations[0].Name), "ops")})
 		cells := map[int]comparison.ScorecardCell{}
 		for store, column := range s.columns {
-			cells[column] = s.cell(m, r, store)
+			cells[column] = s.marked(s.cell(m, r, store), setup, store, r)
 		}
 		s.addRow(detail, phrase.JoinNames(name, connections), cells)
 	}
@@ -312,9 +312,6 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	if c == nil {
 		return cell
 	}
-	if r.SetsApart(store) {
-		cell.Incomparable = "not like for like"
-	}
 	if len(s.summary.Invalid) > 0 || c.Incomparable || c.Leader != store || len(c.Rivals) == 0 {
 		return cell
 	}
@@ -331,6 +328,34 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 	return cell
 }
 
+// marked adds to a store's cell whatever keeps some results of a setup from being read as the same work.
+func (s speedRows) marked(cell comparison.ScorecardCell, setup finding.Setup, store int, results ...finding.SetupResult) comparison.ScorecardCell {
+	if cell.Text == "" {
+		return cell
+	}
+	for _, r := range results {
+		if r.SetsApart(store) || r.Case != nil && r.Case.Incomparable {
+			cell.Incomparable = notLikeForLike
+		}
+		for _, op := range r.Operations {
+			cell.Caution = cmp.Or(cell.Caution, unlikeWork(s.part.Workload.Basis(), setup.Series[store], comparison.Part{Phase: op.Phase, Op: op.Op}))
+		}
+	}
+	return cell
+}
+
+const notLikeForLike = "not like for like"
+
+// unlikeWork returns the code of the warning that a series sends other requests for an operation than the others, or "".
+func unlikeWork(l *comparison.Workload, series string, part comparison.Part) string {
+	for _, c := range l.Caveats {
+		if warning.UnlikeWork(c.Code) && c.SeverityFor("", series, part) != "" {
+			return c.Code
+		}
+	}
+	return ""
+}
+
 // addLatency adds the p99 of each operation in a setup, with the marks of the latency's own ranking if there is one.
 func (s speedRows) addLatency(setup finding.Setup, ranked *finding.MainLatency) {
 	p99 := metric.Of(workload.FigureP99)
@@ -338,7 +363,7 @@ func (s speedRows) addLatency(setup finding.Setup, ranked *finding.MainLatency) 
 		return
 	}
 	for _, op := range operationsOf(setup) {
-		r := finding.SetupResult{}
+		r := finding.SetupResult{Operations: []finding.Operation{op}}
 		for _, series := range setup.Series {
 			r.Estimates = append(r.Estimates, answerOf(s.series[series], workload.FigureP99, op))
 		}
@@ -349,9 +374,12 @@ func (s speedRows) addLatency(setup finding.Setup, ranked *finding.MainLatency) 
 				}
 			}
 		}
+		primary := slices.IndexFunc(setup.Results, func(own finding.SetupResult) bool { return slices.Contains(own.Operations, op) })
+		judged := r
+		judged.Case = cmp.Or(r.Case, setup.Results[primary].Case) // a p99 that is not ranked is as comparable as the primary metric
 		cells := map[int]comparison.ScorecardCell{}
 		for store, column := range s.columns {
-			cells[column] = s.cell(p99, r, store)
+			cells[column] = s.marked(s.cell(p99, r, store), setup, store, judged)
 		}
 		s.addRow(secondary, phrase.JoinNames("p99 of "+op.Name, s.nameOwnConnections()), cells)
 	}
@@ -384,9 +412,10 @@ func (s speedRows) addReplication() {
 		}
 		cells := map[int]comparison.ScorecardCell{}
 		for _, p := range scaling.Pairs {
-			column, known := s.columns[slices.Index(s.claim.Stores, p.At[finding.Stores])]
+			store := slices.Index(s.claim.Stores, p.At[finding.Stores])
+			column, known := s.columns[store]
 			if known && p.Operation == operation && p.Ratio.Known() && p.Ratio.Flaw == "" {
-				cells[column] = measured(scaling.FormatGain(finding.Of(s.summary), p))
+				cells[column] = s.cellOfSizes(scaling.FormatGain(finding.Of(s.summary), p), store)
 			}
 		}
 		first := len(s.Rows)
@@ -396,6 +425,14 @@ func (s speedRows) addReplication() {
 			s.Rows[first].Omitted = sizes.Results[0].Stores() >= len(cells)
 		}
 	}
+}
+
+// cellOfSizes returns a cell on several cluster sizes, which is as comparable as the main setup.
+func (s speedRows) cellOfSizes(text string, store int) comparison.ScorecardCell {
+	main := s.claim.MainSetup()
+	cell := measured(text)
+	cell.Incomparable = s.marked(cell, main, store, main.Results...).Incomparable
+	return cell
 }
 
 // addSizes adds a row for each result that was measured on several cluster sizes.
@@ -416,7 +453,7 @@ func (s speedRows) addSizes() {
 			for size := range sizes.Nodes {
 				texts = append(texts, result.Format(store, size))
 			}
-			cells[column] = measured(phrase.If(result.Known(store), strings.Join(texts, then)))
+			cells[column] = s.cellOfSizes(phrase.If(result.Known(store), strings.Join(texts, then)), store)
 		}
 		s.addRow(minor, result.Name(), cells)
 	}

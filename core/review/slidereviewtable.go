@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
@@ -200,8 +201,10 @@ func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Fig
 			topic = row.Topic
 			f.Table = append(f.Table, []string{topic})
 		}
-		texts := []string{row.Name}
+		unlike := incomparableRow(row)
+		texts := []string{row.Name + phrase.If(unlike != "", " ("+unlike+")")}
 		for _, c := range row.Cells {
+			c.Incomparable = phrase.If(unlike == "", c.Incomparable)
 			if c.Invalid || c.State == comparison.ScorecardFailed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
@@ -212,12 +215,27 @@ func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Fig
 	return f
 }
 
-// cellText rounds a count to three digits, and adds the cell's standing.
+// incomparableRow returns the mark of a row in which no value is comparable, or "". A slide says it once, after the row's name.
+func incomparableRow(row comparison.ScorecardRow) (mark string) {
+	for _, c := range row.Cells {
+		if c.State == comparison.ScorecardMeasured && c.Incomparable == "" {
+			return ""
+		}
+		mark = cmp.Or(mark, c.Incomparable)
+	}
+	return mark
+}
+
+// cellText rounds a count to three digits, and adds the cell's standing and its substitute for a native operation.
 func cellText(c comparison.ScorecardCell) string {
 	text := c.Text
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(phrase.ThreeDigits(c.Estimate.Value))
 	}
 	standing := cmp.Or(c.Incomparable, c.Lead, phrase.If(c.Undecided, "no clear lead"))
+	kind := warning.Lookup(c.Caution)
+	if kind != nil {
+		standing = phrase.JoinNames(standing, kind.Remark)
+	}
 	return text + phrase.If(standing != "", " ("+standing+")")
 }

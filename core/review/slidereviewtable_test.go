@@ -1,0 +1,31 @@
+package review
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/values/warning"
+)
+
+func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
+	plain := comparison.ScorecardCell{State: comparison.ScorecardMeasured, Text: "1"}
+	absent := comparison.ScorecardCell{State: comparison.ScorecardNotMeasured, Text: "–"}
+	unlike := plain
+	unlike.Incomparable = "not like for like"
+	built := plain
+	built.Lead = "2×"
+	built.Caution = warning.BuiltByDriver.Code
+	for want, cells := range map[string][]comparison.ScorecardCell{
+		"row|1|1|–":                           {plain, plain, absent},
+		"row (not like for like)|1|1|–":       {unlike, unlike, absent},
+		"row|1|1|1 (not like for like)":       {plain, plain, unlike},
+		"row|1|1 (2×, built by the driver)|–": {plain, built, absent},
+	} {
+		f := tableFigure(&comparison.Review{}, []comparison.ScorecardRow{{Name: "row", Cells: cells}})
+		got := strings.Join(f.Table[1], "|")
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}
