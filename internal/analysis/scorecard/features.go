@@ -162,7 +162,7 @@ func (r *Run) DeclaresReads() bool {
 // ReadConsistency returns the rows for the strongest and the default reads of the stores. A third
 // row follows if some store was measured with weaker reads than its default.
 func (c *Columns) ReadConsistency() []Property {
-	declare := func(name string, reads func(driver.Features) driver.Consistency) []Property {
+	declare := func(name, without string, reads func(driver.Features) driver.Consistency) []Property {
 		return c.property(name, func(column int) Cell {
 			var all []string
 			for _, consistency := range driver.ReadConsistencies {
@@ -173,16 +173,16 @@ func (c *Columns) ReadConsistency() []Property {
 			if all == nil {
 				return Empty(NotMeasured)
 			}
-			// A single node is linearizable even if its store cannot promise that across a failover.
+			// A setup without failover can be linearizable even if its store cannot promise that across a failover.
 			alone := slices.ContainsFunc(c.runs[column], func(r *Run) bool {
-				return weakness(r.Guarantees.Reads) >= 0 && weakness(r.Guarantees.Reads) < weakness(r.features().StrongestReads)
+				return r.Guarantees.Reads == driver.Linearizable && weakness(r.features().StrongestReads) > 0
 			})
-			return Cell{State: Declared, Text: strings.Join(all, " or ") + phrase.If(alone, ", with failover")}
+			return Cell{State: Declared, Text: phrase.If(alone, without) + strings.Join(all, " or ") + phrase.If(alone, " if set up for failover")}
 		})
 	}
 	rows := slices.Concat(
-		declare("Strongest read consistency", func(f driver.Features) driver.Consistency { return f.StrongestReads }),
-		declare("Default read consistency", func(f driver.Features) driver.Consistency { return f.DefaultReads }),
+		declare("Strongest read consistency", "linearizable; ", func(f driver.Features) driver.Consistency { return f.StrongestReads }),
+		declare("Default read consistency", "", func(f driver.Features) driver.Consistency { return f.DefaultReads }),
 	)
 	if !slices.ContainsFunc(slices.Concat(c.runs...), (*Run).weakened) {
 		return rows

@@ -92,3 +92,22 @@ func TestUnknownReadsAreNotCalledUnweakened(t *testing.T) {
 		t.Errorf("the states are %v", states)
 	}
 }
+
+func TestReadsThatDependOnFailoverStateTheirCondition(t *testing.T) {
+	for _, c := range []struct {
+		store                string
+		reads                driver.Consistency
+		strongest, byDefault string
+	}{
+		{"nats", driver.Linearizable, "linearizable; sequential if set up for failover", "stale if set up for failover"},
+		{"nats", driver.Sequential, "sequential", "stale"},
+		{"etcd", driver.Linearizable, "linearizable", "linearizable"},
+	} {
+		runs := []*Run{runOf(c.store, driver.Guarantees{Reads: c.reads})}
+		strongest := textOf(runs, "Strongest read consistency")
+		byDefault := textOf(runs, "Default read consistency")
+		if strongest != c.strongest || byDefault != c.byDefault {
+			t.Errorf("%+v: got %q and %q", c, strongest, byDefault)
+		}
+	}
+}
