@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func disturbed(r *comparisontest.Record) {
@@ -120,5 +121,39 @@ func TestHistoryDatesNoLevelToAnInvalidResult(t *testing.T) {
 				t.Errorf("night %d: %s", night, text)
 			}
 		}
+	}
+}
+
+// From night 10 on, the throughput is 20 % lower and the p99 three times as high. Each may recover on night 20.
+func TestHistoryCallsNoChangeFixedWhileALossLasts(t *testing.T) {
+	for _, lasts := range []bool{false, true} {
+		h := nightly{nights: 30, plant: func(night int, r *comparisontest.Record) {
+			if night >= 10 && night < 20 {
+				slowTail(r, 3)
+			}
+			if night >= 10 && (night < 20 || lasts) {
+				r.Throughput *= 0.8
+			}
+		}}.history(t)
+		isFixed := slices.ContainsFunc(h.Changes[0].Notes, func(note string) bool { return strings.HasPrefix(note, "fixed") })
+		if isFixed == lasts || strings.Contains(h.Headline, "recovered") == lasts {
+			t.Errorf("the loss lasts: %v: %s: %q", lasts, h.Headline, h.Changes[0].Notes)
+		}
+	}
+}
+
+func TestHistoryDoesNotClaimToIgnoreTheFailuresThatItLists(t *testing.T) {
+	h := nightly{nights: 20, plant: func(night int, r *comparisontest.Record) {
+		if night >= 12 {
+			r.Errors = 2 * r.Ops
+			w := warning.OperationsFailed.New()
+			w.Severity = record.SeverityInvalid
+			r.Warnings = []string{w.Message}
+			r.WarningDetails = []record.Warning{w}
+		}
+	}}.history(t)
+	ignored := history.FindingsIn(h).Ignored
+	if !strings.Contains(h.Headline, "error rate") || !strings.Contains(ignored, "on speed") {
+		t.Errorf("%s: %s", h.Headline, ignored)
 	}
 }

@@ -121,20 +121,25 @@ func (g *shiftGroup) pointIn(s *Series) (at int, found bool) {
 	return at, cause == g.cause
 }
 
+// subject is what the lines of different setups have in common.
+type subject struct {
+	workload, metric string
+	part             Part
+}
+
+func (l *Line) subject() subject { return subject{l.Series.Workload, l.Metric.Name, l.Part} }
+
 // complete adds the lines that shifted too little to be found on their own. Once the change is
 // established, they need no correction for its position.
 func (h *History) complete(g *shiftGroup) {
 	if !slices.ContainsFunc(g.shifts, func(s *Shift) bool { return s.Exceeds(h.Margin) }) {
 		return
 	}
-	type subject struct {
-		workload, metric string
-		part             Part
-	}
-	subjectOf := func(l *Line) subject { return subject{l.Series.Workload, l.Metric.Name, l.Part} }
-	shifted, has := map[subject]bool{}, map[*Line]bool{}
+	shifted := map[subject]bool{}
+	has := map[*Line]bool{}
 	for _, s := range g.shifts {
-		shifted[subjectOf(s.Line)], has[s.Line] = true, true
+		shifted[s.Line.subject()] = true
+		has[s.Line] = true
 	}
 	type candidate struct {
 		line *Line
@@ -144,7 +149,7 @@ func (h *History) complete(g *shiftGroup) {
 	for _, series := range h.Series {
 		if at, found := g.pointIn(series); found {
 			for _, l := range series.Lines {
-				if shifted[subjectOf(l)] && !has[l] {
+				if shifted[l.subject()] && !has[l] {
 					candidates = append(candidates, candidate{l, at})
 				}
 			}
@@ -194,17 +199,15 @@ func (c *Change) window() (first, last int) {
 	return first, last
 }
 
-// effectsOf groups shifts by metric, part and direction, the most important first.
+// effectsOf groups shifts by metric, part and direction, the most important first. A lasting loss precedes what is over.
 func effectsOf(shifts []*Shift) (effects []Effect) {
-	type subject struct {
-		workload, metric string
-		part             Part
-		worse            bool
+	type direction struct {
+		subject
+		worse bool
 	}
-	index := map[subject]int{}
+	index := map[direction]int{}
 	for _, s := range shifts {
-		l := s.Line
-		id := subject{l.Series.Workload, l.Metric.Name, l.Part, s.Worse}
+		id := direction{s.Line.subject(), s.Worse}
 		i, known := index[id]
 		if !known {
 			i, index[id] = len(effects), len(effects)
@@ -225,7 +228,23 @@ func effectsOf(shifts []*Shift) (effects []Effect) {
 		}
 	}
 	slices.SortStableFunc(effects, func(a, b Effect) int { return cmp.Compare(b.weight(), a.weight()) })
+	loss := slices.IndexFunc(effects, Effect.isLastingLoss)
+	if loss > 0 && effects[0].isOver() && !effects[loss].Typical.follows(effects[0].Typical) {
+		effects = slices.Concat(effects[loss:loss+1], effects[:loss], effects[loss+1:])
+	}
 	return effects
+}
+
+// isLastingLoss reports whether a primary metric got worse and stayed so in all series.
+func (e Effect) isLastingLoss() bool {
+	return e.Typical.Worse && e.Typical.Line.Primary && !slices.ContainsFunc(e.Shifts, func(s *Shift) bool { return s.Undone > 0 })
+}
+
+// isOver reports whether an effect is a recovery, or was undone.
+func (e Effect) isOver() bool { return e.recovers() || e.undone() }
+
+func (e Effect) undone() bool {
+	return !slices.ContainsFunc(e.Shifts, func(s *Shift) bool { return s.Undone == 0 })
 }
 
 // size is the magnitude of a shift, on a scale on which doubling and halving are equal. One
@@ -268,6 +287,4 @@ func (c *Change) rank() int {
 }
 
 // undone reports whether the most important effect was undone in all its series.
-func (c *Change) undone() bool {
-	return !slices.ContainsFunc(c.Effects[0].Shifts, func(s *Shift) bool { return s.Undone == 0 })
-}
+func (c *Change) undone() bool { return c.Effects[0].undone() }

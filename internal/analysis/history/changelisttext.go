@@ -194,7 +194,7 @@ func (h *History) describeChange(c *Change) {
 		c.Cause = "a drift of " + lead.rate()
 	}
 	c.Time = lead.Line.Series.Points[lead.At].Time
-	c.Sentence = h.claimsOf(c.Shifts)[0].Sentence
+	c.Sentence = h.claimsOf(c, nil)[0].Sentence
 	if c.Conditions {
 		note := "the conditions changed, so this says nothing about the store"
 		if slices.ContainsFunc(c.Events, func(e Event) bool { return e.Kind == EventVersion }) {
@@ -207,7 +207,7 @@ func (h *History) describeChange(c *Change) {
 		latest := h.Date(lead.Line.TimeFrom(last))
 		c.Notes = append(c.Notes, fmt.Sprintf("the date is uncertain: the new level began between %s and %s", earliest, latest))
 	}
-	if c.undone() && (c.Regression || lead.wentBack(h.Margin)) {
+	if c.undone() && lead.Recovers == nil && (c.Regression || lead.wentBack(h.Margin)) {
 		note := "back at the earlier level since " + h.Date(lead.Line.TimeFrom(lead.Undone))
 		if c.Regression {
 			note = "fixed " + h.when(lead.Line, lead.Undone)

@@ -30,20 +30,25 @@ type Claim struct {
 	Total    *Claim // see Claim.Headline
 }
 
-// claimsOf words the effects of some shifts of one change. It omits those that only repeat an earlier one in another metric.
-func (h *History) claimsOf(shifts []*Shift) (claims []Claim) {
+// claimsOf words the effects of a change. It omits those that only repeat an earlier one in another metric.
+// It considers only the lines that meet a condition, or all lines if that is nil.
+func (h *History) claimsOf(c *Change, keep func(*Line) bool) (claims []Claim) {
 	var stated []*Shift
-	for _, whole := range throughputFirst(effectsOf(shifts)) {
+	for _, whole := range throughputFirst(effectsOf(c.shiftsOf(keep))) {
 		for _, e := range whole.bySide() {
 			if !slices.ContainsFunc(stated, e.Typical.follows) {
-				c := h.claimOf(e, h.dateOf(e.Typical), e.Typical.Change.Events)
-				c.Total = h.totalOf(e)
-				claims = append(claims, c)
+				claim := h.claimOf(e, h.dateOf(e.Typical), c.Events)
+				claim.Total = h.totalOf(e, keep)
+				claims = append(claims, claim)
 				stated = append(stated, e.Shifts...)
 			}
 		}
 	}
 	return claims
+}
+
+func (c *Change) shiftsOf(keep func(*Line) bool) []*Shift {
+	return slices.DeleteFunc(slices.Clone(c.Shifts), func(s *Shift) bool { return keep != nil && !keep(s.Line) })
 }
 
 // follows reports whether a shift is a latency that adds little to another shift of the same store and operation.

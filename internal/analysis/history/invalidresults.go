@@ -43,8 +43,18 @@ func (h *History) IgnoreInvalid() {
 
 func (l *Line) hasIgnored() bool { return l.ignored != nil }
 
+// changesByFailures reports whether a line has a listed change and keeps the results that another line of its series ignores.
+// Failed requests do not invalidate the metrics that measure them.
+func (l *Line) changesByFailures() bool {
+	isListed := func(s *Shift) bool { return s.Change != nil }
+	return !l.hasIgnored() && slices.ContainsFunc(l.Shifts, isListed) && slices.ContainsFunc(l.Series.Lines, func(other *Line) bool {
+		return other.hasIgnored() && other.Part == l.Part
+	})
+}
+
 // describeIgnored counts the ignored results of some lines, and gives the reason for the newest.
 func (h *History) describeIgnored(lines []*Line) string {
+	subject := "The findings" + phrase.If(slices.ContainsFunc(lines, (*Line).changesByFailures), " on speed")
 	lines = slices.DeleteFunc(slices.Clone(lines), func(l *Line) bool { return l.ignored == nil })
 	var times []time.Time
 	var newest time.Time
@@ -70,6 +80,6 @@ func (h *History) describeIgnored(lines []*Line) string {
 			count = "invalid results" // their number differs between the series
 		}
 	}
-	return "The findings ignore " + count + " of " + finding.List(sides) + phrase.If(h.Date(first) == h.Date(newest), " on ") +
+	return subject + " ignore " + count + " of " + finding.List(sides) + phrase.If(h.Date(first) == h.Date(newest), " on ") +
 		phrase.If(h.Date(first) != h.Date(newest), " from ") + h.period(first, newest) + ": " + why
 }

@@ -42,7 +42,7 @@ func (h *History) List(keep func(*Line) bool) *List {
 	omits := func(l *Line) bool { return keep != nil && !keep(l) }
 	list := &List{Lines: slices.DeleteFunc(h.lines(), omits)}
 	for i, c := range h.Changes {
-		claims := h.claimsOf(slices.DeleteFunc(slices.Clone(c.Shifts), func(s *Shift) bool { return omits(s.Line) }))
+		claims := h.claimsOf(c, keep)
 		if claims != nil {
 			list.Entries = append(list.Entries, Entry{c, i + 1, claims})
 		}

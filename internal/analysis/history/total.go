@@ -14,11 +14,11 @@ func (c Claim) Headline() Claim {
 }
 
 // totalOf words an effect together with its adjacent changes in the same direction. It returns nil if there are none.
-func (h *History) totalOf(e Effect) *Claim {
+func (h *History) totalOf(e Effect, keep func(*Line) bool) *Claim {
 	var totals []*Shift
 	var starts, ends []time.Time
 	var steps []*Shift
-	for _, s := range e.Shifts {
+	for _, s := range e.withLinesOfOtherSteps(keep) {
 		total := s.across(s.succession(), h.Margin)
 		totals = append(totals, total)
 		steps = append(steps, total.parts()...)
@@ -34,8 +34,29 @@ func (h *History) totalOf(e Effect) *Claim {
 	}
 	when := "in several steps from " + h.period(slices.MinFunc(starts, time.Time.Compare), slices.MaxFunc(ends, time.Time.Compare))
 	whole := effectsOf(totals)[0]
-	c := h.claimOf(whole, when, sharedCauses(whole.Typical, steps))
+	c := h.claimOf(whole, when, sharedCauses(whole.Typical.Line.Series, steps))
 	return &c
+}
+
+// withLinesOfOtherSteps returns the shifts of an effect, and one of each further setup that took part in a step of their total.
+func (e Effect) withLinesOfOtherSteps(keep func(*Line) bool) []*Shift {
+	all := slices.Clone(e.Shifts)
+	seen := map[*Change]bool{e.Typical.Change: true}
+	for i := 0; i < len(all); i++ {
+		for _, step := range all[i].succession() {
+			if seen[step.Change] {
+				continue
+			}
+			seen[step.Change] = true
+			for _, s := range step.Change.shiftsOf(keep) {
+				isNew := !slices.ContainsFunc(all, func(known *Shift) bool { return known.Line == s.Line })
+				if isNew && s.Line.subject() == step.Line.subject() && s.movesLike(step) && slices.Contains(SidesOf(e.Shifts), s.Line.Series.Side) {
+					all = append(all, s)
+				}
+			}
+		}
+	}
+	return all
 }
 
 // parts returns the steps of a total, or else the shift itself.
@@ -46,14 +67,30 @@ func (s *Shift) parts() []*Shift {
 	return s.steps
 }
 
-// sharedCauses returns the events during a total whose keys changed at every step. A drift has no cause.
-func sharedCauses(total *Shift, steps []*Shift) []Event {
-	return slices.DeleteFunc(total.Line.Series.CausesIn(total.At, max(total.At, total.End)), func(cause Event) bool {
+// sharedCauses returns the events of a series from the first of some steps to the last, if their keys changed at every step.
+// A drift has no cause.
+func sharedCauses(series *Series, steps []*Shift) []Event {
+	var points []int
+	for _, s := range steps {
+		points = append(points, s.pointIn(series))
+	}
+	return slices.DeleteFunc(series.CausesIn(slices.Min(points), slices.Max(points)), func(cause Event) bool {
 		hasKey := func(e Event) bool { return e.Key == cause.Key }
 		return slices.ContainsFunc(steps, func(s *Shift) bool {
 			return s.End > 0 || !slices.ContainsFunc(s.Line.Series.eventsIn(s.At, s.At), hasKey)
 		})
 	})
+}
+
+// pointIn returns the first point of a series after a step.
+func (s *Shift) pointIn(series *Series) int {
+	own := s.Line.Series
+	if series == own {
+		return s.At
+	}
+	before := own.Points[s.At-1].Time
+	at, _ := series.PointAt(before.Add(own.Points[s.At].Time.Sub(before) / 2))
+	return at
 }
 
 // sharedThroughout reports whether the other stores moved like a total, both overall and at each step.
@@ -81,7 +118,11 @@ func (s *Shift) succession() []*Shift {
 // continues reports whether a shift adds to an earlier one. A loss that lasts does not add to one that is over.
 func (s *Shift) continues(earlier *Shift) bool {
 	broken := slices.ContainsFunc(s.Line.Series.Breaks, func(at int) bool { return earlier.At <= at && at <= s.At })
-	return !broken && s.isPlain() && earlier.isPlain() && s.rose() == earlier.rose() && (s.Undone > 0) == (earlier.Undone > 0)
+	return !broken && s.movesLike(earlier)
+}
+
+func (s *Shift) movesLike(other *Shift) bool {
+	return s.isPlain() && other.isPlain() && s.rose() == other.rose() && (s.Undone > 0) == (other.Undone > 0)
 }
 
 // isTotal reports whether the shift sums up several listed ones.

@@ -2,6 +2,7 @@ package overtime_test
 
 import (
 	"math"
+	"math/bits"
 	"math/rand/v2"
 	"regexp"
 	"slices"
@@ -89,6 +90,46 @@ func TestTheHeadlineHasTheTotalOfOneDirection(t *testing.T) {
 		if math.Abs(size-c.want) > 1 {
 			t.Errorf("%s: want %v %%: %s", name, c.want, h.Headline)
 		}
+	}
+}
+
+// Two upgrades each slow down some of three setups.
+func TestLawATotalCoversEverySetupAndUpgradeOfItsSteps(t *testing.T) {
+	const length = 6
+	for plan := range 64 {
+		losses := []int{plan & 7, plan >> 3} // a bit for each setup
+		if losses[0]&losses[1] == 0 {
+			continue
+		}
+		results := scaled(rand.New(rand.NewPCG(8, 3)), noise{run: 0.002}, 3*length, 3, func(i, setup int) float64 {
+			factor := 1.0
+			for _, setups := range losses[:i/length] {
+				factor *= math.Pow(0.7, float64(setups>>setup&1))
+			}
+			return factor
+		})
+		for i, r := range results {
+			for _, c := range r.Cases {
+				c.Values[0].Version = "1." + strconv.Itoa(i/length)
+				c.Values[0].Conditions = map[string]string{"store-version": c.Values[0].Version}
+			}
+		}
+		h, _ := analyze(results)
+		setups := bits.OnesCount(uint(losses[0] | losses[1]))
+		if len(h.List(nil).Lead.Shifts) != setups || !strings.Contains(h.Headline, "from 1.0 to 1.2") {
+			t.Errorf("losses in %03b: want %d setups and both upgrades: %s", losses, setups, h.Headline)
+		}
+	}
+}
+
+func TestARelapseIsNoReturnOfItsRecovery(t *testing.T) {
+	h, _ := analyze(withLevels(8, 1, 0.7, 1, 0.7))
+	var notes []string
+	for _, c := range h.Changes {
+		notes = append(notes, c.Notes...)
+	}
+	if len(h.Changes) != 3 || len(notes) != 1 || !strings.HasPrefix(notes[0], "fixed") {
+		t.Errorf("%d changes have the notes %q, want 3 and only that the first loss was fixed", len(h.Changes), notes)
 	}
 }
 
