@@ -85,10 +85,10 @@ func (a *app) prunable(ctx context.Context, from *archive.Archive, words []strin
 	}
 	negated := slices.DeleteFunc(slices.Clone(missing), func(m selection.Missing) bool {
 		term, err := selection.Parse(m.Text)
-		return !expression.Excludes(m) || err == nil && namesOutcome(term)
+		return !expression.Excludes(m) || err == nil && namesException(term)
 	})
 	err = rejectUnmatched(ctx, from, expression, negated, func(condition *selection.Expression) (bool, error) {
-		if namesOutcome(condition) {
+		if namesException(condition) {
 			return true, nil
 		}
 		return matchesAnyRun(ctx, from)(condition)
@@ -100,16 +100,17 @@ func (a *app) prunable(ctx context.Context, from *archive.Archive, words []strin
 	return from.Prunable(ctx, before, ids...)
 }
 
-// namesOutcome reports whether a condition describes how a run may end, as state:failed does. That is no typo,
-// although a healthy archive has no such run.
-func namesOutcome(condition *selection.Expression) bool {
-	outcomes := map[string][]string{
-		"state":        selection.ValuesOfKey("state"),
-		"invalid":      selection.ValuesOfKey("invalid"),
-		selection.Lost: {"1"},
+// namesException reports whether a condition describes how a run may end or where it may come from, as state:failed
+// does. That is no typo, although an ordinary archive has no such run.
+func namesException(condition *selection.Expression) bool {
+	exceptions := map[string][]string{
+		"state":          selection.ValuesOfKey("state"),
+		"invalid":        selection.ValuesOfKey("invalid"),
+		selection.Lost:   {"1"},
+		selection.Origin: selection.ValuesOfKey(selection.Origin),
 	}
 	keys := condition.Keys()
-	return len(keys) == 1 && slices.ContainsFunc(outcomes[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
+	return len(keys) == 1 && slices.ContainsFunc(exceptions[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
 }
 
 func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, error) {
