@@ -183,12 +183,7 @@ func Of(m Measured) (*Comparison, error) {
 		}
 		*own = append(*own, &all[i])
 	}
-	peers := &selectedResults{all, ops, m.usedBefore}
-	for _, r := range runs {
-		if r.skipped() {
-			r.peers = peers
-		}
-	}
+	notePeers(runs, &selectedResults{rows: all, ops: ops, usedBefore: m.usedBefore})
 	for i, g := range workloads {
 		narrowGuarantees(g.Rows, used[i])
 	}

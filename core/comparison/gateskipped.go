@@ -26,8 +26,27 @@ func (r *Run) skipped() bool { return warning.IsSkipped(r.Run) }
 // selectedResults holds what the selected runs measured, whether or not a gate goes on to judge it.
 type selectedResults struct {
 	rows       []Row
-	ops        usages         // also has the operations that the selection omits
-	usedBefore map[int64]bool // see Measured.readEarlierUse
+	ops        usages          // also has the operations that the selection omits
+	usedBefore map[int64]bool  // see Measured.readEarlierUse
+	stores     map[string]bool // those with a result
+}
+
+// notePeers gives each skipped row the results of the selection.
+func notePeers(runs []*Run, peers *selectedResults) {
+	peers.stores = map[string]bool{}
+	for _, r := range runs {
+		if r.skipped() {
+			r.peers = peers
+		} else if r.measured {
+			peers.stores[r.Store] = true
+		}
+	}
+}
+
+// isUnused reports whether a skipped row may be one that a tool prints, beside its results, for an operation that its load omits.
+func (r *Row) isUnused() bool {
+	_, hasRate := r.peers.ops[r.Op]
+	return r.Op != "" && r.peers.stores[r.Store] && !hasRate && !r.peers.usedBefore[r.ID]
 }
 
 // skippedOp returns the operation of a skipped row.
@@ -102,10 +121,12 @@ func judgeSkipped(selected []*Run, judged []*Row, thresholds []Threshold, overTi
 		}
 		w := run.storedWarnings[0]
 		row := &Row{run, run.noteGroup(&record.Summary{Phase: w.Phase, Op: skippedOp(run.Run)})}
-		_, isUsed := run.peers.ops[row.Op] // tools also print the operations that their load does not use
-		isUsed = isUsed || run.peers.usedBefore[run.ID]
 		covered := len(thresholds) == 0 || slices.ContainsFunc(thresholds, func(t Threshold) bool { return t.covers(row.part()) })
-		if row.Op != "" && (!isUsed || !covered) {
+		if row.Op != "" && !covered {
+			continue
+		}
+		if row.isUnused() {
+			decisions = append(decisions, gate.Judge(gate.Evidence{UnusedOp: row.part().Label()}))
 			continue
 		}
 		if newest == nil {
@@ -159,6 +180,8 @@ type newestResults struct {
 	setups  map[*Run]string
 	bySetup map[string]map[resultPlace]*newestOfPlace
 	last    *Run
+
+	hardware map[string]bool // that of any result; "" is an unknown machine
 }
 
 var placeKeys = []string{"nodes", "threads", "machine", "filesystem"} // those of a resultPlace
@@ -192,7 +215,7 @@ func describesSetup(key string) bool {
 }
 
 func indexNewest(selected []*Run, rows []Row, judged []*Row) *newestResults {
-	n := &newestResults{setups: map[*Run]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}}
+	n := &newestResults{setups: map[*Run]string{}, bySetup: map[string]map[resultPlace]*newestOfPlace{}, hardware: map[string]bool{}}
 	distinct := onePerConfiguration(selected)
 	for _, key := range selection.KeysOf(distinct) {
 		if !describesSetup(key) || !selection.Varies(distinct, key) {
@@ -221,6 +244,7 @@ func indexNewest(selected []*Run, rows []Row, judged []*Row) *newestResults {
 		p.byBuild[build] = newerOf(p.byBuild[build], r.Run)
 		p.run = newerOf(p.run, r.Run)
 		n.last = newerOf(n.last, r.Run)
+		n.hardware[r.host.Hardware()] = true
 	}
 	for _, r := range judged {
 		p := n.bySetup[n.setupOf(r.Run)][r.place()]
@@ -311,8 +335,9 @@ func (n *newestResults) exclusionOf(r *Run) string {
 		terms = append(terms, history.QuotedWord(key)+":"+history.QuotedWord(value))
 		differs = differs || value != n.last.Value(key)
 	}
+	isMachine := r.host.Hardware() != "" || n.hardware[""] // otherwise a crash has left it blank
 	switch {
-	case r.host.Hardware() != "" && r.host.Hardware() != n.last.host.Hardware():
+	case isMachine && r.host.Hardware() != n.last.host.Hardware():
 		terms = []string{"machine:" + r.Value("machine")}
 	case !differs:
 		return ""
@@ -354,6 +379,9 @@ func (v *FinalVerdict) noteSkippedRows(decisions []gate.Decision) {
 		if d.Rule == gate.SkippedByImport {
 			reasons = append(reasons, d.Reason)
 			v.noteRemedies(d.Remedy)
+		}
+		if note := "not judged, and taken for unused: " + d.Reason; d.Rule == gate.UnusedOperation && !slices.Contains(v.Notes, note) {
+			v.Notes = append(v.Notes, note)
 		}
 	}
 	if len(reasons) > 0 {

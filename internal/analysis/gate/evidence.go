@@ -17,6 +17,7 @@ type Evidence struct {
 	Missing    string   // why a value is missing
 	SkippedRow string   // an import skipped the result's row
 	Exclusion  string   // a selection that omits that row's setup or machine, which may be retired
+	UnusedOp   string   // the row's operation, if its store has rates only for others, and no selected run has one for it
 	AtCeiling  bool     // a rate search ended at its ceiling
 	Pooled     []Pooled
 	Failures   []Failures

@@ -53,6 +53,7 @@ func examples() []example {
 		{Evidence{Position: Within, Pooled: lostLeases(0.33, 0.75)}, Passed},
 		{Evidence{Position: Within, Failures: []Failures{{"set", 0.01}}}, Passed},
 		{Evidence{Implied: true, TooFew: "2 of 4"}, Skipped},
+		{Evidence{UnusedOp: "wait"}, Skipped},
 		{Evidence{Implied: true, TooFew: "2 of 4", Pooled: lostLeases(0, 1)}, NotJudged},
 	}
 	for _, add := range obstacles {
@@ -111,6 +112,7 @@ func TestStatusOfAVerdict(t *testing.T) {
 		want  Status
 	}{
 		"nothing":                    {Tally{}, NotJudged},
+		"only an unused operation":   {Tally{Results: []Decision{Judge(Evidence{UnusedOp: "wait"})}}, NotJudged},
 		"nothing passed":             {Tally{Results: []Decision{open}}, Inconclusive},
 		"only a default passed":      {Tally{Results: []Decision{open, {Status: Passed, Implied: true}}}, Inconclusive},
 		"one passed":                 {Tally{Results: []Decision{open, passed}}, Passed},

@@ -21,6 +21,7 @@ const (
 	BeyondLimit     Rule = "beyond the limit"
 	MissingValue    Rule = "missing value"
 	SkippedByImport Rule = "skipped by an import"
+	UnusedOperation Rule = "unused operation"
 	SearchCeiling   Rule = "search at its ceiling"
 	Burst           Rule = "burst of rare events"
 	TooFewRepeats   Rule = "too few repeats"
@@ -40,7 +41,7 @@ type rule struct {
 }
 
 // rules is the ordered list of rules. The first that applies decides. Only the first two can excuse
-// a result beyond its limit, and every obstacle precedes both statuses that exit with 0.
+// a result beyond its limit, and every obstacle precedes the statuses that exit with 0.
 var rules = []rule{
 	{UnlikeSides, NotJudged, checkAlike},
 	{Confounded, NotJudged, checkConfounder},
@@ -54,6 +55,7 @@ var rules = []rule{
 	{TooManyFailures, NotJudged, checkFailures},
 	{UnsettledAlarm, NotJudged, checkSettled},
 	{RisingLatency, NotJudged, checkSteady},
+	{UnusedOperation, Skipped, checkUsed},
 	{AcrossLimit, Inconclusive, checkPosition(Across)},
 	{WithinLimit, Passed, checkPosition(Within)},
 }
@@ -73,6 +75,8 @@ func judgeBy(rules []rule, e Evidence) Decision {
 	switch {
 	case e.Implied && (d.Rule == MissingValue || d.Rule == TooFewRepeats):
 		d.Status, d.Obstacle = Skipped, Obstacle{}
+	case d.Rule == UnusedOperation:
+		d.Implied = true // so that it is no evidence for a pass
 	case e.Absolute && d.Status == Regressed:
 		d.Status = TargetMissed
 	case e.Absolute && d.Status != Passed:
@@ -114,6 +118,11 @@ func checkImported(e Evidence) (Obstacle, bool) {
 		remedy = "import a newer result of the same setup and machine; if they are retired, add `" + e.Exclusion + "` to the selection"
 	}
 	return Obstacle{e.SkippedRow, remedy}, e.SkippedRow != ""
+}
+
+// checkUsed excuses the rows that tools print for the operations that their load does not use.
+func checkUsed(e Evidence) (Obstacle, bool) {
+	return Obstacle{Reason: "no selected run has a rate for " + e.UnusedOp}, e.UnusedOp != ""
 }
 
 func checkCeiling(e Evidence) (Obstacle, bool) {

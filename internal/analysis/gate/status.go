@@ -19,7 +19,7 @@ const (
 	TargetNotJudged           // an absolute target could not be applied
 	Inconclusive              // the confidence interval includes the threshold
 	Passed
-	Skipped // a default threshold has nothing to say
+	Skipped // a default threshold has nothing to say, or an operation was never used
 )
 
 // Fails reports whether a command with this status must not exit with 0.
