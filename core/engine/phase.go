@@ -76,6 +76,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		}
 	}
 	warming := e.watchWarmUp(phase, encoder, func() { meeting.end(phase, &stop) })
+	down := e.watchOutage(stage, encoder, func() { meeting.end(phase, &stop) })
 	stopProgress := e.progress(index)
 	defer stopProgress()
 	tell := e.onTheMoment(ctx, index, &stop, func(at time.Duration) { e.starter.sleepUntil(at) })
@@ -130,6 +131,10 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 		return ending{}, err
 	}
 	if err := e.outbox.Put(protocol.PhaseEnded(index, ended.at, ended.samples, ended.unstarted)); err != nil {
+		return ending{}, err
+	}
+	err = down.failure(stage.Name, ended.failed)
+	if err != nil && ctx.Err() == nil {
 		return ending{}, err
 	}
 	if phase.Faulty {
