@@ -68,7 +68,7 @@ type ConnectionLimit struct {
 	// OneServer means that all sessions connect to the same server, such as a primary.
 	OneServer bool `json:"one_server,omitempty"`
 	// A session has one connection, PerLease more if it holds ephemeral keys, and PerWatch more if
-	// it watches or waits.
+	// it watches or waits for a key. Native locks and elections do neither.
 	PerLease int `json:"per_lease,omitempty"`
 	PerWatch int `json:"per_watch,omitempty"`
 	// Shared, if it is positive, is the number of connections that the sessions of a load generator use

@@ -13,6 +13,9 @@ import (
 // connections returns the cluster's connection limit, and what the run's round needs of it.
 func (a Admission) connections() (limit driver.ConnectionLimit, need int) {
 	limit = quota.ConnectionLimit(a.cluster.Connections, a.terms.ConnectionLimit)
+	if a.oneConnection {
+		limit.PerWatch = 0
+	}
 	hosts := len(slices.Compact(slices.Sorted(slices.Values(a.terms.Hosts))))
 	return limit, a.sides() * quota.Connections(limit, a.Run.load, a.Run.Threads, a.Run.usedEndpoints(), hosts)
 }

@@ -55,6 +55,8 @@ type Admission struct {
 	terms   Terms
 	names   quota.Names // of the plan's clusters; later admissions add to them
 	paired  bool
+	// oneConnection means that no session opens the connections of [driver.ConnectionLimit.PerWatch].
+	oneConnection bool
 	// sideEffects warns of effects on other clients that need no consent.
 	sideEffects []record.Warning
 }
@@ -122,7 +124,9 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	run = p.withoutForbiddenPhases(run, a)
 	a.Run = run
 	a.skipped = run.omitted[omittedBefore:]
-	if description.WatchEffect != "" && watches(run.load, description.Capabilities, setup) {
+	watching := watches(run.load, description.Capabilities, setup)
+	a.oneConnection = !watching && setup.Reads != driver.Stale // stale reads may fall back to the primary, on a second connection
+	if description.WatchEffect != "" && watching {
 		a.sideEffects = append(a.sideEffects, warning.WatchesAffectOthers.New(warning.String("effect", description.WatchEffect)))
 	}
 	if err := a.checkTargets(); err != nil {
@@ -225,7 +229,7 @@ func joinEffects(effects []load.Effect) string { return strings.Join(effectNames
 // admit applies [Plan.Admit] to a run that is about to start on an existing cluster. It shows
 // each new caveat before the run writes anything.
 func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error {
-	a, err := e.plan.Admit(ctx, p.run, p.description, plugin, p.setup)
+	a, err := e.plan.Admit(ctx, p.run, p.description.Of(p.guarantees), plugin, p.setup)
 	if _, refused := errors.AsType[*Refused](err); refused {
 		return err
 	} else if err != nil {

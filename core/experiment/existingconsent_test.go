@@ -81,12 +81,19 @@ func answering(found protocol.Inspection) func() (protocol.Inspection, error) {
 
 func admitFirst(t *testing.T, w *world, plan *Plan) (Admission, error) {
 	t.Helper()
+	return admitFirstWith(t, w, plan, driver.Setup{})
+}
+
+func admitFirstWith(t *testing.T, w *world, plan *Plan, setup driver.Setup) (Admission, error) {
+	t.Helper()
+	setup.Nodes = 1
+	setup.External = true
 	plugin, err := w.Launcher.Launch(t.Context(), "a", nil)
 	if err != nil {
 		t.Fatal(err)
 	}
 	defer plugin.Close()
-	return plan.Admit(t.Context(), plan.Runs[0], w.description, plugin, driver.Setup{Nodes: 1, External: true})
+	return plan.Admit(t.Context(), plan.Runs[0], w.description, plugin, setup)
 }
 
 func TestAdmit(t *testing.T) {
@@ -145,6 +152,40 @@ func TestWatchEffect(t *testing.T) {
 		reviewed := strings.Contains(strings.Join(ReviewSafety([]Admission{a}).Effects, "\n"), effect)
 		if warned := len(a.sideEffects) > 0; warned != c.want || reviewed != c.want {
 			t.Errorf("%s: warned %t, in the review %t", name, warned, reviewed)
+		}
+	}
+}
+
+func TestNativeLocksNeedNoConnectionForWaits(t *testing.T) {
+	recipe := load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}
+	native := load.Phase{Mix: recipe.Mix, Native: true}
+	locker := []driver.Capability{driver.CapabilityNativeLock}
+	for name, c := range map[string]struct {
+		phases  []load.Phase
+		offered []driver.Capability
+		setup   driver.Setup
+		counted bool
+	}{
+		"native":             {[]load.Phase{native}, locker, driver.Setup{}, false},
+		"one recipe phase":   {[]load.Phase{native, recipe}, locker, driver.Setup{}, true},
+		"no native lock":     {[]load.Phase{native}, nil, driver.Setup{}, true},
+		"watchers":           {[]load.Phase{native, {Watchers: 1}}, locker, driver.Setup{}, true},
+		"stale reads":        {[]load.Phase{native}, locker, driver.Setup{Reads: driver.Stale}, true},
+		"shared connections": {[]load.Phase{native}, locker, driver.Setup{Options: map[string]string{driver.OptionConnections: "2"}}, true},
+	} {
+		limit := driver.ConnectionLimit{PerWatch: 1}
+		w, plan, _ := sharedWorld(t, "", answering(protocol.Inspection{Connections: &limit}), func(*Spec) {})
+		w.description.Capabilities = c.offered
+		plan.Runs[0].load.Phases = c.phases
+		a, err := admitFirstWith(t, w, plan, c.setup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		_, need := a.connections()
+		limit.PerWatch = 0
+		_, sessions := Admission{Run: a.Run, cluster: protocol.Inspection{Connections: &limit}}.connections()
+		if (need >= sessions+a.Run.Threads) != c.counted || !c.counted && need != sessions {
+			t.Errorf("%s: %d connections, and %d without waits", name, need, sessions)
 		}
 	}
 }

@@ -89,5 +89,5 @@ func (j *Job) admit(ctx context.Context, run experiment.Run) (a experiment.Admis
 	if err != nil {
 		return a, err
 	}
-	return j.Plan.Admit(ctx, run, description, plugin, setup)
+	return j.Plan.Admit(ctx, run, description.Of(j.declared[run.Deployment()].guarantees), plugin, setup)
 }
