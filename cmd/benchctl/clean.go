@@ -50,7 +50,9 @@ Each run keeps its keys under its own prefix, called its directory, and updates 
 heartbeat key there. It counts as dead if that key stays unchanged for 15 seconds.
 The keys of live runs are never removed, whichever machine they run on. A
 directory whose heartbeat is missing, or was not written by benchctl, has
-the state unknown. It is removed only if you name it as DIRECTORY.`,
+the state unknown. It is removed only if you name it as DIRECTORY.
+
+--remove also drops a driver's own unused objects, such as an empty PostgreSQL schema.`,
 		Example: `  benchctl clean --store etcd --endpoints etcd.example:2379
   benchctl clean --store etcd --endpoints etcd.example:2379 --remove
   benchctl clean --store etcd --endpoints etcd.example:2379 --remove /benchctl/17-6953a1b20c4e77d1`,
@@ -126,6 +128,7 @@ func (a *app) clean(ctx context.Context, f *cleanFlags, named []string) error {
 		if err != nil {
 			return err
 		}
+		fmt.Fprintf(a.stderr, "asked the driver %s to remove any unused objects of its own, such as an empty schema\n", description.Name)
 	}
 	runs := make([]cleanedRun, len(found))
 	for i, run := range found {

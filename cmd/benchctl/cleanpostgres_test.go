@@ -4,6 +4,7 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/jackc/pgx/v5"
@@ -43,6 +44,9 @@ func TestCleanDropsAnEmptyPostgresSchema(t *testing.T) {
 		s := start(t, filepath.Join(t.TempDir(), "a.db"),
 			"clean", flag, "--store", "postgres", "--endpoints", setup.Endpoints[0], "--option", "postgres.credentials="+credentials)
 		s.ends(flag, exitDone)
+		if strings.Contains(s.stderr.String(), "unused objects") != (flag == "--remove") {
+			t.Errorf("standard error with %s:\n%s", flag, &s.stderr)
+		}
 		if left := schema(); (left == "") != (flag == "--remove") {
 			t.Errorf("the schema after %s: %q", flag, left)
 		}
