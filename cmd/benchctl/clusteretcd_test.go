@@ -246,6 +246,31 @@ func TestDryRunChecksEtcdCredentials(t *testing.T) {
 	}
 }
 
+func TestASecondInterruptWarnsOfKeysOnlyOnAnExistingCluster(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	cluster := startUsersEtcd(t, 1, 1<<30)
+	const phase = "mix: {create: 1}, rate: 100, for: 4m"
+	for s, want := range map[*started]bool{
+		cluster.prepare(cluster.members[0], cluster.workload(1, phase)):                                                        true,
+		prepared(t, "", nil, filepath.Join(t.TempDir(), "a.db"), "run", "--store", "etcd", "--nodes", "1", "--duration", "4m"): false,
+	} {
+		s.begin()
+		s.measuring()
+		plugin := s.pidOf("benchctl-plugin-etcd")
+		orFatal(t, syscall.Kill(plugin, syscall.SIGSTOP)) // which delays the graceful shutdown
+		orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+		time.Sleep(time.Second)
+		orFatal(t, s.cmd.Process.Signal(os.Interrupt))
+		time.Sleep(time.Second)
+		_ = syscall.Kill(plugin, syscall.SIGCONT) // it may have ended with benchctl
+		code := s.wait()
+		if code != -1 || strings.Contains(s.stderr.String(), "`benchctl clean --remove` removes them") != want {
+			t.Errorf("exit code %d, want death by the signal; want the warning: %t\n%s", code, want, &s.stderr)
+		}
+	}
+}
+
 func TestKubernetesLeavesNothingOnEtcd(t *testing.T) {
 	t.Parallel()
 	for name, c := range map[string]struct {

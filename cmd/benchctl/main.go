@@ -9,6 +9,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"syscall"
 
 	"github.com/benchctl/benchctl/core/disk"
@@ -22,10 +23,14 @@ func main() { os.Exit(runProcess(os.Stdout, os.Stderr)) }
 func runProcess(stdout, stderr io.Writer) int {
 	disk.Main()
 	absoluteTemporary()
-	ctx, stop := signal.NotifyContext(context.Background(), shutdownSignals()...)
+	signals := shutdownSignals()
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	go func() {
 		<-ctx.Done()
-		stop() // a second Ctrl-C kills the process immediately
+		again := make(chan os.Signal, 1)
+		signal.Notify(again, signals...)
+		stop()
+		abort(again)
 	}()
 	// Make a closed pipe a write error instead of a signal that kills the experiment.
 	signal.Notify(make(chan os.Signal, 1), syscall.SIGPIPE)
@@ -35,6 +40,20 @@ func runProcess(stdout, stderr io.Writer) int {
 		stderr: stderr,
 		getenv: os.Getenv,
 	})
+}
+
+// keysOnCluster holds the console of an experiment while it executes on an existing cluster.
+var keysOnCluster atomic.Pointer[console]
+
+// abort waits for a second Ctrl-C, and then lets it kill the process.
+func abort(again chan os.Signal) {
+	received := <-again
+	signal.Stop(again) // a third Ctrl-C works even if standard error blocks
+	c := keysOnCluster.Load()
+	if c != nil {
+		fmt.Fprintln(c, "benchctl: aborted: keys may remain on the existing cluster; `benchctl clean --remove` removes them")
+	}
+	_ = syscall.Kill(os.Getpid(), received.(syscall.Signal)) // a process may always signal itself
 }
 
 // absoluteTemporary makes $TMPDIR absolute, because the plugins and servers that inherit

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -74,7 +75,7 @@ func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 		}
 	}
 	defer func() { x.stopServing() }()
-	result, err := job.Execute(ctx)
+	result, err := x.executeRuns(ctx, job)
 	x.console.clear()
 	if result == nil || errors.Is(err, runner.ErrRejected) && result.Outcome.Complete+result.Outcome.Failed == 0 {
 		return err
@@ -83,6 +84,15 @@ func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 		return errors.Join(err, x.finish(ctx, job, result))
 	}
 	return x.conclude(ctx, job, result)
+}
+
+// executeRuns executes a job, and lets [abort] know meanwhile whether it could leave keys behind.
+func (x *execution) executeRuns(ctx context.Context, job *runner.Job) (*runner.Result, error) {
+	if slices.ContainsFunc(job.Runs, func(r experiment.Run) bool { return len(r.Endpoints) > 0 }) {
+		keysOnCluster.Store(x.console)
+		defer keysOnCluster.Store(nil)
+	}
+	return job.Execute(ctx)
 }
 
 // conclude finishes a successful experiment, unless another continues it.

@@ -119,7 +119,7 @@ func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.R
 		return x.fallBack(ctx, earlier, err)
 	}
 	defer job.Close()
-	result, err := job.Execute(ctx)
+	result, err := x.executeRuns(ctx, job)
 	x.console.clear()
 	if err == nil {
 		return x.conclude(ctx, job, result)
