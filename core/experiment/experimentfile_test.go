@@ -179,6 +179,25 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this YAML document to a separate file"},
 }
 
+func TestLogDirIsRelativeToTheFile(t *testing.T) {
+	const source = "name: x\nstores: etcd\nworkloads: [read-write]\nsetups:\n  - log_dir: [wal, ../up, ./none, /mnt/log, none]\n"
+	t.Chdir("/")
+	for path, want := range map[string][]string{
+		"/a/b/x.yaml": {"/a/b/wal", "/a/up", "/a/b/none", "/mnt/log", ""},
+		"a/b/x.yaml":  {"/a/b/wal", "/a/up", "/a/b/none", "/mnt/log", ""},
+		"x.yaml":      {"/wal", "/up", "/none", "/mnt/log", ""},
+		"/dev/fd/63":  {"/wal", "/up", "/none", "/mnt/log", ""},
+	} {
+		got, err := ParseFile(path, []byte(source), workloads.Find)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if diff := cmp.Diff(want, got.Setups[0].LogDir); diff != "" {
+			t.Errorf("%s: %s", path, diff)
+		}
+	}
+}
+
 func TestParseFileErrors(t *testing.T) {
 	for name, c := range mistakes {
 		t.Run(name, func(t *testing.T) {

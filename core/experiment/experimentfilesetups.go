@@ -1,11 +1,13 @@
 package experiment
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
@@ -89,6 +91,9 @@ func (p *reading) dimensionValues(d *dimension.Dimension, e yamlfile.Entry) []st
 
 func (p *reading) dimensionValue(d *dimension.Dimension, e yamlfile.Entry) string {
 	text, at := p.Scalar(e)
+	if d == dimension.LogDir {
+		text = p.relativeToFile(input.Trim(text))
+	}
 	value, err := d.Parse(text)
 	if err != nil {
 		p.Fail(at, "%s: %v", e.Name, err)
@@ -97,6 +102,15 @@ func (p *reading) dimensionValue(d *dimension.Dimension, e yamlfile.Entry) strin
 		p.Fail(at, "%s: invalid %s %s: omit the field to leave it unset", e.Name, d.Noun, text)
 	}
 	return value
+}
+
+// relativeToFile resolves a directory as the paths of workloads are resolved.
+func (p *reading) relativeToFile(dir string) string {
+	isPipe := strings.HasPrefix(p.Path, "/dev/") || strings.HasPrefix(p.Path, "/proc/")
+	if isPipe || dir == "" || dir == dimension.None || filepath.IsAbs(dir) {
+		return dir
+	}
+	return filepath.Dir(p.Path) + "/" + dir // filepath.Join would turn ./none into none
 }
 
 func (p *reading) consistency(e yamlfile.Entry) driver.Consistency {
