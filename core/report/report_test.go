@@ -177,6 +177,13 @@ func TestWideIntervalIsPrintedAsBounds(t *testing.T) {
 	}
 }
 
+func TestShowSaysThatTheNodesWereThrottled(t *testing.T) {
+	rows := phaseValues(record.Account{PhaseValues: []record.PhaseValue{{Name: metric.CPUThrottled}, {Name: metric.CPUBusy}}}).Rows
+	if rows[0][1] != "cpu-throttled (worst node)" || rows[1][1] != "cpu-busy" {
+		t.Errorf("got %q", rows)
+	}
+}
+
 func TestShowPrintsHostInterference(t *testing.T) {
 	var b bytes.Buffer
 	err := Show(&b, record.Account{
@@ -198,10 +205,10 @@ func TestShowPrintsHostInterference(t *testing.T) {
 	for _, want := range []string{
 		"Able, 2 cores, 4 GiB of memory (of which 0.5 cores and 1.00 GiB of memory may be used)\n",
 		`
-phase             took  longest idle  background CPU  CPU steal  CPU throttled  waited for CPU
-────────────────────────────────────────────────────────────────────────────────────────────────
-fill (warm-up)  2.00 s             0               –          –              –               –
-set             10.0 s       20.0 ms          8.00 s     500 ms         3.00 s          9.00 s
+phase             took  longest idle  background CPU  CPU steal  benchctl throttled  waited for CPU
+─────────────────────────────────────────────────────────────────────────────────────────────────────
+fill (warm-up)  2.00 s             0               –          –                   –               –
+set             10.0 s       20.0 ms          8.00 s     500 ms              3.00 s          9.00 s
 `, `
 process     CPU  cores used  peak memory  read   written  passed to write()
 ─────────────────────────────────────────────────────────────────────────────
@@ -233,11 +240,11 @@ func TestShowPrintsRemoteHostInterference(t *testing.T) {
 	for _, want := range []string{
 		"set    watch ± 105 µs  1,000 ",
 		`
-phase  on        took  longest idle  background CPU  CPU steal  CPU throttled  waited for CPU
-───────────────────────────────────────────────────────────────────────────────────────────────
-set    local   10.0 s             0               0          0              0               0
-set    ssh:n1  10.0 s             0               0          0              0          1.00 s
-set    ssh:n2  10.0 s             0          2.00 s          0              0               0
+phase  on        took  longest idle  background CPU  CPU steal  benchctl throttled  waited for CPU
+────────────────────────────────────────────────────────────────────────────────────────────────────
+set    local   10.0 s             0               0          0                   0               0
+set    ssh:n1  10.0 s             0               0          0                   0          1.00 s
+set    ssh:n2  10.0 s             0          2.00 s          0                   0               0
 `,
 	} {
 		if !strings.Contains(b.String(), want) {

@@ -300,7 +300,11 @@ func phaseValues(r record.Account) Table {
 		return slices.IndexFunc(r.Phases, func(p record.Phase) bool { return p.Name == v.Phase })
 	}
 	for _, v := range slices.SortedStableFunc(slices.Values(r.PhaseValues), func(a, b record.PhaseValue) int { return position(a) - position(b) }) {
-		t.Rows = append(t.Rows, []string{v.Phase, v.Name, metric.UnitOfValue(v.Name).Format(v.Value)})
+		name := v.Name
+		if name == metric.CPUThrottled { // interferenceTable has the throttling of benchctl's own cgroup
+			name += " (worst node)"
+		}
+		t.Rows = append(t.Rows, []string{v.Phase, name, metric.UnitOfValue(v.Name).Format(v.Value)})
 	}
 	return t
 }

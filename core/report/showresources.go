@@ -18,7 +18,7 @@ func interferenceTable(r record.Account) Table {
 	}
 	t := Table{Columns: []Column{
 		{"phase", false}, {"took", true}, {"longest idle", true},
-		{"background CPU", true}, {"CPU steal", true}, {"CPU throttled", true}, {"waited for CPU", true},
+		{"background CPU", true}, {"CPU steal", true}, {"benchctl throttled", true}, {"waited for CPU", true},
 	}}
 	if others {
 		t.Columns = slices.Insert(t.Columns, 1, Column{"on", false})
