@@ -2,7 +2,9 @@ package comparison
 
 import (
 	"cmp"
+	"slices"
 
+	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/jvmheap"
@@ -27,7 +29,11 @@ func (r *Run) hasOwnCPU() bool {
 }
 
 // killedForMemory reports whether a node was killed at its memory limit.
-func (r *Run) killedForMemory() bool { return r.warned(warning.NodeOutOfMemory.Code).Code != "" }
+func (r *Run) killedForMemory() bool { return killedForMemory(r.Run) }
+
+func killedForMemory(r *record.Run) bool {
+	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.NodeOutOfMemory.Code })
+}
 
 // onLoopback reports whether some deployed nodes shared a host. Their packets then cross its loopback interface,
 // whatever their address. The emulated network gives each node a host with Ethernet's MTU.

@@ -257,7 +257,7 @@ func (m *Measured) dropCorrupt(damaged, ids []int64) {
 }
 
 // Experiment compares the runs of an experiment. If a run was retried after a resume, only its
-// last attempt counts.
+// last attempt counts, and those in which a node was killed at its memory limit.
 func Experiment(ctx context.Context, from Source, id int64, needs Needs) (*Comparison, error) {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil {
@@ -295,7 +295,9 @@ func latest(runs []record.Run) []record.Run {
 			last[run.Position] = run
 		}
 	}
-	return slices.DeleteFunc(runs, func(run record.Run) bool { return run.Position >= 0 && last[run.Position].ID != run.ID })
+	return slices.DeleteFunc(runs, func(run record.Run) bool {
+		return run.Position >= 0 && last[run.Position].ID != run.ID && !killedForMemory(&run)
+	})
 }
 
 // readSummaries reads the summaries and failures of the runs with these ids, or of all runs.

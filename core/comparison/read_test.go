@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // source is a fake archive.
@@ -167,6 +168,25 @@ func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
 	}
 	if c.Selected != 2 || c.Compared != 2 || c.Workloads[0].Series[0].Operations[0].Throughput.Value != 2.5 {
 		t.Errorf("%+v", c)
+	}
+}
+
+func TestResumeKeepsAttemptsKilledForMemory(t *testing.T) {
+	s := &source{measured: comparisontest.Measured(t, []made{of("a", 1, 1, "set", 1), of("a", 1, 1, "set", 2), of("a", 1, 1, "set", 3)})}
+	for i := range s.measured.Runs {
+		run := &s.measured.Runs[i]
+		run.Position = 0
+		run.State = record.Failed
+		if i != 1 { // that failure has another cause, so its repeat replaces it
+			warning.Add(run, warning.NodeOutOfMemory.New(warning.String("limit", "4MiB")))
+		}
+	}
+	c, err := comparison.Experiment(t.Context(), s, 1, comparison.Needs{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if c.Selected != 2 || c.Attempts(1).OutOfMemory != 2 {
+		t.Errorf("selected %d runs with the attempts %+v", c.Selected, c.Attempts(1))
 	}
 }
 
