@@ -30,7 +30,7 @@ func orNone(s Syntax) Syntax {
 	return s
 }
 
-var quantity = regexp.MustCompile(`^\+?(\d+\.?\d*|\.\d+)[\s\pZ]*(\pL*)$`)
+var quantity = regexp.MustCompile(`^\+?((?:\d+\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)[\s\pZ]*(\pL*)$`)
 
 // splitQuantity returns the number and the unit of a text such as 256MiB.
 func splitQuantity(text string) (number float64, unit string, ok bool) {
@@ -73,11 +73,17 @@ func cores() Syntax {
 	}
 }
 
-// Bytes returns the size in a text such as 256MiB or 256Mi, or 0 if it is none. A number without a
-// unit is no size, and neither is 256m, which Docker and Kubernetes read differently.
+// podUnits are the suffixes of Kubernetes' quantities that [input.ByteUnit] does not know. Their case matters.
+var podUnits = map[string]float64{"": 1, "k": 1e3, "M": 1e6, "G": 1e9, "T": 1e12, "P": 1e15, "E": 1e18, "Pi": 1 << 50, "Ei": 1 << 60}
+
+// Bytes returns the size in a text such as 256MiB, 256Mi, 256M or 268435456, or 0 if it is none.
+// 256m is no size, because Docker and Kubernetes read it differently.
 func Bytes(text string) int64 {
 	number, unit, ok := splitQuantity(text)
 	factor, known := input.ByteUnit(unit)
+	if !known {
+		factor, known = podUnits[unit]
+	}
 	if !ok || !known || number*factor >= 1<<62 {
 		return 0
 	}
@@ -88,8 +94,8 @@ func Bytes(text string) int64 {
 func memorySize() Syntax {
 	return Syntax{
 		Numeric:  true,
-		Examples: [][]string{{"256MiB", "256Mi", "256 MiB", "0.25GiB"}, {"1GiB", "1Gi", "1024MiB"}, {"500MB", "0.5GB"}},
-		want:     "a positive size such as 256MiB or 2Gi",
+		Examples: [][]string{{"256MiB", "256Mi", "256 MiB", "0.25GiB", "268435456"}, {"1GiB", "1Gi", "1024MiB"}, {"500MB", "0.5GB", "500M", "5e8"}},
+		want:     "a positive size such as 256Mi or 256M (in a pod, m means thousandths of a byte)",
 		normalize: func(text string) (string, bool) {
 			bytes := Bytes(text)
 			for _, unit := range []string{"GiB", "GB", "MiB", "MB", "KiB"} {
