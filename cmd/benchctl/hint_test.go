@@ -45,8 +45,8 @@ func TestHintsNameFlags(t *testing.T) {
 		err  error
 		want string // suffix of the message
 	}{
-		"no data directory": {missing, "/nowhere: no such file or directory; choose another directory with --data-dir"},
-		"no node directory": {unmade, "no such file or directory; choose another directory with --data-dir"},
+		"no data directory": {missing, "/nowhere: no such file or directory; fix the directory, or start over with another --data-dir"},
+		"no node directory": {unmade, "no such file or directory; fix the directory, or start over with another --data-dir"},
 		"no store":          {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store is given; name at least one with --store"},
 		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = 0 }), "invalid number of repeats 0: want at least 1; change --repeat"},
 		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 (the minimum for a verdict) to 200; change --repeat"},
