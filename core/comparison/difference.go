@@ -147,7 +147,7 @@ type Cell struct {
 	AtCeiling bool `json:"at_ceiling,omitempty"`
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool `json:"widened,omitempty"`
-	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back" or "mostly failed".
+	// NoLead says why neither side leads, whatever the difference is: "timeout", "phase overran", "never came back" or "mostly failed".
 	NoLead string `json:"no_lead,omitempty"`
 
 	values    *[2][]stats.Value // the values of the baseline and of this side

@@ -8,9 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
+
+// overran is the flaw of a throughput that was divided by much more time than its phase had planned.
+const overran finding.Flaw = "phase overran"
 
 // flawOf returns why a side's value cannot lead, or "".
 func flawOf(m Metric, rows []*Row) finding.Flaw {
@@ -19,6 +23,8 @@ func flawOf(m Metric, rows []*Row) finding.Flaw {
 		return ""
 	case m.fault:
 		return flawOfFault(m, rows)
+	case m.definition().Additive && hasLongOverrun(rows):
+		return overran
 	}
 	var succeeded, failed int64
 	down := 0
@@ -38,6 +44,21 @@ func flawOf(m Metric, rows []*Row) finding.Flaw {
 	return ""
 }
 
+// hasLongOverrun applies the limit of [warning.PhaseOverrun] to the mean of some runs, so that a slight overrun
+// of one run among many costs no verdict.
+func hasLongOverrun(rows []*Row) bool {
+	const limit = 0.25 // of the planned duration
+	sum := 0.0
+	for _, r := range rows {
+		for _, w := range r.WarningDetails {
+			if w.Code == warning.PhaseOverrun.Code && w.Phase == r.Phase {
+				sum += w.Numbers["overrun_ns"] / w.Numbers["planned_ns"]
+			}
+		}
+	}
+	return sum > limit*float64(len(rows))
+}
+
 // flawOfFault recognizes an outage that is benchctl's timeout, and a recovery that ended with it.
 func flawOfFault(m Metric, rows []*Row) finding.Flaw {
 	f := faultOf(rows[0].part(), runsOf(rows))
@@ -52,14 +73,16 @@ func (r *Run) staysDownIn(phase string) bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.Recovery != nil && f.Recovery.FirstAck == nil })
 }
 
-// decidingFlaw returns the flaw that withholds the cell's lead. A timeout does so on either side. The other flaws
-// do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
+// decidingFlaw returns the flaw that withholds the cell's lead. A timeout or an overrun does so on either side.
+// The other flaws do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
 func (c Compared) decidingFlaw() finding.Flaw {
 	if c.hasThreshold { // a gate has its own rules for such values
 		return ""
 	}
-	if slices.Contains(c.flaws[:], finding.Timeout) {
-		return finding.Timeout
+	for _, flaw := range c.flaws {
+		if flaw == finding.Timeout || flaw == overran {
+			return flaw
+		}
 	}
 	effect := cmp.Or(c.Absolute, c.Difference).Effect
 	switch {

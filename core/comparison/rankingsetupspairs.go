@@ -139,7 +139,8 @@ func (g *setupGrid) combine(series []*Series, results []*unitResult) *unitResult
 	combined.operations = slices.Concat(g.units...)
 	combined.combined = true
 	all := testsOf(results)
-	if slices.ContainsFunc(all, func(t pairTest) bool { return t.SetBy != "" }) { // a mean would hide which operations are unlike
+	isUnlike := func(t pairTest) bool { return t.SetBy != "" || slices.Contains(t.flaws[:], overran) }
+	if slices.ContainsFunc(all, isUnlike) { // a mean would hide which operations are unlike
 		return nil
 	}
 	for _, t := range combined.tests {

@@ -189,6 +189,7 @@ const (
 	ofLostRuns
 	ofUnequal
 	ofFailures
+	ofOverrun
 	ofOverload
 	ofWarmUp
 	ofDoubt   // in the footer
@@ -208,6 +209,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.DurabilityContradicted:  ofUnequal,
 	warning.ReplicationContradicted: ofUnequal,
 	warning.OperationsFailed:        ofFailures,
+	warning.PhaseOverrun:            ofOverrun,
 	warning.RateNotReached:          ofOverload,
 	warning.ColdStore:               ofWarmUp,
 	warning.NotSteady:               ofWarmUp,

@@ -12,10 +12,11 @@ var (
 	})
 	PhaseOverrun = define(Kind{
 		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns",
-		Template: "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
-		Meaning:  "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s.",
-		Effect:   "Throughput is computed over the whole time, so it is lower than the throughput during the planned duration.",
-		Remedy:   "Look for a stall, shorten the operation timeout, or lengthen the phase.",
+		Prominence: Essential,
+		Template:   "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
+		Meaning:    "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s.",
+		Effect:     "Throughput is computed over the whole time, so it is lower than the throughput during the planned duration.",
+		Remedy:     "Look for a stall, shorten the operation timeout, or lengthen the phase.",
 	})
 	CompactionFailed = define(Kind{
 		Code: "compaction-failed", Scope: phase, Severity: caution, Rank: "times",

@@ -13,7 +13,6 @@ var accountedFor = []*Kind{
 	FewRepeats,
 	// Behaviour of the store, which is part of the result.
 	StoreStalled,
-	PhaseOverrun,
 	RateNotReached,
 	TargetNeverMet,
 	SessionsExpired,
