@@ -1,6 +1,7 @@
 package comparison
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -81,10 +82,32 @@ func (s OutageSettings) isOperationTimeout(phase string, outage time.Duration) b
 // addSettings notes the settings of the runs that the estimates were computed from.
 func (f *Fault) addSettings(runs []*Run) {
 	f.FailureDetection = failureDetection(runs)
-	isTimeout := func(e stats.Estimate) bool {
-		return e.N > 0 && slices.ContainsFunc(runs, func(r *Run) bool { return r.outageSettings().IsTimeout(f.Phase, time.Duration(e.Value)) })
+	f.OutageIsTimeout = f.isTimeout(f.Outage, OutageOf, runs)
+	f.OfThreadIsTimeout = f.isTimeout(f.OfThread, ofThread, runs)
+}
+
+// isTimeout reports whether the median of some outages is a timeout, or lies between a timeout and another outage.
+func (f *Fault) isTimeout(e stats.Estimate, outageOf func(record.Fault) (float64, bool), runs []*Run) bool {
+	if e.N == 0 {
+		return false
 	}
-	f.OutageIsTimeout, f.OfThreadIsTimeout = isTimeout(f.Outage), isTimeout(f.OfThread)
+	faulted := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return len(r.ofFault(f.Phase, f.Fault)) == 0 })
+	outages := []float64{e.Value}
+	for _, r := range middle(faulted, func(r *Run) float64 { return median(r.ofFault(f.Phase, f.Fault), outageOf) }) {
+		for _, one := range middle(r.ofFault(f.Phase, f.Fault), func(one record.Fault) float64 { return median([]record.Fault{one}, outageOf) }) {
+			outage, _ := outageOf(one)
+			outages = append(outages, outage)
+		}
+	}
+	return slices.ContainsFunc(outages, func(outage float64) bool {
+		return slices.ContainsFunc(runs, func(r *Run) bool { return r.outageSettings().IsTimeout(f.Phase, time.Duration(outage)) })
+	})
+}
+
+// middle returns the one or two items that determine the median of some, which must not be empty.
+func middle[T any](all []T, value func(T) float64) []T {
+	sorted := slices.SortedFunc(slices.Values(all), func(a, b T) int { return cmp.Compare(value(a), value(b)) })
+	return sorted[(len(all)-1)/2 : len(all)/2+1]
 }
 
 // RecoveryIsTimeout reports whether the recovery ended together with an outage that is a timeout.

@@ -209,3 +209,22 @@ func TestAnOverrunIsShownAndALongOneWithholdsTheLeadInThroughput(t *testing.T) {
 		})
 	}
 }
+
+func TestAMedianThatIncludesATimeoutIsMarked(t *testing.T) {
+	t.Parallel()
+	for timeouts, want := range map[int]int{2: 0, 3: 2, 4: 2} { // of six runs
+		compared := twoStores(t, shipped(t, "leader-kill"), func(r *comparisontest.Record) {
+			if r.Store == "etcd" && r.Repeat < timeouts {
+				r.Timeout = time.Minute
+				r.Faults[0].Recovery.Outage = time.Minute
+				r.Faults[0].Recovery.ThreadOutage = time.Minute
+				r.Failures = []record.Failure{{Status: "timeout", Count: 1}}
+			}
+		})
+		cell := Terminal{More: "--notes"}.builderOf(compared, nil).build().Sections[0].Tables[0].Rows[0].Cells[0]
+		marked := without(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark == "" || v.Value < float64(30*time.Second) })
+		if len(marked) != want || (cell.Value.Remark == "") != (want == 0) {
+			t.Errorf("%d timeouts: got %+v", timeouts, cell)
+		}
+	}
+}
