@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/opname"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
@@ -110,9 +111,13 @@ func (r *Run) noteThroughput(s *record.Summary) {
 }
 
 // KeptRate reports whether the phase or client group of a part ran at a fixed rate, and achieved it.
+// No run may have the warning that the phase fell behind.
 func (s *Series) KeptRate(of Part) bool {
 	rows := slices.DeleteFunc(slices.Clone(s.inPhase(of.Phase)), func(r *Row) bool { return r.Group != of.Group })
-	return len(rows) > 0 && achievedRate(rows)
+	fellBehind := func(r *Row) bool {
+		return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return warning.FellBehind(w, r.Phase) })
+	}
+	return len(rows) > 0 && achievedRate(rows) && !slices.ContainsFunc(rows, fellBehind)
 }
 
 // achievedRate reports whether the rows ran at a fixed rate and the median run achieved that

@@ -228,3 +228,21 @@ func TestAMedianThatIncludesATimeoutIsMarked(t *testing.T) {
 		}
 	}
 }
+
+func TestAThroughputIsShownIfAWarningSaysThatItFellBehind(t *testing.T) {
+	t.Parallel()
+	const phases = "phases: [{name: busy, mix: {set: 1}, rate: 200, for: 1s}]"
+	d, err := workload.Parse("w", []byte("{name: w, version: 1, keys: {space: shared, count: 1}, values: {size: 8}, "+phases+"}"))
+	check(t, err)
+	for unstarted, isShown := range map[float64]bool{0.005: false, 0.04: true} {
+		w := warning.RateNotReached.New(warning.Phase("busy"), warning.Fraction(unstarted))
+		tables := tablesAt80(t, Terminal{More: "--notes"}, twoStores(t, d, func(r *comparisontest.Record) {
+			r.Throughput = 200 * (1 - unstarted)
+			r.Warnings = []string{w.Text}
+			r.WarningDetails = []record.Warning{w}
+		}))
+		if perSecond.MatchString(tables) != isShown {
+			t.Errorf("%v of the operations did not start:\n%s", unstarted, tables)
+		}
+	}
+}
