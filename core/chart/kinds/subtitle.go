@@ -2,6 +2,7 @@ package kinds
 
 import (
 	"cmp"
+	"maps"
 	"slices"
 	"strings"
 
@@ -84,7 +85,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	drawn := b.source.withRunsDrawn(b.shown)
 	var facts []string
 	if b.comparesSetups() && !b.showsAny(b.hasOtherSettings) {
-		facts = append(facts, b.MainSetup().Settings)
+		facts = append(facts, b.unstatedSettings(drawn))
 	}
 	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
 		facts = append(facts, "no shared connections")
@@ -109,6 +110,54 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 	if b.differs != "" {
 		f.Conditions = condition.OfCommon(drawn).Footer(loadInSubtitle...)
 	}
+}
+
+// unstatedSettings returns the settings of the main setup, except the parameters that the subtitle's conditions state.
+func (b *briefing) unstatedSettings(drawn *comparison.Workload) string {
+	settings := b.MainSetup().Settings
+	var named, unstated []string
+	for _, key := range b.l.Keys {
+		name := selection.Name([]string{key}, []string{drawn.Runs[0].Value(key)})
+		if !slices.Contains(strings.Split(strings.TrimPrefix(settings, "with "), ", "), name) {
+			continue
+		}
+		named = append(named, name)
+		if !statesParam(drawn, key, selection.ValuesOf(b.l.Runs, key)) {
+			unstated = append(unstated, name)
+		}
+	}
+	with := func(names []string) string {
+		return phrase.If(phrase.JoinNames(names...) != "", "with "+phrase.JoinNames(names...))
+	}
+	return strings.TrimPrefix(strings.Replace(settings, with(named), with(unstated), 1), ", ")
+}
+
+// statesParam reports whether a key is a parameter, and one of its `values` would change a condition in the subtitle.
+// A parameter may have any name, so only its effect shows which condition states it.
+func statesParam(drawn *comparison.Workload, key string, values []string) bool {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	conditions := func(l *comparison.Workload) []string {
+		return strings.Split(condition.Of(l).Phrase(loadInSubtitle...), ", ")
+	}
+	return isParam && slices.ContainsFunc(values, func(value string) bool {
+		others := conditions(withParam(drawn, name, value))
+		return value != "" && slices.ContainsFunc(conditions(drawn), func(text string) bool { return text != "" && !slices.Contains(others, text) })
+	})
+}
+
+// withParam returns a copy of a workload whose runs have another value of a parameter.
+func withParam(l *comparison.Workload, name, value string) *comparison.Workload {
+	changed := *l
+	changed.Runs = nil
+	for _, r := range l.Runs {
+		run := *r
+		run.Run = new(*r.Run)
+		run.Params = map[string]string{}
+		maps.Copy(run.Params, r.Params)
+		run.Params[name] = value
+		changed.Runs = append(changed.Runs, &run)
+	}
+	return &changed
 }
 
 // explain adds the definitions that the headings of some metrics need.

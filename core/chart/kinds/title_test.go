@@ -112,3 +112,30 @@ func TestOnlyThePartWithTheMainSetupHasTheClaim(t *testing.T) {
 		}
 	}
 }
+
+func TestASubtitleStatesAParameterOnce(t *testing.T) {
+	const definition = `{name: w, version: 1, params: {audience: {default: 1, help: h}, keys: {default: 1, help: h}, size: {default: 1, help: h}},
+		keys: {space: shared, count: $keys}, values: {size: $size}, phases: [{name: p, mix: {set: 1}, watchers: $audience, for: 1s}]}`
+	for varied, want := range map[string]string{
+		"audience":      "1 thread, 2 watchers, values of 2 B.",
+		"size":          "1 thread, 2 watchers, values of 2 B.",
+		"keys":          "1 thread, with keys 2, 2 watchers, values of 2 B.",
+		"audience keys": "1 thread, with keys 2, 2 watchers, values of 2 B.",
+	} {
+		all := pairedMatrix(func(r *record) {
+			r.Definition = definition
+			r.Params = map[string]string{"audience": "2", "keys": "2", "size": "2"}
+			for _, name := range strings.Fields(varied) {
+				if r.Threads > 1 {
+					r.Params[name] = "5"
+				}
+			}
+			r.Threads = 1
+		})
+		kind, _ := Find("answers")
+		f, err := kind.Make(comparisontest.Workload(t, only(all, func(r record) bool { return r.Nodes == 1 })), Options{Brief: true})
+		if err != nil || !strings.Contains(f.Subtitle, want) {
+			t.Errorf("%s: got %q, %v", varied, f.Subtitle, err)
+		}
+	}
+}
