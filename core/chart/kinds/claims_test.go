@@ -142,3 +142,26 @@ func TestAChartSaysThatAnOverrunLoweredThroughput(t *testing.T) {
 		}
 	}
 }
+
+func TestAVerdictGivesOnlyTheTotalOfAMixALeadInThroughput(t *testing.T) {
+	for imported, want := range map[bool][]string{false: {"all operations"}, true: {"set", "get"}} {
+		var all []record
+		for _, r := range only(pairedMatrix(func(*record) {}), func(r record) bool { return r.Nodes == 1 && r.Threads == 16 }) {
+			r.Imported = imported
+			r.Phase = "mix"
+			all = append(all, r)
+			r.Op = "get"
+			all = append(all, r)
+		}
+		f := figureOf(t, "verdict", all)
+		var leading []string
+		for row, lead := range f.Panels[0].Marks[0].(chart.Bars).Leads {
+			if lead != "" {
+				leading = append(leading, f.Panels[0].Groups[row])
+			}
+		}
+		if !slices.Equal(leading, want) || len(f.Tables[0].Rows) != len(want) {
+			t.Errorf("imported %v: got %q and %q", imported, leading, f.Tables[0].Rows)
+		}
+	}
+}

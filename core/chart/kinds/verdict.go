@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -88,12 +89,14 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
 	}
 	f.Series = inTypedOrder(d, f.Series)
+	var leading []comparison.Compared
 	for _, cells := range groups {
 		f.Panels = append(f.Panels, sidesPanel(d, cells))
-		f.Tables = append(f.Tables, leadsTable(d, cells))
+		f.Tables = append(f.Tables, leadsTable(d, withLeads(d, cells)))
+		leading = append(leading, withLeads(d, cells)...)
 	}
-	f.Notes = intervalCaption(d, slices.Concat(groups...))
-	if slices.ContainsFunc(slices.Concat(groups...), differsFromBars) {
+	f.Notes = intervalCaption(d, leading)
+	if slices.ContainsFunc(leading, differsFromBars) {
 		f.Notes = append(f.Notes, unlikeBars)
 	}
 	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g comparison.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
@@ -102,7 +105,7 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
 	}
 	s := d.Summarize()
-	claims := sideTitles(d, groups[0])
+	claims := sideTitles(d, withLeads(d, groups[0]))
 	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
 	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
 		claims = []string{decidedHeadline(s)}
@@ -110,6 +113,24 @@ func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options
 	titleVerdict(&f, l, s, claims...)
 	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
+}
+
+// withLeads returns those cells of one metric that get a lead.
+func withLeads(d *comparison.Differences, cells []comparison.Compared) []comparison.Compared {
+	return slices.DeleteFunc(slices.Clone(cells), func(c comparison.Compared) bool { return repeatsLead(d, cells, c) })
+}
+
+// repeatsLead reports whether a cell's throughput follows from a total among the cells.
+func repeatsLead(d *comparison.Differences, cells []comparison.Compared, c comparison.Compared) bool {
+	return slices.ContainsFunc(cells, func(total comparison.Compared) bool { return leadsFor(d, total, c) })
+}
+
+// leadsFor reports whether a total has the lead in place of an operation of its mix, whose shares are fixed. As in an
+// answer's table, that holds only between stores, and not for an import, which may come from separate clients.
+func leadsFor(d *comparison.Differences, total, c comparison.Compared) bool {
+	isTotal := total.Row.Op == "" && !total.Row.RepeatsOperation() && metric.Of(total.Table.Name).Additive
+	isShare := c.Row.Op != "" && c.Table == total.Table && c.Row.Phase == total.Row.Phase && c.Row.Group == total.Row.Group
+	return isTotal && isShare && slices.Index(d.By, "store") == 0 && !condition.HasImports(d.Workload.Runs)
 }
 
 // inTypedOrder rearranges one item for each side. The baseline stays the same, wherever it is drawn.
@@ -255,7 +276,10 @@ func shownCells(d *comparison.Differences, requested []string) (groups [][]compa
 	of := func(name string) []comparison.Compared {
 		return slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return c.Table.Name != name || c.Row.RepeatsOperation() })
 	}
-	first := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return !c.Primary })
+	primary := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool { return !c.Primary })
+	first := slices.DeleteFunc(slices.Clone(all), func(c comparison.Compared) bool {
+		return !c.Primary && !slices.ContainsFunc(primary, func(share comparison.Compared) bool { return leadsFor(d, c, share) })
+	})
 	if len(first) == 0 {
 		first = of(all[0].Table.Name)
 	}
@@ -327,7 +351,7 @@ func sidesPanel(d *comparison.Differences, cells []comparison.Compared) chart.Pa
 				leads[side] = append(leads[side], "")
 			}
 		}
-		leads[c.Side][len(panel.Groups)-1] = stateCell(c)
+		leads[c.Side][len(panel.Groups)-1] = phrase.If(!repeatsLead(d, cells, c), stateCell(c))
 	}
 	bars.Leads = leads[0] // the baseline has none
 	bars.Captions = leads

@@ -32,7 +32,7 @@ func TestAVerdictClaimsOnlyWhatAllRowsShow(t *testing.T) {
 	} {
 		f := mustMake(t, "verdict", c.records, Options{By: "store"})
 		leads := f.Panels[0].Marks[0].(chart.Bars).Leads
-		if f.Title != c.title || !strings.Contains(leads[0], c.lead) {
+		if f.Title != c.title || !strings.Contains(leads[2], c.lead) { // the total of the first mix
 			t.Errorf("%s: %q, %q", name, f.Title, leads)
 		}
 	}
