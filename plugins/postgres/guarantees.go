@@ -56,5 +56,5 @@ func declareDeployed(g *driver.Guarantees, setup driver.Setup) error {
 	g.HeldBy = writes.HeldBy
 	g.Notes = append(g.Notes, writes.Notes...)
 	g.NoFailover = setup.Nodes > 1
-	return nil
+	return declareVariables(g, setup)
 }

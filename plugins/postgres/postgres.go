@@ -13,7 +13,7 @@ const (
 )
 
 // Driver returns the PostgreSQL driver.
-func Driver() driver.Driver { return withVariables{} }
+func Driver() driver.Driver { return postgres{} }
 
 type postgres struct{}
 

@@ -1,7 +1,6 @@
 package postgres
 
 import (
-	"context"
 	"fmt"
 	"maps"
 	"regexp"
@@ -23,18 +22,6 @@ var clientVariable = regexp.MustCompile(`^PG(OPTIONS|APPNAME|DATABASE|CONNECT_TI
 
 // settingOfVariable names the settings whose default a server takes from a variable.
 var settingOfVariable = map[string]string{"PGDATESTYLE": "datestyle", "PGCLIENTENCODING": "client_encoding"}
-
-// withVariables adds the check of deployed servers' variables to the driver.
-type withVariables struct{ postgres }
-
-func (d withVariables) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g, err := d.postgres.Guarantees(ctx, setup)
-	if err != nil || setup.External {
-		return g, err
-	}
-	err = declareVariables(&g, setup)
-	return g, err
-}
 
 // declareVariables rejects the variables that would change what benchctl manages, and records those that do not take effect.
 func declareVariables(g *driver.Guarantees, setup driver.Setup) error {
