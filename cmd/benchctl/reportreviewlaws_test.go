@@ -214,6 +214,27 @@ func TestLawWhateverInvalidatesAnAnswerLeadsTheReview(t *testing.T) {
 	}
 }
 
+func TestTheRowsOfASizingHaveTheirMarks(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const change = `update runs set guarantees = json_set(guarantees, '$.durability', 'memory', '$.features', json('{"watches":"by-driver"}'))
+		where store = 'zookeeper'`
+	for _, unlike := range []bool{false, true} {
+		file := unpackArchive(t, "archives/both-suites-4-repeated.db.gz")
+		if unlike {
+			changeArchive(t, file, change)
+		}
+		for _, row := range reviewOf(t, file).Rows {
+			cell := row.Cells[1]
+			measured := row.Experiment != 0 && cell.State == comparison.ScorecardMeasured
+			built := unlike && strings.HasPrefix(row.Name, "watch delay")
+			if (cell.Incomparable != "") != (unlike && measured) || (cell.Caution == "built-by-driver") != built || row.Cells[0].Caution != "" {
+				t.Errorf("unlike %t, %s: got %+v", unlike, row.Name, row.Cells)
+			}
+		}
+	}
+}
+
 func TestLawAChangedConditionChangesTheReview(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
