@@ -17,6 +17,7 @@ import (
 func cdf(b *briefing, f *chart.Figure) error {
 	b.claimLatency()
 	b.explain(f, percentiles, b.l.Parts)
+	b.askOfLatency(b.l.Parts)
 	rows := setupRowsOf(b.shown).startingWith(b.slide.Series)
 	if len(rows.stores) == 1 { // its setups are compared instead
 		rows = setupRows{stores: legend(b.shown), names: []string{""}, series: slices.Collect(slices.Chunk(b.shown.Series, 1))}

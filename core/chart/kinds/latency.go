@@ -1,6 +1,7 @@
 package kinds
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -12,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 )
 
 // percentiles are the x positions of a latency chart.
@@ -31,6 +33,7 @@ func latency(b *briefing, f *chart.Figure) error {
 		figures = b.metrics(workload.FigureP50, b.tail())
 	}
 	b.explain(f, figures, parts)
+	b.askOfLatency(parts)
 	rows := setupRowsOf(b.shown)
 	switch {
 	case b.o.Floor:
@@ -55,6 +58,17 @@ func latency(b *briefing, f *chart.Figure) error {
 		return errkind.Errorf(ErrBrief, "this slide needs the latency of the main setup")
 	}
 	return nil
+}
+
+// askOfLatency names the drawn operations in the question, if they fit.
+func (b *briefing) askOfLatency(parts []comparison.Part) {
+	var nouns []string
+	for _, p := range parts {
+		nouns = appendOnce(nouns, cmp.Or(opname.Plural(p.Op), finding.AccessOf(p.Op), p.Op))
+	}
+	if len(nouns) > 0 {
+		b.question = slideTitle(b.l, "What is the latency of "+finding.List(nouns)+"?", b.question)
+	}
 }
 
 // claimLatency ranks the stores by one percentile of the main setup.

@@ -130,10 +130,10 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 	for want, records := range map[string][]record{
 		`^ZooKeeper has the lower p99 latency, by [\d.]+×`: withTail(2 * time.Second),
 		`^etcd has the lower p99 latency, by [\d.]+×`:      withTail(-800 * time.Millisecond),
-		`^How long`: withTail(0),
+		`^What is`: withTail(0),
 	} {
 		f := slidesOf(t, comparisontest.Workload(t, records))["latency"]
-		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != (want == `^How long`) {
+		if !regexp.MustCompile(want).MatchString(f.Title) || strings.Contains(ratiosOf(f), "no clear lead") != (want == `^What is`) {
 			t.Errorf("got %q with %q, want %s", f.Title, ratiosOf(f), want)
 		}
 	}

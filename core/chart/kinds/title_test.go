@@ -4,6 +4,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
@@ -136,6 +137,41 @@ func TestASubtitleStatesAParameterOnce(t *testing.T) {
 		f, err := kind.Make(comparisontest.Workload(t, only(all, func(r record) bool { return r.Nodes == 1 })), Options{Brief: true})
 		if err != nil || !strings.Contains(f.Subtitle, want) {
 			t.Errorf("%s: got %q, %v", varied, f.Subtitle, err)
+		}
+	}
+}
+
+func TestATitleNamesWhatIsMeasured(t *testing.T) {
+	for _, c := range []struct {
+		op, kind string
+		repeats  int
+		want     string
+	}{
+		{"lock", "throughput", 6, "In locks per second, ZooKeeper leads by 2.00×"},
+		{"lock", "answers", 6, "In locks per second, ZooKeeper leads by 2.00×"},
+		{"lock", "latency", 6, "For locks, ZooKeeper has the lower p99 latency, by 2.00×"},
+		{"lock", "latency", 1, "What is the latency of locks?"},
+		{"watch", "latency", 1, "What is the latency of watch events?"},
+		{"put", "throughput", 6, "ZooKeeper leads by 2.00×"},
+		{"put", "latency", 6, "ZooKeeper has the lower p99 latency, by 2.00×"},
+		{"put", "latency", 1, "What is the latency of writes?"},
+	} {
+		var records []record
+		for round := range c.repeats {
+			for i, store := range []string{"etcd", "zookeeper"} {
+				r := record{Run: int64(len(records) + 1), Experiment: 1, Repeat: round, Paired: true, Store: store, Nodes: 3, Threads: 8}
+				r.Phase = "load"
+				r.Op = c.op
+				r.Ops = 20000
+				r.Throughput = float64((1 + i) * (1000 + round + i*(round%2)))
+				r.P50 = time.Duration(1e10 / r.Throughput)
+				r.P99 = 3 * r.P50
+				records = append(records, r)
+			}
+		}
+		got := figureOf(t, c.kind, records).Title
+		if got != c.want {
+			t.Errorf("%s of %s: got %q, want %q", c.kind, c.op, got, c.want)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
@@ -32,10 +33,37 @@ func (b *briefing) titles(f chart.Figure) []string {
 	ofOtherMetric := func(p chart.Panel) bool {
 		return p.Set != string(b.about) && (!isThroughput(b.about) || !isThroughput(workload.Figure(p.Set)))
 	}
+	named := b.withOperations(titles)
 	if b.ranksStores && slices.ContainsFunc(f.Panels, ofOtherMetric) {
-		return limitTitles(b.Titles, "in "+nounOf(string(b.primary)), titles)
+		titles = limitTitles(b.Titles, "in "+nounOf(string(b.primary)), titles)
 	}
-	return titles
+	return append(named, titles...)
+}
+
+// withOperations returns the claims with the operations that they are about, as in "In locks per second, etcd leads".
+// It returns none for plain reads and writes, and omits a claim that names an operation itself.
+func (b *briefing) withOperations(claims []string) []string {
+	if !b.comparesSetups() || !isThroughput(b.about) && !b.about.OfLatency() {
+		return nil
+	}
+	var nouns []string
+	for _, r := range b.MainSetup().Results {
+		for _, op := range r.Operations {
+			nouns = appendOnce(nouns, opname.Plural(op.Op))
+			claims = slices.DeleteFunc(slices.Clone(claims), func(claim string) bool {
+				return strings.Contains(claim, " in "+op.Name) || strings.Contains(claim, " for "+op.Name)
+			})
+		}
+	}
+	switch {
+	case nouns == nil || slices.Contains(nouns, ""):
+		return nil
+	case !b.ranksStores: // the claims name their metric
+		return limitTitles(b.Titles, "for "+finding.List(nouns), claims)
+	case isThroughput(b.about):
+		return limitTitles(b.Titles, "in "+finding.List(nouns)+" per second", claims)
+	}
+	return limitTitles(b.Titles, "in "+nounOf(string(b.about))+" of "+finding.List(nouns), claims)
 }
 
 func limitTitles(t finding.Titles, conditions string, titles []string) (limited []string) {
