@@ -38,11 +38,12 @@ func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
 	found := finding.Of(s)
 	key := l.Contrast()
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
+	unlike := phrase.If(!s.LikeForLike(), " ("+notLikeForLike+")")
 	switch {
 	case key == "store" && byThroughput && l.Compared == len(l.Series):
-		return found.Qualify(ratesByStore(l)) + phrase.If(!s.LikeForLike(), " (not like for like)")
+		return found.Qualify(ratesByStore(l)) + unlike
 	case key != "" && !condition.IsAxis(key):
-		return storename.Of(l.Runs).ProseRenamer()(cmp.Or(found.ListedHeadline(), s.Headline))
+		return storename.Of(l.Runs).ProseRenamer()(cmp.Or(found.ListedHeadline(), s.Headline)) + unlike
 	case byThroughput:
 		return found.Qualify(highestRates(l, l.Series))
 	}
