@@ -2,6 +2,7 @@ package comparison
 
 import (
 	"cmp"
+	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
@@ -13,7 +14,7 @@ import (
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
 
-// overran is the flaw of a throughput that was divided by much more time than its phase had planned.
+// overran is the flaw of a throughput that may differ only because its phase took much longer than planned.
 const overran finding.Flaw = "phase overran"
 
 // flawOf returns why a side's value cannot lead, or "".
@@ -23,8 +24,6 @@ func flawOf(m Metric, rows []*Row) finding.Flaw {
 		return ""
 	case m.fault:
 		return flawOfFault(m, rows)
-	case m.definition().Additive && hasLongOverrun(rows):
-		return overran
 	}
 	var succeeded, failed int64
 	down := 0
@@ -44,10 +43,11 @@ func flawOf(m Metric, rows []*Row) finding.Flaw {
 	return ""
 }
 
-// hasLongOverrun applies the limit of [warning.PhaseOverrun] to the mean of some runs, so that a slight overrun
-// of one run among many costs no verdict.
-func hasLongOverrun(rows []*Row) bool {
-	const limit = 0.25 // of the planned duration
+// overrunOf returns by how much the phases behind a throughput overran, as a mean fraction of their planned duration.
+func overrunOf(m Metric, rows []*Row) float64 {
+	if m.fault || !m.definition().Additive || len(rows) == 0 {
+		return 0
+	}
 	sum := 0.0
 	for _, r := range rows {
 		for _, w := range r.WarningDetails {
@@ -56,7 +56,14 @@ func hasLongOverrun(rows []*Row) bool {
 			}
 		}
 	}
-	return sum > limit*float64(len(rows))
+	return sum / float64(len(rows))
+}
+
+// overrunExplains reports whether a mean overrun could account for a relative difference. It applies the limit
+// of [warning.PhaseOverrun], so that a slight overrun of one run among many costs no verdict.
+func overrunExplains(overrun, effect float64) bool {
+	const limit = 0.25
+	return overrun > limit && math.Abs(math.Log1p(effect)) <= math.Log1p(overrun)
 }
 
 // flawOfFault recognizes an outage that is benchctl's timeout, and a recovery that ended with it.

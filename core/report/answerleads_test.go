@@ -164,6 +164,7 @@ func TestAnOverrunIsShownAndALongOneWithholdsTheLeadInThroughput(t *testing.T) {
 	}{
 		{"no overrun", mix, "", 0, false},
 		{"a slight overrun", mix, "zookeeper", 4100 * time.Millisecond, false},
+		{"less than the lead", mix, "zookeeper", 8 * time.Second, false},
 		{"of the slower side", mix, "zookeeper", time.Minute, true},
 		{"of the faster side", mix, "etcd", time.Minute, true},
 		{"of one phase of two", phases, "zookeeper", time.Minute, true},

@@ -37,8 +37,9 @@ func TestEveryRowMarksTheStoresThatAreNotLikeForLike(t *testing.T) {
 				t.Fatalf("%s: got the rows %+v", name, rows)
 			}
 			for _, row := range rows {
+				isAlone := row.Cells[0].State != comparison.ScorecardMeasured && slices.Contains(c.marked, true) // b has lost its like
 				for column, cell := range row.Cells {
-					if (cell.Incomparable != "") != (c.marked[column] && cell.State == comparison.ScorecardMeasured) {
+					if (cell.Incomparable != "") != ((c.marked[column] || isAlone) && cell.State == comparison.ScorecardMeasured) {
 						t.Errorf("%s, %s: column %d has %+v", name, row.Name, column, cell)
 					}
 				}
