@@ -281,7 +281,7 @@ func witnessFaults(t *testing.T, store subject, faults []observedFault) {
 		}
 		eventually(t, f.fault, func() bool {
 			over := is("undone_ns is not null")
-			if i == 0 {
+			if i == 0 || w.calm == 0 { // a busy machine can miss the second before the first fault
 				w.calm = max(w.calm, w.rate())
 			}
 			if f.seen(w) {
@@ -291,7 +291,7 @@ func witnessFaults(t *testing.T, store subject, faults []observedFault) {
 				return true
 			}
 			if over {
-				t.Errorf("%s had no visible effect; the last write to the disk returned %q", f.fault, w.told)
+				t.Errorf("%s had no visible effect; the node had received %d B/s, and the last write to the disk returned %q", f.fault, w.calm, w.told)
 			}
 			return over
 		})
