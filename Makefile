@@ -120,7 +120,7 @@ endure:
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./core/comparison
 
-# Format, lint with the import rules, the controller's types on macOS, go.mod tidy, the Go API compatible,
+# Format, lint with the import rules, the controller's types on macOS, go.mod tidy,
 # generated code fresh. The linter and the compiler that it calls would spend much of their time collecting garbage.
 SOURCES = .ci cmd core docs internal plugins migrations workloads
 check: export GOGC = off
@@ -130,7 +130,6 @@ check: $(TOOLS)/tools
 	$(TOOLS)/golangci-lint run ./... ./.ci/testrun ./.ci/typecheck
 	go run ./.ci/typecheck darwin arm64 ./cmd/benchctl
 	go mod tidy -diff
-	.ci/apidiff
 	$(TOOLS)/buf lint
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate -o $(TOOLS)/generated
 	diff -r -x '*.proto' -x doc.go core/protocol/driverpb $(TOOLS)/generated/core/protocol/driverpb

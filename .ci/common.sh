@@ -39,7 +39,7 @@ install_conda() {
 }
 
 install_for_change() {
-	install_debian make:make cc:gcc /usr/include/stdio.h:libc6-dev zip:zip setpriv:util-linux \
+	install_debian make:make cc:gcc /usr/include/stdio.h:libc6-dev setpriv:util-linux \
 		java:default-jre-headless /usr/share/java/zookeeper.jar:zookeeper etcd:etcd-server redis-server:redis-server \
 		chromium:chromium python3:python3 /usr/sbin/sshd:openssh-server sqlite3:sqlite3
 	install_conda consul:consul

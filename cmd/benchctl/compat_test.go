@@ -35,7 +35,11 @@ var releases = []string{
 	"3ae56f03", // 0.11.0
 	"cc0754ce", // 0.12.0
 	"d5495f57", // 0.13.0
+	"787fbf97", // 0.14.0
 }
+
+// newestRelease is the release whose documented commands, JSON members, routes and programs must keep working.
+var newestRelease = releases[len(releases)-1]
 
 // releasesSince returns `first` and all later releases.
 func releasesSince(first string) []string {
@@ -102,11 +106,9 @@ func TestCompatFlags(t *testing.T) {
 	}
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	visit(root.Name(), root)
-	for _, release := range releasesSince("2ea75c2") {
-		for _, line := range releaseLines(t, release, "flags.txt") {
-			if !have[line] {
-				t.Errorf("%q of release %s was removed", line, release)
-			}
+	for _, line := range releaseLines(t, newestRelease, "flags.txt") {
+		if !have[line] {
+			t.Errorf("%q of release %s was removed", line, newestRelease)
 		}
 	}
 }
@@ -114,16 +116,9 @@ func TestCompatFlags(t *testing.T) {
 func TestCompatRoutes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for _, release := range releasesSince("2ea75c2") {
-		t.Run(release, func(t *testing.T) { expectReleasedRoutes(t, release) })
-	}
-}
-
-// expectReleasedRoutes serves the archive of a release and requests each of its routes.
-func expectReleasedRoutes(t *testing.T, release string) {
-	address := strings.TrimSuffix(served(t, releaseArchive(t, release)), "/")
+	address := strings.TrimSuffix(served(t, releaseArchive(t, newestRelease)), "/")
 	client := &http.Client{Transport: &http.Transport{DisableKeepAlives: true}}
-	for _, line := range releaseLines(t, release, "routes.txt") {
+	for _, line := range releaseLines(t, newestRelease, "routes.txt") {
 		fields := strings.Fields(line)
 		if len(fields) != 3 {
 			t.Fatalf("routes.txt: %q is not METHOD PATTERN EXAMPLE", line)

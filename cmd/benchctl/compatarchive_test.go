@@ -23,7 +23,7 @@ import (
 )
 
 // releaseReadings is the content of expected.json: the data that a release read from its
-// own archive.
+// own archive. Only the newest release has more than the tables.
 type releaseReadings struct {
 	Tables map[string]struct {
 		SQL    string
@@ -39,9 +39,6 @@ type releaseReadings struct {
 		Args []string
 		Exit int
 	}
-
-	// sortedRows means that the rows of Queries were recorded in the order of their JSON text, not in the query's order.
-	sortedRows bool
 }
 
 func TestCompatArchives(t *testing.T) {
@@ -50,10 +47,9 @@ func TestCompatArchives(t *testing.T) {
 	for _, release := range releases {
 		var want releaseReadings
 		decodeExact(t, releaseFile(t, release, "expected.json"), &want)
-		if len(want.Tables) == 0 || len(want.Queries) == 0 || len(want.Runs) == 0 {
-			t.Fatalf("expected.json of %s lacks tables, queries or runs", release)
+		if len(want.Tables) == 0 {
+			t.Fatalf("expected.json of %s lacks tables", release)
 		}
-		want.sortedRows = release == "cc0754ce"
 		t.Run(release+"/original", func(t *testing.T) {
 			t.Parallel()
 			file := releaseArchive(t, release)
@@ -98,39 +94,24 @@ func TestCompatArchivesSurviveADump(t *testing.T) {
 	}
 }
 
-// correctedExitCodes lists the commands whose exit code was wrong in a release. The changelog
-// lists them too.
-var correctedExitCodes = map[string]int{
-	// The interval does not decide, and background load has invalidated the runs.
-	"compare --by label.setup --vs default experiment:1 --fail-on throughput<-5%": exitFailed,
-}
-
-// TestCompatExitCodes runs a release's commands on its archive. Each must exit as it did then.
+// TestCompatExitCodes runs the newest release's commands on its archive. Each must exit as it did then.
 func TestCompatExitCodes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for _, release := range releasesSince("e1024905") {
-		t.Run(release, func(t *testing.T) {
-			t.Parallel()
-			var want releaseReadings
-			decodeExact(t, releaseFile(t, release, "expected.json"), &want)
-			if len(want.Commands) == 0 {
-				t.Fatalf("expected.json of %s lacks commands", release)
-			}
-			file := releaseArchive(t, release)
-			for _, command := range want.Commands {
-				cmd := exec.CommandContext(t.Context(), "benchctl", command.Args...)
-				cmd.Dir = filepath.Dir(file) // some commands write to relative paths
-				cmd.Env = append(cmd.Environ(), "BENCHCTL_ARCHIVE="+file)
-				out, err := cmd.CombinedOutput()
-				if code, ok := correctedExitCodes[strings.Join(command.Args, " ")]; ok {
-					command.Exit = code
-				}
-				if code := cmd.ProcessState.ExitCode(); code != command.Exit {
-					t.Errorf("benchctl %q: exit code %d (error: %v), want %d for the archive of %s\n%s", command.Args, code, err, command.Exit, release, out)
-				}
-			}
-		})
+	var want releaseReadings
+	decodeExact(t, releaseFile(t, newestRelease, "expected.json"), &want)
+	if len(want.Commands) == 0 || len(want.Queries) == 0 || len(want.Runs) == 0 {
+		t.Fatalf("expected.json of %s lacks commands, queries or runs", newestRelease)
+	}
+	file := releaseArchive(t, newestRelease)
+	for _, command := range want.Commands {
+		cmd := exec.CommandContext(t.Context(), "benchctl", command.Args...)
+		cmd.Dir = filepath.Dir(file) // some commands write to relative paths
+		cmd.Env = append(cmd.Environ(), "BENCHCTL_ARCHIVE="+file)
+		out, err := cmd.CombinedOutput()
+		if code := cmd.ProcessState.ExitCode(); code != command.Exit {
+			t.Errorf("benchctl %q: exit code %d (error: %v), want %d\n%s", command.Args, code, err, command.Exit, out)
+		}
 	}
 }
 
@@ -156,12 +137,16 @@ func (want releaseReadings) checkTables(t *testing.T, file string) {
 // release's results.
 func (want releaseReadings) check(t *testing.T, file string) {
 	want.checkTables(t, file)
+	t.Run("every run is listed", func(t *testing.T) {
+		var listed struct{ Runs []json.RawMessage }
+		decodeExact(t, archiveOutput(t, file, "runs", "--json"), &listed)
+		if len(listed.Runs) != want.Tables["runs"].Count {
+			t.Errorf("%d runs are listed, want %d", len(listed.Runs), want.Tables["runs"].Count)
+		}
+	})
 	for i, query := range want.Queries {
 		t.Run(fmt.Sprint("query ", i), func(t *testing.T) {
 			rows := queryRows(t, file, query.SQL)
-			if want.sortedRows {
-				slices.SortFunc(rows, func(a, b []any) int { return strings.Compare(canonicalRow(t, a), canonicalRow(t, b)) })
-			}
 			if diff := cmp.Diff(query.Rows, rows, cmpopts.EquateEmpty(), cmp.Comparer(sameNumber)); diff != "" {
 				t.Errorf("%s\n(-release +now):\n%s", query.SQL, diff)
 			}

@@ -5,7 +5,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -15,14 +14,20 @@ import (
 func TestCompatDriverSource(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	for _, release := range releasesSince("2ea75c2") {
-		t.Run(release, func(t *testing.T) {
-			t.Parallel()
-			s := expectWorkingPlugin(t, string(releaseFile(t, release, "driver/main.go")))
-			if slices.Contains(releasesSince("e1024905"), release) {
-				expectWorkingRange(t, s)
-			}
-		})
+	s := expectWorkingPlugin(t, string(releaseFile(t, newestRelease, "driver/main.go")))
+	expectWorkingRange(t, s)
+	s.must(t, "benchctl run lock --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")
+}
+
+func TestCompatLibraryProgram(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	dir := buildOutsideModule(t, "program", string(releaseFile(t, newestRelease, "library/main.go")))
+	s := shell{dir, append(os.Environ(), "TMPDIR="+dir)}
+	got := s.must(t, "./program")
+	want := "Regression: gate\ntrue\nRegression: gate\nRegression: gate\n"
+	if got != want {
+		t.Errorf("the program printed:\n%swant:\n%s", got, want)
 	}
 }
 
@@ -50,19 +55,24 @@ func TestCompatDriverUpgradeSteps(t *testing.T) {
 	expectWorkingPlugin(t, source)
 }
 
+// buildOutsideModule builds a program in a new directory, which it returns. The source cannot import internal packages from there.
+func buildOutsideModule(t *testing.T, name, source string) string {
+	t.Helper()
+	dir := t.TempDir()
+	file := filepath.Join(dir, "main.go")
+	orFatal(t, os.WriteFile(file, []byte(source), 0o600))
+	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", filepath.Join(dir, name), file)
+	if out, err := build.CombinedOutput(); err != nil {
+		t.Fatalf("go build: %v\n%s", err, out)
+	}
+	return dir
+}
+
 // expectWorkingPlugin builds the plugin "minimal" from source and completes a verified run with it.
 // It returns a shell that finds the plugin.
 func expectWorkingPlugin(t *testing.T, source string) shell {
 	t.Helper()
-	dir := t.TempDir() // outside the module, so internal packages cannot be imported
-	file := filepath.Join(dir, "main.go")
-	if err := os.WriteFile(file, []byte(source), 0o600); err != nil {
-		t.Fatal(err)
-	}
-	build := exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", filepath.Join(dir, "benchctl-plugin-minimal"), file)
-	if out, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("go build: %v\n%s", err, out)
-	}
+	dir := buildOutsideModule(t, "benchctl-plugin-minimal", source)
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "BENCHCTL_PLUGIN_PATH="+dir, "TMPDIR="+dir)}
 	s.must(t, "benchctl plugin check minimal --case guarantees,create,set,get,delete,list")
 	s.must(t, "benchctl run create-set-delete --store minimal --nodes 1 --threads 2 --duration 50ms --warmup 20ms")

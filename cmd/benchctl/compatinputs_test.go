@@ -40,6 +40,7 @@ func TestCompatRepeatedImportAddsNoRun(t *testing.T) {
 		{release: "d5495f57", table: "nights.csv", flags: "--set workload=nightly --set nodes=3", experiment: 8, runs: 11},
 		{release: "d5495f57", table: "next.csv", flags: "--set workload=nightly --set nodes=3", experiment: 9, runs: 1},
 		{release: "d5495f57", table: "builds.csv", experiment: 10, runs: 8},
+		{release: "787fbf97", table: "nights.csv", flags: "--set workload=nightly", experiment: 11, runs: 7},
 	} {
 		t.Run(c.release+"/"+c.table, func(t *testing.T) {
 			t.Parallel()

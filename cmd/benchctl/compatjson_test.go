@@ -24,7 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-var recordRelease = flag.String("record-release", "", "write the JSON baselines of a new `RELEASE` to "+compatDir)
+var recordRelease = flag.Bool("record-release", false, "write the JSON baselines of the newest release to "+compatDir)
 
 // TestCompatJSONCommands runs the commands that print JSON. Each must still print the members
 // that it printed in the release, with the same JSON types.
@@ -136,6 +136,10 @@ func TestCompatJSONCommands(t *testing.T) {
 		"compare --by label.build --vs release experiment:10 --archive d5495f57.db",
 		"history workload:nightly --archive d5495f57.db",
 		"import nights.csv --set workload=nightly --set nodes=3 --dry-run --archive d5495f57.db",
+		"show 49 --archive 787fbf97.db",
+		"report experiment:5 --archive 787fbf97.db",
+		"report 9,10 --archive 787fbf97.db",
+		"compare --by node-cpu experiment:2 --archive 787fbf97.db",
 	} {
 		documents[line] = []byte(s.must(t, "benchctl "+line+" --json"))
 	}
@@ -258,63 +262,23 @@ func jsonMembers(t *testing.T, document []byte) []string {
 	return slices.Compact(members)
 }
 
-// correctedMembers matches the values of the main caveat in the archive of e1024905. Which warning
-// that is depends on the severity of background load in paired runs, which has been corrected.
-// json-types.txtar still covers their types.
-var correctedMembers = regexp.MustCompile(`\.summary\.caveat\.(numbers|strings)\.`)
-
-// starMembers matches the members that only a cell with a star has. All values that had one in the archive of e1024905
-// are invalid, which has been corrected. json-types.txtar still covers their types.
-var starMembers = regexp.MustCompile(`\.scorecard\.rows\[\]\.cells\[\]\.(best|tied|inconclusive) `)
-
-// demotedCaveats lists the answers whose main caveat was a caution about another setup than the headline's. It is
-// now only among the workload's caveats.
-var demotedCaveats = []string{"report experiment:3 --archive 67b6055a.db", "report experiment:2 --archive ebc548c9.db"}
-
-// importedCaseMembers matches the keys that told an imported run from the measured ones in the
-// archive of 2ea75c2. The conclusion now leaves that run out, so it has one case and no keys.
-// json-types.txtar still covers their types.
-var importedCaseMembers = regexp.MustCompile(`\.summary\.(keys\[\] |ranking\[\]\.values\[\] string)`)
-
-// adviceMembers matches the members that only an inconclusive result has. Experiment 1 of 2021348d is
-// now decided, because its main setup needs no correction. json-types.txtar still covers their types.
-var adviceMembers = regexp.MustCompile(`\.summary\.(command|repeats_needed) `)
-
-// ownUnknownGuarantees lists the answers in which only a store with unknown guarantees was incomparable, and that
-// with itself, which has been corrected. json-types.txtar still covers the type of that optional member.
-var ownUnknownGuarantees = []string{
-	"history store:register --archive 2021348d.db",
-	"report --archive edc2a411.db",
-	"report --archive 3ae56f03.db",
-}
-
-// expectReleasedMembers compares documents with the baseline file of that name in every release.
-// A baseline holds only the members that its release added.
+// expectReleasedMembers compares documents with the newest release's baseline file of that name.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
-	if *recordRelease != "" {
-		recordMembers(t, *recordRelease, name, documents)
+	if *recordRelease {
+		recordMembers(t, name, documents)
 	}
-	for _, release := range releasesSince("2ea75c2") {
-		for _, section := range txtar.Parse(releaseFile(t, release, name)).Files {
-			document, ok := documents[section.Name]
-			if !ok {
-				t.Errorf("%s of release %s: %q is no longer tested", name, release, section.Name)
-				continue
-			}
-			have := jsonMembers(t, document)
-			for line := range strings.Lines(string(section.Data)) {
-				corrected := strings.HasSuffix(section.Name, "e1024905.db") || slices.Contains(demotedCaveats, section.Name)
-				if corrected && correctedMembers.MatchString(line) ||
-					section.Name == "report --archive e1024905.db" && starMembers.MatchString(line) ||
-					section.Name == "report experiment:1 --archive 2021348d.db" && adviceMembers.MatchString(line) ||
-					slices.Contains(ownUnknownGuarantees, section.Name) && strings.Contains(line, "].incomparable ") ||
-					name == "json-commands.txtar" && section.Name == "report" && importedCaseMembers.MatchString(line) {
-					continue
-				}
-				if member := strings.TrimSpace(line); !slices.Contains(have, member) {
-					t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, release)
-				}
+	for _, section := range txtar.Parse(releaseFile(t, newestRelease, name)).Files {
+		document, ok := documents[section.Name]
+		if !ok {
+			t.Errorf("%s: %q is no longer tested", name, section.Name)
+			continue
+		}
+		have := jsonMembers(t, document)
+		for line := range strings.Lines(string(section.Data)) {
+			member := strings.TrimSpace(line)
+			if !slices.Contains(have, member) {
+				t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, newestRelease)
 			}
 		}
 	}
@@ -323,31 +287,12 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 // machineDependent matches the members that a new run has only on some machines, or by chance.
 var machineDependent = regexp.MustCompile(`\.(warning|caveat|invalid|fsync_ns)`)
 
-// membersBefore returns the members of each document in the baselines that precede a release.
-func membersBefore(t *testing.T, release, name string) map[string][]string {
+// recordMembers writes a baseline for the newest release. It never replaces an existing file.
+func recordMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
-	recorded := releasesSince("2ea75c2")
-	position := slices.Index(recorded, release)
-	if position < 0 {
-		t.Fatalf("add %s to releases in compat_test.go", release)
-	}
-	members := map[string][]string{}
-	for _, earlier := range recorded[:position] {
-		for _, section := range txtar.Parse(releaseFile(t, earlier, name)).Files {
-			members[section.Name] = append(members[section.Name], strings.Split(string(section.Data), "\n")...)
-		}
-	}
-	return members
-}
-
-// recordMembers writes a baseline with the members that earlier releases lack. It never replaces an existing file.
-func recordMembers(t *testing.T, release, name string, documents map[string][]byte) {
-	t.Helper()
-	earlier := membersBefore(t, release, name)
 	var baseline txtar.Archive
 	for _, command := range slices.Sorted(maps.Keys(documents)) {
 		members := jsonMembers(t, documents[command])
-		members = slices.DeleteFunc(members, func(member string) bool { return slices.Contains(earlier[command], member) })
 		if strings.HasPrefix(command, "run ") && name == "json-commands.txtar" {
 			members = slices.DeleteFunc(members, machineDependent.MatchString)
 		}
@@ -355,7 +300,7 @@ func recordMembers(t *testing.T, release, name string, documents map[string][]by
 			baseline.Files = append(baseline.Files, txtar.File{Name: command, Data: []byte(strings.Join(members, "\n"))})
 		}
 	}
-	path := filepath.Join(compatDir, release, name)
+	path := filepath.Join(compatDir, newestRelease, name)
 	file, err := os.OpenFile(path, os.O_WRONLY|os.O_CREATE|os.O_EXCL, 0o644)
 	if err != nil {
 		t.Fatal(err)

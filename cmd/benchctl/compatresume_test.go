@@ -14,7 +14,7 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 	interrupted := map[string]struct{ experiment, planned string }{
 		"9202f77": {"6", "3"}, "2ea75c2": {"7", "3"}, "e1024905": {"9", "4"}, "fe603a43": {"15", "6"}, "2021348d": {"21", "4"},
 		"c8679020": {"8", "4"}, "67b6055a": {"10", "8"}, "ebc548c9": {"10", "6"}, "5cb01816": {"7", "9"},
-		"edc2a411": {"5", "6"}, "3ae56f03": {"6", "6"}, "cc0754ce": {"13", "6"}, "d5495f57": {"11", "6"},
+		"edc2a411": {"5", "6"}, "3ae56f03": {"6", "6"}, "cc0754ce": {"13", "6"}, "d5495f57": {"11", "6"}, "787fbf97": {"14", "6"},
 	}
 	for _, release := range releases {
 		t.Run(release, func(t *testing.T) {
@@ -27,13 +27,17 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 				testenv.NeedProgram(t, testenv.Redis, "redis-server")
 				testenv.Quiet(t) // this experiment is a sizing, which must meet its target
 			}
-			// The plan names a data directory of the machine that made the archive.
+			if release == "787fbf97" {
+				needCgroups(t) // this experiment limits the nodes' CPU and memory
+			}
+			// The plan names the directories of the machine that made the archive.
 			file, dir := releaseArchive(t, release), t.TempDir()
 			db, err := sql.Open("sqlite3", file)
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, err = db.ExecContext(t.Context(), "update experiments set plan = json_set(plan, '$.data_dir', ?) where id = ?", dir, want.experiment)
+			const moveDirectories = `update experiments set plan = json_set(replace(plan, '"/tmp/d/log"', json_quote(?)), '$.data_dir', ?) where id = ?`
+			_, err = db.ExecContext(t.Context(), moveDirectories, t.TempDir(), dir, want.experiment)
 			if err := errors.Join(err, db.Close()); err != nil {
 				t.Fatal(err)
 			}

@@ -139,6 +139,12 @@ func TestScripts(t *testing.T) {
 // testKey is the key of the script's test in Env.Values.
 type testKey struct{}
 
+// needCgroups skips a test unless it can limit the CPU and memory of nodes.
+func needCgroups(t testing.TB) {
+	t.Helper()
+	testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
+}
+
 // needs implements the script command `needs REQUIREMENT`, which must come first in a
 // script. It skips the script as testenv.Need does.
 func needs(ts *testscript.TestScript, _ bool, args []string) {
@@ -147,7 +153,7 @@ func needs(ts *testscript.TestScript, _ bool, args []string) {
 	case testenv.Root:
 		testenv.NeedRoot(t)
 	case "cgroups":
-		testenv.Need(t, testenv.Root, func() error { return cgroup.Check(hardware.ParseNodeLimits("0.5", "64MiB")) })
+		needCgroups(t)
 	case testenv.Time:
 		testenv.Slow(t)
 	case testenv.QuietMachine:
