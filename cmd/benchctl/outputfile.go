@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/benchctl/benchctl/cmd/benchctl/internal/outputfile"
 )
 
 // create writes a file atomically: an existing file is unchanged until the new content is
@@ -31,12 +33,15 @@ func create(path string, write func(io.Writer) error) error {
 // stream is like [create], but does not buffer the content in memory. It therefore fails
 // if it cannot create a temporary file in the target's directory.
 func stream(path string, write func(io.Writer) error) error {
-	target, plain := plainFile(path)
+	target, plain, err := outputTarget(path)
 	put := overwrite
 	if plain {
 		put = renamed
 	}
-	if err := put(target, write); err != nil {
+	if err == nil {
+		err = put(target, write)
+	}
+	if err != nil {
 		return fmt.Errorf("write %s: %w", path, err)
 	}
 	return nil
@@ -44,12 +49,15 @@ func stream(path string, write func(io.Writer) error) error {
 
 // replace sets the content of a file.
 func replace(path string, content []byte) error {
-	target, plain := plainFile(path)
+	target, plain, err := outputTarget(path)
+	if err != nil {
+		return err
+	}
 	write := writing(content)
 	if !plain {
 		return overwrite(target, write)
 	}
-	err := renamed(target, write)
+	err = renamed(target, write)
 	if errors.Is(err, errBeside) {
 		return writeOver(target, content)
 	}
@@ -137,6 +145,17 @@ func unwrapped(err error) error {
 	return err
 }
 
+// outputTarget returns the file to open for an output path, as [plainFile] does. Every output file passes
+// through it, so that none replaces an archive.
+func outputTarget(path string) (target string, plain bool, _ error) {
+	target, plain = plainFile(path)
+	err := outputfile.CheckNotSQLite(target)
+	if err != nil {
+		return "", false, &usageError{err}
+	}
+	return target, plain, nil
+}
+
 // plainFile resolves symbolic links and reports whether the target is a regular file or
 // does not exist yet. It returns false for paths under /dev and /proc, because they can
 // refer to open file descriptors.
@@ -152,7 +171,8 @@ func plainFile(path string) (target string, plain bool) {
 			break
 		}
 		if !filepath.IsAbs(link) {
-			link = filepath.Join(filepath.Dir(path), link)
+			dir, _ := filepath.Split(path)
+			link = dir + link // Join would resolve ".." wrongly if dir is itself a link
 		}
 		path = link
 	}
@@ -166,7 +186,11 @@ func checkWritable(flag, file string) error {
 	if file == "" {
 		return nil
 	}
-	if _, plain := plainFile(file); !plain {
+	_, plain, err := outputTarget(file)
+	if err != nil {
+		return fmt.Errorf("%s %s: %w", flag, file, err)
+	}
+	if !plain {
 		return nil
 	}
 	probe, err := os.CreateTemp(filepath.Dir(file), ".benchctl-*.tmp")

@@ -17,7 +17,7 @@ func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
 		return checkReportDirectory(f.report)
 	case !k.OnePager && f.report != "":
 		return usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
-	case f.report != "" && (f.report == a.archivePath || sameFile(f.report, a.archivePath)):
+	case f.report != "" && filepath.Clean(f.report) == filepath.Clean(a.archivePath): // the archive may not exist yet
 		return usagef("--report %s is the archive: name another file", f.report)
 	}
 	return checkWritable("--report", f.report)

@@ -3,7 +3,7 @@
 // A file is benchctl's own if benchctl chose its name and wrote it. A manifest in each directory records
 // the checksums of such files. One that the manifest does not vouch for is recognized by its content,
 // and copied before it is replaced, because somebody may have edited it. Everything else, including
-// every symbolic link and directory, belongs to the user and is never touched.
+// every symbolic link, directory and SQLite file, belongs to the user and is never touched.
 package outputfile
 
 import (
@@ -27,6 +27,9 @@ const (
 )
 
 func stateOf(path string) state {
+	if CheckNotSQLite(path) != nil { // a database may hold the text by which a report is recognized
+		return foreign
+	}
 	sum, ok := checksumOfFile(path)
 	if !ok {
 		return foreign

@@ -55,6 +55,17 @@ func TestOwnFilesAreReplacedAndRemoved(t *testing.T) {
 	}
 }
 
+func TestADatabaseIsNotRecognizedAsAReport(t *testing.T) {
+	const report = "The first command writes this page from the archive"
+	path := filepath.Join(t.TempDir(), "index.html")
+	for content, want := range map[string]bool{report: true, databaseMagic + report: false} {
+		must(t, os.WriteFile(path, []byte(content), 0o600))
+		if Owns(path) != want {
+			t.Errorf("benchctl owns %q: %v, want %v", content, !want, want)
+		}
+	}
+}
+
 func TestUsersFilesAreKept(t *testing.T) {
 	for name, create := range map[string]func(t *testing.T, path string) error{
 		"file":             func(_ *testing.T, path string) error { return os.WriteFile(path, []byte("mine"), 0o600) },
