@@ -19,6 +19,7 @@ import (
 	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/views/glyphdefs"
 )
 
 // svgCanvas draws paths with vgsvg. It collects text, and writes it as glyph outlines at
@@ -97,21 +98,14 @@ func (c *svgCanvas) write(w io.Writer, f Figure) error {
 	return err
 }
 
-// define writes the definitions of the glyphs in use, except those that the page already
-// defines.
+// define writes the definitions of the glyphs in use.
 func (c *svgCanvas) define(b *bytes.Buffer) {
 	if len(c.order) == 0 {
 		return
 	}
 	b.WriteString("<defs>\n")
 	for _, g := range c.order {
-		if c.theme.Glyphs[g.id()] {
-			continue
-		}
-		if c.theme.Glyphs != nil {
-			c.theme.Glyphs[g.id()] = true
-		}
-		fmt.Fprintf(b, "<path id=\"%s\" d=\"%s\"/>\n", g.id(), c.glyphs[g])
+		b.WriteString(glyphdefs.Definition(g.id(), c.glyphs[g]))
 	}
 	b.WriteString("</defs>")
 }
@@ -148,14 +142,7 @@ func briefer(line []byte) []byte {
 	return short
 }
 
-// id returns an element ID that is the same in every figure, so that figures on one page can
-// share glyphs.
-func (g glyph) id() string {
-	if g.bold {
-		return fmt.Sprintf("bc-b%d", g.index)
-	}
-	return fmt.Sprintf("bc-%d", g.index)
-}
+func (g glyph) id() string { return glyphdefs.ID(int(g.index), g.bold) }
 
 // outline writes a text as glyph outlines, with the same metrics that the font package uses.
 func (c *svgCanvas) outline(b *bytes.Buffer, t placed) {

@@ -9,6 +9,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/views/glyphdefs"
 )
 
 // drawnLive renders a figure as an interactive SVG.
@@ -67,18 +69,33 @@ func TestInteractiveSVGTagsSeriesAndValues(t *testing.T) {
 	}
 }
 
-func TestChartsOnOnePageShareGlyphs(t *testing.T) {
+func TestAnyChoiceOfChartsDefinesEachGlyphOnce(t *testing.T) {
 	f := Figure{Title: "Title", Series: []Series{{Words: []string{"etcd"}, Store: "etcd"}}, Panels: []Panel{{Groups: []string{"set"}, Marks: []Mark{Bars{Estimates: Estimates{{estimate(10, 0.1)}}}}}}}
-	theme := Page
-	theme.Glyphs = map[string]bool{}
-	first, second := drawnLive(t, f, theme), drawnLive(t, f, theme.Dark())
-	used := regexp.MustCompile(`href="#(bc-[b0-9]+)"`)
-	if len(used.FindAllString(second, -1)) == 0 || strings.Contains(second, "<path id=") {
-		t.Error("the second picture defines glyphs, or has none")
+	var charts []string
+	for _, title := range []string{"Title", "200 per second", "Quiz: 200"} {
+		f.Title = title
+		charts = append(charts, drawnLive(t, f, Page), drawnLive(t, f, Page.Dark()))
 	}
-	for _, m := range used.FindAllStringSubmatch(first+second, -1) {
-		if strings.Count(first, `<path id="`+m[1]+`"`) != 1 {
-			t.Errorf("%s is not defined once", m[1])
+	reference := regexp.MustCompile(`href="#([^"]+)"`)
+	for chosen := 1; chosen < 1<<len(charts); chosen++ {
+		var markup strings.Builder
+		for i, chart := range charts {
+			if chosen&(1<<i) != 0 {
+				markup.WriteString(chart)
+			}
+		}
+		page := glyphdefs.Deduplicate(markup.String())
+		used := map[string]bool{}
+		for _, m := range reference.FindAllStringSubmatch(page, -1) {
+			used[m[1]] = true
+		}
+		if len(used) == 0 {
+			t.Fatalf("the charts %06b use no glyph", chosen)
+		}
+		for id := range used {
+			if n := strings.Count(page, `<path id="`+id+`"`); n != 1 {
+				t.Fatalf("the charts %06b define %s %d times", chosen, id, n)
+			}
 		}
 	}
 }

@@ -29,10 +29,8 @@ type Theme struct {
 
 	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
 	// tagged with their series and values. It has no provenance, and it has no inline
-	// styles because a page may forbid them. Glyphs, if not nil, tracks the glyphs that
-	// the page already defines, so that they are not defined again.
-	Live   bool
-	Glyphs map[string]bool
+	// styles because a page may forbid them.
+	Live bool
 
 	palette palette
 	zoom    vg.Length // the size of a slide's point on the page

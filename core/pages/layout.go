@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/values/calendar"
+	"github.com/benchctl/benchctl/internal/views/glyphdefs"
 )
 
 //go:embed pages.html
@@ -101,7 +102,7 @@ func execute(w io.Writer, name string, of any) error {
 	if err := templates.ExecuteTemplate(&b, name, of); err != nil {
 		return err
 	}
-	html := format.Plain(b.String())
+	html := format.Plain(glyphdefs.Deduplicate(b.String()))
 	if out, is := w.(*trackingWriter); is {
 		html = out.relative(html)
 	}

@@ -143,7 +143,6 @@ func (s *Server) violatedRuns(r *http.Request, selected string) (report.Link, er
 func drawInline(slides []chart.Figure) (figures []report.Figure, _ error) {
 	theme := chart.SlidePreset
 	theme.Live = true
-	theme.Glyphs = map[string]bool{}
 	for _, slide := range slides {
 		var light, dark bytes.Buffer
 		err := errors.Join(slide.Render(&light, chart.SVG, theme), slide.Render(&dark, chart.SVG, theme.Dark()))

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/views/document"
+	"github.com/benchctl/benchctl/internal/views/glyphdefs"
 )
 
 var (
@@ -156,6 +157,6 @@ func (p Page) WriteHTML(w io.Writer) error {
 	if err := pageTemplate.Execute(&page, p); err != nil {
 		return err
 	}
-	_, err := io.WriteString(w, format.Plain(page.String()))
+	_, err := io.WriteString(w, format.Plain(glyphdefs.Deduplicate(page.String())))
 	return err
 }

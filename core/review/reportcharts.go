@@ -39,7 +39,6 @@ type Drawing struct {
 	LinkSlide func(chart.Provenance) []report.Link
 
 	onlyDeck   bool                   // see [Drawing.Deck]
-	glyphs     map[string]bool        // glyphs already defined in the page
 	compared   *comparison.Comparison // of the page
 	review     *comparison.Review     // of the page, or nil
 	stores     []string               // of the page, so that each has one colour in all charts
@@ -187,11 +186,8 @@ func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, e
 }
 
 // inPage renders a figure for embedding, in the light and dark themes.
-func (d *Drawing) inPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
-	if d.glyphs == nil {
-		d.glyphs = map[string]bool{}
-	}
-	theme.Live, theme.Glyphs = true, d.glyphs
+func inPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
+	theme.Live = true
 	if light, theme, err = renderToFit(figure, theme); err != nil {
 		return nil, nil, err
 	}

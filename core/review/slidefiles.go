@@ -218,7 +218,7 @@ func (d *Drawing) publish(figure chart.Figure, topic string, stems ...string) (l
 			link.Figure = &shown
 		}
 		if page.Table == nil && !d.onlyDeck {
-			shown.Light, shown.Dark, err = d.inPage(page, chart.SlidePreset)
+			shown.Light, shown.Dark, err = inPage(page, chart.SlidePreset)
 		}
 		if err != nil {
 			return nil, err
@@ -250,6 +250,6 @@ func (d *Drawing) drawWhole(figure chart.Figure, theme chart.Theme) (report.Figu
 	if err != nil {
 		return shown, err
 	}
-	shown.Light, shown.Dark, err = d.inPage(figure, theme)
+	shown.Light, shown.Dark, err = inPage(figure, theme)
 	return shown, err
 }
