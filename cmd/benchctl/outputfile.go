@@ -156,6 +156,16 @@ func outputTarget(path string) (target string, plain bool, _ error) {
 	return target, plain, nil
 }
 
+// checkOutputTarget applies [outputTarget] to a flag's file or directory before any work is done. A directory
+// with the name of a side file would keep SQLite from opening the database.
+func checkOutputTarget(flag, path string) error {
+	_, _, err := outputTarget(strings.TrimRight(path, "/"))
+	if err != nil {
+		return fmt.Errorf("%s %s: %w", flag, path, err)
+	}
+	return nil
+}
+
 // plainFile resolves symbolic links and reports whether the target is a regular file or
 // does not exist yet. It returns false for paths under /dev and /proc, because they can
 // refer to open file descriptors.
@@ -186,11 +196,10 @@ func checkWritable(flag, file string) error {
 	if file == "" {
 		return nil
 	}
-	_, plain, err := outputTarget(file)
-	if err != nil {
-		return fmt.Errorf("%s %s: %w", flag, file, err)
+	if err := checkOutputTarget(flag, file); err != nil {
+		return err
 	}
-	if !plain {
+	if _, plain := plainFile(file); !plain {
 		return nil
 	}
 	probe, err := os.CreateTemp(filepath.Dir(file), ".benchctl-*.tmp")

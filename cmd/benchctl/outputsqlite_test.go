@@ -108,6 +108,8 @@ func TestNoCommandReplacesAnArchive(t *testing.T) {
 		{"plot --from DIR/chart.svg -o DIR/copy.svg", "copy.svg", exitUsage},
 		{"run --store memory --plot DIR/copy.svg", "copy.svg", exitUsage},
 		{"suite run choose-a-store --report DIR/copy.db", "copy.db", exitUsage},
+		{"plot all -o DIR/copy.db-journal/", "copy.db", exitUsage},
+		{"report -o DIR/copy.db-journal", "copy.db", exitUsage},
 		{"report -o DIR/review", "review/index.html", exitFailed},
 	} {
 		args := append(strings.Fields(c.command), "--archive", source)

@@ -41,10 +41,10 @@ func checkWords(root *cobra.Command, args []string) error {
 	return nil
 }
 
-// checkOutput rejects an output file name that looks like a SELECT term.
+// checkOutput rejects an output file name that looks like a SELECT term, or that belongs to an SQLite database.
 func checkOutput(flag, name string) error {
 	if asTerm.MatchString(name) && !strings.ContainsAny(name, `/\`) {
 		return usagef("%s %s looks like a part of SELECT: write ./%s for a file name, or NOT key:value to exclude runs", flag, name, name)
 	}
-	return nil
+	return checkOutputTarget(flag, name)
 }
