@@ -140,15 +140,11 @@ func (c *hostCheck) assignRoles() []*hostcheck.Member {
 	return c.reached(c.names, allHosts)
 }
 
-// chooseAddresses checks the network, and remembers the addresses that it has changed.
+// chooseAddresses checks the network, and remembers the addresses that it has chosen.
 func (c *hostCheck) chooseAddresses(ctx context.Context, members []*hostcheck.Member) (warnings []string) {
-	before := map[*hostcheck.Member]string{}
-	for _, m := range members {
-		before[m] = m.Host.About().Address
-	}
 	warnings = hostcheck.Connect(ctx, members, &c.report)
 	for name, named := range c.members {
-		if m := named[0]; m != nil && m.Host.About().Address != before[m] {
+		if m := named[0]; m != nil && m.Node && !m.Fixed {
 			c.hosts.addresses.Store(name, m.Host.About().Address)
 		}
 	}

@@ -35,17 +35,17 @@ func (r Runner) newHostSet() *hostSet {
 	return s
 }
 
-// reach connects to a host. A host that reconnects keeps its chosen address.
+// reach connects to a host. A host that reconnects keeps its chosen address, even if SSH now arrives at a public one.
 func (s *hostSet) reach(ctx context.Context, name string) ([]host.Host, error) {
 	if model, modelled := launcher.ModelOf(ctx).(launcher.HostModel); modelled {
 		return []host.Host{model.Reach(name)}, nil
 	}
 	reached, err := s.reacher.Reach(upload.WithMeter(ctx, &s.uploads), name)
 	address, chosen := s.addresses.Load(name)
-	if err != nil || !chosen {
+	if err != nil || !chosen || address == reached[0].About().Address {
 		return reached, err
 	}
-	surveyor, _ := host.AsSurveyor(reached[0]) // only a surveyor's address is ever changed
+	surveyor, _ := host.AsSurveyor(reached[0]) // only SSH hosts have a choice, and their agents are surveyors
 	err = surveyor.SetAddress(ctx, address.(string))
 	if err != nil {
 		return nil, errors.Join(err, reached[0].Close())

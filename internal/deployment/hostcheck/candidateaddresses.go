@@ -70,7 +70,7 @@ type assignment map[*Member]netip.Addr
 func (m *Member) movable() bool { return m.Node && !m.Fixed }
 
 // candidates returns the assignments to try, in the order of their [networkKind]. Within a kind, the
-// present addresses come before the networks that all members share.
+// present addresses come before the networks that all members share. None has a public address that the user did not give.
 func candidates(members []*Member) []assignment {
 	present := assignment{}
 	for _, m := range members {
@@ -88,7 +88,7 @@ func candidates(members []*Member) []assignment {
 		}
 	}
 	slices.SortStableFunc(all, byKind)
-	return all
+	return slices.DeleteFunc(all, func(a assignment) bool { return a.kind() == publicNetwork })
 }
 
 // sharedNetworks returns an assignment for each private network that all members are on, lowest first.

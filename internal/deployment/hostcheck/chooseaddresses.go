@@ -8,11 +8,12 @@ import (
 	"sync"
 
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
-// Connect gives the node hosts the best addresses at which all their clients reach them. If there
-// are none, it reports the problems of the preferred addresses. It connects only to the addresses
-// and ports of its own test listeners.
+// Connect gives the node hosts the best addresses at which all their clients reach them. It never
+// chooses a public address. If there are none, it reports the problems of the preferred addresses.
+// It connects only to the addresses and ports of its own test listeners.
 func Connect(ctx context.Context, members []*Member, report *Report) (warnings []string) {
 	nodes := slices.DeleteFunc(slices.Clone(members), func(m *Member) bool { return !m.Node })
 	if len(nodes) == 0 {
@@ -22,24 +23,38 @@ func Connect(ctx context.Context, members []*Member, report *Report) (warnings [
 	if len(unchecked) > 0 {
 		warnings = append(warnings, "the ports of "+list(unchecked)+" were not checked, because the agent there is of an earlier release")
 	}
-	if len(surveyed) == 0 {
-		return append(warnings, warnOfPublic(nodes, nil)...)
+	problems, found := choose(ctx, surveyed, report)
+	if found {
+		warnings = slices.Concat(warnings, warnOfPublicPods(nodes), warnOfTunnel(nodes, problems))
+		problems = nil
 	}
-	var preferred []error
+	for _, err := range problems {
+		report.Add(Network, "", err)
+	}
+	refusal := refusePublic(nodes)
+	if refusal != nil && len(problems) == 0 { // otherwise the fault is in the private network, not in the request
+		refusal = errkind.MarkUsage(refusal)
+	}
+	report.Add(Network, "", refusal)
+	return warnings
+}
+
+// choose applies the first candidate that connects, and returns the problems of the preferred one.
+func choose(ctx context.Context, surveyed []*Member, report *Report) (preferred []error, found bool) {
+	if len(surveyed) == 0 {
+		return nil, true
+	}
 	for _, addresses := range candidates(surveyed) {
 		problems := try(ctx, addresses)
 		if len(problems) == 0 {
 			apply(ctx, addresses, report)
-			return slices.Concat(warnings, warnOfPublic(nodes, preferred), warnOfTunnel(nodes, preferred))
+			return preferred, true
 		}
 		if preferred == nil {
 			preferred = problems
 		}
 	}
-	for _, err := range preferred {
-		report.Add(Network, "", err)
-	}
-	return warnings
+	return preferred, false
 }
 
 // survey reads the members' interfaces.

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
+	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
 // fakeHost opens no sockets.
@@ -55,23 +56,29 @@ func (f *fakeHost) Reach(_ context.Context, to host.Listeners) error {
 
 func TestConnect(t *testing.T) {
 	const public = "eth0=198.51.100.N/24 "
+	const refusal = " on h1, h2, h3 .*ssh:h1=198.51.100.1$"
 	for name, c := range map[string]struct {
-		interfaces, blocked    string // SSH uses the first interface; N is the host's number
-		fixed, old             bool
-		want, warning, problem string
-		network                string
+		interfaces, blocked     string // SSH uses the first interface; N is the host's number
+		fixed, old, pods, usage bool
+		want, warning, problem  string
+		network                 string
 	}{
 		"shared private network":    {interfaces: public + "eth1=10.7.0.N/24", want: "10.7.0.1"},
 		"lowest network":            {interfaces: public + "a=fd00::N/64 b=192.168.0.N/24 c=10.7.0.N/24", want: "10.7.0.1"},
 		"lowest that connects":      {interfaces: public + "b=192.168.0.N/24 c=10.7.0.N/24", blocked: `h4>10\.7\.0\.2`, want: "192.168.0.1"},
 		"private SSH address":       {interfaces: "eth0=192.168.N.5/24 eth1=10.7.0.N/24", want: "192.168.1.5"},
 		"same SSH address by NAT":   {interfaces: "eth0=10.0.2.15/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
-		"given address":             {interfaces: public + "eth1=10.7.0.N/24", fixed: true, want: "198.51.100.1", warning: "ssh:h1=10.7.0.1"},
-		"container bridges":         {interfaces: public + "docker0=172.17.0.N/16 other=10.88.0.1/16", want: "198.51.100.1", warning: "public address"},
-		"separate networks":         {interfaces: public + "eth1=10.N.0.1/24", blocked: `>10\.`, want: "198.51.100.1", warning: "public address"},
+		"given address":             {interfaces: public + "eth1=10.7.0.N/24", fixed: true, want: "198.51.100.1"},
+		"container bridges":         {interfaces: public + "docker0=172.17.0.N/16 other=10.88.0.1/16", want: "198.51.100.1", problem: refusal, usage: true},
+		"separate networks":         {interfaces: public + "eth1=10.N.0.1/24", blocked: `>10\.`, want: "198.51.100.1", problem: refusal},
 		"routed before public":      {interfaces: public + "eth1=10.0.N.5/24", want: "10.0.1.5"},
 		"Tailscale before public":   {interfaces: public + "tailscale0=100.64.0.N/32", want: "100.64.0.1", warning: "through a tunnel"},
-		"private one blocked":       {interfaces: public + "eth1=10.7.0.N/24", blocked: ">10", want: "198.51.100.1", warning: "public address.*cannot reach h1 at 10.7.0.1"},
+		"private one blocked":       {interfaces: public + "eth1=10.7.0.N/24", blocked: ">10", want: "198.51.100.1", problem: "(?s)cannot reach h1 at 10.7.0.1.*" + refusal},
+		"only public":               {interfaces: public, want: "198.51.100.1", problem: refusal, usage: true},
+		"only public IPv6":          {interfaces: "eth0=2001:db8::N/64", want: "2001:db8::1", problem: "ssh:h1=2001:db8::1$", usage: true},
+		"one public address given":  {interfaces: public, fixed: true, want: "198.51.100.1", problem: " on h2, h3 .*ssh:h2=198.51.100.2$", usage: true},
+		"old agents in public":      {interfaces: public, old: true, want: "198.51.100.1", warning: "not checked", problem: refusal, usage: true},
+		"public pods":               {interfaces: public, pods: true, want: "198.51.100.1", warning: "h1 at 198.51.100.1"},
 		"Tailscale":                 {interfaces: "tailscale0=100.64.0.N/32 eth1=192.168.0.N/24", want: "192.168.0.1", network: `^192.168.0.0/24 on eth1 \(h1 at 192.168.0.1, h2 at 192.168.0.2, h3 at 192.168.0.3\)$`},
 		"lower tunnel":              {interfaces: public + "wg0=10.1.0.N/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
 		"point-to-point device":     {interfaces: "ptp=10.1.0.N/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
@@ -83,7 +90,7 @@ func TestConnect(t *testing.T) {
 		"given tunnel":              {interfaces: "wg0=10.1.0.N/24 eth1=192.168.0.N/24", fixed: true, want: "10.1.0.1", network: "the tunnel wg0.*h1 at 10.1.0.1"},
 		"old agents":                {interfaces: "eth0=10.7.0.N/24", old: true, want: "10.7.0.1", warning: "not checked", network: "^h1 at 10.7.0.1, h2"},
 		"one host blocked":          {interfaces: "eth0=10.7.0.N/24", blocked: `>10\.7\.0\.2`, want: "10.7.0.1", problem: `^h1, h3, h4 cannot reach h2 at 10.7.0.2 \(`},
-		"all blocked":               {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "^h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only$"},
+		"all blocked":               {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var members []*Member
@@ -94,7 +101,10 @@ func TestConnect(t *testing.T) {
 					h.interfaces = append(h.interfaces, host.Interface{Name: device, Address: netip.MustParsePrefix(address), PointToPoint: device == "ptp"})
 				}
 				h.about = host.About{Name: "h" + number, Address: h.interfaces[0].Address.Addr().String()}
-				members = append(members, &Member{Host: h, Fixed: c.fixed && number == "1"})
+				if c.pods {
+					h.about.Made = "a pod"
+				}
+				members = append(members, &Member{Host: h, Fixed: c.pods || c.fixed && number == "1"})
 			}
 			for i, m := range members[:3] {
 				m.Node = true
@@ -103,6 +113,9 @@ func TestConnect(t *testing.T) {
 			var report Report
 			expect(t, strings.Join(Connect(t.Context(), members, &report), "\n"), c.warning)
 			expect(t, strings.TrimPrefix(fmt.Sprint(report.Err()), "<nil>"), c.problem)
+			if usage := errors.Is(report.Err(), errkind.ErrUsage); usage != c.usage {
+				t.Errorf("usage error: %t, want %t", usage, c.usage)
+			}
 			if c.network != "" {
 				expect(t, DescribeNetwork(members), c.network)
 			}

@@ -79,32 +79,37 @@ func source(l link, addresses assignment) string {
 	return l.from.name()
 }
 
-// warnOfPublic warns if nodes will listen on public addresses. The problems are those of the
-// private network that was tried first, if any.
-func warnOfPublic(nodes []*Member, problems []error) []string {
+// refusePublic returns an error if nodes would listen on a public address that the user did not give.
+func refusePublic(nodes []*Member) error {
 	var public []string
-	example := "NAME=ADDRESS"
+	example := ""
 	for _, m := range slices.Backward(nodes) {
-		if !isPublic(m.address()) {
-			continue
-		}
-		public = append(public, m.name()+" at "+m.address().String())
-		if private := m.privateAddresses(); len(private) > 0 {
-			example = m.name() + "=" + private[0].Addr().String()
+		if m.movable() && isPublic(m.address()) {
+			public = append(public, m.name())
+			example = "ssh:" + m.name() + "=" + m.address().String()
 		}
 	}
 	if len(public) == 0 {
 		return nil
 	}
-	text := "nodes will listen on a public address (" + list(public) + "), where anyone who reaches them may be able to use the store without a password: " +
-		"let a firewall admit only the hosts of this experiment"
-	switch {
-	case len(problems) > 0:
-		text += ", or repair their private network: " + joinProblems(problems)
-	case nodes[0].Host.About().Made == "":
-		text += ", or give private addresses, as in ssh:" + example
+	return fmt.Errorf("no private network connects the nodes on %s and the load, and on a public address anyone might use the store without a login: "+
+		"add such a network, or let a firewall admit only the hosts of this experiment and give each node host's address, as in %s",
+		list(public), example)
+}
+
+// warnOfPublicPods warns of pods with public addresses, which neither benchctl nor the user can choose.
+func warnOfPublicPods(nodes []*Member) []string {
+	var public []string
+	for _, m := range nodes {
+		if m.Host.About().Made != "" && isPublic(m.address()) {
+			public = append(public, m.name()+" at "+m.address().String())
+		}
 	}
-	return []string{text}
+	if len(public) == 0 {
+		return nil
+	}
+	return []string{"pods have public addresses (" + list(public) + "), where anyone might use the store without a login: " +
+		"let a network policy admit only benchctl's pods"}
 }
 
 func joinProblems(problems []error) string {

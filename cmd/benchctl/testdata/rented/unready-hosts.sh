@@ -27,6 +27,8 @@ done
 
 bc run --store etcd --nodes 1 --node-hosts ssh:n1 --dry-run
 expect_exit 1
-expect_output 'this machine cannot reach n1 .*--hosts ssh:NAME'
+expect_output 'this machine cannot reach n1 at 10.77.0.1'
+expect_output '^hint: .*--hosts ssh:NAME'
+expect_output 'public address.*ssh:n1=198.51.100.1'
 expect_clean n1 n2 n3 load
 echo RIGHT
