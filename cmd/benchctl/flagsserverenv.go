@@ -16,7 +16,7 @@ import (
 func registerEnv(flags *pflag.FlagSet, into *[]string) {
 	flags.StringArrayVar(into, "env", nil,
 		"set an environment variable for plugins and servers, as `NAME=VALUE`, or as NAME to pass on its current value; "+
-			"the value is archived, unless the name suggests a secret, as in PGPASSWORD (repeatable)")
+			"a value that is passed on is archived only as a fingerprint, and a secret such as PGPASSWORD not at all (repeatable)")
 }
 
 // parseEnv parses the --env values. A bare name takes its value from benchctl's
@@ -29,6 +29,7 @@ func parseEnv(given []string) (map[string]string, error) {
 			if value, ok = os.LookupEnv(name); !ok {
 				return nil, usagef("--env %s: the variable is not set: write --env NAME=VALUE", escape.Shell(g))
 			}
+			secret.Input.PassOn(name)
 		}
 		secret.Input.Value(name, value)
 		if err := experiment.CheckEnv(name, value); err != nil {

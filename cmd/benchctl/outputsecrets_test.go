@@ -44,7 +44,7 @@ func (d indiscreet) Info() driver.Info {
 func passwords(setup driver.Setup) string {
 	all := append([]string{os.Getenv("PGPASSWORD"), os.Getenv("API_TOKEN"), os.Getenv("JAVA_TOOL_OPTIONS"), os.Getenv("DATABASE_URL"),
 		os.Getenv("BENCHCTL_INDISCREET_CREDENTIALS"), setup.Option("flag.requirepass"), setup.Option("jvm-flags"),
-		setup.Option("flag.unlock"), os.Getenv("SALT")}, setup.Endpoints...)
+		setup.Option("flag.unlock"), os.Getenv("SALT"), os.Getenv("GH_PAT")}, setup.Endpoints...)
 	var found []string
 	for _, word := range strings.FieldsFunc(strings.Join(all, " "), func(r rune) bool { return strings.ContainsRune(" =:@&", r) }) {
 		if strings.Contains(word, marked) || strings.Contains(word, secret.Mask) {

@@ -102,6 +102,10 @@ func (a *Archive) runs(ctx context.Context, doing, rest string, args []any) ([]r
 		return nil, explain(a.path, doing, err)
 	}
 	runs := found.all()
+	err = a.maskPassedOn(ctx, runs)
+	if err != nil {
+		return nil, err
+	}
 	return runs, a.rewordCleanups(ctx, runs)
 }
 

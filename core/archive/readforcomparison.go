@@ -37,7 +37,7 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 		return nil, explain(a.path, doing, err)
 	}
 	runs := found.all()
-	err = errors.Join(a.respell(ctx, runs), a.restoreNones(ctx, runs))
+	err = errors.Join(a.respell(ctx, runs), a.restoreNones(ctx, runs), a.maskPassedOn(ctx, runs))
 	if err != nil {
 		return nil, err
 	}

@@ -74,6 +74,9 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 	if err := check(len(entries)); err != nil {
 		return nil, err
 	}
+	if err := a.maskPassedOnInList(ctx, entries, ids); err != nil {
+		return nil, err
+	}
 	if err := a.addOperations(ctx, doing, entries, ids, c); err != nil {
 		return nil, err
 	}

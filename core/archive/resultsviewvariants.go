@@ -80,7 +80,12 @@ func (a *Archive) Variants(ctx context.Context, ids ...int64) (map[int64]string,
 	var run int64
 	var key, value string
 	var mask secret.Cache
-	err := eachRow(ctx, a.reader, query, values(ids), []any{&run, &key, &value}, func() error {
+	passing, err := a.readPassingMaskers(ctx, nil)
+	if err != nil {
+		return nil, err
+	}
+	err = eachRow(ctx, a.reader, query, values(ids), []any{&run, &key, &value}, func() error {
+		value = passing.setting(run, key, value)
 		variants[run] = strings.TrimLeft(variants[run]+" "+termOf(key, maskSetting(&mask, key, value)), " ")
 		return nil
 	})

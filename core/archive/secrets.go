@@ -94,6 +94,9 @@ func (m *masker) experiment(e *record.Experiment) {
 	if !plain {
 		e.Plan = m.cache.JSON(e.Plan)
 	}
+	if passing := passingMasker(e.Command); passing != nil {
+		e.Plan = passing.cache.JSON(e.Plan)
+	}
 	e.Command = m.cache.Set.Command(e.Command)
 }
 
@@ -109,11 +112,17 @@ func secretsOf[T any](ctx context.Context, a *Archive, rows []T, run func(T) int
 	}
 	ids = slices.Compact(ids)
 	setups, err := readTexts(ctx, a.reader, "select distinct setup from runs"+whereIn("id", ids), values(ids)...)
+	if err != nil {
+		return secrets, explain(a.path, "read setups", err)
+	}
+	if slices.ContainsFunc(setups, func(setup string) bool { return hasVariables(json.RawMessage(setup)) }) {
+		err = a.eachEnvCommand(ctx, ids, func(_ int64, command string) { secrets.PassOn(secret.PassedOn(command)...) })
+	}
 	cache := secret.Cache{Set: secrets}
 	for _, setup := range setups {
 		cache.JSON(json.RawMessage(setup))
 	}
-	return secrets, explain(a.path, "read setups", err)
+	return secrets, err
 }
 
 // hideIn masks one text in each of the rows. `field` returns a row's run and that text.

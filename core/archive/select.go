@@ -107,6 +107,13 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 		columns = append(columns, "coalesce(s.phase, '')", "coalesce(s.op, '')")
 		fields = append(fields, &stored.Phase, &stored.Op)
 	}
+	var passing passingMaskers
+	if slices.ContainsFunc(keys, isVariableKey) {
+		passing, err = a.readPassingMaskers(ctx, ids)
+		if err != nil {
+			return err
+		}
+	}
 	runs, found := 0, make(map[int64]int64, len(said))
 	var mask secret.Cache
 	query := "select " + strings.Join(columns, ", ") + " from " + from + whereIn("r.id", ids) + " order by r.id"
@@ -123,7 +130,7 @@ func (a *Archive) valuesOf(ctx context.Context, keys []string, ids []int64, take
 			found[run] += operations
 		}
 		for i, key := range keys {
-			row[i] = maskSetting(&mask, key, row[i])
+			row[i] = maskSetting(&mask, key, passing.setting(run, key, row[i]))
 		}
 		renamed.applyToValues(run, stored, keys, row)
 		take(run, row)

@@ -169,6 +169,24 @@ func (p *Plan) restoreSecrets() {
 	}
 }
 
+// RestorePassedOn prepares an archived plan for resuming: it reads the variables that have a fingerprint from the
+// environment. It leaves a fingerprint that does not match: see [Plan.CheckSecrets]. [ParsePlan] does not do this,
+// because it also serves reports, which could not tell such a value from one that the user has typed.
+func (p *Plan) RestorePassedOn() {
+	cache := secret.Cache{Set: secret.Input}
+	for _, run := range p.Runs {
+		for name, archived := range run.Env {
+			if !secret.IsFingerprint(archived) {
+				continue
+			}
+			secret.Input.PassOn(name)
+			if value := os.Getenv(name); cache.Value(name, value) == archived {
+				run.Env[name] = value
+			}
+		}
+	}
+}
+
 // restored returns the setting's original value, given either that value or its only secret. The
 // parts that are not secret must be as archived, or the runs would have another setup.
 func (s setting) restored(given string) string {
@@ -210,7 +228,8 @@ func (p *Plan) CheckSecrets(runs []Run) error {
 	if len(missing) == 0 {
 		return nil
 	}
-	return &Refused{"secrets are not archived, so resuming reads them from the environment: set " + strings.Join(slices.Sorted(maps.Values(missing)), "; and ")}
+	return &Refused{"secrets and passed-on values are not archived, so resuming reads them from the environment: set " +
+		strings.Join(slices.Sorted(maps.Values(missing)), "; and ")}
 }
 
 // checkUnmasked rejects a mask that was copied from a report or an archived command.

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 // Resumption names an experiment to resume.
@@ -69,7 +70,12 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	if err != nil {
 		return nil, err
 	}
-	plan, err := results.ParsePlan(ctx, from, what.Experiment, document)
+	archived, err := from.Experiment(ctx, what.Experiment)
+	if err != nil {
+		return nil, err
+	}
+	secret.Input.PassOn(secret.PassedOn(archived.Command)...) // the plan of an older release has their values
+	plan, err := parseResumedPlan(ctx, from, what.Experiment, document)
 	if errors.Is(err, experiment.ErrOldPlan) {
 		return nil, fmt.Errorf("experiment %d cannot be resumed: it was started by an older benchctl, which did not archive the full plan; "+
 			"start a new experiment", what.Experiment)
@@ -94,7 +100,7 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 		}
 	}
 	if added.document != nil {
-		if plan, err = results.ParsePlan(ctx, from, what.Experiment, added.document); err != nil {
+		if plan, err = parseResumedPlan(ctx, from, what.Experiment, added.document); err != nil {
 			return nil, err
 		}
 	}
@@ -110,6 +116,15 @@ func (r Runner) resumedJob(ctx context.Context, from *archive.Archive, what Resu
 	j, err := r.newJob(plan, missing)
 	j.Earlier, j.extension = earlier, added
 	return j, err
+}
+
+func parseResumedPlan(ctx context.Context, from *archive.Archive, id int64, document []byte) (*experiment.Plan, error) {
+	plan, err := results.ParsePlan(ctx, from, id, document)
+	if err != nil {
+		return nil, err
+	}
+	plan.RestorePassedOn()
+	return plan, nil
 }
 
 // missingRuns returns the runs that an experiment still needs. A new experiment needs no archive.

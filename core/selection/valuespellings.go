@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/transport"
 )
 
@@ -70,6 +71,11 @@ func addAliases(key string, values []value) {
 		forms := normalForms(key, v.text)
 		if strings.HasPrefix(key, OptionPrefix) { // only the plugin knows whether the option is a number
 			forms = append(forms, input.ExpandCount(v.text))
+		}
+		if name, isVariable := strings.CutPrefix(key, EnvPrefix); isVariable {
+			if passedOn := secret.Variable(name, v.text); secret.IsFingerprint(passedOn) {
+				forms = append(forms, passedOn)
+			}
 		}
 		if whole != "" {
 			forms = append(forms, whole)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/values/dimension"
+	"github.com/benchctl/benchctl/internal/values/secret"
 	"github.com/benchctl/benchctl/internal/values/serverenv"
 )
 
@@ -20,7 +21,7 @@ var (
 )
 
 // Size returns the largest heap of a setup's servers, such as "1g" or "auto". It returns "unknown" if a file of
-// flags may have set it, and "" if benchctl started no JVM.
+// flags or a variable that has only a fingerprint may have set it, and "" if benchctl started no JVM.
 func Size(setup *driver.Setup) string {
 	size := setup.Option(option)
 	if size == "" || setup.External {
@@ -38,10 +39,10 @@ func Size(setup *driver.Setup) string {
 	for flag := range strings.FieldsSeq(unquote.Replace(flags)) {
 		match := maxHeap.FindStringSubmatch(flag)
 		switch {
+		case flagFile.MatchString(flag), strings.Contains(flag, secret.Mask+"#"):
+			size = "unknown"
 		case match != nil:
 			size = match[1]
-		case flagFile.MatchString(flag):
-			size = "unknown"
 		}
 	}
 	return size

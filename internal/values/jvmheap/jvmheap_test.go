@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
 func TestTheLastFlagSetsTheHeap(t *testing.T) {
@@ -28,6 +29,24 @@ func TestTheLastFlagSetsTheHeap(t *testing.T) {
 		setup.External = true
 		if Options(setup)["heap"] != "" {
 			t.Errorf("%+v: an existing cluster has %v", c, Options(setup))
+		}
+	}
+}
+
+func TestAFingerprintMayHideFlags(t *testing.T) {
+	for variable, want := range map[string]struct {
+		heap   string
+		serial bool
+	}{
+		"GH_PAT":            {"512m", true},
+		"ZK_SERVER_HEAP":    {"unknown", true},
+		"JVMFLAGS":          {"unknown", false},
+		"JAVA_TOOL_OPTIONS": {"512m", false},
+	} {
+		setup := &driver.Setup{Options: map[string]string{"heap": "512m"}, Env: map[string]string{variable: secret.Variable(variable, "any")}}
+		serial := SerialOnOneCore(setup, &driver.Guarantees{})
+		if Size(setup) != want.heap || serial != want.serial {
+			t.Errorf("%s: heap %q, serial collector %t", variable, Size(setup), serial)
 		}
 	}
 }

@@ -8,12 +8,14 @@ import (
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
+const envFlag = "--env"
+
 var (
 	settingPattern = regexp.MustCompile(`^([\w-]+/)?[\w.-]+=`)
 	shellWord      = regexp.MustCompile(`(?s)(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\])+`)
 	shellQuoted    = regexp.MustCompile(`(?s)'[^']*'|"(?:\\.|[^"\\])*"|\\.`)
 	// settingFlags are benchctl's flags whose value is NAME=VALUE.
-	settingFlags = []string{"--env", "--label", "--option", "--param"}
+	settingFlags = []string{envFlag, "--label", "--option", "--param"}
 )
 
 // Args masks the arguments of a command.

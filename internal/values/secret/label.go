@@ -29,9 +29,14 @@ func (s *Set) Label(name, value string) string {
 	if masked == value {
 		return value
 	}
-	// The iterations slow down guessing. Archives store the result, so it must never change.
-	digest, _ := pbkdf2.Key(sha256.New, value, []byte("benchctl masked label "+name), 2048, sha256.Size) // the parameters are valid
-	return fmt.Sprintf("%s#%x", masked, digest[:6])
+	return masked + fingerprint("label "+name, value)
+}
+
+// fingerprint returns the suffix that identifies a masked value. Archives store it, so it must never change.
+func fingerprint(setting, value string) string {
+	const iterations = 2048                                                                                 // to slow down guessing
+	digest, _ := pbkdf2.Key(sha256.New, value, []byte("benchctl masked "+setting), iterations, sha256.Size) // the parameters are valid
+	return fmt.Sprintf("#%x", digest[:6])
 }
 
 // Labels is like [Set.Values] for labels.

@@ -1,7 +1,8 @@
 // Package secret recognizes and masks passwords and tokens.
 //
 // A secret is recognized by its place in a URL, or by the name of its setting, which either
-// suggests a secret or was passed to [Declare].
+// suggests a secret or was passed to [Declare]. A variable whose value the user did not type is
+// masked whatever its name: see [Set.PassOn].
 //
 // Structured data, such as a run's options, is masked by these rules alone, so that a secret that
 // equals an ordinary value cannot change that value. Free text, such as an error or a
@@ -35,6 +36,7 @@ type Set struct {
 	mu       sync.RWMutex
 	literals []literal // the longest first, because one secret may contain another
 	known    map[string]bool
+	passedOn map[string]bool // by the variable's name
 
 	anyLength bool // replace even a very short secret wherever it is a whole word
 }
@@ -50,7 +52,17 @@ type literal struct {
 func Value(name, value string) string { return (*Set)(nil).Value(name, value) }
 
 // Value is like the function [Value], and remembers the secrets.
-func (s *Set) Value(name, value string) string { return s.valueBy(start, name, value) }
+func (s *Set) Value(name, value string) string {
+	if IsFingerprint(value) {
+		return value
+	}
+	masked := s.valueBy(start, name, value)
+	if !s.passesOn(name) {
+		return masked
+	}
+	s.rememberPassedOn(name, value)
+	return Variable(name, value)
+}
 
 func (s *Set) valueBy(find rule, name, value string) string {
 	at, ok := find(name, value)
@@ -100,12 +112,15 @@ var (
 
 // remember adds a secret, and the text that preceded it. A very short secret is later
 // replaced only after that text.
-func (s *Set) remember(before, secret string) {
+func (s *Set) remember(before, secret string) { s.rememberAs(before, secret, false) }
+
+// rememberAs is like remember. A text that is `ordinary` counts as ambiguous whatever its length.
+func (s *Set) rememberAs(before, secret string, ordinary bool) {
 	if s == nil || secret == "" || strings.Contains(secret, Mask) {
 		return
 	}
 	plain := plainPattern.MatchString(secret)
-	weak := plain || len(secret) < 8
+	weak := ordinary || plain || len(secret) < 8
 	alone := len(secret) >= 6 && !slices.Contains(vocabulary, secret) || len(secret) >= 4 && !plain
 	s.mu.Lock()
 	defer s.mu.Unlock()
