@@ -3,6 +3,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -18,7 +19,7 @@ import (
 
 func (a *app) pruneCommand() *cobra.Command {
 	var olderThan string
-	var dryRun, asJSON bool
+	var yes, dryRun, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "prune [SELECT]",
 		Short: "Delete the raw samples of runs to save space, and keep their results",
@@ -27,7 +28,8 @@ space to the filesystem. Summaries, histograms, per-second results of each threa
 and the evidence for verdicts are kept. A limit on a percentile of a sizing
 experiment can then have at most three significant digits, unless the experiment
 had it in --require or a parameter. No other verdict changes.
-Commands that need the samples report that they were dropped.
+Commands that need the samples report that they were dropped. If standard input
+is a terminal, prune says what it will drop, and asks first.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
 selects the runs. Nothing is deleted if a negated term matches no run.`,
@@ -55,6 +57,12 @@ selects the runs. Nothing is deleted if a negated term matches no run.`,
 			if err != nil {
 				return err
 			}
+			if !dryRun && !yes && len(pruned.Runs) > 0 && canAsk(cmd.InOrStdin()) {
+				err = a.confirmPrune(cmd.Context(), cmd.InOrStdin(), pruned)
+				if err != nil {
+					return err
+				}
+			}
 			if !dryRun {
 				if pruned, err = a.prune(cmd.Context(), pruned); err != nil {
 					return err
@@ -69,6 +77,7 @@ selects the runs. Nothing is deleted if a negated term matches no run.`,
 	}
 	cmd.Flags().StringVar(&olderThan, "older-than", "",
 		"prune only runs that started more than `AGE` ago, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask at a terminal")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report how much would be deleted, and change nothing")
 	jsonFlag(cmd, &asJSON)
 	return cmd
@@ -113,6 +122,15 @@ func namesException(condition *selection.Expression) bool {
 	return len(keys) == 1 && slices.ContainsFunc(exceptions[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
 }
 
+func (a *app) confirmPrune(ctx context.Context, in io.Reader, p archive.Pruned) error {
+	err := archive.CheckWritable(ctx, a.archivePath)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintf(a.stderr, "This drops %s (%s).\n", describePruned(p), nameNumbers("run", p.Runs))
+	return a.confirm(ctx, in, fmt.Sprintf("Drop them from %s for good?", a.archivePath), "nothing was dropped")
+}
+
 func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, error) {
 	into, err := a.writeArchive(ctx, nil)
 	if err != nil {
@@ -127,11 +145,16 @@ func (a *app) prune(ctx context.Context, what archive.Pruned) (archive.Pruned, e
 	})
 }
 
-func (a *app) printPruned(p archive.Pruned, dryRun bool) {
+func describePruned(p archive.Pruned) string {
 	what := fmt.Sprintf("the samples of %s: %s in %s", format.Count(len(p.Runs), "run"), format.Integer(p.Samples), format.Size(p.Bytes))
 	if p.ProfileBytes > 0 {
 		what += ", and " + format.Size(p.ProfileBytes) + " of profiles"
 	}
+	return what
+}
+
+func (a *app) printPruned(p archive.Pruned, dryRun bool) {
+	what := describePruned(p)
 	switch {
 	case len(p.Runs) == 0:
 		fmt.Fprintln(a.stdout, "there are no samples to drop")

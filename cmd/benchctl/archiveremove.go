@@ -1,7 +1,6 @@
 package main
 
 import (
-	"bufio"
 	"context"
 	"errors"
 	"fmt"
@@ -13,7 +12,6 @@ import (
 	"strings"
 
 	"github.com/spf13/cobra"
-	"golang.org/x/term"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
@@ -177,21 +175,21 @@ func (r *removal) warnOfLaterImports(ctx context.Context, from *archive.Archive,
 	})
 	imports := "later imports"
 	if err == nil && len(later) > 0 {
-		imports += " (" + nameExperiments(slices.Sorted(maps.Keys(later))) + ")"
+		imports += " (" + nameNumbers("experiment", slices.Sorted(maps.Keys(later))) + ")"
 	}
 	r.warnings = append(r.warnings, imports+" may need repeating, because an import skips the rows that an earlier one holds")
 }
 
-// nameExperiments returns a phrase such as "experiments 1, 4".
-func nameExperiments(ids []int64) string {
+// nameNumbers returns a phrase such as "experiments 1, 4".
+func nameNumbers(noun string, ids []int64) string {
 	if len(ids) == 1 {
-		return fmt.Sprintf("experiment %d", ids[0])
+		return fmt.Sprintf("%s %d", noun, ids[0])
 	}
 	var numbers []string
 	for _, id := range ids {
 		numbers = append(numbers, strconv.FormatInt(id, 10))
 	}
-	return "experiments " + phrase.JoinFew(numbers, ", ")
+	return noun + "s " + phrase.JoinFew(numbers, ", ")
 }
 
 // shortenAcceptances takes the experiments' results out of the accepted levels that remain.
@@ -246,25 +244,10 @@ func (a *app) confirmRemoval(ctx context.Context, in io.Reader, r *removal) erro
 	if err != nil {
 		return err
 	}
-	if f, isFile := in.(descriptor); !isFile || !term.IsTerminal(int(f.Fd())) {
+	if !canAsk(in) {
 		return usagef("nothing was removed, because there is no terminal to ask on: add --yes to remove %s", r.amount())
 	}
-	fmt.Fprintf(a.stderr, "Remove %s from %s for good? [y/N] ", r.amount(), a.archivePath)
-	answers := make(chan string, 1)
-	go func() { // a blocked read must not delay Ctrl-C
-		answer, _ := bufio.NewReader(in).ReadString('\n') // no answer means no
-		answers <- strings.ToLower(strings.TrimSpace(answer))
-	}()
-	select {
-	case <-ctx.Done():
-		fmt.Fprintln(a.stderr)
-		return ctx.Err()
-	case answer := <-answers:
-		if answer != "y" && answer != "yes" {
-			return errors.New("nothing was removed")
-		}
-		return nil
-	}
+	return a.confirm(ctx, in, fmt.Sprintf("Remove %s from %s for good?", r.amount(), a.archivePath), "nothing was removed")
 }
 
 func (a *app) remove(ctx context.Context, r *removal) error {

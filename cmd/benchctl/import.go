@@ -150,7 +150,7 @@ func (i imported) String() string {
 		known = fmt.Sprintf("; %s already in the archive", format.Count(i.Known, "run"))
 	}
 	if len(i.KnownIn) > 0 {
-		known += "\nthe skipped runs stay in " + nameExperiments(i.KnownIn) + ", so repeat this import if you remove them"
+		known += "\nthe skipped runs stay in " + nameNumbers("experiment", i.KnownIn) + ", so repeat this import if you remove them"
 	}
 	return fmt.Sprintf("imported %s into %s%s%s", format.Count(len(i.Runs), "run"), i.Archive, invalidClause(i.Invalid), known)
 }

@@ -30,7 +30,7 @@ func (a *app) adviseReplacing(ctx context.Context, from *archive.Archive, o reim
 	if o.Doubled == 0 {
 		return nil
 	}
-	problem := fmt.Sprintf("this import doubles %s from the same file in %s", format.Count(o.Doubled, "result"), nameExperiments(o.Experiments))
+	problem := fmt.Sprintf("this import doubles %s from the same file in %s", format.Count(o.Doubled, "result"), nameNumbers("experiment", o.Experiments))
 	if o.Others > 0 {
 		problem += fmt.Sprintf(", whose removal also deletes %s that this import lacks", format.Count(o.Others, "result"))
 	}

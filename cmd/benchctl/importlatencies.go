@@ -33,7 +33,7 @@ func (a *app) warnSkippedLatencies(ctx context.Context, into *archive.Archive, r
 		}
 	}
 	if len(lacking) > 0 {
-		report.Notes(a.stderr, "!", []string{"some latencies were not stored, because their rows are already in " + nameExperiments(lacking) +
+		report.Notes(a.stderr, "!", []string{"some latencies were not stored, because their rows are already in " + nameNumbers("experiment", lacking) +
 			" without them: to store them, remove those rows from the archive and import again"})
 	}
 	return nil

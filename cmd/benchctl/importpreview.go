@@ -67,7 +67,7 @@ func (a *app) previewImport(ctx context.Context, files []string, runs []archive.
 	fmt.Fprintf(a.stdout, "\nread %s in %s, and imported nothing%s\n",
 		format.Count(total, "result"), format.Count(len(runs), "run"), invalidClause(preview.Invalid)+skippedClause(runs))
 	if len(preview.KnownIn) > 0 {
-		fmt.Fprintln(a.stdout, "an import would skip the runs that are already in", nameExperiments(preview.KnownIn))
+		fmt.Fprintln(a.stdout, "an import would skip the runs that are already in", nameNumbers("experiment", preview.KnownIn))
 	}
 	return nil
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
@@ -127,4 +128,42 @@ func TestARemovalNeedsAYesFromATerminal(t *testing.T) {
 	}
 	fmt.Fprintln(screen, "y")
 	expectMentions(t, s.must(t, remove+" < "+tty.Name()), "removed 1 experiment")
+}
+
+func TestAPruneAsksOnlyAtATerminal(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	file := filepath.Join(s.dir, "benchctl.db")
+	orFatal(t, os.Rename(releaseArchive(t, "9202f77"), file))
+	runs := plainRows(t, file, "select distinct run_id from chunks")
+	screen, tty := terminal(t)
+	atTerminal := " < " + tty.Name()
+	pruned := 0
+	for _, step := range []struct {
+		typed, rest string
+		code        int
+		prunes      bool
+	}{
+		{"\n", atTerminal, exitFailed, false},
+		{"n\n", atTerminal, exitFailed, false},
+		{"\x04", atTerminal, exitFailed, false},
+		{"", " --dry-run" + atTerminal, exitDone, false},
+		{"", " --older-than 5000w" + atTerminal, exitDone, false},
+		{"y\n", atTerminal, exitDone, true},
+		{"", " --yes" + atTerminal, exitDone, true},
+		{"", " < /dev/null", exitDone, true},
+	} {
+		fmt.Fprint(screen, step.typed)
+		run := runs[pruned]
+		_, stderr, code, err := s.run("benchctl archive prune run:" + run + step.rest)
+		orFatal(t, err)
+		if step.prunes {
+			pruned++
+		}
+		left := len(plainRows(t, file, "select distinct run_id from chunks"))
+		asked := strings.Contains(stderr, "[y/N]") && strings.Contains(stderr, "run "+run)
+		if code != step.code || left != len(runs)-pruned || asked != (step.typed != "") {
+			t.Errorf("%+v: exit code %d, and %d of %d runs have samples:\n%s", step, code, left, len(runs), stderr)
+		}
+	}
 }
