@@ -26,12 +26,16 @@ func (a *app) mergeCommand() *cobra.Command {
 		Short: "Merge the runs of other archives into this one",
 		Long: `Copy the runs of each archive FILE into the archive that --archive names, with
 their samples, experiments, notes, workloads and machines. Copied runs get new
-numbers. A run that the target already has is skipped, whatever its number in
-the source. The source archives are never modified, even if their schema is
-older. To resume an interrupted merge, run the same command again.
+numbers. The source archives are never modified. To resume an interrupted merge,
+run the same command again.
 
-An experiment that you removed from the target is restored, with a warning,
-unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
+The exit code is 0 only if nothing was left behind, so that a script can then
+delete the sources. Killed runs are copied, and a finished copy of a run
+replaces a killed one. A run that is still being written gives exit code 8.
+
+Experiments that you removed from the target and samples that you pruned are
+restored, unless you add --skip-removed. Removals by benchctl 0.11.0 are not
+recognized.`,
 		Example: `  benchctl archive merge release.db new.db --archive all.db --dry-run
   benchctl archive merge release.db new.db --archive all.db`,
 		Args: cobra.MinimumNArgs(1),
@@ -68,13 +72,14 @@ unless you add --skip-removed. Removals by benchctl 0.11.0 are not recognized.`,
 			a.printRemoved(merged, dryRun)
 			a.printMergedNotes(merged, dryRun)
 			for _, m := range merged {
+				report.Notes(a.stderr, "!", leftOutNotes(m))
 				err = errors.Join(err, m.Err())
 			}
 			return err
 		},
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report what would be merged, and change nothing")
-	cmd.Flags().BoolVar(&options.SkipRemoved, "skip-removed", false, "do not restore experiments that were removed from the target")
+	cmd.Flags().BoolVar(&options.SkipRemoved, "skip-removed", false, "skip the experiments, samples and notes that were deleted from the target")
 	jsonFlag(cmd, &asJSON)
 	return cmd
 }
@@ -107,7 +112,7 @@ func (a *app) previewMerge(ctx context.Context, others []*archive.Archive, optio
 	}
 	into, err := a.readArchive(ctx)
 	if errors.Is(err, archive.ErrMissing) {
-		return archive.Lacking(ctx, nil, others...)
+		return archive.LackingWith(ctx, nil, options, others...)
 	}
 	if err != nil {
 		return nil, err
@@ -163,26 +168,22 @@ func (a *app) printMerged(all []archive.Merged) error {
 		{Name: "archive"}, {Name: "new runs", Right: true}, {Name: "samples", Right: true}, {Name: "experiments", Right: true},
 		{Name: "workloads", Right: true}, {Name: "machines", Right: true}, {Name: "existing runs", Right: true},
 	}}
-	var notes []string
 	for _, m := range all {
 		t.Rows = append(t.Rows, []string{
 			m.From, format.Integer(m.Runs), format.Integer(m.Samples), format.Integer(m.Experiments),
 			format.Integer(m.Workloads), format.Integer(m.Environments), format.Integer(m.Present),
 		})
-		notes = append(notes, skippedRunNotes(m)...)
 	}
-	if err := t.Write(a.stdout); err != nil {
-		return err
-	}
-	report.Notes(a.stderr, "!", notes)
-	return nil
+	return t.Write(a.stdout)
 }
 
-// printRemoved warns of the experiments that had been removed from the destination.
+// printRemoved warns of the experiments and samples that had been deleted from the destination, and of replaced runs.
 func (a *app) printRemoved(all []archive.Merged, dryRun bool) {
 	restored, skipped := "restored", "skipped"
+	replaced := "replaced"
 	if dryRun {
 		restored, skipped = "would restore", "would skip"
+		replaced = "would replace"
 	}
 	var notes []string
 	for _, m := range all {
@@ -199,9 +200,13 @@ func (a *app) printRemoved(all []archive.Merged, dryRun bool) {
 		if len(m.PossiblyRestored) > 0 {
 			notes = append(notes, possiblyRestoredNote(m))
 		}
+		const pruned = " the samples that you had pruned"
+		notes = append(notes, noteOnRuns(m.From, m.RestoredSamples, restored+pruned)...)
+		notes = append(notes, noteOnRuns(m.From, m.SkippedSamples, skipped+pruned)...)
+		notes = append(notes, noteOnRuns(m.From, m.Replaced, replaced+" a less complete copy")...)
 	}
-	if slices.ContainsFunc(all, func(m archive.Merged) bool { return len(m.Restored) > 0 }) {
-		notes = append(notes, "to keep removed experiments out of the archive, merge with --skip-removed")
+	if slices.ContainsFunc(all, func(m archive.Merged) bool { return len(m.Restored)+len(m.RestoredSamples) > 0 }) {
+		notes = append(notes, "to keep removed experiments and pruned samples out of the archive, merge with --skip-removed")
 	}
 	report.Notes(a.stderr, "!", notes)
 }
@@ -227,23 +232,30 @@ func possiblyRestoredNote(m archive.Merged) string {
 		m.From, noun, strings.Join(numbers, ", "))
 }
 
-// skippedRunNotes returns notes about the skipped runs, grouped by reason.
-func skippedRunNotes(m archive.Merged) []string {
-	runs := map[string][]string{}
-	var reasons []string
+// leftOutNotes returns notes about everything that a merge left behind, with the runs grouped by reason.
+func leftOutNotes(m archive.Merged) []string {
+	runs := map[string][]int64{}
+	var reasons, notes []string
 	for _, l := range m.LeftOut {
+		if l.RunID == 0 {
+			notes = append(notes, m.From+": "+l.Why)
+			continue
+		}
 		if runs[l.Why] == nil {
 			reasons = append(reasons, l.Why)
 		}
-		runs[l.Why] = append(runs[l.Why], fmt.Sprint(l.RunID))
+		runs[l.Why] = append(runs[l.Why], l.RunID)
 	}
-	var notes []string
 	for _, why := range reasons {
-		of := "run"
-		if len(runs[why]) > 1 {
-			of = "runs"
-		}
-		notes = append(notes, fmt.Sprintf("%s, %s %s: %s", m.From, of, strings.Join(runs[why], ", "), why))
+		notes = append(notes, noteOnRuns(m.From, runs[why], why)...)
 	}
 	return notes
+}
+
+// noteOnRuns returns a note on some runs of a source, unless there are none.
+func noteOnRuns(from string, runs []int64, text string) []string {
+	if len(runs) == 0 {
+		return nil
+	}
+	return []string{fmt.Sprintf("%s, %s: %s", from, nameNumbers("run", runs), text)}
 }

@@ -105,7 +105,8 @@ func TestAMergeReportsDifferentNotes(t *testing.T) {
 	expectOutcome(t, team, "archive merge "+lab, exitDone, "added", "theirs")
 	expectOutcome(t, team, "experiments", exitDone, "Note: ours | theirs")
 	archiveOutput(t, team, "archive", "note", "2", "agreed")
-	expectOutcome(t, team, "archive merge "+lab, exitDone, "skipped", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, exitLeftBehind, "skipped", "theirs", "--skip-removed")
+	expectOutcome(t, team, "archive merge --skip-removed "+lab, exitDone, "skipped", "theirs")
 	expectOutcome(t, team, "experiments", exitDone, "Note: agreed\n")
 }
 
@@ -117,5 +118,7 @@ func TestAMergePrintsANoteThatHasNoExperimentToGoTo(t *testing.T) {
 	archiveOutput(t, lab, "import", "--published", "zookeeper-vs-etcd")
 	archiveOutput(t, team, "import", "--published", "zookeeper-vs-etcd")
 	archiveOutput(t, lab, "archive", "note", "1", "theirs")
-	expectOutcome(t, team, "archive merge "+lab, exitDone, "skipped its note", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, exitLeftBehind, "skipped its note", "theirs")
+	archiveOutput(t, team, "archive", "note", "1", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, exitDone)
 }

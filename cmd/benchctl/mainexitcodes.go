@@ -24,6 +24,7 @@ const (
 	exitArchive     = 5
 	exitThreshold   = 6
 	exitViolated    = 7
+	exitLeftBehind  = 8
 	exitInterrupted = 130
 )
 
@@ -59,6 +60,8 @@ func exitCode(ctx context.Context, err error) int {
 		return exitPlugin
 	case errors.Is(err, archive.ErrArchive), errors.Is(err, comparison.ErrDocument), errors.Is(err, experiment.ErrPlan):
 		return exitArchive
+	case errors.Is(err, archive.ErrLeftBehind):
+		return exitLeftBehind
 	}
 	return exitFailed
 }

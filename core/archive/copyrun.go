@@ -5,6 +5,8 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"slices"
+	"strings"
 
 	"github.com/mattn/go-sqlite3"
 
@@ -59,23 +61,28 @@ var chunkTable = table[archivedChunk]{"chunks", []column[archivedChunk]{
 
 // runCopier is a table whose rows can be copied from another archive.
 type runCopier interface {
-	bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, rest string, args ...any) (last int64, err error)
+	bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, onConflict, rest string, args ...any) error
 }
 
-// ofRun lists the tables that hold a run's rows, with the order in which the rows are
-// copied.
-var ofRun = []struct {
+// copiedRows is a table that holds a run's rows, with the order in which the rows are copied.
+type copiedRows struct {
 	table runCopier
 	order string
-}{
+}
+
+// prunedOfRun lists the tables that a prune empties.
+var prunedOfRun = []copiedRows{{chunkTable, "phase, thread, first"}, {profileTable, "phase, node, kind"}}
+
+// ofRun lists all tables that hold a run's rows.
+var ofRun = append([]copiedRows{
 	{phaseTable, "phase"}, {summaryTable, "rowid"}, {threadSecondTable, "phase, thread, op, second"}, {nodeSecondTable, "node, second"},
 	{failureTable, "phase, op, status"}, {verdictTable, "rowid"}, {eventTable, "id"}, {faultTable, "fault"},
-	{hostTable, "process"}, {clockTable, "process, at_ns"}, {chunkTable, "phase, thread, first"},
+	{hostTable, "process"}, {clockTable, "process, at_ns"},
 	{groupTable, "phase, client_group"}, {groupSummaryTable, "rowid"},
 	{serverMetricTable, "metric"}, {serverSecondTable, "at_ns, node, metric"}, {serverPhaseTable, "phase, node, metric"},
-	{serverScrapeTable, "phase, node"}, {profileTable, "phase, node, kind"}, {phaseValueTable, "phase, name"},
+	{serverScrapeTable, "phase, node"}, {phaseValueTable, "phase, name"},
 	{evidenceTable, "run_id"},
-}
+}, prunedOfRun...)
 
 // theirs marks an error as coming from the source archive of a merge.
 type theirs struct{ explained, cause error }
@@ -90,61 +97,155 @@ func (m *merger) theirs(err error) error {
 	return &theirs{explain(m.from.path, "merge", err), err}
 }
 
-// bring copies one run with all its rows, or skips the run if it is corrupt.
+// bring copies one run, or what the destination's copy of it lacks. It skips the run if it is corrupt.
 func (m *merger) bring(ctx context.Context, into *Archive, id int64) error {
+	err := m.checkKilled(ctx, id)
+	if err == nil {
+		err = m.transfer(ctx, into, id)
+	}
+	return m.leaveCorrupt(id, err)
+}
+
+// checkKilled checks the samples of a killed run, which has no seal or summaries that would reveal corruption.
+func (m *merger) checkKilled(ctx context.Context, id int64) error {
+	if !m.killed[id] {
+		return nil
+	}
+	var run record.Run
+	err := runTable.each(ctx, m.from.reader, "where id = ?", []any{id}, func(r *archivedRun) error {
+		run = r.Run
+		return nil
+	})
+	if err != nil || run.State != record.Running {
+		return m.theirs(err)
+	}
+	_, damage, err := m.from.recount(ctx, run)
+	return m.theirs(errors.Join(damage, err))
+}
+
+func (m *merger) transfer(ctx context.Context, into *Archive, id int64) error {
 	conn, err := m.from.reader.Conn(ctx)
 	if err != nil {
 		return m.theirs(err)
 	}
 	defer conn.Close()
 	// The unfinished query holds a read snapshot for all other reads on this connection.
-	rows, err := conn.QueryContext(ctx, "select uid, experiment, environment from runs where id = ?", id)
+	rows, err := conn.QueryContext(ctx, "select uid, experiment, environment, state from runs where id = ?", id)
 	if err != nil {
 		return m.theirs(err)
 	}
 	defer rows.Close()
 	if !rows.Next() {
-		return m.theirs(rows.Err()) // nil if the run was deleted in the meantime
+		if rows.Err() == nil {
+			m.leave(id, whyVanished)
+		}
+		return m.theirs(rows.Err())
 	}
-	var uid string
-	var experiment, environment int64
-	if err := readRow(rows, &uid, &experiment, &environment); err != nil {
+	source := record.Run{ID: id}
+	if err := readRow(rows, &source.UID, &source.Experiment, &source.Environment, &source.State); err != nil {
 		return m.theirs(err)
 	}
 
-	var samples int64
-	present := false
-	err = into.commitDurably(ctx, fmt.Sprintf("merge run %d of %s", id, m.from.path), func(tx *sql.Tx) error {
-		err := tx.QueryRowContext(ctx, "select exists (select 1 from runs where uid = ?)", uid).Scan(&present)
-		if err != nil || present { // a concurrent merge has copied the run
-			return err
-		}
-		run, err := runTable.bring(ctx, m, conn, tx,
-			map[string]any{"id": nil, "experiment": m.experiments[experiment], "environment": m.environments[environment]}, "where id = ?", id)
+	var run, samples int64
+	var action copyAction
+	err = into.commitDurably(ctx, fmt.Sprintf("merge run %d of %s", id, m.from.path), func(tx *sql.Tx) (err error) {
+		// The action is chosen under the lock, because a concurrent merge or prune may have changed the destination.
+		run, err = findRun(ctx, tx, source.UID)
 		if err != nil {
 			return err
 		}
-		for _, of := range ofRun {
-			if _, err := of.table.bring(ctx, m, conn, tx, map[string]any{"run_id": run}, "where run_id = ? order by "+of.order, id); err != nil {
-				return err
-			}
+		action = addRun
+		if run != 0 {
+			action, err = m.chooseAction(ctx, runPlace{conn, id}, runPlace{tx, run})
 		}
-		samples, err = m.whole(ctx, tx, run)
+		switch {
+		case err != nil || !action.copies():
+			return err
+		case action == restoreSamples && source.State != record.Running:
+			err = m.copySamples(ctx, conn, tx, id, run)
+		default:
+			run, err = m.copyWhole(ctx, conn, tx, source, run)
+		}
+		if err == nil {
+			samples, err = m.whole(ctx, tx, run)
+		}
 		return err
 	})
-	var foreign *theirs
-	switch {
-	case errors.As(err, &foreign) && errors.Is(err, ErrDamaged):
-		m.LeftOut = append(m.LeftOut, LeftOut{RunID: id, Why: "the run is corrupt: " + foreign.cause.Error(), damaged: true})
-		return nil
-	case err != nil:
+	if err != nil {
 		return err
-	case present:
-		m.Present++
-	default:
-		m.Runs++
-		m.Samples += samples
-		m.removed.count(id)
+	}
+	m.Samples += samples
+	m.count(id, action)
+	if action.copies() && source.State == record.Running {
+		return into.settleOrphan(ctx, run) // if this is interrupted, the next writer does it
+	}
+	return nil
+}
+
+// findRun returns the id of a run, or 0 if the archive lacks it.
+func findRun(ctx context.Context, tx *sql.Tx, uid string) (id int64, err error) {
+	err = tx.QueryRowContext(ctx, "select coalesce(max(id), 0) from runs where uid = ?", uid).Scan(&id)
+	return id, err
+}
+
+// overwriteRun updates a replaced run's row instead of deleting it, so that it keeps its number, and the rows of a
+// user's tables that refer to it.
+var overwriteRun = func() string {
+	names := runTable.without("id").names()
+	return " on conflict (uid) do update set (" + names + ") = (excluded." + strings.ReplaceAll(names, ", ", ", excluded.") + ")"
+}()
+
+// copyWhole copies all rows of a run, and returns its id in the destination. They replace those of the run `replaced`, unless that is 0.
+func (m *merger) copyWhole(ctx context.Context, from queryer, tx *sql.Tx, source record.Run, replaced int64) (int64, error) {
+	if replaced != 0 {
+		err := emptyRun(ctx, tx, replaced)
+		if err != nil {
+			return 0, err
+		}
+	}
+	given := map[string]any{"id": nil, "experiment": m.experiments[source.Experiment], "environment": m.environments[source.Environment]}
+	err := runTable.bring(ctx, m, from, tx, given, overwriteRun, "where id = ?", source.ID)
+	if err != nil {
+		return 0, err
+	}
+	run, err := findRun(ctx, tx, source.UID)
+	if err != nil {
+		return 0, err
+	}
+	return run, m.copyRows(ctx, from, tx, ofRun, source.ID, run)
+}
+
+// emptyRun deletes a run's rows in all tables but runs, and outdates its experiment's leads and sizings.
+func emptyRun(ctx context.Context, tx *sql.Tx, run int64) error {
+	for _, name := range slices.Backward(runDetailTables()) {
+		_, err := tx.ExecContext(ctx, "delete from "+name+" where run_id = ?", run)
+		if err != nil {
+			return err
+		}
+	}
+	_, err := tx.ExecContext(ctx, "delete from derivations where experiment = (select experiment from runs where id = ?)", run)
+	return err
+}
+
+// copySamples undoes the prune of a run.
+func (m *merger) copySamples(ctx context.Context, from queryer, tx *sql.Tx, source, run int64) error {
+	err := deleteSamples(ctx, tx, run) // a corrupt run may have lost only some
+	if err != nil {
+		return err
+	}
+	_, err = tx.ExecContext(ctx, "update runs set pruned_at = null where id = ?", run)
+	if err != nil {
+		return err
+	}
+	return m.copyRows(ctx, from, tx, prunedOfRun, source, run)
+}
+
+func (m *merger) copyRows(ctx context.Context, from queryer, tx *sql.Tx, tables []copiedRows, source, run int64) error {
+	for _, of := range tables {
+		err := of.table.bring(ctx, m, from, tx, map[string]any{"run_id": run}, "", "where run_id = ? order by "+of.order, source)
+		if err != nil {
+			return err
+		}
 	}
 	return nil
 }
@@ -189,18 +290,18 @@ func (m *merger) whole(ctx context.Context, tx *sql.Tx, run int64) (samples int6
 	return samples, err
 }
 
-// bring copies rows from another archive and returns the id of the last row. The map
-// `given` overrides the values of some columns, and the other columns are copied
-// unchanged. It rejects rows that cannot be read back.
-func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, rest string, args ...any) (last int64, err error) {
+// bring copies rows from another archive. The map `given` overrides the values of some
+// columns, and the other columns are copied unchanged. `onConflict` is an upsert clause, or
+// empty. It rejects rows that cannot be read back.
+func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx, given map[string]any, onConflict, rest string, args ...any) error {
 	rows, err := from.QueryContext(ctx, "select "+t.names()+" from "+t.name+" "+rest, args...)
 	if err != nil {
-		return 0, m.theirs(err)
+		return m.theirs(err)
 	}
 	defer rows.Close()
-	statement, err := tx.PrepareContext(ctx, t.insertion("insert"))
+	statement, err := tx.PrepareContext(ctx, t.insertion("insert")+onConflict)
 	if err != nil {
-		return 0, err
+		return err
 	}
 	defer statement.Close()
 	var row T
@@ -211,24 +312,21 @@ func (t table[T]) bring(ctx context.Context, m *merger, from queryer, tx *sql.Tx
 	}
 	for rows.Next() {
 		if err := errors.Join(readRow(rows, read...), readRow(rows, copied...)); err != nil {
-			return 0, m.theirs(err)
+			return m.theirs(err)
 		}
 		for i, c := range t.columns {
 			if value, is := given[c.name]; is {
 				values[i] = value
 			}
 		}
-		result, err := statement.ExecContext(ctx, values...)
+		_, err := statement.ExecContext(ctx, values...)
 		var refused sqlite3.Error
 		if errors.As(err, &refused) && refused.Code == sqlite3.ErrConstraint {
-			return 0, m.theirs(unreadablef("invalid row in table %s: %w", t.name, err))
+			return m.theirs(unreadablef("invalid row in table %s: %w", t.name, err))
 		}
 		if err != nil {
-			return 0, err
-		}
-		if last, err = result.LastInsertId(); err != nil {
-			return 0, err
+			return err
 		}
 	}
-	return last, m.theirs(rows.Err())
+	return m.theirs(rows.Err())
 }

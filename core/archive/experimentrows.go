@@ -23,13 +23,22 @@ type rowSet struct{ table, where string }
 // runRows returns the rows of the experiments' runs. They refer only to rows of earlier sets, and to shared rows.
 func runRows() []rowSet {
 	const ofChosenRuns = "run_id in (select id" + fromChosenRuns + ")"
-	sets := []rowSet{{runTable.name, "experiment in " + chosenExperiments}, {evidenceTable.name, ofChosenRuns}}
-	for _, p := range parts {
-		if !p.shared && p.table != runTable.name {
-			sets = append(sets, rowSet{p.table, ofChosenRuns})
-		}
+	sets := []rowSet{{runTable.name, "experiment in " + chosenExperiments}}
+	for _, name := range runDetailTables() {
+		sets = append(sets, rowSet{name, ofChosenRuns})
 	}
 	return sets
+}
+
+// runDetailTables returns the tables that have the column run_id. Their rows refer only to earlier tables.
+func runDetailTables() []string {
+	names := []string{evidenceTable.name}
+	for _, p := range parts {
+		if !p.shared && p.table != runTable.name {
+			names = append(names, p.table)
+		}
+	}
+	return names
 }
 
 // workloadUsedBy returns the condition that a run of some experiments has a workload.

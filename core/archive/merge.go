@@ -9,19 +9,24 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // Merged describes the result of a merge, or of a dry run.
 type Merged struct {
 	From         string    `json:"from"`
 	Runs         int       `json:"runs"`    // runs added
-	Samples      int64     `json:"samples"` // samples in the added runs
+	Samples      int64     `json:"samples"` // samples copied
 	Present      int       `json:"present"` // runs that the destination already had
 	Experiments  int       `json:"experiments"`
 	Workloads    int       `json:"workloads"`
 	Environments int       `json:"environments"`
 	LeftOut      []LeftOut `json:"left_out"`
+
+	// Replaced lists the source's runs that replaced a less complete copy in the destination, such as a killed one.
+	Replaced []int64 `json:"replaced"`
+	// RestoredSamples and SkippedSamples list the source's runs whose samples had been pruned in the destination.
+	RestoredSamples []int64 `json:"restored_samples"`
+	SkippedSamples  []int64 `json:"skipped_samples"`
 
 	// Restored and Skipped list the experiments that had been removed from the destination.
 	Restored []RemovedExperiment `json:"restored"`
@@ -33,32 +38,11 @@ type Merged struct {
 	Notes []MergedNote `json:"notes"`
 }
 
-// LeftOut is a run that a merge skipped.
-type LeftOut struct {
-	RunID   int64  `json:"run"` // id in the source archive
-	Why     string `json:"why"`
-	damaged bool
-}
-
-// Err returns an error that matches ErrDamaged if any run was skipped as corrupt, and
-// otherwise nil.
-func (m Merged) Err() error {
-	n := 0
-	for _, l := range m.LeftOut {
-		if l.damaged {
-			n++
-		}
-	}
-	if n == 0 {
-		return nil
-	}
-	return archiveErrorf(ErrDamaged, "archive %s is corrupt, and %d of its runs could not be merged; run `%s` for details",
-		m.From, n, nextcommand.Verify(m.From))
-}
-
 // Merge copies the runs that this archive lacks from another archive, along with all rows
 // that the runs refer to. The source is not modified. Runs and experiments are matched by
 // UID, bundled published results also by their source and setup, imported results also by their content, and workloads by SHA-256.
+// It also copies killed runs, restores pruned samples, and replaces a killed run by a more complete copy. Whatever
+// it cannot copy is in Merged.LeftOut, so check [Merged.Err] before deleting the source.
 // Each run is copied atomically, so an interrupted merge can be resumed by calling Merge
 // again. The progress callback receives the number of runs copied and the total.
 func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
@@ -81,12 +65,13 @@ func (a *Archive) MergeWith(ctx context.Context, from *Archive, options MergeOpt
 	if err != nil {
 		return newMerger(from, options).Merged, err // nothing was copied
 	}
-	for i, id := range m.lacking {
+	runs := slices.Concat(m.lacking, m.outdated)
+	for i, id := range runs {
 		began := time.Now()
 		if err := m.bring(ctx, a, id); err != nil {
 			return m.result(), err
 		}
-		progress(i+1, len(m.lacking))
+		progress(i+1, len(runs))
 		if err := yieldLock(ctx, began); err != nil {
 			return m.result(), err
 		}
@@ -111,12 +96,15 @@ func LackingWith(ctx context.Context, into *Archive, options MergeOptions, from 
 	var all []Merged
 	for _, other := range from {
 		m := newMerger(other, options)
+		m.dryRun = true
 		if err := m.compare(ctx, here, nil); err != nil {
 			return nil, err
 		}
-		if m.Runs = len(m.lacking); m.Runs > 0 {
-			query := "select coalesce(sum(count), 0) from chunks" + whereIn("run_id", m.lacking)
-			err := other.reader.QueryRowContext(ctx, query, values(m.lacking)...).Scan(&m.Samples)
+		m.Runs = len(m.lacking)
+		runs := slices.Concat(m.lacking, m.outdated)
+		if len(runs) > 0 {
+			query := "select coalesce(sum(count), 0) from chunks" + whereIn("run_id", runs)
+			err := other.reader.QueryRowContext(ctx, query, values(runs)...).Scan(&m.Samples)
 			if err != nil {
 				return nil, m.theirs(err)
 			}
@@ -141,76 +129,14 @@ func yieldLock(ctx context.Context, since time.Time) error {
 	}
 }
 
-// index identifies an archive's rows by keys that are the same in every archive.
-type index struct {
-	runs         map[string]archivedRun        // by uid
-	experiments  map[string]int64              // ids, by uid
-	workloads    map[string]int64              // by SHA-256; workloads have no ids
-	environments map[archivedEnvironment]int64 // ids, by all other fields
-	results      resultSet
-	imports      map[string]bool // the UIDs and aliases of imported runs
-	readings     readings
-	extensions   map[string]string // by the experiment's uid
-	removals     removalTimes
-	notes        noteIndex
-}
-
-func newIndex() *index {
-	return &index{
-		runs:         map[string]archivedRun{},
-		experiments:  map[string]int64{},
-		workloads:    map[string]int64{},
-		environments: map[archivedEnvironment]int64{},
-		results:      resultSet{},
-		imports:      map[string]bool{},
-		readings:     readings{},
-		extensions:   map[string]string{},
-		removals:     removalTimes{},
-		notes:        noteIndex{},
-	}
-}
-
-var foreignRunTable = runTable.only("id", "uid", "experiment", "position", "state", "owner", "seal")
-
-func (x *index) read(ctx context.Context, from queryer) error {
-	imports, err := readImportUIDs(ctx, from)
-	for _, uids := range imports {
-		x.addImport(uids)
-	}
-	readings, readingsErr := readReadings(ctx, from)
-	if errors.Is(explain("", "read", readingsErr), ErrDamaged) { // a corrupt result must not prevent a merge
-		readingsErr = nil
-	}
-	for _, r := range readings {
-		x.readings.add(r)
-	}
-	return errors.Join(
-		err,
-		readingsErr,
-		foreignRunTable.each(ctx, from, "", nil, func(r *archivedRun) error { x.runs[r.UID] = *r; return nil }),
-		experimentTable.only("id", "uid", "extension").each(ctx, from, "", nil, func(e *archivedExperiment) error {
-			x.experiments[e.UID], x.extensions[e.UID] = e.ID, e.extension
-			return nil
-		}),
-		workloadTable.only("sha256").each(ctx, from, "", nil, func(w *record.Workload) error { x.workloads[w.SHA256] = 0; return nil }),
-		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { x.environments[e.unnumbered()] = e.ID; return nil }),
-		x.results.read(ctx, from),
-		x.removals.read(ctx, from),
-		x.notes.read(ctx, from),
-	)
-}
-
-func (x *index) addImport(uids []string) {
-	for _, uid := range uids {
-		x.imports[uid] = true
-	}
-}
-
 // merger holds the state of a merge from one source archive.
 type merger struct {
 	Merged
 	from         *Archive
+	dryRun       bool
 	lacking      []int64         // runs to copy
+	outdated     []int64         // runs whose copies in the destination lack something
+	killed       map[int64]bool  // runs that are marked as running, but whose process has died
 	experiments  map[int64]int64 // maps source ids to destination ids
 	environments map[int64]int64
 	options      MergeOptions
@@ -225,6 +151,9 @@ func newMerger(from *Archive, options MergeOptions) *merger {
 		Merged: Merged{
 			From:             from.path,
 			LeftOut:          []LeftOut{},
+			Replaced:         []int64{},
+			RestoredSamples:  []int64{},
+			SkippedSamples:   []int64{},
 			Restored:         []RemovedExperiment{},
 			Skipped:          []RemovedExperiment{},
 			PossiblyRestored: []int64{},
@@ -233,6 +162,7 @@ func newMerger(from *Archive, options MergeOptions) *merger {
 		from:         from,
 		experiments:  map[int64]int64{},
 		environments: map[int64]int64{},
+		killed:       map[int64]bool{},
 		options:      options,
 		skippedUIDs:  map[string]bool{},
 		omitted:      map[int64]bool{},
@@ -243,6 +173,10 @@ func newMerger(from *Archive, options MergeOptions) *merger {
 // that runs refer to. It adds the runs and the rows to the index `here`. If tx is nil,
 // compare counts the rows without copying them.
 func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err error) {
+	unfinished, err := m.readUnfinished(ctx) // before the runs, so that an experiment that has ended gains no more
+	if err != nil {
+		return m.theirs(err)
+	}
 	results, err := bundledResults(ctx, m.from.reader)
 	if err != nil && !errors.Is(m.theirs(err), ErrDamaged) { // a corrupt run is reported when it is copied
 		return m.theirs(err)
@@ -256,9 +190,17 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 		return m.theirs(err)
 	}
 	isImported := func(run int64) bool {
-		return slices.ContainsFunc(imports[run], func(uid string) bool { return here.imports[uid] })
+		_, found := here.findImport(imports[run])
+		return found
 	}
 	reread := here.readings.match(readings, func(r *reading) bool { return isImported(r.id) })
+	optional := countOptional(readings)
+	for id, uids := range imports { // an alias can be the UID of a reading with fewer values
+		own, found := here.findImport(uids)
+		if found && own < optional[id] {
+			reread[id] = addsValues
+		}
+	}
 	isDuplicate := func(r *archivedRun) bool {
 		if isImported(r.ID) || reread[r.ID] != 0 {
 			return true // both archives imported the same rows, possibly into different experiments
@@ -277,53 +219,71 @@ func (m *merger) compare(ctx context.Context, here *index, tx *sql.Tx) (err erro
 	if err != nil {
 		return err
 	}
-	needed := map[int64]bool{} // by experiment; false if all its runs are duplicates
+	var runs []archivedRun
 	err = foreignRunTable.each(ctx, m.from.reader, "order by id", nil, func(r *archivedRun) error {
-		known, present := here.runs[r.UID]
-		result, isBundled := results[r.ID]
+		runs = append(runs, *r)
+		return nil
+	})
+	if err != nil {
+		return m.theirs(err)
+	}
+	needed := map[int64]bool{} // by experiment; false if all its runs are duplicates
+	for i := range runs {
+		r := &runs[i]
+		_, present := here.runs[r.UID]
 		duplicate := isDuplicate(r)
 		needed[r.Experiment] = needed[r.Experiment] || !duplicate && !present
+		if r.State == record.Running {
+			m.killed[r.ID], err = m.from.gone(ctx, r.owner)
+			if err != nil {
+				return m.theirs(err)
+			}
+		}
 		switch {
 		case reread[r.ID] == addsValues:
-			m.leave(r.ID, "the destination imported the same row of the same file, but lacks latencies or the setting none: "+
-				"to keep those values, merge the source and then the destination into a new archive")
+			m.leave(r.ID, whyFewerValues)
 		case duplicate:
-			m.Present++
-		case present && differ(&known, r):
-			m.leave(r.ID, "the destination has a different copy of this run, which was kept: "+
-				"to use the source's copy instead, merge the source and then the destination into a new archive")
-		case present:
 			m.Present++
 		case m.skipsRun(r.ID):
 			m.removed.count(r.ID)
 			m.skippedUIDs[r.UID] = true
+		case r.State == record.Running && !m.killed[r.ID]:
+			m.leave(r.ID, whyRunning)
+			delete(unfinished, r.Experiment)
+		case present:
+			err = m.compareCopies(ctx, here, r)
+			if err != nil {
+				return err
+			}
 		case diverged[r.Experiment] > 0 && r.Position >= diverged[r.Experiment]:
-			m.leave(r.ID, "its experiment was extended differently in the destination, which keeps its own plan")
-		case r.State == record.Running:
-			return m.leaveRunning(ctx, r)
+			m.leave(r.ID, whyDiverged)
 		default:
 			m.lacking = append(m.lacking, r.ID)
-			here.runs[r.UID] = *r
-			if isBundled {
+			here.runs[r.UID] = runPlace{m.from.reader, r.ID}
+			if result, isBundled := results[r.ID]; isBundled {
 				here.results[result] = true
 			}
 		}
-		return nil
-	})
-	if err == nil {
-		err = errors.Join(m.omitExperiments(ctx, here, needed), m.findPossiblyRestored(ctx, here))
 	}
+	m.leaveUnfinished(unfinished)
+	m.leaveLostLog()
+	err = errors.Join(m.leaveUserTables(ctx, here), m.omitExperiments(ctx, here, needed), m.findPossiblyRestored(ctx, here))
 	if err != nil {
 		return m.theirs(err)
 	}
 	for _, id := range m.lacking {
-		here.addImport(imports[id])
+		here.addImport(imports[id], optional[id])
 	}
 	for _, r := range readings {
 		if _, isCopied := slices.BinarySearch(m.lacking, r.id); isCopied {
 			here.readings.add(r)
 		}
 	}
+	return m.copyShared(ctx, here, tx)
+}
+
+// copyShared copies the experiments, notes, workloads and environments that the destination lacks.
+func (m *merger) copyShared(ctx context.Context, here *index, tx *sql.Tx) (err error) {
 	experiments, workloads, environments := m.sharedToCopy()
 	m.Experiments, err = bringShared(ctx, m, tx, experimentTable, experiments, here.experiments, m.experiments,
 		func(e *archivedExperiment) (*int64, string) { return &e.ID, e.UID })
@@ -365,32 +325,6 @@ func (m *merger) omitExperiments(ctx context.Context, here *index, needed map[in
 		}
 		return nil
 	})
-}
-
-// differ reports whether two archives disagree about a finished run. This happens if an
-// archive was copied while the run was in progress.
-func differ(a, b *archivedRun) bool {
-	if a.State == record.Running || b.State == record.Running {
-		return false // not known until both have finished
-	}
-	return a.State != b.State || a.seal != "" && b.seal != "" && a.seal != b.seal
-}
-
-func (m *merger) leave(run int64, why string) {
-	m.LeftOut = append(m.LeftOut, LeftOut{RunID: run, Why: why})
-}
-
-// leaveRunning skips a run that is marked as running, even if the run's process has died.
-// The file may be a copy that was made during the run, and the original may have the
-// remaining data.
-func (m *merger) leaveRunning(ctx context.Context, r *archivedRun) error {
-	dead, err := m.from.gone(ctx, r.owner)
-	if dead {
-		m.leave(r.ID, "benchctl exited without finishing this run: run `"+nextcommand.OnArchive("benchctl archive upgrade", m.From)+"`, then merge again")
-	} else {
-		m.leave(r.ID, "it is still running: merge again when it has ended")
-	}
-	return err
 }
 
 // bringShared copies the missing rows of a shared table, such as experiments, and returns

@@ -121,7 +121,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 	into := open(t)
 	finished(t, into, 1, 2, 50)
 	wanted := toldBy(t, into)
-	running := 0
+	killed := 0
 	for version := int64(1); version <= Schema; version++ {
 		path := filepath.Join(t.TempDir(), "new.db")
 		if version < Schema {
@@ -133,7 +133,9 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 		}
 		before := files(t, path)
 		from := openReadOnly(t, path)
-		there, lacking := toldBy(t, from), 0
+		settled := openAt(t, tampered(t, path, "select 1")) // the merge must finish a killed run as Open does
+		killed += len(settled.Changes().Settled)
+		there, lacking := toldBy(t, settled), 0
 		for uid, of := range there {
 			if _, here := wanted[uid]; !here { // some fixtures are copies of the same archive
 				wanted[uid] = of
@@ -158,12 +160,11 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 		if diff := cmp.Diff(before, files(t, path)); diff != "" {
 			t.Errorf("schema %d: the other archive has changed: %s", version, diff)
 		}
-		running += len(merged.LeftOut)
 
 		// Merge again, before and after upgrading the source.
 		for range 2 {
 			again := mergeFrom(t, into, path)
-			if again.Runs+again.Experiments+again.Workloads+again.Environments > 0 || again.Present != len(there) || len(again.LeftOut) != len(merged.LeftOut) {
+			if again.Runs+again.Experiments+again.Workloads+again.Environments > 0 || again.Present != len(there) || again.Samples > 0 || again.Err() != nil {
 				t.Errorf("schema %d, merged again: %+v", version, again)
 			}
 			if _, err := prepare(t.Context(), path); err != nil {
@@ -174,8 +175,8 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 	if diff := cmp.Diff(wanted, toldBy(t, into)); diff != "" {
 		t.Error(diff)
 	}
-	if running != 1 { // the killed run in the schema 3 fixture
-		t.Errorf("%d runs were left out", running)
+	if killed != 1 { // in the schema 3 fixture
+		t.Errorf("%d runs were killed", killed)
 	}
 	for _, table := range []string{"runs", "experiments"} {
 		if n := one[int](t, into, "select count(*) - count(distinct uid) from "+table); n != 0 {
@@ -223,7 +224,7 @@ func TestMergeJoinsSplitExperiment(t *testing.T) {
 		t.Fatal(err)
 	}
 	m := mergeFrom(t, a, b)
-	if m.Runs != 2 || m.Present != 1 || m.Experiments != 2 || m.Workloads+m.Environments != 0 || len(m.LeftOut) != 1 || m.LeftOut[0].RunID != running.ID() || !strings.Contains(m.LeftOut[0].Why, "still running") {
+	if m.Runs != 2 || m.Present != 1 || m.Experiments != 2 || m.Workloads+m.Environments != 0 || len(m.LeftOut) != 1 || m.LeftOut[0].RunID != running.ID() || !errors.Is(m.Err(), ErrLeftBehind) {
 		t.Errorf("%+v", m)
 	}
 	runs, err := a.RunsOf(t.Context(), 1)
@@ -338,11 +339,11 @@ func TestNothingDamagedComes(t *testing.T) {
 
 func TestMergeKeepsExistingRunOnConflict(t *testing.T) {
 	whole := eventful(t)
-	// Run 1 is sealed only in the destination, run 2 has different seals, and run 3 was
-	// copied while in progress.
+	// Run 1 is sealed only in the destination, run 2 has different seals, and run 3 has
+	// different states.
 	a := openAt(t, tampered(t, whole, "update runs set seal = iif(id = 3, null, 'x'), state = iif(id = 3, 'interrupted', state)"))
 	m := mergeFrom(t, a, tampered(t, whole, "update runs set seal = iif(id = 1, null, 'y'), store = 'changed'"))
-	if m.Runs != 0 || m.Present != 1 || len(m.LeftOut) != 2 || m.LeftOut[0].RunID != 2 || m.LeftOut[1].RunID != 3 || m.Err() != nil {
+	if m.Runs != 0 || m.Present != 1 || len(m.LeftOut) != 2 || m.LeftOut[0].RunID != 2 || m.LeftOut[1].RunID != 3 || !errors.Is(m.Err(), ErrLeftBehind) {
 		t.Errorf("%+v, %v", m, m.Err())
 	}
 	if n := one[int](t, a, "select count(*) from runs where store = 'changed'"); n != 0 {

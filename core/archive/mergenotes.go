@@ -40,6 +40,16 @@ func (x noteIndex) read(ctx context.Context, from queryer) error {
 	return err
 }
 
+// has reports whether any experiment has a text.
+func (x noteIndex) has(text string) bool {
+	for _, texts := range x {
+		if slices.Contains(texts, text) {
+			return true
+		}
+	}
+	return false
+}
+
 // readNotesWithUIDs returns the UIDs of all experiments by id, and the texts of all notes.
 func readNotesWithUIDs(ctx context.Context, from queryer) (map[int64]string, []noteText, error) {
 	uids := map[int64]string{}
@@ -70,6 +80,10 @@ func (m *merger) mergeNotes(ctx context.Context, here *index, tx *sql.Tx) error 
 			continue
 		}
 		outcome := m.judgeNote(here, uid, n)
+		if outcome == NoteOrphaned && here.notes.has(n.text) {
+			continue
+		}
+		m.leaveNote(n, outcome)
 		listed := MergedNote{Experiment: n.experiment, Text: n.plain(), Outcome: outcome}
 		if outcome == NoteJoined || outcome == NoteOutdated {
 			listed.Into = into

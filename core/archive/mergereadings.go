@@ -90,6 +90,15 @@ func (r *reading) extends(other *reading) bool {
 	return len(r.optional) > len(other.optional) && !slices.ContainsFunc(other.optional, lacks)
 }
 
+// countOptional returns the number of optional values of each run, by id.
+func countOptional(all []*reading) map[int64]int {
+	counts := map[int64]int{}
+	for _, r := range all {
+		counts[r.id] = len(r.optional)
+	}
+	return counts
+}
+
 // readReadings returns the imported runs that have results, in the order of their ids.
 func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 	const longestImport = 5 * time.Minute // a run without a time has that of the import's start

@@ -15,7 +15,7 @@ import (
 
 // MergeOptions changes what a merge copies.
 type MergeOptions struct {
-	// SkipRemoved skips the experiments and runs that were removed from the destination, instead of restoring them.
+	// SkipRemoved skips the experiments, runs, samples and notes that were deleted from the destination.
 	SkipRemoved bool
 	// Shorten, if set, takes the results of the source's skipped experiments out of the accepted levels that are
 	// new to the destination, by lowering their Results as for [Removal.Kept].

@@ -67,15 +67,11 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 		}
 		began := time.Now()
 		err = a.commit(ctx, fmt.Sprintf("drop the samples of run %d", run), func(tx *sql.Tx) error {
-			for _, of := range parts {
-				if !of.pruned {
-					continue
-				}
-				if _, err := tx.ExecContext(ctx, "delete from "+of.table+" where run_id = ?", run); err != nil {
-					return err
-				}
+			err := deleteSamples(ctx, tx, run)
+			if err != nil {
+				return err
 			}
-			err := kept.store(ctx, tx)
+			err = kept.store(ctx, tx)
 			if err != nil {
 				return err
 			}
@@ -97,6 +93,20 @@ func (a *Archive) Prune(ctx context.Context, p Pruned, progress func(doing strin
 	free, size, err := a.freePages(ctx)
 	p.Freed, p.Unused = max(before-a.size(), 0), free*size
 	return p, err
+}
+
+// deleteSamples deletes a run's samples and profiles.
+func deleteSamples(ctx context.Context, tx *sql.Tx, run int64) error {
+	for _, of := range parts {
+		if !of.pruned {
+			continue
+		}
+		_, err := tx.ExecContext(ctx, "delete from "+of.table+" where run_id = ?", run)
+		if err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // size returns the size of the file plus its write-ahead log.
