@@ -68,7 +68,7 @@ func (a *app) flagCompletions() map[string]completion {
 		"storage-limit":    nothing,
 		"free-space":       nothing,
 		"connection-limit": nothing,
-		"allow":            listed("allow", words("compaction", "defragmentation", "leader-transfer", "snapshot", "overload")),
+		"allow":            listed("allow", words(experiment.KnownEffects()...)),
 		"axis":             listed("axis", words("clients", "data", "keys", "kubernetes")),
 		"raise":            nothing,
 		workloadFlag:       orFiles(shippedWorkloads, files("yaml", "yml")),

@@ -51,8 +51,7 @@ func registerKeyPrefix(flags *pflag.FlagSet, prefix *string) {
 
 func registerAllow(flags *pflag.FlagSet, effects *[]string) {
 	flags.StringSliceVar(effects, "allow", nil,
-		"allow these `EFFECTS` on an existing cluster, although they can disturb its other clients: "+
-			"compaction, defragmentation, leader-transfer, snapshot, or overload (by a capacity search or a sizing)")
+		"allow these `EFFECTS` on an existing cluster, although they can disturb its other clients: "+strings.Join(experiment.KnownEffects(), ", "))
 }
 
 func parseKeyPrefix(text string) (string, error) {

@@ -32,6 +32,7 @@ var remedies = [hint.Count]string{
 	hint.GiveConnectionLimit: "if the servers accept more, pass their setting as --connection-limit N",
 	hint.FewerConnections:    "the same rates fit with --param ",
 	hint.AllowEffects:        "use a cluster without other clients, or pass --allow ",
+	hint.AllowHazards:        "to run anyway, pass --allow ",
 	hint.TrustPlan:           "review the plan, then pass --trust-plan",
 	hint.NameImage:           "add --kube-image with an image that has a shell, such as debian:stable-slim (see docs/guides/hosts.md)",
 	hint.OtherStores:         "install one, or name others with --store",

@@ -200,7 +200,7 @@ func TestEachEndpointIsProbed(t *testing.T) {
 	closed := "http://127.0.0.1:1"
 	s := startIn(t, "", []string{"HTTPS_PROXY=" + closed}, filepath.Join(t.TempDir(), "a.db"),
 		"run", "--store", "etcd", "--endpoints", serves+",127.0.0.1:1,"+silent.Addr().String(), "--threads", "1", "--duration", "100ms", "--warmup", "100ms",
-		"--env", "HTTPS_PROXY", "--env", "HTTP_PROXY="+closed, "--env", "ALL_PROXY="+closed, "--env", "all_proxy="+closed, "--env", "https_proxy="+closed, "--env", "http_proxy="+closed)
+		"--allow", "degraded-cluster", "--env", "HTTPS_PROXY", "--env", "HTTP_PROXY="+closed, "--env", "ALL_PROXY="+closed, "--env", "all_proxy="+closed, "--env", "https_proxy="+closed, "--env", "http_proxy="+closed)
 	if code := s.wait(); code != exitDone {
 		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 	}

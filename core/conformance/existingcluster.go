@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/protocol"
 )
 
 // The bytes that a case may use on an existing cluster.
@@ -26,6 +27,13 @@ func (t *trial) harm(c testCase, allowed []load.Effect) string {
 	}
 	if forbidden := cluster.Forbidden(c.effects, allowed); len(forbidden) > 0 {
 		return fmt.Sprintf("%s needs your consent because %s", forbidden[0], cluster.WhyShared("the cluster"))
+	}
+	watchEffect := ""
+	if c.function == Watch || c.watches {
+		watchEffect = t.claims.description.WatchEffect
+	}
+	if refused, reasons := protocol.Unallowed(cluster.HazardsOf(true, watchEffect), allowed); len(refused) > 0 {
+		return fmt.Sprintf("%s needs your consent because %s", refused[0], reasons)
 	}
 	needed := int64(usualSpace)
 	if c.large != nil {

@@ -21,6 +21,43 @@ type Member struct {
 	NonVoting bool `json:"non_voting,omitempty"`
 }
 
+// A HealthChecker is a store that can tell whether its cluster has lost a member. Without an answer,
+// a load needs the user's consent if the cluster has more members than endpoints.
+type HealthChecker interface {
+	// LostMembers names the members that are down or cut off, including those without an endpoint.
+	// It must return an error, never an empty list, if the state of a voting member is unknown.
+	LostMembers(ctx context.Context) ([]string, error)
+}
+
+// A HazardInspector is a store whose servers can be configured so that an ordinary load harms others.
+type HazardInspector interface {
+	// Hazards returns the hazards that apply to the setup's sessions. An error fails the inspection.
+	Hazards(ctx context.Context) ([]Hazard, error)
+}
+
+// Hazard is a condition of an existing cluster under which a load needs the user's consent.
+type Hazard struct {
+	Kind HazardKind `json:"kind"`
+	// Reason is a clause that states the condition and its harm, such as "the slot cdc would receive benchctl's rows".
+	Reason string `json:"reason"`
+	// OnlyWrites means that a load without writes is harmless.
+	OnlyWrites bool `json:"only_writes,omitempty"`
+}
+
+// HazardKind is the name by which the user allows a hazard.
+type HazardKind string
+
+// The kinds of hazards. benchctl derives the first from [HealthChecker], and the last from [Info.WatchEffect].
+const (
+	HazardDegradedCluster    HazardKind = "degraded-cluster"
+	HazardLogicalReplication HazardKind = "logical-replication"
+	HazardStatementLogging   HazardKind = "statement-logging"
+	HazardWatches            HazardKind = "watches"
+)
+
+// HazardKinds lists all kinds of hazards.
+var HazardKinds = []HazardKind{HazardDegradedCluster, HazardLogicalReplication, HazardStatementLogging, HazardWatches}
+
 // A ClusterIdentifier is a store that can tell its cluster from others. If an experiment reaches one
 // cluster under several names, they share its storage and connections.
 type ClusterIdentifier interface {

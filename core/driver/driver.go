@@ -27,7 +27,8 @@
 //   - On a store: the server version ([Versioner]), session incidents
 //     ([Notifier]), and cleanup after a run ([Cleaner]).
 //   - Protecting an existing cluster: [SpaceReporter], [WriteCoster], [MemberLister],
-//     [ClusterIdentifier], [DataInspector], [AccessChecker], [ConnectionLimiter].
+//     [ClusterIdentifier], [DataInspector], [AccessChecker], [ConnectionLimiter],
+//     [HealthChecker], [HazardInspector].
 //   - Checking one endpoint of an existing cluster: [EndpointChecker].
 //   - Finding the leader, to make it fail or to place clients: [LeaderFinder] or [Node.Leads].
 //   - Maintenance operations: [LeaderMover], [Compactor], [Defragmenter], [Snapshotter],
@@ -104,7 +105,8 @@ type Driver interface {
 // A Store is an open connection to a store, shared by all threads of a run.
 //
 // Optional interfaces: Versioner, Notifier, Cleaner, SpaceReporter, WriteCoster,
-// MemberLister, ClusterIdentifier, DataInspector, AccessChecker, ConnectionLimiter.
+// MemberLister, ClusterIdentifier, DataInspector, AccessChecker, ConnectionLimiter,
+// HealthChecker, HazardInspector.
 type Store interface {
 	// Session opens a session. The argument `number` is the session's index in the run,
 	// from 0; to spread sessions across nodes, take it modulo the node count. Session is
@@ -277,7 +279,7 @@ type Info struct {
 	// text, as in "config.*.seed". benchctl also masks the settings whose names suggest a password.
 	Secrets []string
 	// WatchEffect is a clause that says how watches and waits affect the other clients of an existing cluster,
-	// beyond their load, such as "delay other clients' commits". benchctl warns of it if a workload has any.
+	// beyond their load, such as "delay other clients' commits". A workload that has any needs the user's consent.
 	WatchEffect string
 	// CleansWithoutKeys means that something of the driver's, such as a schema, can outlast the keys of all runs. If
 	// `benchctl clean --remove` finds no run, it then calls the [Cleaner] with Setup.Inspecting and a prefix without keys.

@@ -14,43 +14,45 @@ import (
 // answerWithin bounds the check of one endpoint.
 const answerWithin = 5 * time.Second
 
-// askEach checks every endpoint of an external cluster and warns about the endpoints that
-// fail. Open succeeds as long as some endpoints respond, so without this check a dead
-// endpoint would silently count as a node.
+// askEach warns about the endpoints that fail their check. Open succeeds as long as some
+// endpoints respond, so without this check a dead endpoint would silently count as a node.
 func (e *engine) askEach(ctx context.Context) {
-	endpoints := e.Setup.Endpoints
-	if !e.Setup.External || len(endpoints) < 2 {
-		return
+	if failed := FailedEndpoints(ctx, e.Driver, e.Setup); len(failed) > 0 {
+		e.warn(warning.EndpointsNotReady.New(
+			warning.Int("not_ready", len(failed)), warning.Int("endpoints", len(e.Setup.Endpoints)), warning.Detail(strings.Join(failed, ", "))))
+	}
+}
+
+// FailedEndpoints checks every endpoint of an external cluster, and returns those that fail, each with
+// its cause. It skips a single endpoint, which Open has checked.
+func FailedEndpoints(ctx context.Context, d driver.Driver, setup driver.Setup) (failed []string) {
+	if !setup.External || len(setup.Endpoints) < 2 {
+		return nil
 	}
 	ctx, cancel := context.WithTimeout(ctx, answerWithin)
 	defer cancel()
-	answers := make([]error, len(endpoints))
+	answers := make([]error, len(setup.Endpoints))
 	var asked sync.WaitGroup
-	for i, endpoint := range endpoints {
-		asked.Go(func() { answers[i] = e.checkEndpoint(ctx, endpoint) })
+	for i, endpoint := range setup.Endpoints {
+		asked.Go(func() { answers[i] = checkEndpoint(ctx, d, setup, endpoint) })
 	}
 	asked.Wait()
-	var silent []string
 	for i, err := range answers {
 		if err != nil {
-			silent = append(silent, fmt.Sprintf("%s (%s)", endpoints[i], strings.Join(strings.Fields(err.Error()), " ")))
+			failed = append(failed, fmt.Sprintf("%s (%s)", setup.Endpoints[i], strings.Join(strings.Fields(err.Error()), " ")))
 		}
 	}
-	if len(silent) > 0 {
-		e.warn(warning.EndpointsNotReady.New(
-			warning.Int("not_ready", len(silent)), warning.Int("endpoints", len(endpoints)), warning.Detail(strings.Join(silent, ", "))))
-	}
+	return failed
 }
 
 // checkEndpoint uses the driver's own check if it has one, and otherwise opens the store
 // at that endpoint alone.
-func (e *engine) checkEndpoint(ctx context.Context, endpoint string) error {
-	if checker, ok := e.Driver.(driver.EndpointChecker); ok {
-		return checker.CheckEndpoint(ctx, e.Setup, endpoint)
+func checkEndpoint(ctx context.Context, d driver.Driver, setup driver.Setup, endpoint string) error {
+	if checker, ok := d.(driver.EndpointChecker); ok {
+		return checker.CheckEndpoint(ctx, setup, endpoint)
 	}
-	alone := e.Setup
-	alone.Endpoints = []string{endpoint}
-	store, err := e.Driver.Open(ctx, alone)
+	setup.Endpoints = []string{endpoint}
+	store, err := d.Open(ctx, setup)
 	if err == nil {
 		_ = store.Close() // the store was not used
 	}

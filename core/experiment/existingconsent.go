@@ -20,15 +20,24 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
+// KnownEffects returns the names of all effects that a user can allow.
+func KnownEffects() []string {
+	names := []string{string(effectOverload)}
+	for _, needs := range load.Actions {
+		if needs.Effect != "" {
+			names = append(names, string(needs.Effect))
+		}
+	}
+	for _, kind := range driver.HazardKinds {
+		names = append(names, string(kind))
+	}
+	return names
+}
+
 // ParseEffects parses the names of effects that the user allows. The name of a fault action
 // stands for its effect.
 func ParseEffects(names []string) (effects []load.Effect, err error) {
-	known := []string{string(effectOverload)}
-	for _, needs := range load.Actions {
-		if needs.Effect != "" {
-			known = append(known, string(needs.Effect))
-		}
-	}
+	known := KnownEffects()
 	for _, name := range names {
 		effect := load.Action(name).Effect()
 		if _, action := load.Action(name).Needs(); !action && !slices.Contains(known, name) {
@@ -41,8 +50,8 @@ func ParseEffects(names []string) (effects []load.Effect, err error) {
 	return effects, nil
 }
 
-// inspector is a Preparer that can examine an existing cluster.
-type inspector interface {
+// Inspector is a Preparer that can examine an existing cluster.
+type Inspector interface {
 	Inspect(ctx context.Context, setup driver.Setup, otherData bool) (protocol.Inspection, error)
 }
 
@@ -57,8 +66,7 @@ type Admission struct {
 	paired  bool
 	// oneConnection means that no session opens the connections of [driver.ConnectionLimit.PerWatch].
 	oneConnection bool
-	// sideEffects warns of effects on other clients that need no consent.
-	sideEffects []record.Warning
+	hazards       []driver.Hazard // which the user has allowed
 }
 
 // existingClusters holds what a plan has learned about its existing clusters. The name of a run's
@@ -94,7 +102,7 @@ func (p *Plan) NeedsConsent(run Run) bool {
 // called again before every run, because a cluster can gain data.
 //
 // If [protocol.Inspection.Forbidden] forbids an optional effect or phase, the run omits it. If it
-// forbids an essential effect, the run is rejected with a [Refused] error.
+// forbids an essential effect, or if the user has not allowed a hazard, the run is rejected with a [Refused] error.
 //
 // The plan remembers the identity that the cluster reports. If it names several clusters, admit a run on
 // each before the first one starts, so that all names of one cluster share its resources from the start.
@@ -112,7 +120,7 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 		reason := fmt.Sprintf("workload %s %s, and %s is an existing cluster", run.Workload, consequences(refused), run.where())
 		return a, hint.WithValue(hint.AllowEffects, joinEffects(refused), &Refused{reason})
 	}
-	if i, ok := plugin.Setups.(inspector); ok {
+	if i, ok := plugin.Setups.(Inspector); ok {
 		var err error
 		if a.cluster, err = i.Inspect(ctx, setup, p.NeedsConsent(run)); err != nil {
 			return a, err
@@ -126,9 +134,11 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 	a.skipped = run.omitted[omittedBefore:]
 	watching := watches(run.load, description.Capabilities, setup)
 	a.oneConnection = !watching && setup.Reads != driver.Stale // stale reads may fall back to the primary, on a second connection
-	if description.WatchEffect != "" && watching {
-		a.sideEffects = append(a.sideEffects, warning.WatchesAffectOthers.New(warning.String("effect", description.WatchEffect)))
+	hazards, err := p.CheckHazards(run, description, setup, a.cluster)
+	if err != nil {
+		return a, err
 	}
+	a.hazards = hazards
 	if err := a.checkTargets(); err != nil {
 		return a, err
 	}
@@ -149,6 +159,20 @@ func (p *Plan) Admit(ctx context.Context, run Run, description protocol.Descript
 		a.Run.load = run.load.Without(a.omitted)
 	}
 	return a, nil
+}
+
+// CheckHazards returns the hazards of a run on an inspected cluster, or a [Refused] error unless the user has allowed them all.
+func (p *Plan) CheckHazards(run Run, description protocol.Description, setup driver.Setup, cluster protocol.Inspection) ([]driver.Hazard, error) {
+	watchEffect := ""
+	if watches(run.load, description.Capabilities, setup) {
+		watchEffect = description.WatchEffect
+	}
+	hazards := cluster.HazardsOf(run.load.Writes(), watchEffect)
+	if refused, reasons := protocol.Unallowed(hazards, p.Allow); len(refused) > 0 {
+		reason := fmt.Sprintf("workload %s needs your consent on %s, because %s", run.Workload, run.where(), reasons)
+		return nil, hint.WithValue(hint.AllowHazards, joinEffects(refused), &Refused{reason})
+	}
+	return hazards, nil
 }
 
 // watches reports whether a load has watchers, or recipes that wait for a key.
@@ -250,7 +274,7 @@ func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error
 		p.warn(w)
 		e.announce(warning.Line(w))
 	}
-	for _, w := range a.sideEffects {
+	for _, w := range a.healthWarnings() {
 		p.warn(w)
 		e.announce(warning.Line(w))
 	}

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -128,30 +129,77 @@ func TestAdmit(t *testing.T) {
 	}
 }
 
-func TestWatchEffect(t *testing.T) {
-	const effect = "delay others"
+func TestHazardsNeedConsent(t *testing.T) {
+	degraded := driver.Hazard{Kind: driver.HazardDegradedCluster, Reason: "b is down"}
+	slot := driver.Hazard{Kind: driver.HazardLogicalReplication, Reason: "a slot", OnlyWrites: true}
+	mix := func(op sample.Op) []load.Share { return []load.Share{{Op: op, Weight: 1}} }
 	for name, c := range map[string]struct {
-		declared string
-		phase    load.Phase
-		want     bool
+		hazards     []driver.Hazard
+		watchEffect string
+		phase       load.Phase
+		needs       []load.Effect
 	}{
-		"watchers":    {effect, load.Phase{Watchers: 1}, true},
-		"lock recipe": {effect, load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}, true},
-		"native lock": {effect, load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}, Native: true}, false},
-		"writes":      {effect, load.Phase{Mix: []load.Share{{Op: sample.OpSet, Weight: 1}}}, false},
-		"no effect":   {"", load.Phase{Watchers: 1}, false},
+		"healthy":               {nil, "", load.Phase{Mix: mix(sample.OpSet), Watchers: 1}, nil},
+		"degraded":              {[]driver.Hazard{degraded}, "", load.Phase{Mix: mix(sample.OpGet)}, []load.Effect{"degraded-cluster"}},
+		"slot and writes":       {[]driver.Hazard{slot, slot}, "", load.Phase{Mix: mix(sample.OpSet)}, []load.Effect{"logical-replication"}},
+		"slot and live clients": {[]driver.Hazard{slot}, "", load.Phase{Mix: mix(sample.OpGet), LiveClients: 1}, []load.Effect{"logical-replication"}},
+		"slot and reads":        {[]driver.Hazard{slot}, "", load.Phase{Mix: mix(sample.OpGet)}, nil},
+		"watchers":              {nil, "delay others", load.Phase{Watchers: 1}, []load.Effect{"watches"}},
+		"lock recipe":           {[]driver.Hazard{slot}, "delay others", load.Phase{Mix: mix(sample.OpLock)}, []load.Effect{"logical-replication", "watches"}},
+		"native lock":           {nil, "delay others", load.Phase{Mix: mix(sample.OpLock), Native: true}, nil},
+		"no watches":            {nil, "delay others", load.Phase{Mix: mix(sample.OpSet)}, nil},
 	} {
-		w, plan, _ := sharedWorld(t, "", answering(protocol.Inspection{}), func(*Spec) {})
-		w.description.WatchEffect = c.declared
-		w.description.Capabilities = []driver.Capability{driver.CapabilityNativeLock}
-		plan.Runs[0].load.Phases[0] = c.phase
-		a, err := admitFirst(t, w, plan)
-		if err != nil {
-			t.Fatal(err)
+		for given := range len(c.needs) + 1 {
+			found := protocol.Inspection{Hazards: c.hazards, HealthChecked: true, OtherData: new(false)}
+			w, plan, _ := sharedWorld(t, "", answering(found), func(s *Spec) { s.Allow = c.needs[:given] })
+			w.description.WatchEffect = c.watchEffect
+			w.description.Capabilities = []driver.Capability{driver.CapabilityNativeLock}
+			plan.Runs[0].load.Phases[0] = c.phase
+			a, err := admitFirst(t, w, plan)
+			if missing := c.needs[given:]; len(missing) > 0 {
+				_, refused := errors.AsType[*Refused](err)
+				if !refused || !slices.Equal(hint.Of(err), []hint.Hint{{Remedy: hint.AllowHazards, Value: joinEffects(missing)}}) {
+					t.Errorf("%s without %v: %v, hints %v", name, missing, err, hint.Of(err))
+				}
+				continue
+			}
+			if err != nil {
+				t.Fatalf("%s: %v", name, err)
+			}
+			review := strings.Join(ReviewSafety([]Admission{a}).Effects, "\n")
+			for _, effect := range c.needs {
+				if !strings.Contains(review, string(effect)) {
+					t.Errorf("%s: the review lacks %s: %s", name, effect, review)
+				}
+			}
 		}
-		reviewed := strings.Contains(strings.Join(ReviewSafety([]Admission{a}).Effects, "\n"), effect)
-		if warned := len(a.sideEffects) > 0; warned != c.want || reviewed != c.want {
-			t.Errorf("%s: warned %t, in the review %t", name, warned, reviewed)
+	}
+}
+
+func TestClusterLosesAMemberBetweenRuns(t *testing.T) {
+	for _, allow := range [][]load.Effect{nil, {"degraded-cluster"}} {
+		inspections := []protocol.Inspection{
+			{HealthChecked: true},
+			{},
+			{HealthChecked: true, Hazards: []driver.Hazard{{Kind: driver.HazardDegradedCluster}}},
+		}
+		next := func() (protocol.Inspection, error) {
+			found := inspections[0]
+			inspections = inspections[1:]
+			return found, nil
+		}
+		w, plan, loads := sharedWorld(t, "", next, func(s *Spec) {
+			repeated(3)(s)
+			s.Allow = allow
+		})
+		_, err := w.Execute(t.Context(), plan)
+		if _, refused := errors.AsType[*Refused](err); refused != (allow == nil) || len(*loads) != 2+len(allow) {
+			t.Fatalf("allowing %v: %v, after %d loads", allow, err, len(*loads))
+		}
+		for i, run := range w.runs[:len(*loads)] {
+			if hasCode(run, warning.ClusterHealthUnknown.Code) != (i == 1) || hasCode(run, warning.ClusterDegraded.Code) != (i == 2) {
+				t.Errorf("run %d: warnings %q", i, run.warnings)
+			}
 		}
 	}
 }

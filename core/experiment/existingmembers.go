@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -22,6 +23,19 @@ func (a Admission) sizeWarnings() (warnings []record.Warning) {
 		))
 	}
 	return warnings
+}
+
+// healthWarnings returns the caveat of a cluster that is not known to be healthy.
+func (a Admission) healthWarnings() []record.Warning {
+	for _, hazard := range a.hazards {
+		if hazard.Kind == driver.HazardDegradedCluster {
+			return []record.Warning{warning.ClusterDegraded.New(warning.Detail(hazard.Reason))}
+		}
+	}
+	if !a.cluster.HealthChecked {
+		return []record.Warning{warning.ClusterHealthUnknown.New()}
+	}
+	return nil
 }
 
 func (a Admission) members() string {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // SafetyReview describes what an experiment will do to one existing cluster.
@@ -88,8 +89,11 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 			}
 			add(fmt.Sprintf("%s %s (%s)", a.Run.Workload, e.Consequence(), why))
 		}
-		for _, w := range a.sideEffects {
-			add(w.Message)
+		for _, hazard := range a.hazards {
+			add(fmt.Sprintf("%s (you allowed %s)", hazard.Reason, hazard.Kind))
+		}
+		if !a.cluster.HealthChecked {
+			add(warning.ClusterHealthUnknown.New().Message)
 		}
 		for _, w := range a.skipped {
 			add(fmt.Sprintf("%s runs without the phase %s, because %s", a.Run.Workload, w.Phase, w.Strings["reason"]))

@@ -33,6 +33,7 @@ type storagePreparer struct {
 }
 
 func (p storagePreparer) Inspect(context.Context, driver.Setup, bool) (protocol.Inspection, error) {
+	p.found.HealthChecked = true
 	return p.found, nil
 }
 

@@ -510,9 +510,9 @@ func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 				}
 				expect(t, "asked", w.asked("compact", "snapshot", "defragment"), c.asked)
 				run := w.runs[0]
-				inspection := 0 // the fake plugin cannot report an existing cluster's members or storage
+				inspection := 0 // the fake plugin cannot report an existing cluster's members, health or storage
 				if c.endpoints != nil {
-					inspection = 2
+					inspection = 3
 				}
 				if len(run.warnings) != inspection || len(run.faults) != 4 || len(run.faults[0].Nodes) > 0 || c.endpoints == nil && run.faults[1].Undone != 3*time.Second {
 					t.Errorf("%s; %v", told(run.faults), run.warnings)

@@ -60,7 +60,7 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 
 // inspect asks the driver about the run's servers, if it can answer.
 func (r *running) inspect(ctx context.Context, p prepared) (protocol.Inspection, error) {
-	plugin, canInspect := r.deployment.generator().Setups.(inspector)
+	plugin, canInspect := r.deployment.generator().Setups.(Inspector)
 	if !canInspect || !p.description.InspectsDurability {
 		return protocol.Inspection{}, nil
 	}

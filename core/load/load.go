@@ -61,6 +61,13 @@ func (l *Load) Ops() []sample.Op {
 	return ops
 }
 
+// Writes reports whether the load can change anything in the store.
+func (l *Load) Writes() bool {
+	writes := func(op sample.Op) bool { return op.Writes() || op == sample.OpOpenSession }
+	writesBesidesMix := func(p Phase) bool { return p.Fill || p.LiveClients > 0 || p.Failover }
+	return slices.ContainsFunc(l.Ops(), writes) || slices.ContainsFunc(l.Phases, writesBesidesMix) || l.Compacts()
+}
+
 // Watchers returns how many watchers the load needs in addition to its threads.
 func (l *Load) Watchers() int {
 	most := 0

@@ -5,11 +5,13 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"google.golang.org/grpc/codes"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/engine"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 )
@@ -59,6 +61,15 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	} else if !errors.Is(err, errNotImplemented) {
 		return nil, failure(codes.Aborted, fmt.Errorf("read the connection limit: %w", err))
 	}
+	found.Hazards, err = askStore(ctx, store, driver.HazardInspector.Hazards)
+	if err != nil && !errors.Is(err, errNotImplemented) {
+		return nil, failure(codes.Aborted, fmt.Errorf("check the servers' settings for hazards: %w", err))
+	}
+	degraded, checked := s.checkHealth(ctx, store, setup, len(found.Members))
+	found.HealthChecked = checked
+	if degraded != "" {
+		found.Hazards = append(found.Hazards, driver.Hazard{Kind: driver.HazardDegradedCluster, Reason: degraded})
+	}
 	if request.OtherData {
 		if other, err := askStore(ctx, store, driver.DataInspector.HoldsOtherData); err != nil {
 			found.OtherDataError = err.Error()
@@ -68,6 +79,24 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 	}
 	document, err := json.Marshal(found)
 	return &driverpb.InspectReply{InspectionJson: document}, err
+}
+
+// checkHealth returns why a cluster must be treated as degraded, or "". If a driver has no health check,
+// a working endpoint for each member proves the cluster's health.
+func (s *server) checkHealth(ctx context.Context, store driver.Store, setup driver.Setup, members int) (degraded string, checked bool) {
+	const harm = ", and a load could take down a cluster that has lost a member"
+	setup.Inspecting = true
+	if failed := engine.FailedEndpoints(ctx, s.driver, setup); len(failed) > 0 {
+		return "not every endpoint is ready: " + strings.Join(failed, ", ") + harm, true
+	}
+	lost, err := askStore(ctx, store, driver.HealthChecker.LostMembers)
+	switch {
+	case len(lost) > 0:
+		return "the cluster is missing " + strings.Join(lost, ", ") + harm, true
+	case err != nil && members > len(setup.Endpoints):
+		return fmt.Sprintf("benchctl cannot tell whether all %d members are up (%v), and not every member has an endpoint", members, err), true
+	}
+	return "", err == nil || errors.Is(err, errNotImplemented) && members > 0
 }
 
 func inspectDeployed(ctx context.Context, d driver.DurabilityInspector, setup driver.Setup, servers driver.ServerState) (*driverpb.InspectReply, error) {

@@ -2,6 +2,7 @@ package protocol
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
@@ -20,6 +21,10 @@ type Inspection struct {
 	WriteCost driver.WriteCost `json:"write_cost,omitzero"`
 	// Connections is nil if the store has no connection limit, or its driver does not know it.
 	Connections *driver.ConnectionLimit `json:"connections,omitempty"`
+	// Hazards has those of a [driver.HazardInspector], and that of a degraded cluster.
+	Hazards []driver.Hazard `json:"hazards,omitempty"`
+	// HealthChecked means that Hazards would show a lost member.
+	HealthChecked bool `json:"health_checked,omitempty"`
 	// Shortens means that the plugin's engine applies [StorageTerms.Allowance].
 	Shortens bool `json:"shortens,omitempty"`
 	// Writes is the answer of a [driver.DurabilityInspector] about a deployed cluster, and Servers that of a [driver.ServerInspector].
@@ -50,6 +55,32 @@ func (i Inspection) Forbidden(effects, allowed []load.Effect) []load.Effect {
 		return nil
 	}
 	return slices.DeleteFunc(slices.Clone(effects), func(e load.Effect) bool { return slices.Contains(allowed, e) })
+}
+
+// HazardsOf returns the hazards of a load on the cluster. They need the user's consent, whatever data the
+// cluster holds. `watchEffect` is the driver's [driver.Info.WatchEffect] if the load watches or waits, and otherwise "".
+func (i Inspection) HazardsOf(writes bool, watchEffect string) []driver.Hazard {
+	hazards := slices.DeleteFunc(slices.Clone(i.Hazards), func(h driver.Hazard) bool { return h.OnlyWrites && !writes })
+	if watchEffect != "" {
+		hazards = append(hazards, driver.Hazard{Kind: driver.HazardWatches, Reason: "watches and waits " + watchEffect})
+	}
+	return hazards
+}
+
+// Unallowed returns the effects that the user has yet to allow for some hazards, and the reasons for them.
+func Unallowed(hazards []driver.Hazard, allowed []load.Effect) (effects []load.Effect, reasons string) {
+	var clauses []string
+	for _, hazard := range hazards {
+		effect := load.Effect(hazard.Kind)
+		if slices.Contains(allowed, effect) {
+			continue
+		}
+		clauses = append(clauses, hazard.Reason)
+		if !slices.Contains(effects, effect) {
+			effects = append(effects, effect)
+		}
+	}
+	return effects, strings.Join(clauses, "; ")
 }
 
 // WhyShared says why effects on the named cluster need consent.

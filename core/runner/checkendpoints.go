@@ -8,6 +8,7 @@ import (
 	"net/url"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/host"
@@ -27,17 +28,7 @@ func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []stri
 	if from != nil {
 		where = " from " + j.loadHostName()
 	}
-	failures := make([]error, len(endpoints))
-	done := make(chan int)
-	for i, endpoint := range endpoints {
-		go func() {
-			failures[i] = dialEndpoint(ctx, cmp.Or(from, host.This), endpoint)
-			done <- i
-		}()
-	}
-	for range endpoints {
-		<-done
-	}
+	failures := dialEndpoints(ctx, from, endpoints)
 	if !slices.Contains(failures, nil) {
 		return fmt.Errorf("%s does not answer at %s%s: %w", store, strings.Join(endpoints, ", "), where, failures[0])
 	}
@@ -47,6 +38,17 @@ func (j *Job) checkEndpoints(ctx context.Context, store string, endpoints []stri
 		}
 	}
 	return nil
+}
+
+// dialEndpoints returns the result of dialEndpoint for each endpoint. A nil host is this machine.
+func dialEndpoints(ctx context.Context, from host.Host, endpoints []string) []error {
+	failures := make([]error, len(endpoints))
+	var dialling sync.WaitGroup
+	for i, endpoint := range endpoints {
+		dialling.Go(func() { failures[i] = dialEndpoint(ctx, cmp.Or(from, host.This), endpoint) })
+	}
+	dialling.Wait()
+	return failures
 }
 
 // dialEndpoint returns an error if an endpoint does not accept a TCP connection.

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 )
 
@@ -50,6 +51,44 @@ func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a expe
 		}
 	}
 	return a, err
+}
+
+// checkHazards rejects a plan before its first run if any run on an existing cluster lacks the consent to a hazard.
+func (j *Job) checkHazards(ctx context.Context, plugin experiment.Plugin, runs []experiment.Run) error {
+	inspected := map[string]protocol.Inspection{}
+	for _, run := range runs {
+		run = j.Plan.Runs[run.Position] // with its options resolved
+		if !usesExistingCluster(run) {
+			continue
+		}
+		of := j.declared[run.Deployment()]
+		cluster, known := inspected[run.Deployment()]
+		if !known {
+			cluster = j.tryInspect(ctx, plugin, of.setup)
+			inspected[run.Deployment()] = cluster
+		}
+		if _, err := j.Plan.CheckHazards(run, of.plugin.Of(of.guarantees), of.setup, cluster); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tryInspect returns an empty inspection on any failure. Each run is admitted again before it writes, and reports the failure then.
+func (j *Job) tryInspect(ctx context.Context, plugin experiment.Plugin, setup driver.Setup) protocol.Inspection {
+	inspector, canInspect := plugin.Setups.(experiment.Inspector)
+	if !canInspect {
+		return protocol.Inspection{}
+	}
+	from, err := j.loadHost(ctx)
+	if err != nil || !slices.Contains(dialEndpoints(ctx, from, setup.Endpoints), nil) { // a driver would wait for the servers
+		return protocol.Inspection{}
+	}
+	found, err := inspector.Inspect(ctx, setup, false)
+	if err != nil {
+		return protocol.Inspection{}
+	}
+	return found
 }
 
 func clusterName(run experiment.Run) string {

@@ -167,10 +167,12 @@ func (g *gauge) metrics(ctx context.Context, s *store, endpoint string) (metrics
 	id, unlabelled := page.label("server_id")
 	members, hidden := listMembers(ctx, g.client)
 	if unlabelled == nil && hidden == nil && !slices.ContainsFunc(members, func(m *pb.Member) bool { return memberID(m) == id }) {
-		return "", errors.New("/metrics belongs to another etcd cluster")
+		return "", errOtherMetrics
 	}
 	return page, nil
 }
+
+var errOtherMetrics = errors.New("/metrics belongs to another etcd cluster")
 
 const quotaMetric = "etcd_server_quota_backend_bytes"
 

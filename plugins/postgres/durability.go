@@ -88,13 +88,18 @@ func awaitedStandbys(names string) int {
 
 // listedStandbys returns the application names that match a value of synchronous_standby_names.
 func listedStandbys(names string, connected []string) []string {
-	entries := standbyEntry.FindAllStringSubmatch(standbyCount.ReplaceAllString(names, ""), -1)
+	entries := standbyEntries(names)
 	return slices.DeleteFunc(slices.Clone(connected), func(name string) bool {
-		return !slices.ContainsFunc(entries, func(entry []string) bool {
-			listed := strings.ReplaceAll(entry[1], `""`, `"`) + entry[2]
-			return listed == "*" || strings.EqualFold(listed, name)
-		})
+		return !slices.ContainsFunc(entries, func(listed string) bool { return listed == "*" || strings.EqualFold(listed, name) })
 	})
+}
+
+// standbyEntries returns the names in a value of synchronous_standby_names, without their quotes.
+func standbyEntries(names string) (entries []string) {
+	for _, entry := range standbyEntry.FindAllStringSubmatch(standbyCount.ReplaceAllString(names, ""), -1) {
+		entries = append(entries, strings.ReplaceAll(entry[1], `""`, `"`)+entry[2])
+	}
+	return entries
 }
 
 // commitLevel returns the usual spelling of a value of synchronous_commit, or "" if it is invalid.

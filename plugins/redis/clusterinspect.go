@@ -62,6 +62,18 @@ func (n *node) members() ([]driver.Member, error) {
 	return members, nil
 }
 
+// LostMembers returns the replicas that are still copying the data. A primary forgets a replica that
+// has disconnected, so only the check of its endpoint can find that one.
+func (s *store) LostMembers(ctx context.Context) (lost []string, err error) {
+	members, err := s.Members(ctx)
+	for _, m := range members {
+		if m.NonVoting {
+			lost = append(lost, m.Name)
+		}
+	}
+	return lost, err
+}
+
 // ClusterIDs returns the primary's run_id. The endpoints always include the primary.
 func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
 	fields, err := info(ctx, s.shared, "server")

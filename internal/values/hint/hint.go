@@ -31,6 +31,7 @@ const (
 	RemoteLoad     // the value is an example of a host
 	AllowChangedPlugin
 	AllowEffects     // the value lists the effects
+	AllowHazards     // likewise
 	GiveStorageLimit // the value names the sizes, and says how to look them up
 	GiveConnectionLimit
 	FewerConnections // the value lists the parameters that fit, separated by spaces

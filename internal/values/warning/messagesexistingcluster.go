@@ -10,12 +10,19 @@ var (
 		Effect:     "The results lack the cost of the omitted background activity, so they form a separate series.",
 		Remedy:     "Use a cluster that holds no other data, or give your consent with a flag such as `--allow compaction`.",
 	})
-	WatchesAffectOthers = define(Kind{
-		Code: "watches-affect-others", Scope: run, Severity: note,
-		Template: "the workload's watches and waits {effect}",
-		Meaning:  "On this store, watching a key affects the other clients of an existing cluster beyond the load itself.",
-		Effect:   "None on the results, but other applications may be slower during the run.",
-		Remedy:   "Run such workloads on a cluster that no other application uses, or outside its busy hours.",
+	ClusterDegraded = define(Kind{
+		Code: "cluster-degraded", Scope: run, Severity: caution,
+		Template: "you allowed degraded-cluster: {detail}",
+		Meaning:  "An existing cluster had lost a member before the run, or could not show that all its members were up.",
+		Effect:   "The results may not apply to the healthy cluster.",
+		Remedy:   "Repair the cluster, and give one endpoint for each member.",
+	})
+	ClusterHealthUnknown = define(Kind{
+		Code: "cluster-health-unknown", Scope: run, Severity: note,
+		Template: "benchctl cannot tell whether the cluster has lost a member",
+		Meaning:  "An existing cluster does not show its members' health to benchctl's user, or its plugin was built with an earlier SDK.",
+		Effect:   "The load may reach a degraded cluster, and the results may describe one.",
+		Remedy:   "Check the cluster with the store's own tools. Name the servers instead of a proxy, or rebuild the plugin.",
 	})
 	ClusterSizeUnknown = define(Kind{
 		Code: "cluster-size-unknown", Scope: run, Severity: note,

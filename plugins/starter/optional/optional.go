@@ -156,6 +156,16 @@ func (s *store) Members(ctx context.Context) ([]driver.Member, error) {
 	return nil, errors.ErrUnsupported
 }
 
+// HealthChecker: name the members that are down. Without it, every member needs an endpoint.
+func (s *store) LostMembers(ctx context.Context) ([]string, error) {
+	return nil, errors.ErrUnsupported
+}
+
+// HazardInspector: report the server settings under which an ordinary load harms others.
+func (s *store) Hazards(ctx context.Context) ([]driver.Hazard, error) {
+	return nil, errors.ErrUnsupported
+}
+
 // ClusterIdentifier: identify an existing cluster, so that it gets one budget under all its addresses.
 func (s *store) ClusterIDs(ctx context.Context) ([]string, error) {
 	return nil, errors.ErrUnsupported

@@ -34,6 +34,8 @@ var (
 		driver.SpaceReporter
 		driver.WriteCoster
 		driver.MemberLister
+		driver.HealthChecker
+		driver.HazardInspector
 		driver.ClusterIdentifier
 		driver.DataInspector
 		driver.AccessChecker
