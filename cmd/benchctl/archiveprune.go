@@ -23,13 +23,13 @@ func (a *app) pruneCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "prune [SELECT]",
 		Short: "Delete the raw samples of runs to save space, and keep their results",
-		Long: `Delete the samples and profiles of the selected finished runs and return the disk
-space to the filesystem. Summaries, histograms, per-second results of each thread
-and the evidence for verdicts are kept. A limit on a percentile of a sizing
-experiment can then have at most three significant digits, unless the experiment
-had it in --require or a parameter. No other verdict changes.
-Commands that need the samples report that they were dropped. If standard input
-is a terminal, prune says what it will drop, and asks first.
+		Long: `Delete the samples and profiles of the selected finished runs, and return the
+disk space to the filesystem. At a terminal, say what will be dropped, and ask.
+Summaries, histograms, per-second results of each thread and the evidence for
+verdicts are kept. A limit on a percentile of a sizing experiment can then have
+at most three significant digits, unless the experiment had it in --require or a
+parameter. No other verdict changes. Commands that need the samples report that
+they were dropped.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without SELECT, --older-than alone
 selects the runs. Nothing is deleted if a negated term matches no run.`,
