@@ -127,6 +127,8 @@ type Process struct {
 	Command []string `json:"command"`
 	Env     []string `json:"env,omitempty"`
 	Ready   Probe    `json:"ready,omitzero"` // passes once the next process may start
+	// Finally is like [Node.Finally], but runs whenever this process has exited, even if the node's Command has not started.
+	Finally []string `json:"finally,omitempty"`
 }
 
 // Probe is a health check. It passes if the node gives the expected response within five

@@ -120,8 +120,14 @@ func (l *local) begin(p *process, c Command) error {
 		return prereq.Exec(p.cmd.Path, err)
 	}
 	l.processes[p] = true
-	p.keeper.tell("begun", p.ID())
+	p.tellJanitors("begun")
 	return nil
+}
+
+// tellJanitors lets each janitor kill the process group first, so that a cleanup never races with the process.
+func (p *process) tellJanitors(what string) {
+	p.keeper.tell(what, p.ID())
+	p.janitor.tell(what, p.ID())
 }
 
 func (p *process) startGroup() error {
@@ -147,7 +153,7 @@ func (p *process) finish(finally []string) {
 
 func (p *process) endTree() {
 	p.how = p.reaper.AwaitRoot()
-	p.keeper.tell("ended", p.ID())
+	p.tellJanitors("ended")
 	if p.stopping.Load() { // a wrapper may exit long before its server has shut down
 		select {
 		case <-p.reaper.Ended:
@@ -168,7 +174,7 @@ func (p *process) endGroup() {
 	close(p.gone)
 	p.survivor = p.tree.Signal(syscall.SIGKILL)
 	p.tree.Release()
-	p.keeper.tell("ended", p.ID())
+	p.tellJanitors("ended")
 	if unreaped {
 		_ = p.cmd.Wait()
 	}

@@ -135,7 +135,7 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 		command := slices.Concat(n.Command, n.Finally)
 		for j, h := range n.Helpers {
 			n.Helpers[j].Env = slices.Concat(h.Env, added)
-			command = append(command, h.Command...)
+			command = slices.Concat(command, h.Command, h.Finally)
 		}
 		if slices.ContainsFunc(command, func(arg string) bool { return strings.Contains(arg, d.Setup.Secret) }) {
 			return nil, fmt.Errorf("node %s has the cluster's secret in a command line, which every user of this machine can read: "+

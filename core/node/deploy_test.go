@@ -192,6 +192,21 @@ func TestSecretIsNotDisclosed(t *testing.T) {
 	}
 }
 
+func TestAHelpersFinallyRunsWithoutTheNodesCommand(t *testing.T) {
+	mark := filepath.Join(t.TempDir(), "ended")
+	_, _, err := deploy(t, 1, func(_ driver.Setup, places []driver.Place) []driver.Node {
+		helper := driver.Process{
+			Name: "db", Command: []string{"/bin/sh", "-c", "exit 1"}, Ready: driver.Probe{Address: places[0].Address(0), Expect: "never"},
+			Finally: []string{"/bin/sh", "-c", `echo >"$0"`, mark},
+		}
+		return []driver.Node{{Name: "a", Command: []string{"sleep", "60"}, Helpers: []driver.Process{helper}}}
+	}, nil)
+	_, missing := os.Stat(mark)
+	if err == nil || missing != nil {
+		t.Errorf("deployment: %v; the command's file: %v", err, missing)
+	}
+}
+
 // A service may start processes for a node outside the node's process group. The node's
 // Finally command must kill them.
 func TestLeftoverProcessesAreKilled(t *testing.T) {

@@ -184,8 +184,8 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 // launchProcesses starts a node's processes in order, each after the previous one is
 // ready.
 func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, err error) {
-	start := func(what driver.Process, finally []string) error {
-		if p, err = m.start(ctx, what, finally); err != nil {
+	start := func(what driver.Process) error {
+		if p, err = m.start(ctx, what); err != nil {
 			return err
 		}
 		if err := m.add(p); err != nil {
@@ -197,7 +197,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 	}
 	details := ""
 	for _, h := range m.Helpers {
-		if err := start(h, nil); err != nil {
+		if err := start(h); err != nil {
 			return nil, err
 		}
 		if err := c.awaitReady(ctx, m, p, h.Ready); err != nil {
@@ -205,7 +205,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 		}
 		details += fmt.Sprintf(", %s %d", h.Name, p.ID())
 	}
-	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env}, m.Finally); err != nil {
+	if err := start(driver.Process{Name: mainProcess, Command: m.command(), Env: m.Env, Finally: m.Finally}); err != nil {
 		return nil, err
 	}
 	if m.uploaded != "" {

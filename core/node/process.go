@@ -21,13 +21,13 @@ type process struct {
 }
 
 // start starts a process in the node's directory and logs its output there.
-func (m *member) start(ctx context.Context, what driver.Process, finally []string) (*process, error) {
+func (m *member) start(ctx context.Context, what driver.Process) (*process, error) {
 	started, err := m.host.Start(ctx, host.Command{
 		Args:    m.limited.Command(what.Command),
 		Env:     what.Env,
 		Dir:     m.place.Dir,
 		Log:     m.logOf(what.Name),
-		Finally: finally,
+		Finally: what.Finally,
 		User:    m.userOf(what.Name),
 		Tree:    m.Cgroup == "", // otherwise another program manages the processes, and the cgroup counts their usage
 	})

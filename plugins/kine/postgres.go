@@ -19,7 +19,7 @@ func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) erro
 		return err
 	}
 	address := place.Address(portPostgres)
-	helper, finally, err := pgserver.Server{
+	helper, err := pgserver.Server{
 		Binary:    binary,
 		Role:      name,
 		Password:  setup.Secret,
@@ -35,7 +35,6 @@ func addPostgres(node *driver.Node, setup driver.Setup, place driver.Place) erro
 		"--endpoint", "postgres://kine@"+address+"/postgres?sslmode=disable",
 		"--datastore-max-open-connections", cmp.Or(setup.Env["KINE_DATASTORE_MAX_OPEN_CONNECTIONS"], postgresConnections))
 	node.Helpers = []driver.Process{helper}
-	node.Finally = finally
 	return nil
 }
 

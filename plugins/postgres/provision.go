@@ -66,7 +66,7 @@ func (postgres) Provision(_ context.Context, setup driver.Setup, places []driver
 			settings["primary_conninfo"] = fmt.Sprintf("postgres://%s@%s?application_name=%s", deployedRole, server.Primary, standbyName(i))
 			after = []string{driver.NodeName(0)}
 		}
-		process, finally, err := server.Process()
+		process, err := server.Process()
 		if err != nil {
 			return nil, err
 		}
@@ -79,7 +79,7 @@ func (postgres) Provision(_ context.Context, setup driver.Setup, places []driver
 			Ready:    process.Ready,
 			User:     pgserver.User,
 			After:    after,
-			Finally:  finally,
+			Finally:  process.Finally,
 			Data:     pgserver.Data,
 		}
 	}

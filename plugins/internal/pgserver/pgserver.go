@@ -59,11 +59,11 @@ type Server struct {
 	dir string // see workingDirectory
 }
 
-// Process returns the process that runs the server, and the node's Finally command.
-func (s Server) Process() (p driver.Process, finally []string, err error) {
+// Process returns the process that runs the server.
+func (s Server) Process() (p driver.Process, err error) {
 	self, err := os.Executable()
 	if err != nil {
-		return p, nil, fmt.Errorf("find the plugin's own binary: %w", err)
+		return p, fmt.Errorf("find the plugin's own binary: %w", err)
 	}
 	p.Name = commandRun
 	p.Env = []string{passwordVariable + "=" + s.Password}
@@ -75,7 +75,8 @@ func (s Server) Process() (p driver.Process, finally []string, err error) {
 	// The probe is a startup message. A server asks for the password only once it accepts connections.
 	parameters := "\x00\x03\x00\x00user\x00" + s.Role + "\x00\x00"
 	p.Ready = driver.Probe{Address: s.Address, Send: fmt.Sprintf("\x00\x00\x00%c%s", 4+len(parameters), parameters), Expect: "SCRAM-SHA-256"}
-	return p, []string{self, commandRelease}, nil
+	p.Finally = []string{self, commandRelease}
+	return p, nil
 }
 
 // Commands returns the subcommands that the plugin must have as a driver.Commander.

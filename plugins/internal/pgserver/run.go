@@ -58,10 +58,7 @@ func run(ctx context.Context, args []string) error {
 	if err != nil {
 		return err
 	}
-	command := []string{
-		s.Binary, "-D", s.path(Data), "-h", host, "-p", port, "-c", "unix_socket_directories=",
-		"-c", "dynamic_shared_memory_type=mmap", // a killed server would leave files in /dev/shm
-	}
+	command := []string{s.Binary, "-D", s.path(Data), "-h", host, "-p", port, "-c", "unix_socket_directories=", "-c", memoryInData}
 	if s.ConfigFile != "" {
 		command = append(command, "--config-file="+s.path(s.ConfigFile))
 	}
@@ -111,8 +108,14 @@ func (s Server) createData(ctx context.Context) error {
 }
 
 func (s Server) initialize(ctx context.Context, where []string) error {
-	err := s.tool(ctx, "initdb", append(where, "--username", s.Role, "--pwfile", "/dev/stdin",
+	inputs, err := s.linkInputs(ctx)
+	if err != nil {
+		return fmt.Errorf("prepare the input files of initdb: %w", err)
+	}
+	// Without --no-clean, initdb would delete the data directory of a killed server, which releaseSegments needs.
+	_, err = s.tool(ctx, "initdb", append(where, "-L", inputs, "--no-clean", "--username", s.Role, "--pwfile", "/dev/stdin",
 		"--auth", "scram-sha-256", "--encoding", "UTF8", "--no-locale")...)
+	err = errors.Join(err, os.RemoveAll(inputs))
 	if err != nil {
 		return err
 	}
@@ -131,26 +134,26 @@ func (s Server) copyPrimary(ctx context.Context, where []string) error {
 	// The slot reserves the log immediately, or the checkpoint for another standby's copy could remove it.
 	createSlot := fmt.Sprintf("SELECT pg_create_physical_replication_slot('%s', true) "+
 		"WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = '%[1]s')", s.Slot)
-	err = s.tool(ctx, "psql", append(source, "--no-psqlrc", "--dbname", "postgres", "--command", createSlot)...)
+	_, err = s.tool(ctx, "psql", append(source, "--no-psqlrc", "--dbname", "postgres", "--command", createSlot)...)
 	if err != nil {
 		return err
 	}
-	err = s.tool(ctx, "pg_basebackup", slices.Concat(source, where, []string{"--slot", s.Slot, "--checkpoint", "fast", "--no-sync"})...)
+	_, err = s.tool(ctx, "pg_basebackup", slices.Concat(source, where, []string{"--slot", s.Slot, "--checkpoint", "fast", "--no-sync"})...)
 	if err != nil {
 		return err
 	}
 	return os.WriteFile(s.path(unfinished, "standby.signal"), nil, 0o600)
 }
 
-// tool runs a program of the server's installation, with the password as its input.
-func (s Server) tool(ctx context.Context, name string, args ...string) error {
+// tool runs a program of the server's installation, with the password as its input, and returns its output.
+func (s Server) tool(ctx context.Context, name string, args ...string) (string, error) {
 	command := exec.CommandContext(ctx, filepath.Join(filepath.Dir(s.Binary), name), args...)
 	command.Stdin = strings.NewReader(s.Password + "\n")
 	printed, err := command.CombinedOutput()
 	if err != nil {
-		return fmt.Errorf("%s: %w: %s", command.Path, err, printed)
+		return "", fmt.Errorf("%s: %w: %s", command.Path, err, printed)
 	}
-	return nil
+	return string(printed), nil
 }
 
 func syncFile(path string) error {
