@@ -36,6 +36,9 @@ type Guarantees struct {
 	WatchConnections int `json:"watch_connections,omitempty"`
 	// TLS means that the sessions' connections are encrypted.
 	TLS bool `json:"tls,omitempty"`
+	// Provisional means that an existing cluster has not answered yet, so that TLS is unknown. Before a run,
+	// benchctl then waits for the cluster and asks again. It is not archived.
+	Provisional bool `json:"provisional,omitempty"`
 	// Heap is set if the driver deploys servers with a fixed heap. It is not archived, because
 	// the setup's options determine it.
 	Heap *Heap `json:"heap,omitempty"`

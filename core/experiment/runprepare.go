@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
@@ -72,7 +73,7 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	if p.setup, err = e.plan.DriverSetup(p.description, run); err != nil {
 		return p, err
 	}
-	if p.guarantees, p.ports, err = plugin.Setups.Prepare(ctx, p.setup); err != nil {
+	if p.guarantees, p.ports, err = declare(ctx, plugin.Setups, p.setup); err != nil {
 		return p, &runFault{err}
 	}
 	if err := e.omitPhases(ctx, &p, d); err != nil {
@@ -135,6 +136,25 @@ func (e *execution) prepare(ctx context.Context, run Run, d *deployment) (prepar
 	p.guarantees.LogMount = hardware.JoinMounts(p.site.logMounts)
 	p.warn(p.site.warnings...)
 	return p, nil
+}
+
+// declare returns the guarantees that a run archives, which are never provisional, and the number of ports for each node.
+func declare(ctx context.Context, plugin Preparer, setup driver.Setup) (driver.Guarantees, int, error) {
+	guarantees, ports, err := plugin.Prepare(ctx, setup)
+	if err != nil || !guarantees.Provisional {
+		return guarantees, ports, err
+	}
+	if cluster, canInspect := plugin.(inspector); canInspect {
+		_, err = cluster.Inspect(ctx, setup, false) // it waits for the cluster
+		if err != nil {
+			return guarantees, ports, err
+		}
+	}
+	guarantees, ports, err = plugin.Prepare(ctx, setup)
+	if err == nil && guarantees.Provisional {
+		err = errors.New("cannot determine whether the cluster offers TLS, because it does not answer reliably")
+	}
+	return guarantees, ports, err
 }
 
 // capabilities returns what the plugin declares for the run's setup, including the

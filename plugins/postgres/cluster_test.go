@@ -233,35 +233,6 @@ func TestExistingAccess(t *testing.T) {
 	e.refuses(e.setup(e.endpoints), "default_transaction_read_only")
 }
 
-func TestExistingTLS(t *testing.T) {
-	files, others := drivertest.NewCertificates(t), drivertest.NewCertificates(t)
-	encrypted := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
-		nodes, err := own.Provision(ctx, setup, places)
-		if err != nil {
-			return nil, err
-		}
-		config := nodes[0].Files
-		for setting, path := range map[string]string{"ssl_ca_file": files.CA, "ssl_cert_file": files.Certificate, "ssl_key_file": files.Key} {
-			content, err := os.ReadFile(path)
-			if err != nil {
-				return nil, err
-			}
-			config[setting] = string(content)
-			config[configFile] += fmt.Sprintf("%s = '../%[1]s'\n", setting)
-		}
-		config["hba"] = "host all benchctl all scram-sha-256\nhostssl all bench all scram-sha-256 clientcert=verify-ca\n"
-		config[configFile] += "ssl = on\nhba_file = 'hba'\n"
-		return nodes, nil
-	}
-	e := startExisting(t, drivertest.Provisioned{Driver: Driver(), By: encrypted}, 1)
-	e.refuses(e.setup(e.endpoints), "postgres.tls-ca")
-	e.refuses(e.setup(e.endpoints, "tls-ca", others.CA), "x509")
-	e.refuses(e.setup(e.endpoints, "tls-ca", files.CA), "certificate")
-	e.refuses(e.setup(e.endpoints, "tls-ca", files.CA, "tls-server-name", "other"), "x509")
-	_, session := e.open(e.setup([]string{"postgres://" + e.endpoints[0]}, "tls-ca", files.CA, "tls-cert", files.Certificate, "tls-key", files.Key))
-	e.must(session.Create(t.Context(), []byte("/benchctl/1/a"), nil))
-}
-
 func TestExistingGuarantees(t *testing.T) {
 	e := startExisting(t, Driver(), 3)
 	reversed := []string{e.endpoints[2], e.endpoints[1], e.endpoints[0]}
@@ -324,7 +295,7 @@ func TestExistingServerThatDoesNotRespond(t *testing.T) {
 	cancel()
 	var g driver.Guarantees
 	err = declareExisting(ctx, &g, driver.Setup{External: true, Endpoints: []string{listener.Addr().String()}})
-	if err != nil || g.Durability != driver.NotKnown || g.HeldBy != driver.NotKnown {
+	if err != nil || g.Durability != driver.NotKnown || g.HeldBy != driver.NotKnown || !g.Provisional {
 		t.Errorf("%+v, %v", g, err)
 	}
 }

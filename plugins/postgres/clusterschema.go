@@ -50,11 +50,7 @@ func (c *schemaClaim) useKey() int32 {
 
 // acquire creates the schema unless it exists, and keeps other stores from dropping it.
 func (c *schemaClaim) acquire(ctx context.Context, primary string) error {
-	config, err := connConfig(c.setup, primary)
-	if err != nil {
-		return err
-	}
-	conn, err := pgx.ConnectConfig(ctx, config)
+	conn, err := dial(ctx, c.setup, primary)
 	if err != nil {
 		return err
 	}

@@ -56,6 +56,8 @@ func describeServer(ctx context.Context, conn *pgx.Conn) (s serverState, err err
 type topology struct {
 	primary  serverState
 	standbys []serverState
+
+	encrypted, plain []string // the endpoints that accepted a login with and without TLS
 }
 
 // survey examines all endpoints. It rejects any but one primary with its own standbys.
@@ -65,9 +67,13 @@ func survey(ctx context.Context, setup driver.Setup) (t topology, err error) {
 	servers := make([]serverState, len(setup.Endpoints))
 	failures := make([]error, len(servers))
 	var asking sync.WaitGroup
+	var noting sync.Mutex
 	for i, endpoint := range setup.Endpoints {
 		asking.Go(func() {
 			failures[i] = visit(ctx, setup, endpoint, func(conn *pgx.Conn) (err error) {
+				noting.Lock()
+				t.noteTransport(endpoint, conn)
+				noting.Unlock()
 				err = rejectPooler(ctx, conn)
 				if err == nil {
 					servers[i], err = describeServer(ctx, conn)
@@ -154,6 +160,10 @@ func declareExisting(ctx context.Context, g *driver.Guarantees, setup driver.Set
 	t, err := survey(ctx, setup)
 	if driver.IsRefused(err) {
 		return fmt.Errorf("%s at %s: %w", name, strings.Join(setup.Endpoints, ", "), err)
+	}
+	mixed := t.declareTransport(g, setup)
+	if mixed != nil {
+		return mixed
 	}
 	nodes := 0
 	if err == nil {

@@ -2,6 +2,7 @@ package postgres
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"errors"
 	"fmt"
@@ -39,7 +40,16 @@ const pinnedSettings = "host=unset.invalid port=1 user=unset password=unset conn
 	"sslmode=disable sslnegotiation=postgres sslcertmode=allow sslrootcert='' sslcert='' sslkey='' " +
 	"channel_binding=prefer require_auth='' min_protocol_version=3.0 max_protocol_version=3.0"
 
-// connConfig returns the configuration of a connection to one endpoint. It depends only on the setup.
+// dial opens a connection to one endpoint.
+func dial(ctx context.Context, setup driver.Setup, endpoint string) (*pgx.Conn, error) {
+	config, err := connConfig(setup, endpoint)
+	if err != nil {
+		return nil, driver.Refused(err)
+	}
+	return negotiate(ctx, config, prefersTLS(setup), pgx.ConnectConfig)
+}
+
+// connConfig returns the configuration of the first attempt to connect to one endpoint. It depends only on the setup.
 func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 	host, port, err := parseEndpoint(endpoint)
 	if err != nil {
@@ -62,14 +72,7 @@ func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 	}
 	config.Database = cmp.Or(setup.Option(databaseOption.Name), initialName)
 	config.User, config.Password = cmp.Or(user, initialName), password
-	config.TLSConfig, err = setup.TLS()
-	if err != nil {
-		return nil, err
-	}
-	if config.TLSConfig != nil {
-		config.TLSConfig.ServerName = cmp.Or(config.TLSConfig.ServerName, host)
-	}
-	return config, nil
+	return config, configureTLS(config, setup)
 }
 
 // parseEndpoint accepts host:port, with or without the scheme of a connection URL. Its errors do
@@ -97,10 +100,10 @@ func explainLogin(err error) error {
 	case code == "28P01":
 		advice = "see the option postgres.credentials"
 	case strings.HasPrefix(code, "28"): // an unknown role, or no matching line of pg_hba.conf
-		advice = "see the option postgres.credentials and, if the server requires TLS, postgres.tls-ca and postgres.tls-cert"
+		advice = "see the option postgres.credentials and, if the server requires a client certificate, postgres.tls-ca and postgres.tls-cert"
 	case code == unknownDatabase:
 		advice = "see the option postgres.database"
-	case err != nil && strings.Contains(err.Error(), "server refused TLS"): // pgx has no type for it
+	case offersNoTLS(err):
 		advice = "turn the server's setting ssl on, or omit the TLS options"
 	default:
 		return err

@@ -61,7 +61,8 @@ func TestEnvironmentDoesNotRedirect(t *testing.T) {
 		t.Fatal(err)
 	}
 	redirected := c.Host != "db.example" || len(c.Fallbacks) > 0 || c.Database != "postgres" || c.User != "postgres"
-	if redirected || c.Password != "" || c.TLSConfig != nil || c.RuntimeParams["options"] != "" {
+	certified := c.TLSConfig.RootCAs != nil || len(c.TLSConfig.Certificates) > 0
+	if redirected || certified || c.Password != "" || c.RuntimeParams["options"] != "" {
 		t.Errorf("%+v", c.Config)
 	}
 }

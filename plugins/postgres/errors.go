@@ -24,6 +24,7 @@ const (
 	foreignKeyViolation   = "23503"
 	uniqueViolation       = "23505"
 	readOnlyTransaction   = "25006"
+	loginRejected         = "28000"
 	unknownDatabase       = "3D000"
 	recoveryConflict      = "40001" // at the isolation levels in use, only a standby reports this
 	insufficientPrivilege = "42501"

@@ -27,6 +27,7 @@ func (postgres) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guar
 	err := cmp.Or(
 		setup.CheckExternal(name),
 		checkDatabase(setup),
+		checkTLS(setup),
 		serverConfig.Check(setup),
 		setup.CheckReads(name, driver.ReadConsistencies...),
 		declareClient(&g, setup),

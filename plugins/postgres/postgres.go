@@ -27,6 +27,7 @@ func (postgres) Info() driver.Info {
 		Options: append([]driver.Option{
 			sharedconn.Option("0"),
 			databaseOption,
+			tlsOption,
 			{
 				Name:    driver.OptionSessionTimeout,
 				Type:    driver.Duration,

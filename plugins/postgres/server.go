@@ -8,6 +8,7 @@ import (
 	"sync/atomic"
 	"time"
 
+	"github.com/jackc/pgx/v5"
 	"github.com/jackc/pgx/v5/pgconn"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -29,10 +30,12 @@ const sessionSettings = `SET statement_timeout = 0; SET lock_timeout = 0; SET ex
 // server opens connections to one endpoint. Each attempt costs the server a process, which would slow down its
 // recovery. So after a failure, all sessions share one attempt per driver.ReconnectPause.
 type server struct {
-	endpoint string
-	config   *pgconn.Config
-	turn     chan struct{} // held during a shared attempt
-	failure  atomic.Pointer[failedAttempt]
+	endpoint   string
+	config     *pgx.ConnConfig
+	prefersTLS bool          // until the store has settled its transport
+	encrypted  atomic.Bool   // the latest login used TLS
+	turn       chan struct{} // held during a shared attempt
+	failure    atomic.Pointer[failedAttempt]
 }
 
 type failedAttempt struct {
@@ -45,15 +48,15 @@ func newServer(setup driver.Setup, endpoint string) (*server, error) {
 	if err != nil {
 		return nil, err
 	}
-	dial := config.DialFunc
+	dialSocket := config.DialFunc
 	config.DialFunc = func(ctx context.Context, network, address string) (net.Conn, error) {
-		socket, err := dial(ctx, network, address)
+		socket, err := dialSocket(ctx, network, address)
 		if err != nil {
 			return nil, err
 		}
 		return rawsocket.Wrap(socket), nil
 	}
-	return &server{endpoint: endpoint, config: &config.Config, turn: make(chan struct{}, 1)}, nil
+	return &server{endpoint: endpoint, config: config, prefersTLS: prefersTLS(setup), turn: make(chan struct{}, 1)}, nil
 }
 
 // connect opens a connection. If `primary` is set, it fails with errStandby on a standby.
@@ -91,10 +94,13 @@ func (s *server) attempt(ctx context.Context, primary bool) (*pgconn.PgConn, err
 }
 
 func (s *server) login(ctx context.Context, primary bool) (*pgconn.PgConn, error) {
-	pg, err := pgconn.ConnectConfig(ctx, s.config)
+	pg, err := negotiate(ctx, s.config, s.prefersTLS, func(ctx context.Context, config *pgx.ConnConfig) (*pgconn.PgConn, error) {
+		return pgconn.ConnectConfig(ctx, &config.Config)
+	})
 	if err != nil {
 		return nil, err
 	}
+	s.encrypted.Store(isEncrypted(pg))
 	results, err := pg.Exec(ctx, sessionSettings).ReadAll()
 	if sqlState(err) == insufficientPrivilege {
 		err = fmt.Errorf("session_replication_role is replica, which disables watches and leases: set it to origin for the role: %w", err)

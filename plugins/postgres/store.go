@@ -63,11 +63,23 @@ func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, err
 	if err != nil {
 		return nil, err
 	}
+	s.settleTransport()
 	s.lifetime, s.leave = context.WithCancel(context.Background())
 	if !setup.Inspecting {
 		s.housekeeping.Go(s.keepHouse)
 	}
 	return s, nil
+}
+
+// settleTransport gives all later connections to any server the transport of the primary, which the run records.
+func (s *store) settleTransport() {
+	encrypted := s.current.Load().encrypted.Load()
+	for _, server := range s.servers {
+		server.prefersTLS = false
+		if !encrypted && server.config.TLSConfig != nil {
+			server.config = withoutTLS(server.config)
+		}
+	}
 }
 
 // findPrimary asks servers concurrently, so that a silent one causes no delay, and follows the first
@@ -123,11 +135,7 @@ func (s *store) candidates(standby int) []*server {
 
 // visit calls the function `use` with a new connection to one server.
 func visit(ctx context.Context, setup driver.Setup, endpoint string, use func(*pgx.Conn) error) error {
-	config, err := connConfig(setup, endpoint)
-	if err != nil {
-		return driver.Refused(err)
-	}
-	conn, err := pgx.ConnectConfig(ctx, config)
+	conn, err := dial(ctx, setup, endpoint)
 	if err != nil {
 		return markRefusal(err)
 	}
