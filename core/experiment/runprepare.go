@@ -144,7 +144,7 @@ func declare(ctx context.Context, plugin Preparer, setup driver.Setup) (driver.G
 	if err != nil || !guarantees.Provisional {
 		return guarantees, ports, err
 	}
-	if cluster, canInspect := plugin.(inspector); canInspect {
+	if cluster, canInspect := plugin.(Inspector); canInspect {
 		_, err = cluster.Inspect(ctx, setup, false) // it waits for the cluster
 		if err != nil {
 			return guarantees, ports, err
