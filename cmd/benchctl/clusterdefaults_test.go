@@ -44,6 +44,12 @@ func TestDefaultServersGetOneShortNotice(t *testing.T) {
 			said := s.stderr.String()
 			before, _, _ := strings.Cut(said, "run 1 of")
 			expectMentions(t, before, c.risk, "--storage-limit")
+			const healthNote = "[note: cluster-health-unknown]"
+			said = strings.Replace(said, healthNote, "", 1)
+			unknown := strings.Contains(before, healthNote)
+			if unknown != (c.server.Info().Name == "kine") { // which hides its members
+				t.Errorf("a note on the cluster's health: %t", unknown)
+			}
 			if strings.Count(said, "--storage-limit") != 1 || strings.Contains(said, c.review) || strings.Contains(said, "[note:") {
 				t.Errorf("want one short notice:\n%s", said)
 			}

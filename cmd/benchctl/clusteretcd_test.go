@@ -226,6 +226,7 @@ func TestMembersBehindOneAddress(t *testing.T) {
 	})
 	s = c.run(0, proxy, small, "--threads", "2")
 	s.expectWarning("cluster-size-unknown", true)
+	s.expectWarning("cluster-health-unknown", true)
 	s.expectWarning("storage-budget", false)
 	c.expectUnharmed()
 }

@@ -188,7 +188,8 @@ func TestPostgresHazardsNeedConsent(t *testing.T) {
 	c.run(at, writes).expectRefusal("logical-replication")
 	c.run(at, reads).expectComplete(1)
 	c.run(at, writes, "--option", "postgres.database=other").expectComplete(1)
-	check := start(t, filepath.Join(t.TempDir(), "a.db"), slices.Concat([]string{"plugin", "check", "postgres", "--case", "create", "--endpoints", at[0]}, c.flags[2:])...)
+	args := append([]string{"plugin", "check", "postgres", "--case", "create", "--endpoints", at[0]}, c.flags[2:]...)
+	check := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
 	check.wait()
 	expectMentions(t, check.stdout.String(), "logical-replication")
 	if rows := decodedRows(); rows > 0 {

@@ -98,7 +98,11 @@ func TestAClusterIsRecognisedThroughOtherMembers(t *testing.T) {
 			testenv.WithoutRace(t)
 			members := drivertest.Deploy(t, server.Driver, driver.Setup{Nodes: 3}).Endpoints()
 			others := drivertest.Deploy(t, server.Driver, driver.Setup{Nodes: 3}).Endpoints()
-			expectNamesPerCluster(t, endpointFlags(server.Info().Name, members[0], members[1], members[2], others[0]), 1, 3)
+			flags := endpointFlags(server.Info().Name, members[0], members[1], members[2], others[0])
+			if server.Info().Name == "zookeeper" { // a follower cannot show that the other servers are up
+				flags += " --allow degraded-cluster"
+			}
+			expectNamesPerCluster(t, flags, 1, 3)
 		})
 	}
 }
