@@ -10,6 +10,13 @@ var (
 		Effect:     "The results lack the cost of the omitted background activity, so they form a separate series.",
 		Remedy:     "Use a cluster that holds no other data, or give your consent with a flag such as `--allow compaction`.",
 	})
+	WatchesAffectOthers = define(Kind{
+		Code: "watches-affect-others", Scope: run, Severity: note, Retired: true,
+		Template: "the workload's watches and waits {effect}",
+		Meaning:  "A run of 0.14.0 watched keys on an existing cluster, which can delay its other clients. Later releases need consent for it.",
+		Effect:   "None on the results, but other applications may have been slower during the run.",
+		Remedy:   "Run such workloads on a cluster that no other application uses, or outside its busy hours.",
+	})
 	ClusterDegraded = define(Kind{
 		Code: "cluster-degraded", Scope: run, Severity: caution,
 		Template: "you allowed degraded-cluster: {detail}",

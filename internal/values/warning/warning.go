@@ -27,6 +27,7 @@ type Kind struct {
 	FollowsFaults bool   // an injected fault explains it
 	Predicate     bool   // the message has no subject, and must follow the name of its store
 	Remark        string // if the prominence is Marked, the words beside a drawn value
+	Retired       bool   // only the archives of earlier releases have it
 
 	// Template is the message, with the names of values in braces. A part in square
 	// brackets is omitted if one of its values is missing or empty.

@@ -63,7 +63,7 @@ func TestJoinKeepsTextsWithoutDetails(t *testing.T) {
 }
 
 // TestProducersMatchTheCatalogue checks the source code. Every call of New must pass all
-// values that the kind's template, rank and grade refer to, and every kind must be used.
+// values that the kind's template, rank and grade refer to, and every kind must be used or retired.
 func TestProducersMatchTheCatalogue(t *testing.T) {
 	kinds, used := map[string]*Kind{}, map[*Kind]bool{Unclassified: true}
 	definition := regexp.MustCompile(`(\w+) = define\(Kind\{\s+Code: "([a-z-]+)"`)
@@ -102,7 +102,7 @@ func TestProducersMatchTheCatalogue(t *testing.T) {
 	eachSource(t, "../../../core", check)
 	eachSource(t, "../..", check)
 	for _, code := range Codes() {
-		if k := Lookup(code); !used[k] || k.Meaning == "" || k.Effect == "" || k.Remedy == "" || Weight(k.Severity) == 0 {
+		if k := Lookup(code); !used[k] && !k.Retired || k.Meaning == "" || k.Effect == "" || k.Remedy == "" || Weight(k.Severity) == 0 {
 			t.Errorf("%s is unused or incomplete", code)
 		}
 	}
