@@ -237,6 +237,9 @@ func leftOutNotes(m archive.Merged) []string {
 	runs := map[string][]int64{}
 	var reasons, notes []string
 	for _, l := range m.LeftOut {
+		if l.Skippable {
+			l.Why += "; to skip that, add --skip-removed"
+		}
 		if l.RunID == 0 {
 			notes = append(notes, m.From+": "+l.Why)
 			continue

@@ -152,7 +152,7 @@ func (m *merger) count(run int64, action copyAction) {
 		m.leave(run, whyDifferent)
 		return
 	case leaveSamples:
-		m.leave(run, whyPartialSamples)
+		m.leaveSkippable(run, whyPartialSamples)
 		return
 	case replaceRun:
 		m.Replaced = append(m.Replaced, run)

@@ -19,9 +19,10 @@ var ErrLeftBehind = errors.New("merge incomplete")
 
 // LeftOut is a run, or other data of the source, that a merge could not copy.
 type LeftOut struct {
-	RunID   int64  `json:"run"` // id in the source archive; 0 for anything but a run
-	Why     string `json:"why"`
-	damaged bool
+	RunID     int64  `json:"run"` // id in the source archive; 0 for anything but a run
+	Why       string `json:"why"`
+	Skippable bool   `json:"-"` // the user has deleted it from the destination: see MergeOptions.SkipRemoved
+	damaged   bool
 }
 
 // The reasons for leaving out a run.
@@ -33,7 +34,7 @@ const (
 		"to keep those values, merge the source and then the destination into a new archive"
 	whyDifferent = "the destination has a different copy of this run, which was kept: " +
 		"to use the source's copy instead, merge the source and then the destination into a new archive"
-	whyPartialSamples = "the destination has a longer copy of this killed run without its samples: to skip these samples, add --skip-removed"
+	whyPartialSamples = "the destination has a longer copy of this killed run without its samples"
 )
 
 // Err returns nil if the merge left nothing behind. Otherwise the error matches ErrDamaged if the source is
@@ -51,6 +52,10 @@ func (m Merged) Err() error {
 
 func (m *merger) leave(run int64, why string) {
 	m.LeftOut = append(m.LeftOut, LeftOut{RunID: run, Why: why})
+}
+
+func (m *merger) leaveSkippable(run int64, why string) {
+	m.LeftOut = append(m.LeftOut, LeftOut{RunID: run, Why: why, Skippable: true})
 }
 
 // leaveCorrupt leaves out a run if the error means that the source's copy is corrupt. It returns any other error.
@@ -76,7 +81,7 @@ func (m *merger) leaveNote(n noteText, outcome NoteOutcome) {
 	case outcome == NoteOrphaned:
 		m.leave(0, note+"give its text to one of the destination's experiments, then merge again")
 	case outcome == NoteOutdated && !m.options.SkipRemoved:
-		m.leave(0, note+"to skip a note that you have replaced or cleared, add --skip-removed")
+		m.leaveSkippable(0, note+"you have replaced or cleared it")
 	}
 }
 

@@ -29,8 +29,8 @@ func passingMasker(command string) *masker {
 func (a *Archive) eachEnvCommand(ctx context.Context, ids []int64, visit func(run int64, command string)) error {
 	var run int64
 	var command string
-	query := "select r.id, e.command from experiments e join runs r on r.experiment = e.id" + whereInAnd("r.id", ids) + " instr(e.command, '--env')"
-	err := eachRow(ctx, a.reader, query, values(ids), []any{&run, &command}, func() error {
+	query := "select r.id, e.command from experiments e join runs r on r.experiment = e.id" + whereInAnd("r.id", ids) + " instr(e.command, ?)"
+	err := eachRow(ctx, a.reader, query, append(values(ids), secret.EnvFlag), []any{&run, &command}, func() error {
 		visit(run, command)
 		return nil
 	})

@@ -8,14 +8,15 @@ import (
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
-const envFlag = "--env"
+// EnvFlag is the flag that sets a variable or passes it on.
+const EnvFlag = "--env"
 
 var (
 	settingPattern = regexp.MustCompile(`^([\w-]+/)?[\w.-]+=`)
 	shellWord      = regexp.MustCompile(`(?s)(?:'[^']*'|"(?:\\.|[^"\\])*"|\\.|[^\s'"\\])+`)
 	shellQuoted    = regexp.MustCompile(`(?s)'[^']*'|"(?:\\.|[^"\\])*"|\\.`)
 	// settingFlags are benchctl's flags whose value is NAME=VALUE.
-	settingFlags = []string{envFlag, "--label", "--option", "--param"}
+	settingFlags = []string{EnvFlag, "--label", "--option", "--param"}
 )
 
 // Args masks the arguments of a command.

@@ -57,14 +57,14 @@ func (s *Set) rememberPassedOn(name, value string) {
 
 // PassedOn returns the variables that an archived command has passed on with `--env NAME`.
 func PassedOn(command string) (names []string) {
-	if !strings.Contains(command, envFlag) {
+	if !strings.Contains(command, EnvFlag) {
 		return nil
 	}
 	previous := ""
 	for _, word := range shellWord.FindAllString(command, -1) {
 		arg := shellQuoted.ReplaceAllStringFunc(word, unquote)
-		name, joined := strings.CutPrefix(arg, envFlag+"=")
-		if (joined || previous == envFlag) && !strings.Contains(name, "=") {
+		name, joined := strings.CutPrefix(arg, EnvFlag+"=")
+		if (joined || previous == EnvFlag) && !strings.Contains(name, "=") {
 			names = append(names, name)
 		}
 		previous = arg
