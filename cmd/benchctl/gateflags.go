@@ -106,12 +106,22 @@ func requireFlag(flags *pflag.FlagSet, targets *[]string) {
 		"exit with code 6 unless every run meets `TARGET`, such as 'p99<50ms' or 'get:p99<10ms' (repeatable; see docs/results/metrics.md)")
 }
 
-// warnOfTargetUnits checks the --require of a command that reads runs. A command that executes runs checks its plan instead.
-func (a *app) warnOfTargetUnits(cmd *cobra.Command) {
-	targets, err := cmd.Flags().GetStringArray("require")
-	if err == nil && cmd.Annotations[selects] != "" { // it fails if the command has no such flag
-		report.Notes(a.stderr, "!", target.UnitWarnings(targets))
+// checkTargetUnits checks the targets that were typed for --require, unlike those that a plan or a chart has stored.
+func checkTargetUnits(cmd *cobra.Command) error {
+	if !cmd.Flags().Changed("require") {
+		return nil
 	}
+	targets, err := cmd.Flags().GetStringArray("require")
+	if err != nil {
+		return err
+	}
+	for _, text := range targets {
+		err := target.CheckUnit(text)
+		if err != nil {
+			return usagef("--require: %w", err)
+		}
+	}
+	return nil
 }
 
 // asRequireError turns the error for an invalid target into a usage error, and returns any other as it is.

@@ -118,8 +118,7 @@ func (a *app) prepare(cmd *cobra.Command, args []string) error {
 		return err
 	}
 	a.fallBackToDemo(cmd)
-	a.warnOfTargetUnits(cmd)
-	return cmp.Or(a.checkClientsFlag(cmd), a.checkReadsFlag(cmd))
+	return cmp.Or(checkTargetUnits(cmd), a.checkClientsFlag(cmd), a.checkReadsFlag(cmd))
 }
 
 // jsonFlag adds the standard --json flag.

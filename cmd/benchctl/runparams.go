@@ -73,7 +73,7 @@ func checkParams(d *workload.Definition, given map[string]param) error {
 	for _, name := range slices.Sorted(maps.Keys(given)) {
 		p := given[name]
 		for _, value := range p.values {
-			_, err := d.ParamValue(name, value)
+			_, err := d.TypedParamValue(name, value)
 			var mistake *workload.Error
 			switch {
 			case err == nil:

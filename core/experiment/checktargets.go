@@ -16,7 +16,7 @@ func (t Terms) checkTargets(runs []Run) error {
 		return hint.With(hint.GiveTarget, errors.New("sizing needs a target, such as p99<50ms"))
 	}
 	for _, text := range t.Require {
-		parsed, err := target.Parse(text)
+		parsed, err := parseTypedTarget(text)
 		if err != nil {
 			return err
 		}
@@ -33,9 +33,17 @@ func (t Terms) checkTargets(runs []Run) error {
 	return nil
 }
 
+func parseTypedTarget(text string) (target.Target, error) {
+	parsed, err := target.Parse(text)
+	if err != nil {
+		return parsed, err
+	}
+	return parsed, target.CheckUnit(text)
+}
+
 func (p *reading) target(e yamlfile.Entry) string {
 	text, at := p.Scalar(e)
-	if _, err := target.Parse(text); err != nil {
+	if _, err := parseTypedTarget(text); err != nil {
 		p.Fail(at, "require: %v", err)
 	}
 	return text

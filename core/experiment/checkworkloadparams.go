@@ -6,12 +6,11 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
 // CheckWorkloads applies [workload.Definition.Check] to the parameters of every run. It also warns
-// of targets for which a run will have too few samples, or whose unit may be wrong.
+// of targets for which a run will have too few samples.
 func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 	var mistakes []*workload.Error
 	checked := map[string]bool{}
@@ -27,7 +26,7 @@ func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 		} else if err != nil {
 			return nil, err
 		}
-		for _, warning := range slices.Concat(more, target.UnitWarnings(p.Require), p.warnOfFewSamples(run)) {
+		for _, warning := range slices.Concat(more, p.warnOfFewSamples(run)) {
 			if !slices.Contains(warnings, warning) {
 				warnings = append(warnings, warning)
 			}

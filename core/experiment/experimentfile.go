@@ -327,7 +327,7 @@ func (p *reading) param(definition *workload.Definition, param, value yamlfile.E
 	if !slices.ContainsFunc(definition.Params, func(other workload.Param) bool { return other.Name == param.Name }) {
 		at = param.At
 	}
-	canonical, err := definition.ParamValue(param.Name, text)
+	canonical, err := definition.TypedParamValue(param.Name, text)
 	if err != nil {
 		p.Fail(at, "%s", message(err))
 	}

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/sizing"
-	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
@@ -19,13 +18,15 @@ import (
 // Parse and Bind accept such a definition, because an archive may hold it.
 func (d *Definition) Check(params map[string]string) (warnings []string, err error) {
 	l, _, err := d.Bind(params)
+	if err == nil {
+		err = d.CheckTargetUnits(params)
+	}
 	if err != nil {
 		return nil, err
 	}
 	l.Phases = slices.DeleteFunc(l.Phases, func(p load.Phase) bool { return strings.HasSuffix(p.Name, addedSuffix) })
 	fatal, partial := d.missingKeys(l)
-	targets, _ := d.Require(params) // these parameters are already bound
-	warnings = slices.Concat(d.Notes, target.UnitWarnings(targets))
+	warnings = slices.Clone(d.Notes)
 	for _, e := range partial {
 		warnings = append(warnings, e.Error())
 	}

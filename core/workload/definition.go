@@ -37,6 +37,10 @@ type Definition struct {
 	phases  []phaseDefinition
 	answers Answers // as declared; Figures is empty if there is no declaration
 	require []field
+
+	// For [Definition.CheckTargetUnits].
+	typedTargets  []field
+	typedDefaults map[string]string
 }
 
 // place is a 1-based position in a file.

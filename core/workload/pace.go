@@ -41,7 +41,11 @@ var paceFields = []fieldType{
 // readPace puts the latency target in "until" into canonical form.
 func (p *reading) readPace(fs fields) {
 	f := fs["until"]
-	if _, ok := f.param(); ok || !f.given {
+	if !f.given {
+		return
+	}
+	p.typedTargets = append(p.typedTargets, f)
+	if _, ok := f.param(); ok {
 		return
 	}
 	bound, err := parseBound(f.text)

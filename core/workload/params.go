@@ -179,6 +179,7 @@ func (p *reading) param(e yamlfile.Entry) {
 		p.Fail(e.At, "parameter %s is missing the field %q", e.Name, "default")
 	}
 	f := p.scalar(fields["default"])
+	p.typedDefaults[e.Name] = f.text
 	param.Type = typeOf(f.text)
 	param.Default, _ = param.Type.canonical(f.text) // typeOf has chosen a type that accepts it
 	if table, ok := fields["presets"]; ok {

@@ -14,7 +14,7 @@ const MaxSource = 1 << 20
 // in it, or only the first one if the file is not YAML.
 func Parse(file string, source []byte) (*Definition, error) {
 	p := &reading{
-		Definition: &Definition{file: file, presets: map[string]presets{}, scales: map[string]*scale{}},
+		Definition: &Definition{file: file, presets: map[string]presets{}, scales: map[string]*scale{}, typedDefaults: map[string]string{}},
 		File:       &yamlfile.File{Path: file, Holds: "a definition", Begins: "name: and version:"},
 		units:      map[string]Unit{}, kinds: map[string]ParamType{},
 		unread: map[place]bool{}, unreadParams: map[string]bool{},

@@ -28,6 +28,7 @@ func (p *reading) readRequire(e yamlfile.Entry) {
 				p.measures(field{text: ref}, UnitNone)
 			}
 		}
+		p.typedTargets = append(p.typedTargets, f)
 		if t, err := target.Parse(f.text); err == nil {
 			f.text = t.String() // so that spaces and aliases do not change the hash
 		}
@@ -49,9 +50,14 @@ func (d *Definition) Require(params map[string]string) ([]string, error) {
 	return targets, b.err()
 }
 
+// expand replaces the parameters in a field's text by their values.
+func (b *binder) expand(f field) string {
+	return reference.ReplaceAllStringFunc(f.text, func(ref string) string { return b.value(field{text: ref}) })
+}
+
 func (b *binder) require() (targets []string) {
 	for _, f := range b.definition.require {
-		t, err := target.Parse(reference.ReplaceAllStringFunc(f.text, func(ref string) string { return b.value(field{text: ref}) }))
+		t, err := target.Parse(b.expand(f))
 		if err == nil && !b.partial {
 			_, err = t.Resolve(b.definition.clients())
 		}
