@@ -41,6 +41,9 @@ func (a *app) exportCommand() *cobra.Command {
 SELECT is a selection, as in ` + "`benchctl runs`" + `. Without -o, the export goes to
 standard output. If -o names a directory (one that exists, or a path that ends in
 /), Parquet is written as one file per run, and existing files are left unchanged.
+
+benchfmt, hdrlog and perfdash cannot mark an invalid result, so they omit it
+unless SELECT has invalid:true. The other formats mark it.
 docs/format/export.md lists the columns and units.`,
 		Example: `  benchctl export workload:create-set-delete --format benchfmt | benchstat -col store -
   benchctl export last:1 --format csv --of samples -o samples.csv
@@ -58,7 +61,7 @@ docs/format/export.md lists the columns and units.`,
 			if err != nil {
 				return err
 			}
-			e := export{app: a, metrics: names, format: exchange.Format(as), of: exchange.Of(of), warmups: warmups, output: output}
+			e := export{app: a, metrics: names, format: exchange.Format(as), of: exchange.Of(of), include: exchange.Include{Warmups: warmups}, output: output}
 			if err := e.check(); err != nil {
 				return err
 			}
@@ -68,6 +71,10 @@ docs/format/export.md lists the columns and units.`,
 			}
 			defer from.Close()
 			expression, err := selected(cmd.Context(), from, args)
+			if err != nil {
+				return err
+			}
+			e.include.Invalid, err = expression.AsksForInvalid()
 			if err != nil {
 				return err
 			}
@@ -100,7 +107,7 @@ type export struct {
 	*app
 	format  exchange.Format
 	of      exchange.Of
-	warmups bool
+	include exchange.Include
 	metrics []string // in addition to the standard ones
 	output  string   // empty: standard output
 }
@@ -113,7 +120,7 @@ func (e *export) check() error {
 	if err := checkOutput("-o", e.output); err != nil {
 		return err
 	}
-	if e.warmups && !e.format.LeavesWarmups(e.of) {
+	if e.include.Warmups && !e.format.LeavesWarmups(e.of) {
 		return usagef("--warmup applies only to summaries in csv and jsonl")
 	}
 	if len(e.metrics) > 0 && e.format != exchange.Benchfmt {
@@ -169,13 +176,42 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 		return nil
 	}
 	return e.put(func(to io.Writer) error {
-		rows, err := exchange.Write(ctx, from, ids, e.of, e.format, e.warmups, to, progress)
+		written, err := exchange.Write(ctx, from, ids, e.of, e.format, e.include, to, progress)
 		line.clear()
-		if err == nil && rows == 0 {
-			err = fmt.Errorf("there are no %s of the selected runs in %s: none were recorded, or they were pruned", e.of, e.format)
+		if err != nil {
+			return err
 		}
-		return err
+		if written.Rows == 0 && written.Omitted == 0 {
+			return fmt.Errorf("there are no %s of the selected runs in %s: none were recorded, or they were pruned", e.of, e.format)
+		}
+		return e.reportOmitted(written.Omitted, written.Rows > 0)
 	})
+}
+
+// reportOmitted says how many invalid results the export omits. It is an error if nothing remains.
+func (e *export) reportOmitted(invalid int, othersRemain bool) error {
+	if invalid == 0 {
+		return nil
+	}
+	text := fmt.Sprintf("omitted %s, which %s cannot mark; to export invalid results, add invalid:true to the selection, or use csv",
+		format.Count(invalid, "invalid result"), e.format)
+	if !othersRemain {
+		return errors.New("there is nothing to export: " + text)
+	}
+	e.printWarning(text)
+	return nil
+}
+
+// countInvalidRows returns the number of invalid results in a comparison.
+func countInvalidRows(c *comparison.Comparison) (invalid int) {
+	for _, l := range c.Workloads {
+		for _, r := range l.Rows {
+			if r.IsInvalid() {
+				invalid++
+			}
+		}
+	}
+	return invalid
 }
 
 // warnOfUnknownTimes counts the paired runs whose turns were not recorded, if the export has wall-clock times.
@@ -212,13 +248,24 @@ func (e *export) warnOfUnknownTimes(ctx context.Context, from *archive.Archive, 
 // compared exports the same runs that tables and charts compare. The formats that it
 // writes cannot hold warnings, so it prints the warnings to standard error.
 func (e *export) compared(ctx context.Context, from *archive.Archive, expression *selection.Expression) error {
-	c, err := comparison.Select(ctx, from, expression, comparison.Criteria{Metrics: e.metrics}.Needs())
+	needs := comparison.Criteria{Metrics: e.metrics}.Needs()
+	c, err := comparison.Select(ctx, from, expression, needs)
 	if err != nil {
 		return err
 	}
 	e.warnOfUnmatched(ctx, from, c.Missing)
 	if len(c.Workloads) == 0 {
 		return fmt.Errorf("there is nothing to export: %s", c.Nothing())
+	}
+	if invalid := countInvalidRows(c); invalid > 0 && !e.include.Invalid {
+		needs.OnlyValid = true
+		c, err = comparison.Select(ctx, from, expression, needs)
+		if err == nil {
+			err = e.reportOmitted(invalid, len(c.Workloads) > 0)
+		}
+		if err != nil {
+			return err
+		}
 	}
 	err = e.put(func(to io.Writer) error {
 		if e.format == exchange.Perfdash {

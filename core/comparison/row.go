@@ -259,9 +259,14 @@ func (r *Row) Value(key string) string {
 	case "op":
 		return r.Op
 	case "invalid":
-		return strconv.FormatBool(warning.Invalidates(r.storedWarnings, r.storedPhase(), r.hasStoredPhase) || warning.MostlyFailed(r.Summary, r.Faults))
+		return strconv.FormatBool(r.IsInvalid())
 	}
 	return r.Run.Value(key)
+}
+
+// IsInvalid returns the row's column `invalid` in the view `results`.
+func (r *Row) IsInvalid() bool {
+	return warning.Invalidates(r.storedWarnings, r.storedPhase(), r.hasStoredPhase) || warning.MostlyFailed(r.Summary, r.Faults)
 }
 
 // PerThread returns the throughput of one thread.

@@ -44,40 +44,52 @@ func (m *meter) say() {
 	}
 }
 
-// Write exports the runs with the given ids and returns the number of rows, lines or
-// intervals written. CSV and JSON Lines summaries include warm-up phases only if `warmups`
-// is set, because users tend to average all rows. For benchfmt and perfdash, which need a
+// Include chooses the data that an export omits by default.
+type Include struct {
+	Warmups bool // in summaries as CSV or JSON Lines, because users tend to average all rows
+	Invalid bool // results, in the formats that cannot mark them
+}
+
+// Written is the result of Write.
+type Written struct {
+	Rows    int64 // or lines or intervals
+	Omitted int   // invalid results
+}
+
+// Write exports the runs with the given ids. For benchfmt and perfdash, which need a
 // comparison, use WriteBenchfmt and WritePerfdash.
-func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, warmups bool, to io.Writer, progress Progress) (int64, error) {
+func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, include Include, to io.Writer, progress Progress) (Written, error) {
 	if err := format.Check(of); err != nil {
-		return 0, err
+		return Written{}, err
 	}
 	ids, err := omitReplaced(ctx, from, ids)
 	if err != nil {
-		return 0, err
+		return Written{}, err
 	}
 	runs, err := newSource(ctx, from, ids)
 	if err != nil {
-		return 0, err
+		return Written{}, err
 	}
 	if format == OpenMetrics {
 		m := newMeter(progress, len(ids), familiesOf(of))
 		err := writeOpenMetrics(ctx, runs, ids, of, to, m)
-		return m.rows, err
+		return Written{Rows: m.rows}, err
 	}
 	m := newMeter(progress, len(ids), 1)
 	if format == HDRLog {
-		err := writeHDRLog(ctx, runs, ids, of, to, m)
-		return m.rows, err
+		l := newHDRLog(to, include, m)
+		err := l.write(ctx, runs, ids, of)
+		return Written{Rows: m.rows, Omitted: len(l.omitted)}, err
 	}
 	rows, err := newWriter(format, to, columnsOf(of))
 	if err != nil {
-		return 0, err
+		return Written{}, err
 	}
-	if err := writeRows(ctx, runs, ids, of, warmups || !format.LeavesWarmups(of), rows, m); err != nil {
-		return m.rows, err
+	err = writeRows(ctx, runs, ids, of, include.Warmups || !format.LeavesWarmups(of), rows, m)
+	if err == nil {
+		err = rows.close()
 	}
-	return m.rows, rows.close()
+	return Written{Rows: m.rows}, err
 }
 
 // writer writes rows with a fixed set of columns.
@@ -107,10 +119,10 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 	var values []value
 	return eachRun(ctx, from, ids, m, func(r *run) error {
 		beside := r.values(nil, of)
-		put := func(phase, group string, more func([]value) []value, last ...value) error {
+		put := func(in result, more func([]value) []value) error {
 			m.row()
-			values = append(more(append(values[:0], beside...)), groupValue(group))
-			values = append(r.appendVariant(values, phase), last...)
+			values = append(more(append(values[:0], beside...)), groupValue(in.group))
+			values = r.appendLastColumns(values, in)
 			return to.row(values)
 		}
 		switch of {
@@ -120,8 +132,7 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 				if s.Warmup && !warmups {
 					continue
 				}
-				invalid := truth(r.isInvalid(&r.summaries[i]))
-				if err := put(s.Phase, s.Group, func(v []value) []value { return summaryColumns.append(v, &s) }, invalid); err != nil {
+				if err := put(resultOf(&r.summaries[i]), func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
 					return err
 				}
 			}
@@ -130,14 +141,14 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 			seconds, err := from.ThreadSeconds(ctx, r.ID)
 			for i := range seconds {
 				s := &seconds[i]
-				if err := put(s.Phase, r.groupOf(s.Phase, s.Thread), func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
+				if err := put(result{s.Phase, r.groupOf(s.Phase, s.Thread), s.Op}, func(v []value) []value { return secondColumns.append(v, s) }); err != nil {
 					return err
 				}
 			}
 			return err
 		}
 		return eachSample(ctx, from, r, func(s *executed) error {
-			return put(s.phase.Name, s.group, func(v []value) []value { return sampleColumns.append(v, s) })
+			return put(result{s.phase.Name, s.group, s.sample.Op.String()}, func(v []value) []value { return sampleColumns.append(v, s) })
 		})
 	})
 }

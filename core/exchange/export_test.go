@@ -26,7 +26,7 @@ import (
 func written(t *testing.T, a *archive.Archive, of exchange.Of, format exchange.Format) string {
 	t.Helper()
 	var out bytes.Buffer
-	if _, err := exchange.Write(t.Context(), a, ids(t, a), of, format, true, &out, nil); err != nil {
+	if _, err := exchange.Write(t.Context(), a, ids(t, a), of, format, exchange.Include{Warmups: true}, &out, nil); err != nil {
 		t.Fatal(err)
 	}
 	return out.String()
@@ -119,10 +119,10 @@ func TestTextIncludesWarmupsOnRequest(t *testing.T) {
 	a := measured(t, 1)
 	for format, without := range map[exchange.Format]bool{exchange.CSV: true, exchange.JSONLines: true, exchange.Parquet: false} {
 		var all, some bytes.Buffer
-		more, errAll := exchange.Write(t.Context(), a, ids(t, a), exchange.Summaries, format, true, &all, nil)
-		fewer, errSome := exchange.Write(t.Context(), a, ids(t, a), exchange.Summaries, format, false, &some, nil)
-		if errAll != nil || errSome != nil || fewer == 0 || (fewer < more) != without || without && strings.Contains(some.String(), "warm-up") {
-			t.Errorf("%s: %d rows of %d (%v, %v)", format, fewer, more, errAll, errSome)
+		more, errAll := exchange.Write(t.Context(), a, ids(t, a), exchange.Summaries, format, exchange.Include{Warmups: true}, &all, nil)
+		fewer, errSome := exchange.Write(t.Context(), a, ids(t, a), exchange.Summaries, format, exchange.Include{}, &some, nil)
+		if errAll != nil || errSome != nil || fewer.Rows == 0 || (fewer.Rows < more.Rows) != without || without && strings.Contains(some.String(), "warm-up") {
+			t.Errorf("%s: %d rows of %d (%v, %v)", format, fewer.Rows, more.Rows, errAll, errSome)
 		}
 	}
 }

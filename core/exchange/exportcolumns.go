@@ -7,7 +7,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // described is the name and type of a column.
@@ -47,16 +46,10 @@ type run struct {
 	groups    map[string][]record.Group // by phase
 	faults    []record.Fault
 
+	mostlyFailed []result
+
 	connections, variant value
 	offered              map[string]record.Offered // by measured phase
-}
-
-// isInvalid returns the column `invalid` of one of the run's summaries.
-func (r *run) isInvalid(s *record.Summary) bool {
-	hasResults := func(phase string) bool {
-		return slices.ContainsFunc(r.summaries, func(other record.Summary) bool { return other.Phase == phase && !other.Warmup })
-	}
-	return warning.Invalidates(r.WarningDetails, s.Phase, hasResults) || warning.MostlyFailed(s, r.faults)
 }
 
 // groupOf returns the name of a thread's client group, or "".
@@ -77,12 +70,10 @@ func groupValue(name string) value { return given(textOf(name), name != "") }
 // variantColumns follow the stored columns of every row, and are those of the view `results`. An import cannot set them.
 var variantColumns = []described{{"connections", integer}, {"variant", text}, {"offered_rate", float}}
 
-// invalidColumn ends the rows of summaries, and is that of the view `results`.
-var invalidColumn = described{"invalid", integer}
-
-func (r *run) appendVariant(values []value, phase string) []value {
-	offered, open := r.offered[phase]
-	return append(values, r.connections, r.variant, given(floatOf(offered.Rate), open))
+// appendLastColumns appends the variant's columns and the column `invalid`.
+func (r *run) appendLastColumns(values []value, of result) []value {
+	offered, open := r.offered[of.phase]
+	return append(values, r.connections, r.variant, given(floatOf(offered.Rate), open), truth(r.isInvalid(of)))
 }
 
 // connectionsOf returns the number of connections that a run's threads shared, or 0 if each had its own.
@@ -104,11 +95,7 @@ func (r *run) values(values []value, of Of) []value {
 
 // columnsOf returns the columns of an export.
 func columnsOf(of Of) []described {
-	all := append(storedColumnsOf(of), variantColumns...)
-	if of == Summaries {
-		all = append(all, invalidColumn)
-	}
-	return all
+	return slices.Concat(storedColumnsOf(of), variantColumns, []described{invalidColumn})
 }
 
 func storedColumnsOf(of Of) []described {

@@ -33,6 +33,8 @@ type hdrLog struct {
 	log     *hdrhistogram.HistogramLogWriter // writes to out
 	done    *meter
 	pending []hdrLine
+	include Include
+	omitted map[string]bool // the tags of invalid results
 }
 
 // hdrLine is an encoded interval.
@@ -41,14 +43,17 @@ type hdrLine struct {
 	text  []byte
 }
 
-func writeHDRLog(ctx context.Context, from source, ids []int64, of Of, to io.Writer, m *meter) error {
+func newHDRLog(to io.Writer, include Include, m *meter) *hdrLog {
 	out := bufio.NewWriterSize(to, 1<<16)
-	l := &hdrLog{out: out, log: hdrhistogram.NewHistogramLogWriter(out), done: m}
+	return &hdrLog{out: out, log: hdrhistogram.NewHistogramLogWriter(out), done: m, include: include, omitted: map[string]bool{}}
+}
+
+func (l *hdrLog) write(ctx context.Context, from source, ids []int64, of Of) error {
 	waiting, starts, err := inOrderOfStart(ctx, from, ids)
 	if err != nil || len(waiting) == 0 {
 		return err
 	}
-	m.of = len(waiting)
+	l.done.of = len(waiting)
 	if err := l.head(starts[waiting[0]]); err != nil {
 		return err
 	}
@@ -56,7 +61,7 @@ func writeHDRLog(ctx context.Context, from source, ids []int64, of Of, to io.Wri
 	if of == Seconds {
 		intervals = l.seconds
 	}
-	err = eachRun(ctx, from, waiting, m, func(r *run) error {
+	err = eachRun(ctx, from, waiting, l.done, func(r *run) error {
 		comment := fmt.Sprintf("run %d: %s, %d nodes, %d threads, %s@%d, %s", r.ID, r.Store, r.Nodes, r.Threads, r.Workload, r.WorkloadVersion, r.State)
 		if r.variant.text != "" {
 			comment += ", " + r.variant.text
@@ -80,7 +85,7 @@ func writeHDRLog(ctx context.Context, from source, ids []int64, of Of, to io.Wri
 		return err
 	}
 	l.flush(math.MaxInt64)
-	return out.Flush()
+	return l.out.Flush()
 }
 
 // inOrderOfStart returns the runs whose load began, the earliest first, and their start
@@ -102,8 +107,12 @@ func inOrderOfStart(ctx context.Context, from source, ids []int64) (begun []int6
 	return begun, starts, nil
 }
 
-// add queues the interval that `write` encodes.
-func (l *hdrLog) add(start time.Time, write func(*hdrhistogram.HistogramLogWriter) error) error {
+// add queues the interval that `write` encodes. It omits an invalid result, because readers skip comments and merge tags.
+func (l *hdrLog) add(r *run, of result, start time.Time, write func(*hdrhistogram.HistogramLogWriter) error) error {
+	if !l.include.Invalid && r.isInvalid(of) {
+		l.omitted[tag(r.ID, of)] = true
+		return nil
+	}
 	var line bytes.Buffer
 	if err := write(hdrhistogram.NewHistogramLogWriter(&line)); err != nil {
 		return err
@@ -164,10 +173,10 @@ func (l *hdrLog) summaries(ctx context.Context, from source, r *run) error {
 		}
 		started := phases[i].Started
 		begin, end := clock.Period(started, started+time.Duration(s.Seconds*float64(time.Second)))
-		h.SetTag(tag(r.ID, s.Phase, s.Group, s.Op))
+		h.SetTag(tag(r.ID, resultOf(&s)))
 		h.SetStartTimeMs(begin.UnixMilli())
 		h.SetEndTimeMs(end.UnixMilli())
-		return l.add(begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalHistogram(h) })
+		return l.add(r, resultOf(&s), begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalHistogram(h) })
 	}, r.ID)
 }
 
@@ -208,10 +217,11 @@ func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
 	for _, at := range inOrder {
 		h := intervals[at]
 		begin, end := clock.Second(at.second, *at.phase)
-		h.SetTag(tag(r.ID, at.phase.Name, at.group, at.op.String()))
+		of := result{at.phase.Name, at.group, at.op.String()}
+		h.SetTag(tag(r.ID, of))
 		h.SetStartTimeMs(begin.UnixMilli())
 		h.SetEndTimeMs(end.UnixMilli())
-		if err := l.add(begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalPackedHistogram(h) }); err != nil {
+		if err := l.add(r, of, begin, func(w *hdrhistogram.HistogramLogWriter) error { return w.OutputIntervalPackedHistogram(h) }); err != nil {
 			return err
 		}
 	}
@@ -219,13 +229,13 @@ func (l *hdrLog) seconds(ctx context.Context, from source, r *run) error {
 }
 
 // tag names an interval.
-func tag(run int64, phase, group, op string) string {
-	name := fmt.Sprintf("%d/%s", run, escape.HDRTag(phase))
-	if group != "" {
-		name += "/" + escape.HDRTag(group)
+func tag(run int64, of result) string {
+	name := fmt.Sprintf("%d/%s", run, escape.HDRTag(of.phase))
+	if of.group != "" {
+		name += "/" + escape.HDRTag(of.group)
 	}
-	if op != phase || group != "" {
-		name += "/" + escape.HDRTag(op)
+	if of.op != of.phase || of.group != "" {
+		name += "/" + escape.HDRTag(of.op)
 	}
 	return name
 }

@@ -205,6 +205,9 @@ func labelsOfResult(r *run, phase, group, op string) string {
 	if offered, open := r.offered[phase]; open {
 		all += label("offered_rate", strconv.FormatFloat(offered.Rate, 'g', -1, 64))
 	}
+	if r.isInvalid(result{phase, group, op}) {
+		all += label(invalidColumn.name, "true")
+	}
 	return all
 }
 

@@ -69,6 +69,7 @@ func eachRun(ctx context.Context, from source, ids []int64, m *meter, take func(
 			r.variant = textOf(from.variants[r.ID])
 			r.offered = offered[r.ID]
 			r.faults = faults[r.ID]
+			r.mostlyFailed = r.findMostlyFailed()
 			if err := take(r); err != nil {
 				return err
 			}

@@ -73,7 +73,7 @@ func writeServerRows(ctx context.Context, from source, ids []int64, of Of, to wr
 				own.Label += " caused by scrapes"
 			}
 			values = more(serverMetricColumns.append(append(values[:0], ofRun...), &own))
-			values = r.appendVariant(values, phase)
+			values = r.appendLastColumns(values, result{phase: phase})
 			return to.row(values)
 		}
 		if of == ServerPhases {

@@ -200,7 +200,9 @@ func TestFailuresDoNotInvalidateAPhaseThatEndsWithItsFault(t *testing.T) {
 	}
 }
 
-func TestMeasuredRunKeepsItsIdentityWithTheColumnInvalid(t *testing.T) {
+// withBusyRun returns an archive with two valid runs, and run 3 on the store "busy", whose measured phase is invalid.
+func withBusyRun(t *testing.T) *archive.Archive {
+	t.Helper()
 	a := measured(t, 1)
 	run, err := a.Run(t.Context(), 1)
 	if err != nil {
@@ -218,7 +220,50 @@ func TestMeasuredRunKeepsItsIdentityWithTheColumnInvalid(t *testing.T) {
 		t.Fatal(err)
 	}
 	execute(t, w, int64(time.Millisecond))
+	return a
+}
 
+func TestEveryKindOfRowHasTheColumnInvalid(t *testing.T) {
+	a := withBusyRun(t)
+	for _, of := range []exchange.Of{exchange.Summaries, exchange.Seconds, exchange.Samples} {
+		rows := records(t, written(t, a, of, exchange.CSV))
+		cell := func(row []string, column string) string { return row[slices.Index(rows[0], column)] }
+		marked := 0
+		for _, row := range rows[1:] {
+			got := cell(row, "invalid") == "1"
+			want := cell(row, "store") == "busy" && cell(row, "phase") == "mix"
+			if got != want {
+				t.Fatalf("%s: invalid is %v in %q", of, got, row)
+			}
+			if got {
+				marked++
+			}
+		}
+		if marked == 0 {
+			t.Errorf("%s: no row is marked", of)
+		}
+	}
+}
+
+func TestHistogramLogsOmitInvalidResultsByDefault(t *testing.T) {
+	a := withBusyRun(t)
+	for _, of := range []exchange.Of{exchange.Summaries, exchange.Seconds} {
+		for _, included := range []bool{false, true} {
+			var out strings.Builder
+			got, err := exchange.Write(t.Context(), a, ids(t, a), of, exchange.HDRLog, exchange.Include{Invalid: included}, &out, nil)
+			if err != nil {
+				t.Fatal(err)
+			}
+			hasInvalid := strings.Contains(out.String(), "Tag=3/mix")
+			if hasInvalid != included || (got.Omitted == 0) != included || !strings.Contains(out.String(), "Tag=1/mix") {
+				t.Errorf("%s, included: %v: got %+v\n%s", of, included, got, &out)
+			}
+		}
+	}
+}
+
+func TestMeasuredRunKeepsItsIdentityWithTheColumnInvalid(t *testing.T) {
+	a := withBusyRun(t)
 	current := written(t, a, exchange.Summaries, exchange.CSV)
 	earlier := strings.NewReplacer(",invalid\n", "\n", ",0\n", "\n", ",1\n", "\n").Replace(current)
 	if header := records(t, earlier)[0]; header[len(header)-1] != "offered_rate" {

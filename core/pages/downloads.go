@@ -53,7 +53,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 			return explainNoRuns(&comparison.NoRuns{})
 		}
 		attach(w, name, "text/csv; charset=utf-8")
-		_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, false, w, nil)
+		_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, exchange.Include{}, w, nil)
 		return err
 	}
 	if err := checkBy(r.FormValue("by")); err != nil {

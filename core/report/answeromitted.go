@@ -132,7 +132,7 @@ func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []i
 	for _, r := range l.Selected().Rows {
 		switch {
 		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
-		case r.Value("invalid") == "true":
+		case r.IsInvalid():
 			d[hadInvalid] = append(d[hadInvalid], r.Experiment)
 		case r.Errors > 0 && len(r.Faults) == 0:
 			d[hadFailures] = append(d[hadFailures], r.Experiment)

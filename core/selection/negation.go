@@ -71,6 +71,21 @@ func (e *Expression) Excludes(m Missing) bool {
 // Inclusions returns the terms that are neither negated nor dates, and each pattern and range in their lists.
 func (e *Expression) Inclusions() ([]*Expression, error) { return parseConditions(e.inclusions) }
 
+// AsksForInvalid reports whether a term names the invalid results, as invalid:true and NOT invalid:false do.
+func (e *Expression) AsksForInvalid() (bool, error) {
+	included, err := e.Inclusions()
+	if err != nil {
+		return false, err
+	}
+	excluded, err := e.Exclusions()
+	selects := func(value string) func(*Expression) bool {
+		return func(term *Expression) bool {
+			return slices.Equal(term.keys, []string{"invalid"}) && term.Match([]string{value})
+		}
+	}
+	return slices.ContainsFunc(included, selects("true")) || slices.ContainsFunc(excluded, selects("false")), err
+}
+
 // AssumeDates returns an expression in which each date that is not negated matches every run, or else none.
 func (e *Expression) AssumeDates(match bool) (*Expression, error) {
 	constant := "(-*)"
