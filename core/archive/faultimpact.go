@@ -13,7 +13,11 @@ import (
 // costs returns a run's faults with their impact. It rereads the committed samples,
 // because the fault times are known only at the end of the run.
 func (a *Archive) costs(ctx context.Context, id int64) ([]record.Fault, error) {
-	faults, err := a.faultImpacts(ctx, id, recovery.Of)
+	impact, err := a.impactRule(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	faults, err := a.faultImpacts(ctx, id, impact)
 	if err != nil || !slices.ContainsFunc(faults, metric.Of(metric.Stall).AppliesTo) {
 		return faults, err
 	}

@@ -162,13 +162,17 @@ const earlierNATSReports = `
 	select experiment, detail from runs cross join events on run_id = runs.id
 	where store like 'nats%' and kind = ? and not instr(detail, '"has_baseline":true')`
 
-// spoiledExperiments returns, as a JSON array, the experiments in which an earlier plugin spoiled the results of NATS's clients.
+// spoiledExperiments returns, as a JSON array, the experiments in which an earlier plugin spoiled the results of NATS's
+// clients, and those whose rows an earlier release derived from locks that counted twice.
 func (a *Archive) spoiledExperiments(ctx context.Context) (string, error) {
+	spoiled, err := a.derivedFromTwice(ctx)
+	if err != nil {
+		return "", err
+	}
 	rows, err := a.reader.QueryContext(ctx, earlierNATSReports, metric.LibraryEvent)
 	if err != nil {
 		return "", err
 	}
-	var spoiled []string
 	_, err = collect(rows, func(experiment *string) error {
 		var detail []byte
 		err := rows.Scan(experiment, &detail)

@@ -46,7 +46,7 @@ func (a *Archive) readPhaseValues(ctx context.Context, ids ...int64) ([]record.P
 			return nil, a.disagree(doing, "%s of phase %s of run %d is %v", v.Name, v.Phase, v.RunID, v.Value)
 		}
 	}
-	return values, nil
+	return a.convertValues(ctx, ids, values)
 }
 
 func finite(x float64) bool { return !math.IsNaN(x) && !math.IsInf(x, 0) }

@@ -338,6 +338,14 @@ func (a *Archive) Events(ctx context.Context, id int64) ([]record.Event, error) 
 // Faults returns the injected faults of the given runs, or of all runs, ordered by run and
 // fault number.
 func (a *Archive) Faults(ctx context.Context, ids ...int64) ([]record.Fault, error) {
+	faults, err := a.storedFaults(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	return faults, a.convertFaults(ctx, ids, faults)
+}
+
+func (a *Archive) storedFaults(ctx context.Context, ids ...int64) ([]record.Fault, error) {
 	const doing = "read faults"
 	found, err := read(ctx, a, doing, faultTable, whereIn("run_id", ids)+" order by run_id, fault", ids)
 	if err != nil {

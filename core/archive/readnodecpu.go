@@ -22,6 +22,10 @@ func (a *Archive) NodeCPU(ctx context.Context, ids ...int64) ([]record.PhaseValu
 
 func (a *Archive) readNodeCPU(ctx context.Context, ids ...int64) ([]record.PhaseValue, error) {
 	const doing = "read the CPU time of the busiest node"
+	twice, err := a.readCountedTwice(ctx, ids)
+	if err != nil {
+		return nil, err
+	}
 	var args []any
 	args = append(args, values(ids)...)
 	args = append(args, metric.NodeCPU)
@@ -47,18 +51,23 @@ func (a *Archive) readNodeCPU(ctx context.Context, ids ...int64) ([]record.Phase
 			where sampled = behind - first and abs(covered / sampled - 1) <= 0.05 -- late samples cover other operations
 			group by run_id, name having count(*) = max(nodes) and max(cpu) >= ?
 		)
-		select run_id, phase, value from recorded
+		select run_id, phase, value, 1 from recorded
 		union all
-		select b.run_id, b.name, b.cpu * 1e9 / sum(t.ops)
+		select b.run_id, b.name, b.cpu * 1e9 / sum(t.ops), 0
 		from busiest b cross join thread_seconds t on t.run_id = b.run_id and t.phase = b.name and t.second >= b.first and t.second < b.behind
-		where not `+isWatchEvent+` group by b.run_id, b.name having sum(t.ops) > 0
+		where not `+isUncounted+` group by b.run_id, b.name having sum(t.ops) > 0
 		order by 1, 2`, args...)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	found, err := collect(rows, func(v *record.PhaseValue) error {
 		v.Name = metric.NodeCPU
-		return readRow(rows, &v.RunID, &v.Phase, &v.Value)
+		var recorded int64 // 0 or 1
+		err := readRow(rows, &v.RunID, &v.Phase, &v.Value, &recorded)
+		if recorded != 0 {
+			v.Value, _ = twice.convertValue(*v)
+		}
+		return err
 	})
 	if err != nil {
 		return nil, explain(a.path, doing, err)

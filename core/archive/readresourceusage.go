@@ -24,7 +24,7 @@ func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error
 		)
 		select run_id, name, sum(cpu), sum(rss), case when count(*) = count(written) and not `+writesUncounted("used.run_id")+` then sum(written) end,
 			(select coalesce(sum(t.ops), 0) from thread_seconds t
-				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and t.op <> 'watch')
+				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and not `+isUncounted+`)
 		from used group by run_id, name order by run_id, name`, append(values(ids), record.ClientNode, record.ClientNode+"-[1-9]*")...)
 	if err != nil {
 		return nil, explain(a.path, doing, err)

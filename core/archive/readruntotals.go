@@ -8,20 +8,19 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 )
 
-// isWatchEvent is the SQL condition for a row of events that watchers received. No total of operations
-// includes them, because one write causes an event for each watcher.
-const isWatchEvent = "(op = 'watch')"
+// isUncounted is the SQL condition for a row whose successes no total includes: see [sample.Op.InTotal].
+var isUncounted = isOp(func(op sample.Op) bool { return !op.InTotal() })
 
-// isUncounted is the SQL condition for a row that no displayed total includes: see also [sample.Op.Ends].
-var isUncounted = func() string {
-	names := []string{sample.OpWatch.String()}
+// isOp returns the SQL condition that a row's operation has a property.
+func isOp(has func(sample.Op) bool) string {
+	var names []string
 	for _, op := range sample.Ops() {
-		if op.Ends() {
+		if has(op) {
 			names = append(names, op.String())
 		}
 	}
 	return "(op in ('" + strings.Join(names, "', '") + "'))"
-}()
+}
 
 // runTotals reduces the measured summaries of one run to the throughput and p99 of a record.Line.
 type runTotals struct {

@@ -52,7 +52,7 @@ func (v *verifier) failures(ctx context.Context, runID int64, totals *aggregate)
 
 // faults checks the stored fault impact against the samples.
 func (v *verifier) faults(ctx context.Context, runID int64) error {
-	archived, err := v.archive.Faults(ctx, runID)
+	archived, err := v.archive.storedFaults(ctx, runID)
 	if err != nil || len(archived) == 0 {
 		return err
 	}

@@ -117,15 +117,13 @@ func groupsOf(phase string, rows []*Row) (groups []Phase) {
 		if of[0].Group == "" {
 			continue
 		}
-		sums := sampleTotals(of)
 		var offered []float64
 		for _, run := range runsOf(of) {
 			if rate := run.fixedRate(phase, of[0].Group); rate > 0 {
 				offered = append(offered, rate)
 			}
 		}
-		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(sums, Throughput), Offered: stats.Summarize(offered)}
-		p.counted = Estimate(Totals(of), Throughput)
+		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), Throughput), Offered: stats.Summarize(offered)}
 		p.Slack = slack(p.Offered.Value, of[0].Seconds)
 		groups = append(groups, p)
 	}
@@ -143,16 +141,8 @@ func slack(rate, seconds float64) float64 {
 }
 
 // Load returns the offered and achieved rate of a part's client group or, if the part has
-// no group, of its phase. Like [Totals], it counts a lock and its unlock once.
+// no group, of its phase.
 func (s *Series) Load(of Part) Phase {
-	p := s.sampledLoad(of)
-	if p.counted.N > 0 {
-		p.Throughput = p.counted
-	}
-	return p
-}
-
-func (s *Series) sampledLoad(of Part) Phase {
 	if of.Group == "" {
 		return s.Phase(of.Phase)
 	}
@@ -204,7 +194,7 @@ func groupTotals(parts []Part, rows []*Row) (all []Part, sums []*Row) {
 			name = p.Phase + " " + name
 		}
 		all = append(all, Part{Phase: p.Phase, Group: p.Group, Name: name})
-		for _, sum := range sampleTotals(slices.DeleteFunc(slices.Clone(rows), func(r *Row) bool { return r.Phase != p.Phase || r.Group != p.Group })) {
+		for _, sum := range Totals(slices.DeleteFunc(slices.Clone(rows), func(r *Row) bool { return r.Phase != p.Phase || r.Group != p.Group })) {
 			sum.Group, sums = p.Group, append(sums, sum)
 		}
 	}

@@ -159,8 +159,6 @@ type Cell struct {
 	flaws        [2]finding.Flaw // of the baseline and of this side
 	hasThreshold bool
 
-	sampleTotal *stats.Estimate // replaces Estimate in JSON; see Cells.countOnce
-
 	unknownGuarantees bool // of either side, which is enough to stop a gate
 
 	merged     bool              // the runs of a reused cluster count as one value
@@ -180,9 +178,6 @@ func (c Cell) MarshalJSON() ([]byte, error) {
 		plain
 		Adjusted *float64 `json:"p_adjusted,omitempty"`
 	}{plain: plain(c)}
-	if c.sampleTotal != nil {
-		document.Estimate = *c.sampleTotal
-	}
 	if c.Difference != nil && !math.IsNaN(c.Adjusted) {
 		document.Adjusted = &c.Adjusted
 	}

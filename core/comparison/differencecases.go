@@ -256,7 +256,7 @@ func (d *Differences) addTables(metrics []Metric) {
 					t.Rows = append(t.Rows, c)
 				}
 				if part.Op == "" && t.Name == string(workload.FigureThroughput) {
-					c.countOnce(d.Workload, t.Metric)
+					c.repeatsOp = d.Workload.countsOneOf(part)
 				}
 				for side := 1; side < len(c.Cells); side++ {
 					c.Cells[side].Primary = t.primary(part)
@@ -275,30 +275,16 @@ func (d *Differences) addTables(metrics []Metric) {
 	}
 }
 
-// countOnce gives the row of a total the estimates of [Totals]. Its differences stay, because gates judge
-// them, and because the fixed shares of a mix make both totals proportional.
-func (c *Cells) countOnce(l *Workload, m Metric) {
-	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != c.Phase || p.Group != c.Group })
-	counted := countedParts(parts)
-	if len(counted) == len(parts) {
-		return
-	}
-	c.repeatsOp = len(counted) == 1
-	for side := range c.Cells {
-		runs := runsOf(c.samples[side].rows)
-		rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *Row) bool {
-			return r.Phase != c.Phase || r.Group != c.Group || !slices.Contains(runs, r.Run)
-		})
-		cell := &c.Cells[side]
-		cell.sampleTotal = new(cell.Estimate)
-		cell.Estimate = m.Estimate(Totals(rows))
-	}
+// countsOneOf reports whether the total of a phase or client group counts only one of its several operations.
+func (l *Workload) countsOneOf(total Part) bool {
+	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != total.Phase || p.Group != total.Group })
+	return len(parts) > 1 && len(countedParts(parts)) == 1
 }
 
-// phaseTotals returns sampleTotals(l.Rows).
+// phaseTotals returns Totals(l.Rows).
 func (l *Workload) phaseTotals() []*Row {
 	if l.totals == nil {
-		return sampleTotals(l.Rows)
+		return Totals(l.Rows)
 	}
 	return l.totals
 }

@@ -261,14 +261,23 @@ func (e explainer) operationsOf(ctx context.Context, from ServerSource, r *Run) 
 // clientResults sums the operations of one run by phase.
 func clientResults(rows []*Row) map[string]explain.Run {
 	phases := map[string]explain.Run{}
+	busy := map[string]float64{} // in seconds; an unlock adds to the time of its lock
 	for _, r := range rows {
 		if watched(r.Op) || r.Ops <= 0 || r.Seconds <= 0 {
 			continue
 		}
-		run, ops := phases[r.Phase], float64(r.Ops)
-		run.Mean = (run.Mean*run.Ops + float64(r.MeanNS)/1e9*ops) / (run.Ops + ops)
-		run.Ops, run.Seconds, run.P99 = run.Ops+ops, max(run.Seconds, r.Seconds), max(run.P99, float64(r.P99NS)/1e9)
+		run := phases[r.Phase]
+		run.Seconds = max(run.Seconds, r.Seconds)
+		run.P99 = max(run.P99, float64(r.P99NS)/1e9)
 		phases[r.Phase] = run
+		busy[r.Phase] += float64(r.MeanNS) / 1e9 * float64(r.Ops)
+	}
+	for _, total := range Totals(rows) {
+		if run, known := phases[total.Phase]; known {
+			run.Ops = float64(total.Ops)
+			run.Mean = busy[total.Phase] / max(run.Ops, 1)
+			phases[total.Phase] = run
+		}
 	}
 	return phases
 }

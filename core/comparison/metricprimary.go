@@ -101,7 +101,7 @@ func (r *Run) fixedRate(phase, group string) float64 {
 
 // noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
 func (r *Run) noteThroughput(s *record.Summary) {
-	if r.fixedRate(s.Phase, s.Group) == 0 || watched(s.Op) || opname.Ends(s.Op) {
+	if r.fixedRate(s.Phase, s.Group) == 0 || !opname.InTotal(s.Op) {
 		return
 	}
 	if r.achieved == nil {

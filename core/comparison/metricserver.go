@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -77,7 +78,7 @@ func readServers(ctx context.Context, from Source, names []string, summaries []r
 
 // countOperations adds a summary's successful operations to the denominators of counters.
 func countOperations(to *metric.Servers, s *record.Summary) {
-	if watched(s.Op) {
+	if !opname.InTotal(s.Op) {
 		return
 	}
 	to.Ops += float64(s.Ops)

@@ -22,11 +22,9 @@ func (l *Workload) perSecond(ctx context.Context, from Detailed) (map[int64]map[
 		if len(counters) == 0 {
 			continue
 		}
-		var counted []sample.Sample
 		count := func(h sample.Header, samples []sample.Sample) {
 			if c := counters[h.Phase]; c != nil {
-				counted = append(counted[:0], samples...)
-				c.Add(h.Thread, slices.DeleteFunc(counted, func(s sample.Sample) bool { return s.Op.Ends() && s.Status == sample.OK }))
+				c.Add(h.Thread, samples)
 			}
 		}
 		err := from.Scan(ctx, run.ID, []func(sample.Header, []sample.Sample){count})

@@ -39,8 +39,6 @@ type Phase struct {
 	Found      int            `json:"found,omitempty"`      // the number of searches that found a rate
 	AtCeiling  int            `json:"at_ceiling,omitempty"` // the number of searches that never missed the target
 	Slack      float64        `json:"-"`                    // how far a client group's Throughput can be below Offered by chance
-
-	counted stats.Estimate // the throughput of [Totals]; see Series.Load
 }
 
 // Operation is the result of one operation in a series, averaged over its runs.
@@ -126,17 +124,15 @@ func (m Metric) isUncounted(rows []*Row) bool {
 // Throughput returns the successful operations per second of all threads.
 func Throughput(r *Row) float64 { return r.Throughput }
 
-// Totals sums the operation counts and throughputs within each phase of each run. It excludes watch
-// deliveries, and counts a lock and its unlock once: see [sample.Op.Ends]. Throughputs can be summed
-// because all use the phase's duration. A total has no latency and no operation name.
-func Totals(rows []*Row) []*Row { return sampleTotals(countedRows(rows)) }
-
 func countedRows(rows []*Row) []*Row {
 	return opname.Counted(rows, func(r *Row) string { return r.Op })
 }
 
-// sampleTotals is like [Totals], but includes the operations that end others. JSON and gates have these totals.
-func sampleTotals(rows []*Row) []*Row {
+// Totals sums the operation counts and throughputs within each phase of each run. It excludes watch
+// deliveries, and counts a lock and its unlock once: see [sample.Op.InTotal]. A failed unlock is still an error.
+// Throughputs can be summed because all use the phase's duration. A total has no latency and no operation name.
+func Totals(rows []*Row) []*Row {
+	omitsEnds := len(countedRows(rows)) < len(rows)
 	type total struct {
 		row Row
 		sum record.Summary
@@ -159,16 +155,21 @@ func sampleTotals(rows []*Row) []*Row {
 			totals, free = append(totals, &t.row), free[1:]
 		}
 		t := totals[i]
-		t.Ops, t.Errors, t.Throughput = t.Ops+r.Ops, t.Errors+r.Errors, t.Throughput+r.Throughput
+		t.Errors += r.Errors
+		if !omitsEnds || !opname.Ends(r.Op) {
+			t.Ops += r.Ops
+			t.Throughput += r.Throughput
+		}
 	}
 	return totals
 }
 
-// totalThroughput is Estimate(sampleTotals(rows), Throughput), without a summary for each total.
+// totalThroughput is Estimate(Totals(rows), Throughput), without a summary for each total.
 func totalThroughput(rows []*Row) stats.Estimate {
 	if slices.ContainsFunc(rows, reusedCluster) {
-		return Estimate(sampleTotals(rows), Throughput)
+		return Estimate(Totals(rows), Throughput)
 	}
+	rows = countedRows(rows)
 	phases := runPhasesOf(rows)
 	sums := make([]float64, 0, phases.runs)
 	for _, r := range rows {

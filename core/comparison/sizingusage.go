@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -31,7 +32,7 @@ func (c *Candidate) noteUsage(r *targetRun) {
 		}
 		perSecond := 0.0
 		for _, s := range r.account.Summaries {
-			if s.Phase == clients.Phase && !watched(s.Op) {
+			if s.Phase == clients.Phase && opname.InTotal(s.Op) {
 				perSecond += s.Throughput
 			}
 		}

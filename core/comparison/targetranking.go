@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
@@ -141,7 +142,8 @@ func (l *Workload) scope(t target.Target) scopedTarget {
 		return scoped
 	}
 	for _, c := range scope.Clients {
-		if scope.Op != "" || !watched(c.Ops[0]) || !isTotal(t.Metric) {
+		failures := t.Metric.Group == metric.Errors && !watched(c.Ops[0])
+		if scope.Op != "" || !isTotal(t.Metric) || opname.InTotal(c.Ops[0]) || failures {
 			scoped.parts = append(scoped.parts, Part{Phase: c.Phase, Group: c.Group, Op: c.Ops[0]})
 		}
 	}

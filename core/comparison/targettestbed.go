@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/values/opname"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -202,8 +203,10 @@ func (r *targetRun) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool)
 	}
 	var ops, busy float64
 	for _, s := range r.rows(c, "") {
-		if !watched(s.Op) {
+		if opname.InTotal(s.Op) {
 			ops += float64(s.Ops)
+		}
+		if !watched(s.Op) {
 			// A stall of the store raises the mean, and must not pass for a lack of threads.
 			busy += float64(s.Ops) * float64(min(s.ServiceMeanNS, s.ServiceP90NS))
 		}

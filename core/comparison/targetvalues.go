@@ -202,19 +202,23 @@ func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) 
 	if len(clients) == 1 && (m.Scope == metric.Operation || m.Group == metric.Arrivals) {
 		name.group = clients[0].Group
 	}
-	sum, run, found := record.Summary{Phase: name.phase}, *r.input.Run, false
+	run := *r.input.Run
 	run.Threads = 0
+	var rows []*Row
 	for _, c := range clients {
 		run.Threads += c.Threads
 		for _, s := range r.rows(c, op) {
-			if op != "" || !watched(s.Op) {
-				sum.Ops, sum.Errors, sum.Throughput, found = sum.Ops+s.Ops, sum.Errors+s.Errors, sum.Throughput+s.Throughput, true
+			if op != "" { // a total counts any operation that the target names
+				s.Op = ""
 			}
+			rows = append(rows, &Row{r.Run, &s})
 		}
 	}
-	if !found {
+	totals := Totals(rows)
+	if len(totals) == 0 {
 		return targetValue{missing: fmt.Sprintf("%s has no results", name)}
 	}
+	sum := *totals[0].Summary
 	in := r.input
 	in.Summary, in.Run = &sum, &run
 	if m.Group == metric.Arrivals && !clients[0].Search { // the result of a search is in the archive

@@ -102,9 +102,6 @@ func withPhases(parts []Part) []Part {
 // phaseOf aggregates the rows of one phase of a series.
 func phaseOf(name string, of []*Row) Phase {
 	p := Phase{Name: name, Throughput: totalThroughput(of)}
-	if counted := countedRows(of); len(counted) < len(of) {
-		p.counted = totalThroughput(counted)
-	}
 	var offered, rates []float64
 	var searched []*Run
 	for _, run := range runsOf(of) {

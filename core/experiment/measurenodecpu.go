@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -278,16 +277,10 @@ func (m *nodeCPUMeter) phaseEnded(stage load.Stage, zero time.Time, at time.Dura
 	}
 }
 
-// chunk counts operations. The events of watchers, which are numbered after the threads, are none.
-func (m *nodeCPUMeter) chunk(header sample.Header) {
-	if m != nil && header.Thread < m.run.run.Threads {
-		m.ops += int64(header.Count)
-	}
-}
-
-func (m *nodeCPUMeter) failure(f record.Failure) {
-	if m != nil && f.Op != sample.OpWatch.String() {
-		m.ops -= f.Count
+// counted is called with the successful operations of the current phase so far.
+func (m *nodeCPUMeter) counted(ops int64) {
+	if m != nil {
+		m.ops = ops
 	}
 }
 

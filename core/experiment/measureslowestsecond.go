@@ -13,8 +13,6 @@ import (
 // slowestSeconds measures the slowest second of each phase of a run.
 type slowestSeconds struct {
 	counter *persecond.Counter // nil unless the current phase is being counted
-	decoder *sample.Decoder
-	samples []sample.Sample
 	values  []record.PhaseValue
 }
 
@@ -25,22 +23,12 @@ func (s *slowestSeconds) begin(phase load.Phase, at time.Duration, sliced bool) 
 		return
 	}
 	s.counter = persecond.NewCounter(phase, at)
-	if s.decoder == nil {
-		s.decoder = sample.NewDecoder()
-	}
 }
 
-func (s *slowestSeconds) chunk(thread int, data []byte) {
-	if s.counter == nil {
-		return
+func (s *slowestSeconds) chunk(thread int, samples []sample.Sample) {
+	if s.counter != nil {
+		s.counter.Add(thread, samples)
 	}
-	var err error
-	s.samples, err = s.decoder.Decode(s.samples[:0], data)
-	if err != nil { // the archive reports the corrupt chunk
-		s.counter = nil
-		return
-	}
-	s.counter.Add(thread, s.samples)
 }
 
 func (s *slowestSeconds) end(phase string, at time.Duration) {

@@ -73,7 +73,7 @@ func TestSlicedPhaseHasNoSlowestSecond(t *testing.T) {
 	for sliced, values := range map[bool]int{false: 1, true: 0} {
 		var s slowestSeconds
 		s.begin(load.Phase{For: time.Minute}, 0, sliced)
-		s.chunk(0, sample.NewEncoder().Append(nil, []sample.Sample{{Op: sample.OpPut, Latency: 1}}))
+		s.chunk(0, []sample.Sample{{Op: sample.OpPut, Latency: 1}})
 		s.end("p", time.Minute)
 		if len(s.values) != values {
 			t.Errorf("sliced %t: %v", sliced, s.values)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -42,6 +43,9 @@ type sink struct {
 	profiling   *profiling
 	trend       trend // throughput of the current phase
 	slowest     slowestSeconds
+	count       opCount
+	decoder     *sample.Decoder
+	decoded     []sample.Sample
 	leases      leases
 	readers     readerPlacement
 	begun       int              // the latest phase that has started
@@ -84,6 +88,7 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.sampling.phase(s.stages[phase].Warmup)
 	s.profiling.begin(s.stages[phase])
 	s.trend.start(at)
+	s.count = opCount{}
 	s.slowest.begin(s.stages[phase].Phase, at, s.side != nil)
 	s.leases.begin(phase, s.stages[phase].Phase, at)
 	s.failed = nil
@@ -120,9 +125,27 @@ func (s *sink) Offered(phase int, o record.Offered) error { return s.writer.Offe
 // Chunk archives samples.
 func (s *sink) Chunk(header sample.Header, data []byte) error {
 	s.metrics.chunk(s.stages[header.Phase], header.Thread, data)
-	s.nodeCPU.chunk(header)
-	s.slowest.chunk(header.Thread, data)
+	s.countChunk(header, data)
 	return s.writer.Chunk(header, data)
+}
+
+// countChunk adds a chunk to the totals of its phase.
+func (s *sink) countChunk(header sample.Header, data []byte) {
+	if s.decoder == nil {
+		s.decoder = sample.NewDecoder()
+	}
+	var err error
+	s.decoded, err = s.decoder.Decode(s.decoded[:0], data)
+	if err != nil { // the archive reports the corrupt chunk
+		return
+	}
+	marked := s.count.ends > 0
+	s.count.add(s.decoded)
+	if !marked && s.count.ends > 0 {
+		writePhaseValue(s.writer, record.PhaseValue{Phase: s.stages[header.Phase].Name, Name: metric.CountedOnce, Value: 1})
+	}
+	s.nodeCPU.counted(s.count.succeeded)
+	s.slowest.chunk(header.Thread, s.decoded)
 }
 
 // PhaseEnded archives the end of a phase. It returns once the cluster has recovered from
@@ -156,7 +179,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if !p.Warmup {
 		s.warn(inPhase(p.Name, append(warnings, more...))...)
 	}
-	s.warnOfUnstarted(p, samples, unstarted)
+	s.warnOfUnstarted(p, samples-s.count.ends, unstarted)
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
 	s.metrics.boundary(p, true, false)
@@ -182,7 +205,6 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 // Failure archives a group of failed operations.
 func (s *sink) Failure(phase int, f record.Failure) error {
 	s.failed = append(s.failed, f)
-	s.nodeCPU.failure(f)
 	s.troubled = s.troubled || mayBeLackOfSpace(f, s.stages[phase].Faulty)
 	return s.writer.Failure(phase, f)
 }
@@ -193,7 +215,7 @@ func (s *sink) Progress(phase int, at time.Duration, ops, failures int64) {
 		s.remoteStart.observe(at, time.Now())
 	}
 	s.trend.add(at, ops)
-	s.observer.Progress(s.stages[phase].Phase, at, ops, failures)
+	s.observer.Progress(s.stages[phase].Phase, at, s.count.withoutEnds(ops), failures)
 }
 
 // Incident archives an incident. If the incident is about space that a run left in use, it

@@ -229,7 +229,7 @@ func (f *follower) read(ctx context.Context) error {
 func (f *follower) take(samples []sample.Sample) {
 	for i := range samples {
 		s := &samples[i]
-		if s.Status != sample.OK || s.End() < 0 || s.Op == sample.OpWatch || s.Op.Ends() {
+		if s.Status != sample.OK || s.End() < 0 || !s.Op.InTotal() {
 			continue
 		}
 		column := int(s.End()/int64(time.Second)) / f.width

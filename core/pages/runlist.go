@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/values/opname"
 )
@@ -246,7 +245,7 @@ func (s *Server) sparkline(w http.ResponseWriter, r *http.Request) error {
 	each := last/most + 1 // seconds per column
 	ops, highest := make([]float64, last/each+1), 1.0
 	for _, of := range seconds {
-		if of.Second >= 0 && of.Op != sample.OpWatch.String() && !opname.Ends(of.Op) {
+		if of.Second >= 0 && opname.InTotal(of.Op) {
 			ops[of.Second/each] += float64(of.Ops)
 			highest = max(highest, ops[of.Second/each])
 		}

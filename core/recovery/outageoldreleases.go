@@ -12,6 +12,14 @@ import (
 func OfEarlier(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
 	c := newTimeline(phase, faults)
 	c.earlier = true
+	c.twice = true
+	return c.impacts(faults, events, all)
+}
+
+// OfCountingTwice computes fault impact as releases up to 0.14.0 did. They counted a lock and its unlock as two operations.
+func OfCountingTwice(phase record.Phase, faults []record.Fault, events []record.Event, all Samples) ([]*record.Recovery, error) {
+	c := newTimeline(phase, faults)
+	c.twice = true
 	return c.impacts(faults, events, all)
 }
 

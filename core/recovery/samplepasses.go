@@ -19,6 +19,7 @@ type timeline struct {
 	watched bool  // there were watchers
 	open    bool  // the phase is an open loop
 	earlier bool  // see OfEarlier
+	twice   bool  // see OfCountingTwice
 
 	loadEnd int64
 	lulls   []lull
@@ -67,6 +68,9 @@ var writes, watches = func() (writes, watches [math.MaxUint8 + 1]bool) {
 	return writes, watches
 }()
 
+// counts reports whether a successful operation belongs to the rates and latencies around a fault.
+func (c *timeline) counts(op sample.Op) bool { return c.twice || op.InTotal() }
+
 // count is the first pass over a chunk. It collects everything that does not depend on the
 // recovery time.
 func (c *timeline) count(number int, chunk []sample.Sample) {
@@ -105,7 +109,9 @@ func (c *timeline) count(number int, chunk []sample.Sample) {
 			continue
 		}
 		at := in.step(end)
-		at.ops++
+		if c.counts(s.Op) {
+			at.ops++
+		}
 		if !write {
 			continue
 		}
@@ -176,7 +182,7 @@ func (c *timeline) time(_ int, chunk []sample.Sample) {
 			c.tell(s)
 			continue
 		}
-		if s.Status != sample.OK {
+		if s.Status != sample.OK || !c.counts(s.Op) {
 			continue
 		}
 		end := s.End()

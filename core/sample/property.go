@@ -119,9 +119,12 @@ func (o Op) Numbered() bool { return o.row().numbered }
 // Plural returns what a rate of the operation counts, such as "locks". It is empty for a plain read or write.
 func (o Op) Plural() string { return o.row().plural }
 
-// Ends reports whether the operation ends what another one began, as an unlock does. A total
-// that includes it counts that work twice.
+// Ends reports whether the operation ends what another one began, as an unlock does.
 func (o Op) Ends() bool { return o.row().ends }
+
+// InTotal reports whether a total counts the operation's successes. An operation that ends another would count
+// the same work twice, and one write causes a watch event for each watcher.
+func (o Op) InTotal() bool { return !o.Ends() && o.Origin() != FromWatcher }
 
 // Expires reports whether the operation lasts until a session has timed out, so that the session
 // timeout sets its latency.

@@ -23,6 +23,10 @@ const LostLeases = "lost-leases"
 // SlowestSecond is the name of the metric for the lowest throughput in a whole second of a phase.
 const SlowestSecond = "slowest-second"
 
+// CountedOnce is the name of the value that marks a phase whose stored totals follow [sample.Op.InTotal]. Only a
+// phase with an operation that ends another has it.
+const CountedOnce = "counted-once"
+
 // DiskSize is the name of the metric for the disk space that the largest node's data occupies.
 const DiskSize = "disk-size"
 

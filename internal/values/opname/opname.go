@@ -22,11 +22,14 @@ func Plural(name string) string { return byName[name].Plural() }
 // Ends returns [sample.Op.Ends].
 func Ends(name string) bool { return byName[name].Ends() }
 
-// Counted returns the results that a displayed total adds up. It omits an operation that ends another,
+// InTotal returns [sample.Op.InTotal].
+func InTotal(name string) bool { return byName[name].InTotal() }
+
+// Counted returns the results that a total adds up. It omits an operation that ends another,
 // such as an unlock, unless the user has selected only such operations. It never changes `results`.
 func Counted[T any](results []T, name func(T) string) []T {
 	ends := func(r T) bool { return Ends(name(r)) }
-	begins := func(r T) bool { return !ends(r) && byName[name(r)].Origin() != sample.FromWatcher }
+	begins := func(r T) bool { return InTotal(name(r)) }
 	if !slices.ContainsFunc(results, ends) || !slices.ContainsFunc(results, begins) {
 		return results
 	}

@@ -55,7 +55,7 @@ func NewCounter(phase load.Phase, started time.Duration) *Counter {
 	return &Counter{phase: phase, started: started, threads: map[int]thread{}}
 }
 
-// Add counts a chunk of one thread. Chunks may arrive in any order. Watch events are no throughput.
+// Add counts a chunk of one thread. Chunks may arrive in any order. The successes are those of [sample.Op.InTotal].
 func (c *Counter) Add(number int, samples []sample.Sample) {
 	t := c.threads[number]
 	for i := range samples {
@@ -73,8 +73,10 @@ func (c *Counter) Add(number int, samples []sample.Sample) {
 			c.seconds[second].Errors++
 			continue
 		}
-		c.seconds[second].Ops++
-		t.ops++
+		if s.Op.InTotal() {
+			c.seconds[second].Ops++
+			t.ops++
+		}
 	}
 	if t.ended > 0 {
 		c.threads[number] = t

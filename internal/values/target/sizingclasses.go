@@ -1,6 +1,7 @@
 package target
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/load"
@@ -17,7 +18,7 @@ func (t Target) LimitsTime() bool {
 func (t Target) LimitsPercentile() bool { return t.LimitsTime() && t.Metric.Percent > 0 }
 
 // Class is a set of requests in one phase whose percentile a sizing experiment judges: the reads, the
-// writes, or the operation that the target names.
+// writes, an operation that ends another, or the operation that the target names.
 type Class struct {
 	Name    string
 	Clients []Clients // those that send such requests
@@ -43,6 +44,8 @@ func className(op sample.Op, named string) string {
 		return named + " operations"
 	case named != "" || op == sample.OpWatch:
 		return ""
+	case op.Ends(): // quick unlocks must not hide slow locks
+		return op.String() + " operations"
 	case op.Writes():
 		return "writes"
 	}
@@ -77,7 +80,7 @@ func (c Class) Rates(phase load.Phase) map[string]float64 {
 		var part, whole float64
 		for _, share := range own.Mix {
 			whole += share.Weight
-			if c.Has(share.Op) {
+			if slices.ContainsFunc(sample.Ops(), func(op sample.Op) bool { return c.Has(op) && cmp.Or(firstStep[op], op) == share.Op }) {
 				part += share.Weight
 			}
 		}
