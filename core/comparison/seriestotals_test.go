@@ -12,16 +12,16 @@ import (
 
 func TestTotalsCountALockOnce(t *testing.T) {
 	for name, c := range map[string]struct {
-		ops           []string // 100 per second each
-		shown, inJSON float64
-		repeats       bool
+		ops     []string // 100 per second each
+		total   float64
+		repeats bool
 	}{
-		"locks":         {[]string{"lock", "unlock"}, 100, 200, true},
-		"barriers":      {[]string{"barrier-enter", "barrier-leave"}, 100, 200, true},
-		"sessions":      {[]string{"open-session", "close-session"}, 100, 200, true},
-		"locks in mix":  {[]string{"get", "lock", "unlock"}, 200, 300, false},
-		"plain mix":     {[]string{"get", "set"}, 200, 200, false},
-		"only selected": {[]string{"unlock", "close-session"}, 200, 200, false},
+		"locks":         {[]string{"lock", "unlock"}, 100, true},
+		"barriers":      {[]string{"barrier-enter", "barrier-leave"}, 100, true},
+		"sessions":      {[]string{"open-session", "close-session"}, 100, true},
+		"locks in mix":  {[]string{"get", "lock", "unlock"}, 200, false},
+		"plain mix":     {[]string{"get", "set"}, 200, false},
+		"only selected": {[]string{"unlock", "close-session"}, 200, false},
 	} {
 		var records []made
 		for _, store := range []string{"a", "b"} {
@@ -41,8 +41,8 @@ func TestTotalsCountALockOnce(t *testing.T) {
 			"totals": comparison.Totals(s.Rows)[0].Throughput,
 			"cell":   total.Cells[1].Estimate.Value,
 		} {
-			if got != c.shown {
-				t.Errorf("%s: the %s has %g, want %g", name, of, got, c.shown)
+			if got != c.total {
+				t.Errorf("%s: the %s has %g, want %g", name, of, got, c.total)
 			}
 		}
 		if total.Op != "" || total.RepeatsOperation() != c.repeats {
@@ -56,9 +56,20 @@ func TestTotalsCountALockOnce(t *testing.T) {
 		if err := json.Unmarshal(document, &cell); err != nil {
 			t.Fatal(err)
 		}
-		if cell.Estimate.Value != c.inJSON || s.All.Throughput.Value != c.inJSON || s.Phases[0].Throughput.Value != c.inJSON {
-			t.Errorf("%s: JSON has %s, %v and %v, want %g", name, document, s.All.Throughput, s.Phases[0].Throughput, c.inJSON)
+		if cell.Estimate.Value != c.total || s.All.Throughput.Value != c.total || s.Phases[0].Throughput.Value != c.total {
+			t.Errorf("%s: JSON has %s, %v and %v, want %g", name, document, s.All.Throughput, s.Phases[0].Throughput, c.total)
 		}
+	}
+}
+
+func TestTotalsKeepFailedUnlocks(t *testing.T) {
+	run := &comparison.Run{Run: &record.Run{}}
+	totals := comparison.Totals([]*comparison.Row{
+		{Run: run, Summary: &record.Summary{Op: "lock", Ops: 100, Errors: 1}},
+		{Run: run, Summary: &record.Summary{Op: "unlock", Ops: 97, Errors: 3}},
+	})
+	if totals[0].Ops != 100 || totals[0].Errors != 4 {
+		t.Errorf("got %+v, want 100 operations and 4 errors", totals[0].Summary)
 	}
 }
 

@@ -27,12 +27,13 @@ type search struct {
 	kept      float64 // highest rate that met the target; 0 if none did
 	broken    float64 // lowest rate that missed the target; 0 if none did
 	latencies *hdrhistogram.Histogram
+	ends      *hdrhistogram.Histogram // operations that end another are judged apart, so that quick unlocks do not hide slow locks
 	failed    int64
 	few       bool // some rate had too few samples for the target's percentile
 }
 
 func newSearch(phase load.Phase) *search {
-	return &search{phase: phase, latencies: hdrhistogram.New(1, int64(hour), 3)}
+	return &search{phase: phase, latencies: hdrhistogram.New(1, int64(hour), 3), ends: hdrhistogram.New(1, int64(hour), 3)}
 }
 
 const hour = 3600e9
@@ -56,6 +57,7 @@ func (s *search) next() (rate float64, ok bool) {
 // begin discards the results of the previous stage.
 func (s *search) begin() {
 	s.latencies.Reset()
+	s.ends.Reset()
 	s.failed = 0
 }
 
@@ -66,7 +68,11 @@ func (s *search) observe(samples []sample.Sample) {
 			s.failed++
 			continue
 		}
-		_ = s.latencies.RecordValue(min(samples[i].End()-samples[i].Intended, int64(hour))) // clamped to the histogram's range
+		into := s.latencies
+		if samples[i].Op.Ends() {
+			into = s.ends
+		}
+		_ = into.RecordValue(min(samples[i].End()-samples[i].Intended, int64(hour))) // clamped to the histogram's range
 	}
 }
 
@@ -76,7 +82,10 @@ func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
 	if s.failed+unstarted > int64(searchFailing*float64(succeeded+s.failed+unstarted)) || succeeded == 0 {
 		why = fmt.Sprintf("%d operations succeeded, %d failed and %d were not started: target missed", succeeded, s.failed, unstarted)
 	} else {
-		value := s.value()
+		value := s.value(s.latencies)
+		if s.ends.TotalCount() > 0 {
+			value = max(value, s.value(s.ends))
+		}
 		kept = value < int64(s.phase.Until.Below)
 		why = fmt.Sprintf("%s %.4g ms: %s", s.phase.Until.Of, float64(value)/1e6, map[bool]string{true: "target met", false: "target missed"}[kept])
 	}
@@ -93,16 +102,16 @@ var percentiles = map[load.Statistic]float64{"p50": 50, "p90": 90, "p95": 95, "p
 
 // value returns the statistic that the target applies to. If there are too few samples to
 // estimate the percentile, it returns the maximum.
-func (s *search) value() int64 {
+func (s *search) value(latencies *hdrhistogram.Histogram) int64 {
 	percentile, ok := percentiles[s.phase.Until.Of]
 	switch {
 	case !ok:
-		return int64(s.latencies.Mean())
-	case percentile < 100 && float64(s.latencies.TotalCount())*(100-percentile) < 100-1e-6:
+		return int64(latencies.Mean())
+	case percentile < 100 && float64(latencies.TotalCount())*(100-percentile) < 100-1e-6:
 		s.few = true
-		return s.latencies.Max()
+		return latencies.Max()
 	}
-	return s.latencies.ValueAtPercentile(percentile)
+	return latencies.ValueAtPercentile(percentile)
 }
 
 // result returns the rate at which to run the measured phase, and a summary of the search.

@@ -58,3 +58,25 @@ func TestFewOperationsDoNotHideMissedLatencyTarget(t *testing.T) {
 		}
 	}
 }
+
+func TestSearchJudgesLocksAndUnlocksApart(t *testing.T) {
+	for _, c := range []struct {
+		slowOp sample.Op
+		slow   int // of 1,000
+		want   bool
+	}{{sample.OpLock, 5, true}, {sample.OpLock, 15, false}, {sample.OpUnlock, 5, true}, {sample.OpUnlock, 15, false}} {
+		s := newSearch(load.Phase{Rate: 100, RateTo: 200, Until: &load.Bound{Of: "p99", Below: 5 * time.Millisecond}})
+		for i := range 1000 {
+			for _, op := range []sample.Op{sample.OpLock, sample.OpUnlock} {
+				latency := time.Millisecond
+				if op == c.slowOp && i < c.slow {
+					latency = 8 * time.Millisecond
+				}
+				s.observe([]sample.Sample{{Op: op, Latency: int64(latency)}})
+			}
+		}
+		if kept, why := s.end(100, 0); kept != c.want {
+			t.Errorf("%+v: %s", c, why)
+		}
+	}
+}
