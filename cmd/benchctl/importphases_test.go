@@ -88,7 +88,7 @@ func TestCommandsTakeEitherPhaseOfAnOldImport(t *testing.T) {
 func TestImportingAMixAgainOffersToReplaceItsPhases(t *testing.T) {
 	t.Parallel()
 	file := newGatedBuilds(t).archive
-	orFatal(t, os.WriteFile(file+".csv", []byte("db,test,rps\na,get,413\na,put,200\na,Total,613\n"), 0o600))
-	expectMentions(t, expectExit(t, exitDone, file, "import", file+".csv"), "phase=mix")
+	orFatal(t, os.WriteFile(file+".csv", []byte("db,test,rps\na,get,413\na,put,200\n"), 0o600))
+	expectExit(t, exitDone, file, "import", file+".csv")
 	expectMentions(t, expectExit(t, exitDone, file, "import", file+".csv", "--set", "phase=mix"), "archive remove experiment:1")
 }

@@ -88,10 +88,9 @@ func previewRow(r *record.Run, s record.Summary) map[string]string {
 			row[column] = value
 		}
 	}
-	threadsUnknown := slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThreadsUnknown.Code })
 	set("version", r.StoreVersion, r.StoreVersion != "")
 	set("nodes", strconv.Itoa(r.Nodes), r.Nodes > 0)
-	set("threads", strconv.Itoa(r.Threads), !threadsUnknown)
+	set("threads", strconv.Itoa(r.Threads), !warning.ThreadsUnknown.IsIn(r))
 	set("workload", r.Workload, r.Workload != "external")
 	set("params", format.Pairs(r.Params), len(r.Params) > 0)
 	set("labels", format.Pairs(r.Labels), len(r.Labels) > 0)

@@ -1,24 +1,35 @@
 package main
 
 import (
+	"fmt"
 	"os"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 func TestAWideTableIsReadInAGigabyte(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
 	t.Parallel()
+	// Each row has its own values of the parameters.
 	const script = `{
-	echo "store,threads,op,ops,throughput$(printf ',c%s' $(seq 150))"
-	seq -f "a,8,put,1000,%.0f$(printf ',1%.0s' $(seq 150))" 199000
+	echo "store,threads,op,ops,throughput$(printf ',param.p%%s' $(seq %[1]d))$(printf ',c%%s' $(seq 136))"
+	seq 199000 | sed "s/.*/a,8,put,1000,&$(printf ',&%%.0s' $(seq %[1]d))$(printf ',1%%.0s' $(seq 136))/"
 } >t.csv && ulimit -d 1000000 && benchctl import t.csv --column '*=ignore' --dry-run`
 	s := shell{t.TempDir(), append(os.Environ(), "BENCHCTL_ARCHIVE=a.db")}
-	stdout, stderr, code, err := s.run(script)
-	if err != nil || code != exitDone {
-		t.Fatalf("exit code %d, %v:\n%.500s", code, err, stderr)
+	for _, c := range []struct {
+		params, code int
+		mention      string
+	}{
+		{1, exitDone, "199,000"},
+		{5, exitFailed, limits.ImportPairs.Name},
+	} {
+		stdout, stderr, code, err := s.run(fmt.Sprintf(script, c.params))
+		if err != nil || code != c.code {
+			t.Fatalf("%d parameters: exit code %d, %v:\n%.500s", c.params, code, err, stderr)
+		}
+		expectMentions(t, stdout+stderr, c.mention)
 	}
-	expectMentions(t, stdout, "199,000")
 }

@@ -1,8 +1,6 @@
 package archive
 
 import (
-	"slices"
-
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -15,7 +13,7 @@ import (
 var knownThreads = `iif(r.threads = 1 and (select instr(warning_details, '"` + warning.ThreadsUnknown.Code + `"') from runs where id = r.id), null, r.threads)`
 
 func clearUnknownThreads(r *record.Run) {
-	if r.Threads == 1 && slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThreadsUnknown.Code }) {
+	if r.Threads == 1 && warning.ThreadsUnknown.IsIn(r) {
 		r.Threads = 0
 	}
 }

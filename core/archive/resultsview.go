@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/transport"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // The view `results` holds no data, and its columns follow the table of dimensions, so no migration
@@ -39,8 +40,11 @@ var resultsView = sync.OnceValue(func() string {
 	}
 	for _, name := range strings.Fields("throughput ops errors seconds mean_ns p50_ns p90_ns p95_ns p99_ns p999_ns max_ns hdr") {
 		value := fmt.Sprintf("iif(g.run_id is null, s.%[1]s, g.%[1]s)", name)
-		if name == "ops" || name == "errors" { // an import without counts stores zeros
+		switch name { // an import stores zeros for the counts that it lacks
+		case "ops":
 			value = "iif(r.origin is not null and s.ops + s.errors = 0, null, " + value + ")"
+		case "errors":
+			value = "iif(r.origin is not null and s.errors = 0 and (s.ops = 0 or " + warned(warning.ErrorsUnknown) + "), null, " + value + ")"
 		}
 		metrics = append(metrics, value+" as "+name)
 	}

@@ -54,9 +54,9 @@ func (d *Differences) noteGaps(m Metric, row *Cells) {
 				continue
 			}
 		case cell.Estimate.N == 0:
-			reason = cmp.Or(whyUntested(m.Name, row.samples[side].rows), m.whyMissingOn(name))
+			reason = cmp.Or(whyUntested(m.Name, row.samples[side].rows), m.whyUnstated(row.samples[side].rows), m.whyMissingOn(name))
 		default:
-			reason = cmp.Or(whyUntested(m.Name, row.samples[0].rows), m.whyMissingOn(d.Sides[0].Name))
+			reason = cmp.Or(whyUntested(m.Name, row.samples[0].rows), m.whyUnstated(row.samples[0].rows), m.whyMissingOn(d.Sides[0].Name))
 		}
 		d.Gaps = append(d.Gaps, Gap{m.Name, row.Values, row.Phase, row.Group, row.Op, name, reason, d.rowName(row)})
 		d.gapCells = append(d.gapCells, gapCell{m.Name, row, side})

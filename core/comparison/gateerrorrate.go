@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -58,9 +59,25 @@ func (c Compared) failures(side int) failureCount { return countFailures(c.RowsO
 
 func countFailures(rows []*Row) (f failureCount) {
 	for _, r := range rows {
-		f.failed, f.total = f.failed+r.Errors, f.total+r.Ops+r.Errors
+		if !r.errorsUnknown() {
+			f.failed, f.total = f.failed+r.Errors, f.total+r.Ops+r.Errors
+		}
 	}
 	return f
+}
+
+func (r *Row) errorsUnknown() bool { return r.Run != nil && metric.ErrorsUnknown(r.Run.Run, r.Summary) }
+
+// unstatedErrors says why an imported result has no error rate.
+var unstatedErrors = "the import does not state how many of its requests failed (remove it, and import it again with a count of requests and " +
+	nextcommand.ColumnFlag("HEADING", "errors") + " or " + nextcommand.SetFlag("errors", "0") + "; in benchfmt, add failed/op)"
+
+// whyUnstated returns [unstatedErrors] if that is why one of the rows lacks the metric, or else "".
+func (m Metric) whyUnstated(rows []*Row) string {
+	if m.Name == errorRate && slices.ContainsFunc(rows, (*Row).errorsUnknown) {
+		return unstatedErrors
+	}
+	return ""
 }
 
 // countsRareEvents reports whether a few runs can hold all that matters about the metric.

@@ -44,9 +44,11 @@ func notePeers(runs []*Run, peers *selectedResults) {
 }
 
 // isUnused reports whether a skipped row may be one that a tool prints, beside its results, for an operation that its load omits.
+// Such a row states a rate of 0.
 func (r *Row) isUnused() bool {
 	_, hasRate := r.peers.ops[r.Op]
-	return r.Op != "" && r.peers.stores[r.Store] && !hasRate && !r.peers.usedBefore[r.ID]
+	statesZero := r.storedWarnings[0].Numbers[warning.UnstatedRate] == 0
+	return statesZero && r.Op != "" && r.peers.stores[r.Store] && !hasRate && !r.peers.usedBefore[r.ID]
 }
 
 // skippedOp returns the operation of a skipped row.
@@ -202,7 +204,11 @@ type newestOfPlace struct {
 }
 
 func (r *Row) place() resultPlace {
-	return resultPlace{r.Nodes, r.Threads, r.host.Hardware(), r.filesystem, r.Phase, r.part().Label()}
+	phase := r.Phase
+	if warning.ImportedMix.IsIn(r.Run.Run) { // the same table without its total has a phase for each operation
+		phase = r.Op
+	}
+	return resultPlace{r.Nodes, r.Threads, r.host.Hardware(), r.filesystem, phase, r.part().Label()}
 }
 
 func (r *Run) versionAndLabels() string { return fmt.Sprintln(r.StoreVersion, r.Labels) }

@@ -117,7 +117,7 @@ func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	e := gate.Evidence{Implied: t.threshold.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
 	lacksRows := func(point int) bool { return countWithoutRow(l.Series.Points[point].Runs, l.rows[point]) > 0 }
 	if math.IsNaN(l.analysis.Values[last]) || lacksRows(last) && !lacksRows(start) {
-		e.Missing = "the newest result has no value, or too few samples for it"
+		e.Missing = cmp.Or(l.Metric.whyUnstated(l.rows[last]), "the newest result has no value, or too few samples for it")
 	}
 	e.Uncounted = slices.ContainsFunc(l.rows[start:], l.Metric.isUncounted) || l.Metric.isUncounted(l.newestBaselineRows())
 	if l.Metric.countsRareEvents() && last > start {

@@ -208,6 +208,9 @@ func (r *targetRun) total(m metric.Metric, clients []target.Clients, op string) 
 	for _, c := range clients {
 		run.Threads += c.Threads
 		for _, s := range r.rows(c, op) {
+			if m.Name == errorRate && metric.ErrorsUnknown(&run, &s) {
+				return targetValue{missing: unstatedErrors}
+			}
 			if op != "" { // a total counts any operation that the target names
 				s.Op = ""
 			}

@@ -128,11 +128,11 @@ func writeRows(ctx context.Context, from source, ids []int64, of Of, warmups boo
 		switch of {
 		case Summaries:
 			for i := range r.summaries {
-				s := summary{&r.summaries[i], r.Origin != nil}
+				s := summaryOf(r.Run, &r.summaries[i])
 				if s.Warmup && !warmups {
 					continue
 				}
-				if err := put(resultOf(&r.summaries[i]), func(v []value) []value { return summaryColumns.append(v, &s) }); err != nil {
+				if err := put(resultOf(&r.summaries[i]), func(v []value) []value { return summaryColumns.append(v, s) }); err != nil {
 					return err
 				}
 			}

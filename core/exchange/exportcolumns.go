@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // described is the name and type of a column.
@@ -160,13 +161,15 @@ func orEmpty(m map[string]string) map[string]string {
 // summary, 0 means unknown.
 type summary struct {
 	*record.Summary
-	isImported bool
+	isImported  bool
+	errorsKnown bool
+}
+
+func summaryOf(r *record.Run, s *record.Summary) *summary {
+	return &summary{Summary: s, isImported: r.Origin != nil, errorsKnown: !metric.ErrorsUnknown(r, s)}
 }
 
 func (s *summary) number(n int64) value { return given(integerOf(n), n != 0 || !s.isImported) }
-
-// errorsKnown reports whether the number of failed operations is known.
-func (s *summary) errorsKnown() bool { return s.Ops+s.Errors > 0 || !s.isImported }
 
 // latency returns a latency value, or null if no operation succeeded.
 func (s *summary) latency(ns int64) value {
@@ -178,7 +181,7 @@ var summaryColumns = table[summary]{
 	{described{"warmup", integer}, func(s *summary) value { return truth(s.Warmup) }},
 	{described{"op", text}, func(s *summary) value { return textOf(s.Op) }},
 	{described{"ops", integer}, func(s *summary) value { return s.number(s.Ops) }},
-	{described{"errors", integer}, func(s *summary) value { return given(integerOf(s.Errors), s.errorsKnown()) }},
+	{described{"errors", integer}, func(s *summary) value { return given(integerOf(s.Errors), s.errorsKnown) }},
 	{described{"seconds", float}, func(s *summary) value { return given(floatOf(s.Seconds), s.Seconds > 0) }},
 	{described{"throughput", float}, func(s *summary) value { return floatOf(s.Throughput) }},
 	{described{"throughput_per_thread", float}, func(s *summary) value {

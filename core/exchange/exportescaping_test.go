@@ -188,7 +188,7 @@ func TestHistogramLogStartsWithTheEarliestRun(t *testing.T) {
 
 func TestOpenMetricsOmitsUnknownFailures(t *testing.T) {
 	a := opened(t)
-	imported(t, a, given(t, "store,op,ops,throughput\nunknown,get,,5\ncounted,get,10,5\n", exchange.CSV))
+	imported(t, a, given(t, "store,op,ops,errors,throughput\nunknown,get,,,5\nunstated,get,10,,5\ncounted,get,10,0,5\n", exchange.CSV))
 	samples := regexp.MustCompile(`(?m)^benchctl_failed_operations_total.*`).FindAllString(written(t, a, exchange.Summaries, exchange.OpenMetrics), -1)
 	if len(samples) != 1 || !strings.Contains(samples[0], `store="counted"`) {
 		t.Errorf("the samples are %q", samples)

@@ -32,7 +32,7 @@ var ofSummaries = []struct {
 		m.sample(name, labels, s.Throughput, at)
 	}},
 	{"benchctl_failed_operations", "counter", "", "operations that failed", func(m *metrics, name, labels, at string, s *summary) {
-		if s.errorsKnown() {
+		if s.errorsKnown {
 			m.sample(name+"_total", labels, float64(s.Errors), at)
 		}
 	}},
@@ -108,7 +108,7 @@ func (m *metrics) summaries(ctx context.Context, from source, ids []int64) error
 			labels := labelsOf(r)
 			stamp := seconds(summaryTime(r))
 			for j := range r.summaries {
-				if s := (&summary{&r.summaries[j], r.Origin != nil}); !s.Warmup {
+				if s := summaryOf(r.Run, &r.summaries[j]); !s.Warmup {
 					family.write(m, family.name, labels+labelsOfResult(r, s.Phase, s.Group, s.Op), stamp, s)
 				}
 			}

@@ -243,6 +243,7 @@ func splitName(name benchfmt.Name, params map[string]string) (phase, op string) 
 func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 	row["ops"] = strconv.Itoa(r.Iters)
 	var each, failed float64
+	statesFailed := false
 	for _, v := range r.Values {
 		value, unit := v.Value, v.Unit
 		if v.OrigUnit != "" {
@@ -254,6 +255,7 @@ func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 			each = value
 		case unit == unitFailed:
 			failed = value
+			statesFailed = true
 		case unit == unitThroughput:
 			row["throughput"] = exact(value)
 		case latency && slices.Contains([]string{"mean", "p50", "p90", "p95", "p99", "p999", "max"}, name):
@@ -265,13 +267,13 @@ func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 	if !(failed >= 0 && failed <= 1) {
 		return fmt.Errorf("%v %s is not a fraction between 0 and 1", failed, unitFailed)
 	}
-	if failed > 0 && failed < 1 {
+	if statesFailed && failed < 1 {
 		row["errors"] = exact(math.Round(float64(r.Iters) * failed / (1 - failed)))
 	}
 	if row["throughput"] == "" && each > 0 {
 		row["throughput"] = exact(1e9 / each)
 	}
-	if row["throughput"] == "" && row["errors"] == "" {
+	if row["throughput"] == "" && (failed == 0 || failed == 1) {
 		return fmt.Errorf("the result needs a positive value in %s or %s", unitTime, unitThroughput)
 	}
 	return nil

@@ -194,14 +194,11 @@ func (r *cellReader) pairs(column string) map[string]string {
 		r.checkLookAlike(kind, key)
 		r.checkLookAlike(kind+"."+key, r.masker.Label(key, pairs[key]))
 	}
-	shared := r.sharedPairs.Get(sha256.Sum256([]byte(r.row[column])), func() map[string]string {
-		r.heldPairs += int64(len(pairs))
-		return pairs
-	})
-	if r.heldPairs > limits.ImportPairs.Max {
+	r.pairCount += int64(len(pairs))
+	if r.pairCount > limits.ImportPairs.Max {
 		r.fail(column, errTooManyPairs)
 	}
-	return shared
+	return r.sharedPairs.Get(sha256.Sum256([]byte(r.row[column])), func() map[string]string { return pairs })
 }
 
 var errTooManyPairs = fmt.Errorf("%w; import fewer rows at a time, or ignore some columns", limits.ImportPairs.Exceeded())

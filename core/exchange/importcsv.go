@@ -72,7 +72,9 @@ func isReadAnew(title string) bool {
 func (c *collector) trial() *collector {
 	im := NewImporter(c.loads)
 	im.now, im.archived = c.now, c.archived
-	return im.newCollector(c.file)
+	other := im.newCollector(c.file)
+	other.isTrial = true
+	return other
 }
 
 func (c *collector) withoutHeader(text []byte) error {
@@ -134,7 +136,7 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 	if err != nil {
 		return err
 	}
-	t.adviseMix()
+	t.detectMix()
 	return t.reportSkipped()
 }
 

@@ -28,6 +28,7 @@ type csvTable struct {
 	allExact bool // every column that is read has an exact heading
 	missing  heading.IncompleteError
 	skipped  skippedRows
+	isMix    bool // a total shows that the operations ran concurrently
 
 	scales      map[string]float64 // the factors for the current row's numbers, by column
 	assumedUnit map[string]bool    // the columns that took the setting latency_unit
@@ -105,7 +106,8 @@ func (t *csvTable) takeRow(written []string) error {
 		maps.DeleteFunc(row, func(column, _ string) bool { return heading.IsLatency(column) && t.scales[column] == 0 })
 	}
 	if kind == failedRow && len(t.missing.Answers) == 0 {
-		return t.takeFailed(row)
+		_, stated := t.writtenRate(written)
+		return t.takeFailed(row, !stated)
 	}
 	err = t.take(row)
 	if err != nil {
@@ -120,9 +122,6 @@ func (t *csvTable) takeRow(written []string) error {
 func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
 	if heading.IsMissing(escape.FromCSVCell(cell)) && !t.isName(c, cell) {
 		cell = ""
-		if c.name == "errors" || c.name == heading.ErrorRate {
-			t.warnOnce("missing failures", "%s is missing; such rows are stored without failed requests", c.title)
-		}
 	}
 	if c.value != "" && cell != "" && cell != c.value {
 		return "", fmt.Errorf("contradicts the value %s that was given for all rows", input.Quote(c.value))

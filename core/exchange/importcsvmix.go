@@ -2,18 +2,25 @@ package exchange
 
 import (
 	"cmp"
+	"fmt"
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
-// adviseMix warns if a total is the sum of the operations' rates. They then ran concurrently, but without a phase each
-// is stored as a phase of its own. Only the fastest run is tried, because the total of consecutive operations could
-// equal the sum of a slower run by chance.
-func (t *csvTable) adviseMix() {
+// mixPhase is the phase of operations that a total shows to be concurrent.
+const mixPhase = "mix"
+
+// isMix reports whether a run's operations share [mixPhase]. A known workload gives the phases itself.
+func (c *collector) isMix(r *importedRun) bool {
+	return c.table != nil && c.table.isMix && r.Load.Version == 0
+}
+
+// detectMix looks for a total that is the sum of the operations' rates. Only the fastest run is tried, because the total
+// of consecutive operations could equal the sum of a slower run by chance.
+func (t *csvTable) detectMix() {
 	if t.has("phase") {
 		return
 	}
@@ -38,12 +45,8 @@ func (t *csvTable) adviseMix() {
 	if line == 0 {
 		return
 	}
-	remedy := "add `" + nextcommand.SetFlag("phase", "mix") + "`"
-	if t.byLine[line] != nil {
-		remedy = "delete the total and " + remedy
-	}
-	t.warn("mixes", "%s:%d: this total is the sum of the operations' rates, but each operation is read as a phase of its own; "+
-		"if they ran as one mix, %s", t.file, line, remedy)
+	t.isMix = true
+	t.readings = append(t.readings, fmt.Sprintf("%s:%d: read the operations as one mix, because this total is the sum of their rates", t.file, line))
 }
 
 func (r *pendingRun) summedRate() (sum float64) {
@@ -70,14 +73,14 @@ func (t *csvTable) findSum(totals []int, runs []*pendingRun) int {
 	for _, r := range runs {
 		for i, s := range r.Summaries {
 			if !s.Warmup && !heading.IsTotal(s.Op) {
-				rate := t.writtenRate(r.lines[i])
+				rate, _ := t.writtenRate(t.unpack(t.rowAt(r.lines[i])))
 				sum += rate
 				highest = max(highest, rate)
 			}
 		}
 	}
 	for _, line := range totals {
-		total := t.writtenRate(line)
+		total, _ := t.writtenRate(t.unpack(t.rowAt(line)))
 		if sum > highest && total > highest && math.Abs(total-sum) <= tolerance*sum {
 			return line
 		}
@@ -85,27 +88,31 @@ func (t *csvTable) findSum(totals []int, runs []*pendingRun) int {
 	return 0
 }
 
-// writtenRate returns the rate that a row states, before any failed requests are subtracted, or 0.
-func (t *csvTable) writtenRate(line int) float64 {
-	row := t.unpack(t.rowAt(line))
-	rate := cmp.Or(t.writtenNumber(row, "throughput"), t.writtenNumber(row, "throughput_per_thread"))
-	seconds := t.writtenNumber(row, "seconds")
-	if rate == 0 && seconds > 0 {
-		return t.writtenNumber(row, "ops") / seconds
+// writtenRate returns the rate of a row, before any failed requests are subtracted, and whether the row states one.
+func (t *csvTable) writtenRate(row []string) (rate float64, stated bool) {
+	for _, column := range []string{"throughput", "throughput_per_thread"} {
+		x, readable := t.writtenNumber(row, column)
+		rate = cmp.Or(rate, x)
+		stated = stated || readable
 	}
-	return rate
+	ops, counted := t.writtenNumber(row, "ops")
+	seconds, _ := t.writtenNumber(row, "seconds")
+	if rate == 0 && counted && seconds > 0 {
+		return ops / seconds, true
+	}
+	return rate, stated
 }
 
-// writtenNumber returns a cell in its column's unit. It returns 0 if the cell is unreadable, which is no error in a total.
-func (t *csvTable) writtenNumber(row []string, column string) float64 {
+// writtenNumber returns a cell in its column's unit. An unreadable cell is no error in a row that is skipped.
+func (t *csvTable) writtenNumber(row []string, column string) (x float64, readable bool) {
 	i := slices.IndexFunc(t.columns, func(c csvColumn) bool { return c.name == column })
 	if i < 0 {
-		return 0
+		return 0, false
 	}
 	number, unit := heading.SplitCell(t.cellOf(row, i))
 	x, err := cmp.Or(t.decimal, input.Point).Number(number)
 	if err != nil {
-		return 0
+		return 0, false
 	}
 	scale := 1.0
 	switch stated := t.columns[i].unit; {
@@ -115,7 +122,7 @@ func (t *csvTable) writtenNumber(row []string, column string) float64 {
 		scale, err = heading.Scale(column, stated)
 	}
 	if err != nil {
-		return 0
+		return 0, false
 	}
-	return x * scale
+	return x * scale, true
 }

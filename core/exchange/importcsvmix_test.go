@@ -1,10 +1,13 @@
 package exchange_test
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestATotalShowsAMix(t *testing.T) {
@@ -28,17 +31,41 @@ func TestATotalShowsAMix(t *testing.T) {
 		"no total":     {parts, "store=s", false},
 	} {
 		options := strings.Fields(c.options)
-		runs, said, err := readTable(exchange.NewImporter(shipped), c.text, options...)
-		if err != nil || strings.Contains(said, "--set phase=mix") != c.isMix {
-			t.Fatalf("%s: got %q, %v", name, said, err)
+		runs, _, err := readTable(exchange.NewImporter(shipped), c.text, options...)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
 		}
-		mixed, said, err := readTable(exchange.NewImporter(shipped), c.text, append(options, "phase=mix")...)
-		if err != nil || strings.Contains(said, "phase=mix") || describeResults(mixed) != describeResults(runs) || len(mixed[0].Phases) != 1 {
-			t.Errorf("%s as a mix: got %s, %q, %v", name, describeResults(mixed), said, err)
+		for _, r := range runs {
+			if isMix := len(r.Phases) == 1 && r.Phases[0].Name == "mix"; isMix != c.isMix || warning.ImportedMix.IsIn(&r.Run) != c.isMix {
+				t.Errorf("%s: got the phases %v and the warnings %q", name, r.Phases, r.Warnings)
+			}
+		}
+		mixed, _, err := readTable(exchange.NewImporter(shipped), c.text, append(options, "phase=mix")...)
+		if err != nil || describeResults(mixed) != describeResults(runs) || len(mixed[0].Phases) != 1 {
+			t.Errorf("%s as a mix: got %s, %v", name, describeResults(mixed), err)
 		}
 	}
-	_, said, err := readTable(exchange.NewImporter(shipped), basic+"\ns,get,4\ns,put,2\ns,total,6\n")
-	if err != nil || !strings.Contains(said, "--set phase=mix") {
-		t.Errorf("exact headings: got %q, %v", said, err)
+}
+
+func TestATotalThatIsAnOperationStaysOutOfTheMix(t *testing.T) {
+	runs, _, err := readTable(exchange.NewImporter(shipped), basic+"\ns,get,4\ns,put,2\ns,total,6\n")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var phases []string
+	for _, s := range runs[0].Summaries {
+		phases = append(phases, s.Phase)
+	}
+	if !slices.Equal(phases, []string{"mix", "mix", "total"}) {
+		t.Errorf("got the phases %q", phases)
+	}
+}
+
+// Up to 0.14.0, a total had no effect on the runs.
+func TestAMixKeepsItsUIDs(t *testing.T) {
+	const parts = "Name,rps get,4 put,2 list,n/a"
+	apart, mixed := readRows(t, parts), readRows(t, parts+" Total,6")
+	if !slices.EqualFunc(apart, mixed, func(a, b archive.External) bool { return a.UID == b.UID }) {
+		t.Errorf("got %+v, want the UIDs of %+v", mixed, apart)
 	}
 }

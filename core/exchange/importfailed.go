@@ -21,6 +21,7 @@ type missingResult struct {
 	line      int
 	phase, op string
 	written   [2]string // the phase and the operation before the workload completed them
+	unstated  bool      // the rate is empty or unreadable, and not a stated 0
 
 	uid       string // see collector.identifyFailed
 	runsAbove int    // the number of runs that begin above the row
@@ -35,7 +36,7 @@ func (t *csvTable) missingResults() []missingResult {
 }
 
 // takeFailed records the setup and the operation of a row without a rate.
-func (t *csvTable) takeFailed(row cells) error {
+func (t *csvTable) takeFailed(row cells, unstated bool) error {
 	in := &cellReader{collector: t.collector, row: row}
 	phase, op := in.name("phase"), in.name("op")
 	parts := []record.Summary{{Phase: cmp.Or(phase, op), Op: cmp.Or(op, phase), Warmup: in.boolean("warmup")}}
@@ -50,7 +51,7 @@ func (t *csvTable) takeFailed(row cells) error {
 	if err != nil {
 		return err
 	}
-	m := missingResult{line: t.line, written: [2]string{parts[0].Phase, parts[0].Op}, runsAbove: len(t.runs)}
+	m := missingResult{line: t.line, written: [2]string{parts[0].Phase, parts[0].Op}, runsAbove: len(t.runs), unstated: unstated}
 	r.UID = uidOf(fmt.Appendf(content, " skipped %q %q", parts[0].Phase, parts[0].Op), 1)
 	if r.Load.Version > 0 {
 		importphases.Complete(r.Load, r.Params, parts) // an unknown operation keeps its name
@@ -89,6 +90,13 @@ func (c *collector) identifyFailed() error {
 	rows := c.resultRows()
 	identifyDated(missing, rows)
 	err := identifyUndated(missing, rows)
+	unstated := map[string]bool{}
+	for _, m := range missing {
+		unstated[m.uid] = unstated[m.uid] || m.unstated
+	}
+	for i, m := range missing { // the row that is kept stands for its repeats
+		missing[i].unstated = unstated[m.uid]
+	}
 	seen := map[string]bool{}
 	c.table.skipped.missing = slices.DeleteFunc(missing, func(m missingResult) bool {
 		isRepeat := seen[m.uid]
@@ -214,12 +222,21 @@ func (c *collector) appendFailed(runs, results []archive.External, origin record
 		r := m.run.expand()
 		w := warning.ResultSkipped.New(warning.ID("line", m.line), warning.String("source", c.file), warning.Ops(m.op))
 		w.Phase = m.phase
+		if c.isMix(r) {
+			w.Phase = mixPhase
+		}
 		w.Strings = source // shared by all runs
 		if m.retryLine > 0 {
 			w.Numbers[warning.RetryLine] = float64(m.retryLine)
 		}
+		if m.unstated {
+			w.Numbers[warning.UnstatedRate] = 1
+		}
 		r.Warnings = nil
 		warning.Add(&r.Run, w)
+		if c.isMix(r) {
+			warning.Add(&r.Run, warning.ImportedMix.New())
+		}
 		if r.threadsUnknown {
 			warning.Add(&r.Run, warning.ThreadsUnknown.New())
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -125,6 +126,56 @@ func TestRetryNeedsAKnownOrder(t *testing.T) {
 		runs := readRows(t, "op,rps,date "+table)
 		if got := warning.IsRetried(runs[len(runs)-1].WarningDetails[0]); got != want {
 			t.Errorf("%s: retried is %t", table, got)
+		}
+	}
+}
+
+func TestOnlyAStatedZeroMayBeUnused(t *testing.T) {
+	for table, unstated := range map[string]bool{
+		"op,rps a,5 x,0":                       false,
+		"op,rps a,5 x,0.00":                    false,
+		"op;rps a;5,5 x;0,00":                  false,
+		"op,requests,seconds a,5,1 x,0,1":      false,
+		"op,rps a,5 x,":                        true,
+		"op,rps a,5 x,n/a":                     true,
+		"op,rps a,5 x,crashed":                 true,
+		"op,rps a,5 x,0 x,-":                   true,
+		"op,requests,rps a,5,5 x,0,NaN":        true,
+		"op,requests,seconds a,5,1 x,5000,n/a": true,
+	} {
+		runs := readRows(t, table)
+		if got := runs[1].WarningDetails[0].Numbers[warning.UnstatedRate] > 0; len(runs) != 2 || got != unstated {
+			t.Errorf("%s: got %d runs, and unstated is %t", table, len(runs), got)
+		}
+	}
+}
+
+func TestUnstatedFailuresAreUnknown(t *testing.T) {
+	for _, c := range []struct {
+		text, options string
+		unknown       bool
+	}{
+		{"store,op,requests,rps,timeouts\ns,get,100,5,45", "", true},
+		{"store,op,requests,rps,failures\ns,get,100,5,n/a", "", true},
+		{"store,op,rps,failures\ns,get,5,0", "", true},
+		{"store,op,requests,rps,timeouts\ns,get,100,5,45", "timeouts>errors failures=included", false},
+		{"store,op,requests,rps\ns,get,100,5", "errors=0", false},
+		{"store,op,requests,rps,failures\ns,get,100,5,0", "", false},
+		{"store,op,requests,rps,Error %\ns,get,100,5,0.00%", "", false},
+		{"store,op,requests,rps,failures\ns,get,100,5,2\ns,put,100,5,", "failures=included", false},
+	} {
+		runs, _, err := readTable(exchange.NewImporter(shipped), c.text+"\n", strings.Fields(c.options)...)
+		if err != nil {
+			t.Fatalf("%v: %v", c, err)
+		}
+		if got := metric.ErrorsUnknown(&runs[0].Run, &runs[0].Summaries[0]); got != c.unknown {
+			t.Errorf("%v: unknown is %t", c, got)
+		}
+	}
+	for failed, unknown := range map[string]bool{"": true, "0 failed/op": false} {
+		r := given(t, "store: s\nBenchmarkGet 100 5 ns/op "+failed+"\n", exchange.Benchfmt)[0]
+		if got := metric.ErrorsUnknown(&r.Run, &r.Summaries[0]); got != unknown {
+			t.Errorf("benchfmt with %q: unknown is %t", failed, got)
 		}
 	}
 }

@@ -35,7 +35,7 @@ type Importer struct {
 	now         time.Time // the date of runs that have none
 	files       []importFile
 	size, lines int64
-	heldPairs   int64 // labels and parameters, without those that runs share
+	pairCount   int64 // the labels and parameters of all rows
 	options     importOptions
 	readings    []string
 

@@ -20,6 +20,8 @@ type pendingRun struct {
 	Summaries []record.Summary
 	lines     []int // of its rows
 	invalid   []int // the indexes of the summaries whose rows are marked as invalid
+
+	errorsUnknown bool // a measured row counts its requests, but not the failed ones
 }
 
 // particulars are the parts of a description that often differ from run to run.

@@ -5,11 +5,20 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/importphases"
+	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
-// completeParts applies [importphases.Complete] to a run. It must be called after the UID is derived.
+// completeParts gives the results of a run the phases of their mix or their workload. It must be called after the UID is derived.
 func (c *collector) completeParts(r *importedRun) {
+	if c.isMix(r) {
+		for i, s := range r.Summaries {
+			if !s.Warmup && !heading.IsTotal(s.Op) { // a total that was read as an operation must not count twice
+				r.Summaries[i].Phase = mixPhase
+			}
+		}
+		r.Phases = phasesOf(r.Summaries)
+	}
 	if r.Load.Version == 0 { // the workload is unknown
 		return
 	}

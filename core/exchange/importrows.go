@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -25,6 +26,7 @@ type collector struct {
 	table         *csvTable        // nil unless the file is CSV
 	otherReadings map[int][]string // by line, the UIDs of a row's run as earlier releases or imports into other archives read the file
 	respelling    respelling
+	isTrial       bool // the file is read only to find those UIDs
 	omitsNone     bool // the setting "none" is read as missing, as in 0.12.0
 	keptNone      bool // the file has such a setting, and it was kept
 
@@ -130,6 +132,9 @@ func (c *collector) take(row cells) error {
 	}
 	if invalid {
 		r.invalid = append(r.invalid, len(r.Summaries))
+	}
+	if s.Ops > 0 && !s.Warmup && row["errors"] == "" && row[heading.ErrorRate] == "" {
+		r.errorsUnknown = true
 	}
 	r.Summaries = append(r.Summaries, s)
 	r.lines = append(r.lines, c.line)

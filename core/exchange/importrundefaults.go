@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"maps"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -18,16 +19,28 @@ import (
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // appendRuns completes the runs, and appends them to a list. Call it once.
 func (c *collector) appendRuns(all []archive.External, origin record.Origin) ([]archive.External, error) {
-	var warned memo.Table[*importedRun, *record.Run]
+	type warningsKey struct {
+		common               *importedRun
+		errorsUnknown, isMix bool
+	}
+	var warned memo.Table[warningsKey, *record.Run]
 	err := c.identify(func(p *pendingRun, r *importedRun) {
 		c.completeParts(r)
-		first := warned.Get(p.common, func() *record.Run {
+		first := warned.Get(warningsKey{p.common, p.errorsUnknown, c.isMix(r)}, func() *record.Run {
 			run := r.Run
 			addImportWarnings(&run, origin, r.threadsUnknown)
+			if p.errorsUnknown {
+				restoreWarning(&run, warning.ErrorsUnknown.New())
+			}
+			mix := warning.ImportedMix.New()
+			if c.isMix(r) || slices.Contains(run.Warnings, mix.Text) { // an export has the phase, and only the warning's text
+				restoreWarning(&run, mix)
+			}
 			return &run
 		})
 		r.Warnings, r.WarningDetails = first.Warnings, first.WarningDetails

@@ -217,38 +217,33 @@ func (t *csvTable) settingName(title string, earlier []heading.Answer) string {
 
 func (o importOptions) ignoresOthers() bool { return o.named[heading.Others].omitted }
 
-// keepSetupsApart asks about the unknown columns in which repeats differ. If those rows have their own times or UIDs,
-// it only warns, because earlier releases imported such a file.
+// keepSetupsApart asks about the unknown columns in which repeats differ: those that look like settings, and any others
+// unless the rows have their own times or UIDs.
 func (t *csvTable) keepSetupsApart() {
-	answers, others := t.chooseSettings()
-	var problems, titles, flags []string
-	for _, answer := range answers {
+	splitsRuns := func(c *unknownCells) bool { return c.splits(t.guard.runs) }
+	asksAboutAll := len(t.missing.Answers) > 0 || !t.options.ignoresOthers() && slices.ContainsFunc(t.guard.unknown, splitsRuns)
+	if !asksAboutAll && t.isTrial { // an archive may hold pooled setups, and must recognize their rows
+		return
+	}
+	settings, others := t.chooseSettings()
+	if !asksAboutAll && len(settings) == 0 {
+		return
+	}
+	var titles []string
+	for _, answer := range settings {
 		titles = append(titles, answer.Heading)
+		if !slices.ContainsFunc(t.missing.Answers, func(a heading.Answer) bool { return a.Heading == answer.Heading }) {
+			t.missing.Answers = append(t.missing.Answers, answer)
+		}
 	}
 	if len(titles) > 0 {
-		problems = append(problems, "rows that differ in the unknown "+nameColumns(titles)+" count as repeats, but look like different setups")
+		t.missing.Problems = append(t.missing.Problems, "rows that differ in the unknown "+nameColumns(titles)+
+			" look like different setups (if they are repeats, write "+nextcommand.ColumnFlag(titles[0], "ignore")+")")
 	}
 	if len(others) > 0 && !t.options.ignoresOthers() {
-		problems = append(problems, "repeats differ in the unknown "+nameColumns(others)+": make any setting a parameter, and ignore the rest")
-		answers = append(answers, heading.Answer{Heading: heading.Others, Text: "ignore"})
+		problem := "repeats differ in the unknown " + nameColumns(others) + ": make any setting a parameter, and ignore the rest"
+		t.missing.Add(problem, heading.Answer{Heading: heading.Others, Text: "ignore"})
 	}
-	if len(answers) == 0 {
-		return
-	}
-	splitsRuns := func(c *unknownCells) bool { return c.splits(t.guard.runs) }
-	if len(t.missing.Answers) > 0 || !t.options.ignoresOthers() && slices.ContainsFunc(t.guard.unknown, splitsRuns) {
-		t.missing.Problems = append(t.missing.Problems, problems...)
-		for _, answer := range answers {
-			if !slices.ContainsFunc(t.missing.Answers, func(a heading.Answer) bool { return a.Heading == answer.Heading }) {
-				t.missing.Answers = append(t.missing.Answers, answer)
-			}
-		}
-		return
-	}
-	for _, answer := range answers {
-		flags = append(flags, nextcommand.ColumnFlag(answer.Heading, answer.Text))
-	}
-	t.warn("pooled setups", "%s: %s; add `%s`", t.file, strings.Join(problems, "; "), strings.Join(flags, " "))
 }
 
 func nameColumns(titles []string) string {

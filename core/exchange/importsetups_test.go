@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -45,17 +46,17 @@ func TestOnlySettingsAreOffered(t *testing.T) {
 		for _, answer := range missing.Answers {
 			offered = append(offered, answer.Heading+">"+answer.Text)
 		}
-		_, said, err := readTable(exchange.NewImporter(shipped), text, append(offered, "store=s", "op=get")...)
-		if strings.Join(offered, " ") != want || err != nil || strings.Contains(said, "repeats") {
-			t.Errorf("%q: offered %q, which gave %q, %v", text, offered, said, err)
+		_, _, err = readTable(exchange.NewImporter(shipped), text, append(offered, "store=s", "op=get")...)
+		if strings.Join(offered, " ") != want || err != nil {
+			t.Errorf("%q: offered %q, which gave %v", text, offered, err)
 		}
 	}
 }
 
-func TestPooledSetupsAreNamed(t *testing.T) {
+func TestPooledSetupsAreRejected(t *testing.T) {
 	for _, c := range []struct {
 		column, first, second, options string
-		warns                          bool
+		rejected                       bool
 	}{
 		{"date", "2020-01-01", "2020-01-02", "", true},
 		{"date", "2020-01-01", "2020-01-02", "lanes>ignore", false},
@@ -67,9 +68,19 @@ func TestPooledSetupsAreNamed(t *testing.T) {
 		{"cpu", "a", "b", "", false},
 	} {
 		text := fmt.Sprintf("%s,lanes,store,op,throughput\n%s,1,s,get,5\n%s,9,s,get,6\n", c.column, c.first, c.second)
-		runs, said, err := readTable(exchange.NewImporter(shipped), text, strings.Fields(c.options)...)
-		if err != nil || len(runs) != 2 || strings.Contains(said, "--column lanes=param.lanes") != c.warns {
-			t.Errorf("%v: got %d runs, %q, %v", c, len(runs), said, err)
+		runs, _, err := readTable(exchange.NewImporter(shipped), text, strings.Fields(c.options)...)
+		missing, rejected := errors.AsType[*heading.IncompleteError](err)
+		if rejected != c.rejected || !rejected && len(runs) != 2 {
+			t.Errorf("%v: got %d runs, %v", c, len(runs), err)
 		}
+		if rejected && !slices.Equal(missing.Answers, []heading.Answer{{Heading: "lanes", Text: "param.lanes"}}) {
+			t.Errorf("%v: got the answers %v", c, missing.Answers)
+		}
+	}
+}
+
+func TestDatedRepeatsMayDifferInOtherColumns(t *testing.T) {
+	if runs := readRows(t, "date,op,rps,commit,cpu_used 2020-01-01,get,5,a1f,3.17 2020-01-02,get,6,9c0,3.29"); len(runs) != 2 {
+		t.Errorf("got %d runs, want 2", len(runs))
 	}
 }

@@ -244,7 +244,11 @@ func summaries(r record.Account) Table {
 		if s.Seconds == 0 {
 			lasted = "–"
 		}
-		row := []string{phase, op, known(s.Ops, kindOf(r)), format.Integer(s.Errors), lasted, format.Number(s.Throughput), perThread}
+		failed := format.Integer(s.Errors)
+		if metric.ErrorsUnknown(&r.Run, &s) {
+			failed = "–"
+		}
+		row := []string{phase, op, known(s.Ops, kindOf(r)), failed, lasted, format.Number(s.Throughput), perThread}
 		for _, latency := range []struct {
 			percent float64
 			ns      int64

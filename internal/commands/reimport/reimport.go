@@ -160,8 +160,7 @@ func settingsOf(r *record.Run, imported time.Time) map[string]string {
 			settings[name] = value
 		}
 	}
-	assumed := slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThreadsAssumed.Code })
-	set("threads", strconv.Itoa(r.Threads), !assumed)
+	set("threads", strconv.Itoa(r.Threads), !warning.ThreadsAssumed.IsIn(r))
 	set("nodes", strconv.Itoa(r.Nodes), r.Nodes > 0)
 	set("version", r.StoreVersion, r.StoreVersion != "")
 	set("workload", r.Workload, r.Workload != "external")

@@ -101,7 +101,7 @@ var registry = []Metric{
 	{Name: ErrorRate, Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},
 		Value: func(in Input) (float64, bool) {
-			return float64(in.Errors) / float64(max(in.Ops+in.Errors, 1)), in.Ops+in.Errors > 0
+			return float64(in.Errors) / float64(max(in.Ops+in.Errors, 1)), in.Ops+in.Errors > 0 && !ErrorsUnknown(in.Run, in.Summary)
 		}},
 	errorLatency("error-mean", "mean", func(in Input) int64 { return in.ErrorMeanNS }),
 	errorLatency("error-max", "maximum", func(in Input) int64 { return in.ErrorMaxNS }),
@@ -153,6 +153,12 @@ func latency(m Metric, statistic string, percent float64, ns func(Input) int64) 
 // shown as stated, but are not judged, because they may rest on too few samples.
 func Uncounted(r *record.Run, s *record.Summary) bool {
 	return s.Ops == 0 && s.Errors == 0 && r != nil && r.Origin != nil
+}
+
+// ErrorsUnknown reports whether a result was imported without its number of failed operations, which is then stored as 0.
+// The view `results` has the same rule in SQL.
+func ErrorsUnknown(r *record.Run, s *record.Summary) bool {
+	return s.Errors == 0 && r != nil && r.Origin != nil && (s.Ops == 0 || warning.ErrorsUnknown.IsIn(r))
 }
 
 // NeedsCount reports whether a metric of an [Uncounted] result cannot be judged.

@@ -13,6 +13,10 @@ const RetryLine = "retry_line"
 // IsRetried reports whether the warning of a skipped row has a [RetryLine].
 func IsRetried(w record.Warning) bool { return w.Numbers[RetryLine] > 0 }
 
+// UnstatedRate names the number in [ResultSkipped] that is set if the row's rate is empty or unreadable, and not a stated 0.
+// Releases up to 0.14.0 never set it.
+const UnstatedRate = "unstated_rate"
+
 // Warnings about imported and corrupt runs.
 var (
 	Imported = define(Kind{
@@ -28,6 +32,22 @@ var (
 		Meaning:  "A row of this phase has 1 in the column `invalid`. If benchctl exported the row, the run's other warnings give the cause.",
 		Effect:   "The results were already invalid where they were measured.",
 		Remedy:   "Remove the cause, measure again, and import the new results.",
+	})
+	ImportedMix = define(Kind{
+		Code: "imported-mix", Scope: run, Severity: note,
+		Prominence: Stated,
+		Template:   "the operations are read as one mix, because the table's total is the sum of their rates",
+		Meaning:    "The imported table names no phases, and its total shows that the operations ran concurrently.",
+		Effect:     "They share the phase `mix`, whose throughput is their sum.",
+		Remedy:     "If they ran one after another, remove the import, and repeat it without the total.",
+	})
+	ErrorsUnknown = define(Kind{
+		Code: "errors-unknown", Scope: run, Severity: note,
+		Prominence: Stated,
+		Template:   "the number of failed requests is not known",
+		Meaning:    "An imported row counts its requests, but does not say how many failed.",
+		Effect:     "The run's results without failed requests have no error rate, so no target or threshold on it is judged.",
+		Remedy:     "Remove the import, and repeat it with a column or a value for `errors`.",
 	})
 	ResultSkipped = define(Kind{
 		Code: "result-skipped", Scope: run, Severity: note,

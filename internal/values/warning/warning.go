@@ -180,6 +180,11 @@ func Add(r *record.Run, warnings ...record.Warning) {
 	}
 }
 
+// IsIn reports whether a run has a warning of this kind.
+func (k *Kind) IsIn(r *record.Run) bool {
+	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == k.Code })
+}
+
 // OfRun returns the warnings of a run, the most severe first.
 func OfRun(r *record.Run) []record.Warning {
 	all := Join(r.Warnings, r.WarningDetails)
