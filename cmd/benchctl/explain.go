@@ -39,7 +39,6 @@ var remedyFlags = map[*warning.Kind][]string{
 	warning.OutageIsTimeout:       {"--timeout"},
 	warning.PairingDeferredWork:   {"--warmup"},
 	warning.PairingShortSlices:    {"--threads"},
-	warning.PhaseOverrun:          {"--timeout"},
 	warning.RateNotReached:        {"--threads"},
 	warning.RoundAbandoned:        {"--resume"},
 	warning.RunsIncomplete:        {"--resume"},

@@ -55,7 +55,6 @@ func TestRestartCatchUpAndStallOfRealStores(t *testing.T) {
 					t.Errorf("want %s; got\n%s", want, s.ask("select action, injected_ns, lifted_ns, undone_ns, restart_ns, catch_up_ns, stall_ns, unended, unmeasured from faults"))
 				}
 			}
-			s.expectWarning("phase-overrun", false)
 			s.expectWarning("fault-late-recovery", false)
 		})
 	}

@@ -5,9 +5,11 @@ import (
 	"database/sql"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // archivedGroup is a client group in one phase of a run.
@@ -37,7 +39,11 @@ func insertGroups(ctx context.Context, tx *sql.Tx, run int64, p record.Phase) er
 			return err
 		}
 	}
-	return nil
+	if len(p.Groups) == 0 || !p.Groups[0].OwnTime {
+		return nil
+	}
+	_, err := phaseValueTable.insert(ctx, tx, record.PhaseValue{RunID: run, Phase: p.Name, Name: metric.LeastGroupTime, Value: float64(p.Groups[0].Planned)})
+	return err
 }
 
 // Groups returns the client groups of the given runs, or of all runs, keyed by run id and
@@ -52,7 +58,23 @@ func (a *Archive) Groups(ctx context.Context, ids ...int64) (map[int64]map[strin
 		found[g.run][g.phase] = append(found[g.run][g.phase], g.Group)
 		return nil
 	})
+	if err == nil && len(found) > 0 {
+		err = a.markOwnTimes(ctx, found, ids)
+	}
 	return found, explain(a.path, "read client groups", err)
+}
+
+// markOwnTimes sets the rule by which the rates of some groups were computed.
+func (a *Archive) markOwnTimes(ctx context.Context, found map[int64]map[string][]record.Group, ids []int64) error {
+	where := whereInAnd("run_id", ids) + " (run_id, phase) in (select run_id, phase from client_groups) and name = ?"
+	return phaseValueTable.each(ctx, a.reader, where, append(values(ids), metric.LeastGroupTime), func(v *record.PhaseValue) error {
+		groups := found[v.RunID][v.Phase]
+		for i := range groups {
+			groups[i].OwnTime = true
+			groups[i].Planned = time.Duration(v.Value)
+		}
+		return nil
+	})
 }
 
 // GroupSummaries is like [Archive.Summaries], but has one summary per phase, client group and
@@ -111,7 +133,7 @@ func (a *aggregate) groupSummaries() ([]record.Summary, error) {
 	var summaries []record.Summary
 	for _, phase := range a.phases {
 		for i, g := range phase.Groups {
-			own, err := a.summarise(phase, phase.groups[i], g.Name, g.Threads)
+			own, err := a.summarise(phase, phase.groups[i].ops, g.Name, g.Threads, func(sample.Op) float64 { return phase.secondsOfGroup(i) })
 			if err != nil {
 				return nil, err
 			}
@@ -123,13 +145,13 @@ func (a *aggregate) groupSummaries() ([]record.Summary, error) {
 
 // summarise returns a summary for each operation that occurred. `group` is empty for the totals
 // of the whole phase.
-func (a *aggregate) summarise(phase *phaseTotals, ops byOp, group string, threads int) ([]record.Summary, error) {
+func (a *aggregate) summarise(phase *phaseTotals, ops byOp, group string, threads int, seconds func(sample.Op) float64) ([]record.Summary, error) {
 	var summaries []record.Summary
 	for op, totals := range ops {
 		if totals == nil {
 			continue
 		}
-		s, err := totals.summary(phase.seconds(), threads)
+		s, err := totals.summary(seconds(sample.Op(op)), threads)
 		if err != nil {
 			return nil, fmt.Errorf("summarise run %d, phase %s: %w", a.runID, phase.Name, err)
 		}

@@ -36,10 +36,10 @@ type phaseTotals struct {
 	record.Phase
 	threads map[int]*threadTotals // by thread number, which may be arbitrarily large
 	ops     byOp
-	groups  []byOp // indexed like Phase.Groups
-	first   int64  // start of the earliest operation
-	last    int64  // end of the latest operation
-	over    bool   // the phase has ended and accepts no more chunks
+	groups  []groupTotals // indexed like Phase.Groups
+	first   int64         // start of the earliest operation
+	last    int64         // end of the latest operation
+	over    bool          // the phase has ended and accepts no more chunks
 	present presence
 
 	failures map[failureKind]*failureTotals
@@ -48,8 +48,13 @@ type phaseTotals struct {
 // byOp is indexed by operation, and has nil for an operation that did not occur.
 type byOp []*opTotals
 
+type groupTotals struct {
+	ops  byOp
+	last int64 // end of the group's latest operation
+}
+
 type threadTotals struct {
-	group   *byOp // the totals of the thread's client group, or nil
+	group   *groupTotals // the totals of the thread's client group, or nil
 	samples int64
 	end     int64 // end of the thread's latest operation
 	until   int64 // end of the current second
@@ -79,7 +84,7 @@ func newAggregate(run record.Run, phases []record.Phase) *aggregate {
 		a.phases = append(a.phases, &phaseTotals{
 			Phase:   p,
 			threads: map[int]*threadTotals{},
-			groups:  make([]byOp, len(p.Groups)),
+			groups:  make([]groupTotals, len(p.Groups)),
 			first:   math.MaxInt64,
 			last:    math.MinInt64,
 		})
@@ -167,6 +172,9 @@ func (a *aggregate) count(phase *phaseTotals, thread *threadTotals, number int) 
 	}
 	thread.end = a.samples[len(a.samples)-1].End()
 	phase.last = max(phase.last, thread.end)
+	if thread.group != nil {
+		thread.group.last = max(thread.group.last, thread.end)
+	}
 }
 
 func (p *phaseTotals) thread(number int) *threadTotals {
@@ -216,7 +224,7 @@ func (a *aggregate) endSecond(phase *phaseTotals, thread *threadTotals, number i
 		}
 		sum := phase.ops.of(sample.Op(op)).take(c)
 		if thread.group != nil {
-			thread.group.of(sample.Op(op)).take(c)
+			thread.group.ops.of(sample.Op(op)).take(c)
 		}
 		if row.Ops > 0 {
 			row.MeanNS = divide(sum, row.Ops)
@@ -269,22 +277,13 @@ func (a *aggregate) summaries() ([]record.Summary, error) {
 	var summaries []record.Summary
 	for index, phase := range a.phases {
 		a.endPhase(index)
-		own, err := a.summarise(phase, phase.ops, "", a.threads)
+		own, err := a.summarise(phase, phase.ops, "", a.threads, phase.secondsOfOp)
 		if err != nil {
 			return nil, err
 		}
 		summaries = append(summaries, own...)
 	}
 	return summaries, nil
-}
-
-// seconds is the time from the phase's start until its last operation's end.
-func (p *phaseTotals) seconds() float64 {
-	start := p.first
-	if p.Begun {
-		start = min(start, int64(p.Started))
-	}
-	return float64(max(p.last-start, 1)) / 1e9
 }
 
 func (o *opTotals) summary(seconds float64, threads int) (record.Summary, error) {

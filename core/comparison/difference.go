@@ -97,7 +97,6 @@ type sampled struct {
 	reserved reservation
 	premise  premise
 	flaw     finding.Flaw
-	overrun  float64 // see overrunOf
 
 	reusing []*Run       // the run of each value; nil unless a cluster was reused
 	planned *plannedSide // set if a sequential test has analyzed the values
@@ -148,7 +147,7 @@ type Cell struct {
 	AtCeiling bool `json:"at_ceiling,omitempty"`
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool `json:"widened,omitempty"`
-	// NoLead says why neither side leads, whatever the difference is: "timeout", "phase overran", "never came back" or "mostly failed".
+	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back" or "mostly failed".
 	NoLead string `json:"no_lead,omitempty"`
 
 	values    *[2][]stats.Value // the values of the baseline and of this side
@@ -298,7 +297,6 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 		c.samples[side].noteSequential(m)
 		estimate := averageOfRuns(numbers(values), c.samples[side].reusing, m.usesGeometricMean(own.rows))
 		c.samples[side].flaw = flawOf(m, own.rows)
-		c.samples[side].overrun = overrunOf(m, own.rows)
 		cell := Cell{Estimate: c.samples[side].ceiling.bound(m, estimate), ran: len(own.rows) > 0, some: some}
 		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
 			cell.between(m.Unit, c.samples[0], c.samples[side])
@@ -316,9 +314,6 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.under.unsettled || side.under.unsettled
 	c.fixed = baseline.fixed && side.fixed
 	c.flaws = [2]finding.Flaw{baseline.flaw, side.flaw}
-	if overrunExplains(max(baseline.overrun, side.overrun), c.Difference.Effect) {
-		c.flaws[1] = overran
-	}
 	c.ceilings, c.AtCeiling = [2]ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.reached || side.ceiling.reached
 	c.Unequal, c.OtherTransport = baseline.under.differ(side.under)
 	c.unknownGuarantees = baseline.under.unknown || side.under.unknown

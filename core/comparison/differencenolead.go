@@ -2,20 +2,15 @@ package comparison
 
 import (
 	"cmp"
-	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
-
-// overran is the flaw of a throughput that may differ only because its phase took much longer than planned.
-const overran finding.Flaw = "phase overran"
 
 // flawOf returns why a side's value cannot lead, or "".
 func flawOf(m Metric, rows []*Row) finding.Flaw {
@@ -43,29 +38,6 @@ func flawOf(m Metric, rows []*Row) finding.Flaw {
 	return ""
 }
 
-// overrunOf returns by how much the phases behind a throughput overran, as a mean fraction of their planned duration.
-func overrunOf(m Metric, rows []*Row) float64 {
-	if m.fault || !m.definition().Additive || len(rows) == 0 {
-		return 0
-	}
-	sum := 0.0
-	for _, r := range rows {
-		for _, w := range r.WarningDetails {
-			if w.Code == warning.PhaseOverrun.Code && w.Phase == r.Phase {
-				sum += w.Numbers["overrun_ns"] / w.Numbers["planned_ns"]
-			}
-		}
-	}
-	return sum / float64(len(rows))
-}
-
-// overrunExplains reports whether a mean overrun could account for a relative difference. It applies the limit
-// of [warning.PhaseOverrun], so that a slight overrun of one run among many costs no verdict.
-func overrunExplains(overrun, effect float64) bool {
-	const limit = 0.25
-	return overrun > limit && math.Abs(math.Log1p(effect)) <= math.Log1p(overrun)
-}
-
 // flawOfFault recognizes an outage that is benchctl's timeout, and a recovery that ended with it.
 func flawOfFault(m Metric, rows []*Row) finding.Flaw {
 	f := faultOf(rows[0].part(), runsOf(rows))
@@ -80,16 +52,14 @@ func (r *Run) staysDownIn(phase string) bool {
 	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.Recovery != nil && f.Recovery.FirstAck == nil })
 }
 
-// decidingFlaw returns the flaw that withholds the cell's lead. A timeout or an overrun does so on either side.
+// decidingFlaw returns the flaw that withholds the cell's lead. A timeout does so on either side.
 // The other flaws do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
 func (c Compared) decidingFlaw() finding.Flaw {
 	if c.hasThreshold { // a gate has its own rules for such values
 		return ""
 	}
-	for _, flaw := range c.flaws {
-		if flaw == finding.Timeout || flaw == overran {
-			return flaw
-		}
+	if slices.Contains(c.flaws[:], finding.Timeout) {
+		return finding.Timeout
 	}
 	effect := cmp.Or(c.Absolute, c.Difference).Effect
 	switch {

@@ -36,7 +36,7 @@ func (m *Measured) assignInvocations(runs []*Run) {
 }
 
 func (r *Run) inHistory() history.Run {
-	return history.Run{Row: r, Run: r.Run, Invocation: r.invocation}
+	return history.Run{Row: r, Run: r.Run, Invocation: r.invocation, GroupsEndApart: r.groupTimes.apart}
 }
 
 // upgradeNotes describes the recent upgrades of some series, and how to undo their effect.

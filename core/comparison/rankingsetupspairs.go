@@ -139,7 +139,7 @@ func (g *setupGrid) combine(series []*Series, results []*unitResult) *unitResult
 	combined.operations = slices.Concat(g.units...)
 	combined.combined = true
 	all := testsOf(results)
-	isUnlike := func(t pairTest) bool { return t.SetBy != "" || slices.Contains(t.flaws[:], overran) }
+	isUnlike := func(t pairTest) bool { return t.SetBy != "" }
 	if slices.ContainsFunc(all, isUnlike) { // a mean would hide which operations are unlike
 		return nil
 	}

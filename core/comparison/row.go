@@ -56,17 +56,18 @@ type Run struct {
 	servers    *serverMetrics         // shared by all runs
 	offered    map[string]record.Offered
 	groups     map[string][]record.Group // the client groups, by phase
-	grouped    bool                      // the rows have client groups
-	achieved   map[Part]float64          // throughput of all operations, by fixed-rate phase or client group
-	controller int64                     // the number of the machine that ran benchctl
-	rejected   bool                      // see Comparison.restoreSeverities
-	copied     bool                      // see Comparison.copiedRuns
-	inBaseline bool                      // a gate's candidate shares the run with the baseline's archive
-	unsettled  bool                      // the run was not measured at steady state
-	measured   bool                      // the run is compared, and has an operation in a measured phase
-	phases     map[string]bool           // the measured phases; nil unless the run has warnings
-	ceilings   []string                  // the phases whose rate search ended at its ceiling
-	timedOut   []string                  // the phases in which operations timed out
+	groupTimes groupTimes
+	grouped    bool             // the rows have client groups
+	achieved   map[Part]float64 // throughput of all operations, by fixed-rate phase or client group
+	controller int64            // the number of the machine that ran benchctl
+	rejected   bool             // see Comparison.restoreSeverities
+	copied     bool             // see Comparison.copiedRuns
+	inBaseline bool             // a gate's candidate shares the run with the baseline's archive
+	unsettled  bool             // the run was not measured at steady state
+	measured   bool             // the run is compared, and has an operation in a measured phase
+	phases     map[string]bool  // the measured phases; nil unless the run has warnings
+	ceilings   []string         // the phases whose rate search ended at its ceiling
+	timedOut   []string         // the phases in which operations timed out
 
 	mount         string // see separateDisks
 	severalMounts bool
@@ -155,6 +156,8 @@ func (r *Run) Value(key string) string {
 			return ""
 		}
 		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
+	case history.GroupTimeKey:
+		return r.groupTimeRule()
 	case history.PlacementKey:
 		return r.placement()
 	case selection.Paired:

@@ -19,5 +19,11 @@ func groupsOf(l *load.Load, phase load.Phase, threads int) []record.Group {
 			})
 		}
 	}
+	if len(groups) > 1 { // the time of a single group is that of the phase
+		for i := range groups {
+			groups[i].OwnTime = true
+			groups[i].Planned = max(phase.For, phase.UntilRecovered)
+		}
+	}
 	return groups
 }

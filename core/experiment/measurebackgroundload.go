@@ -3,7 +3,6 @@ package experiment
 import (
 	"time"
 
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/testbed"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -36,15 +35,14 @@ func (a *interferenceMeter) start(at time.Duration) {
 
 // end returns the interference during the phase (nil if unknown) and any warnings about
 // it.
-func (a *interferenceMeter) end(p load.Phase, at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
+func (a *interferenceMeter) end(at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
 	if a.since == nil {
 		return nil, nil
 	}
 	s, took := a.since(), at-a.began
 	prorate(s, took, time.Since(a.wall))
-	warnings = overrunWarnings(p, took)
 	if s != nil {
-		warnings = append(warnings, place{environment: a.environment}.interferenceWarnings(*s, took, a.external)...)
+		warnings = place{environment: a.environment}.interferenceWarnings(*s, took, a.external)
 	}
 	return s, warnings
 }

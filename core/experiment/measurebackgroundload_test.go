@@ -4,7 +4,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -16,7 +15,7 @@ func TestBackgroundLoadIsAveragedOverTheTimeBetweenSnapshots(t *testing.T) {
 	}}
 	a.start(0)
 	a.wall = a.wall.Add(-4 * time.Second)
-	s, warnings := a.end(load.Phase{}, 1500*time.Millisecond)
+	s, warnings := a.end(1500 * time.Millisecond)
 	if len(warnings) != 1 || warnings[0].Code != "background-load" || warnings[0].Numbers["used"] > 1 || s.ForeignCPUSeconds > 1.5 {
 		t.Errorf("%+v, %+v", s, warnings)
 	}

@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"syscall"
-	"time"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
@@ -14,26 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
-
-// A phase has overrun if it exceeds its planned duration by both margins below: a fraction
-// of that duration, and a fixed time.
-const (
-	longerShare = 0.25
-	longerLeast = time.Second
-)
-
-// overrunWarnings returns a warning if a phase took much longer than planned.
-func overrunWarnings(p load.Phase, took time.Duration) (warnings []record.Warning) {
-	over := took - p.Longest()
-	if p.For > 0 && over > longerLeast && float64(over) > longerShare*float64(p.Longest()) {
-		warnings = append(warnings, warning.PhaseOverrun.New(
-			warning.Duration("duration_ns", took),
-			warning.Duration("planned_ns", p.Longest()),
-			warning.Duration("overrun_ns", over),
-		))
-	}
-	return warnings
-}
 
 // succeeded checks that at least one operation of a phase succeeded. If no operation of a
 // measured phase succeeded, there is no result and the run fails. Steps of a rate search

@@ -164,7 +164,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	s.slowest.end(p.Name, at)
 	s.leases.end(phase, at)
 	s.metrics.phaseEnded(p, at)
-	interference, warnings := s.around.end(p.Phase, at)
+	interference, warnings := s.around.end(at)
 	if interference != nil {
 		if err := s.writer.Surroundings(phase, *interference); err != nil {
 			return err

@@ -227,7 +227,7 @@ type Summary struct {
 	Op                  string  `json:"op"`
 	Ops                 int64   `json:"ops"`        // successful operations
 	Errors              int64   `json:"errors"`     // failed operations
-	Seconds             float64 `json:"seconds"`    // from the phase's start to the end of its last operation
+	Seconds             float64 `json:"seconds"`    // from the phase's start to the end of its last operation, or that of the client group
 	Throughput          float64 `json:"throughput"` // Ops ÷ Seconds
 	ThroughputPerThread float64 `json:"throughput_per_thread"`
 	MeanNS              int64   `json:"mean_ns"`

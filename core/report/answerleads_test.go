@@ -1,7 +1,6 @@
 package report
 
 import (
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -150,64 +149,6 @@ func TestUnlocksDoNotHideThatAStoreFellBehindItsRate(t *testing.T) {
 		if perSecond.MatchString(tables) != isShown {
 			t.Errorf("%v locks per second:\n%s", locks, tables)
 		}
-	}
-}
-
-func TestAnOverrunIsShownAndALongOneWithholdsTheLeadInThroughput(t *testing.T) {
-	t.Parallel()
-	const mix = "[{name: last, mix: {set: 1, get: 1}, for: 3s}]"
-	const phases = "[{name: first, mix: {set: 1}, for: 3s}, {name: last, mix: {delete: 1}, for: 3s}]"
-	for _, c := range []struct {
-		name, phases, store string
-		took                time.Duration // in one run of six
-		withheld            bool
-	}{
-		{"no overrun", mix, "", 0, false},
-		{"a slight overrun", mix, "zookeeper", 4100 * time.Millisecond, false},
-		{"less than the lead", mix, "zookeeper", 8 * time.Second, false},
-		{"of the slower side", mix, "zookeeper", time.Minute, true},
-		{"of the faster side", mix, "etcd", time.Minute, true},
-		{"of one phase of two", phases, "zookeeper", time.Minute, true},
-	} {
-		t.Run(c.name, func(t *testing.T) {
-			const head = "{name: w, version: 1, keys: {space: shared, count: 10}, values: {size: 10}, answers: {figures: [throughput, p99]}, phases: "
-			d, err := workload.Parse("w", []byte(head+c.phases+"}"))
-			check(t, err)
-			w := warning.PhaseOverrun.New(warning.Phase("last"), warning.Duration("duration_ns", c.took),
-				warning.Duration("planned_ns", 3*time.Second), warning.Duration("overrun_ns", c.took-3*time.Second))
-			compared := twoStores(t, d, func(r *comparisontest.Record) {
-				if r.Store == c.store && r.Repeat == 1 {
-					r.Warnings = []string{w.Text}
-					r.WarningDetails = []record.Warning{w}
-				}
-			})
-			section := Terminal{More: "--notes"}.builderOf(compared, nil).build().Sections[0]
-			withheld := 0
-			for row, lead := range leadsOf(section) {
-				if lead == "none (phase overran)" {
-					withheld++
-				}
-				if strings.HasPrefix(lead, "none") && !strings.HasSuffix(row, " throughput") || c.withheld && strings.HasPrefix(row, "mean ") {
-					t.Errorf("%s has the lead %q", row, lead)
-				}
-			}
-			if withheld > 1 || (withheld == 1) != c.withheld {
-				t.Errorf("got the leads %q", leadsOf(section))
-			}
-			isShown := slices.ContainsFunc(section.Warnings, func(n answer.Note) bool { return strings.Contains(n.Text, w.Message) })
-			if isShown != (c.store != "") {
-				t.Errorf("got the warnings %v", section.Warnings)
-			}
-			threshold, err := comparison.ParseThreshold("throughput<-5%")
-			check(t, err)
-			sides, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(compared, []string{"store"}, "etcd")
-			check(t, err)
-			for _, cell := range sides[0].Compared() {
-				if cell.Table.Name == string(workload.FigureThroughput) && cell.Verdict != comparison.Worse {
-					t.Errorf("a gate finds %s %s", cell.Row.Name, cell.Verdict)
-				}
-			}
-		})
 	}
 }
 

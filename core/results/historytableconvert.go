@@ -120,6 +120,9 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 			s.Conditions[key] = r.Value(key)
 		}
 	}
+	if rule := r.Value(history.GroupTimeKey); rule != "" {
+		s.Conditions[history.GroupTimeKey] = rule
+	}
 	s.Conditions[overtime.VersionKey] = s.Version
 	s.Conditions[transport.SharingKey] = r.Value(transport.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")

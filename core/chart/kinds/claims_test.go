@@ -124,25 +124,6 @@ func TestAGridExplainsALeadThatIsNotTheRatioOfItsCells(t *testing.T) {
 	}
 }
 
-func TestAChartSaysThatAnOverrunLoweredThroughput(t *testing.T) {
-	w := warning.PhaseOverrun.New(warning.Duration("duration_ns", time.Minute), warning.Duration("planned_ns", time.Second),
-		warning.Duration("overrun_ns", time.Minute-time.Second))
-	for _, overran := range []bool{false, true} {
-		all := pairedMatrix(func(r *record) {
-			if overran && r.Store == "etcd" {
-				warn(r, w)
-			}
-		})
-		for _, kind := range []string{"answers", "threads", "grid", "verdict"} {
-			k, _ := Find(kind)
-			f, err := k.Make(comparisontest.Workload(t, all), Options{Brief: true})
-			if err != nil || strings.Contains(redText(f), "Throughput is understated for etcd: "+w.Message) != overran {
-				t.Errorf("%s, overran %v: %q, %v", kind, overran, redText(f), err)
-			}
-		}
-	}
-}
-
 func TestAVerdictGivesOnlyTheTotalOfAMixALeadInThroughput(t *testing.T) {
 	for imported, want := range map[bool][]string{false: {"all operations"}, true: {"set", "get"}} {
 		var all []record

@@ -189,7 +189,6 @@ const (
 	ofLostRuns
 	ofUnequal
 	ofFailures
-	ofOverrun
 	ofOverload
 	ofWarmUp
 	ofDoubt   // in the footer
@@ -209,7 +208,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.DurabilityContradicted:  ofUnequal,
 	warning.ReplicationContradicted: ofUnequal,
 	warning.OperationsFailed:        ofFailures,
-	warning.PhaseOverrun:            ofOverrun,
+	warning.PhaseOverrun:            ofDoubt,
 	warning.RateNotReached:          ofOverload,
 	warning.ColdStore:               ofWarmUp,
 	warning.NotSteady:               ofWarmUp,

@@ -98,8 +98,6 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 		return "Some requests failed."
 	case kind == warning.OperationsFailed:
 		return phrase.Capitalize(describeFailures(drawn, affected))
-	case t.concern == ofOverrun:
-		return "Throughput is understated for " + who + ": " + message + "."
 	case t.concern == ofOverload:
 		return who + " " + warning.DidNotKeepUp + " with the rate."
 	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):

@@ -19,7 +19,7 @@ import (
 type Event struct {
 	At   int // the first point with the new value
 	Kind EventKind
-	Key  string // a selection key, "kernel", PlacementKey, HardwareKey or SuiteKey
+	Key  string // a selection key, "kernel", PlacementKey, GroupTimeKey, HardwareKey or SuiteKey
 	From string // empty if unset
 	To   string
 	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
@@ -68,7 +68,7 @@ var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSet
 // separates series.
 func KindOf(key string) EventKind {
 	switch key {
-	case WorkloadKey:
+	case WorkloadKey, GroupTimeKey:
 		return EventWorkload
 	case MachineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
 		return EventMachine
@@ -191,6 +191,8 @@ func (e Event) withText(store string) Event {
 		subject = "the emulated hardware"
 	case SuiteKey:
 		subject = "the suite"
+	case GroupTimeKey:
+		subject = "the time that benchctl counts for a client group"
 	case PlacementKey:
 		subject = "client placement"
 	case "promised":
@@ -225,6 +227,8 @@ func (e Event) Label(store string) string {
 		return store + " " + cmp.Or(storename.Version(strings.ToLower(store), e.To), "of unknown version")
 	case e.Key == MachineKey:
 		return "other machine"
+	case e.Key == GroupTimeKey:
+		return "rates over " + e.To
 	case e.Key == "plugin":
 		return "rebuilt plugin"
 	case e.Key == "promised":

@@ -30,6 +30,8 @@ type Run struct {
 	selection.Row
 	*record.Run
 	Invocation *record.Invocation // nil if unknown
+
+	GroupsEndApart bool // the rates of its client groups cover noticeably different times
 }
 
 // CompareTimes orders setups by their occasion.

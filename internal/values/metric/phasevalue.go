@@ -46,6 +46,10 @@ const (
 // a closed-loop phase to the second.
 const ThroughputRise = "throughput-rise"
 
+// LeastGroupTime is the name of the value that marks a phase whose client groups have rates over their own time.
+// It holds record.Group.Planned.
+const LeastGroupTime = "least-group-time"
+
 // CPUBusyOn returns the name of the value for the fraction of a host's cores that a run used.
 func CPUBusyOn(host string) string { return CPUBusy + "@" + host }
 
@@ -69,7 +73,7 @@ func UnitOfValue(name string) Unit {
 	switch name {
 	case CPUBusy, GeneratorBusy, DiskBusy, CPUThrottled, ThroughputRise:
 		return Fraction
-	case FsyncTime, DiskLatency, RoundTrip, LoadRoundTrip, StoreOutage, StoreOutageAtLeast:
+	case FsyncTime, DiskLatency, RoundTrip, LoadRoundTrip, StoreOutage, StoreOutageAtLeast, LeastGroupTime:
 		return Nanoseconds
 	case Members, MembersLost:
 		return Count

@@ -14,9 +14,9 @@ var (
 		Code: "phase-overrun", Scope: phase, Severity: caution, Rank: "overrun_ns",
 		Prominence: Essential,
 		Template:   "the phase took {duration_ns} instead of {planned_ns}, because operations were slow to finish",
-		Meaning:    "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s.",
-		Effect:     "Throughput is computed over the whole time, so it is lower than the throughput during the planned duration.",
-		Remedy:     "Look for a stall, shorten the operation timeout, or lengthen the phase.",
+		Meaning:    "A timed phase exceeded its planned duration by more than 25 % and by at least 1 s. Only runs before 0.15.0 have this warning.",
+		Effect:     "The throughput of every client group covers the whole time, even if only another group was late.",
+		Remedy:     "Repeat the run.",
 	})
 	CompactionFailed = define(Kind{
 		Code: "compaction-failed", Scope: phase, Severity: caution, Rank: "times",
