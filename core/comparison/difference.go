@@ -97,6 +97,7 @@ type sampled struct {
 	reserved reservation
 	premise  premise
 	flaw     finding.Flaw
+	largest  float64 // 0 unless the metric is a maximum
 
 	reusing []*Run       // the run of each value; nil unless a cluster was reused
 	planned *plannedSide // set if a sequential test has analyzed the values
@@ -156,6 +157,7 @@ type Cell struct {
 	ran, some bool              // ran: the side has runs in this row; some: at least one of those runs has a value
 
 	flaws        [2]finding.Flaw // of the baseline and of this side
+	largest      [2]float64      // see sampled.largest
 	hasThreshold bool
 
 	unknownGuarantees bool // of either side, which is enough to stop a gate
@@ -295,7 +297,10 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 		c.samples[side].ceiling = ceilingOf(m, own.rows)
 		c.samples[side].reusing = m.reusingRuns(own.rows)
 		c.samples[side].noteSequential(m)
-		estimate := averageOfRuns(numbers(values), c.samples[side].reusing, m.usesGeometricMean(own.rows))
+		estimate := m.combine(numbers(values), c.samples[side].reusing, own.rows)
+		if m.definition().Maximum {
+			c.samples[side].largest = estimate.Value
+		}
 		c.samples[side].flaw = flawOf(m, own.rows)
 		cell := Cell{Estimate: c.samples[side].ceiling.bound(m, estimate), ran: len(own.rows) > 0, some: some}
 		if side > 0 && len(c.samples[0].values) > 0 && len(values) > 0 {
@@ -310,6 +315,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 func (c *Cell) between(unit Unit, baseline, side sampled) {
 	values, merged := independentValues(baseline, side)
 	c.Difference, c.values, c.merged = &stats.Difference{}, &values, merged
+	c.largest = [2]float64{baseline.largest, side.largest}
 	c.compare(unit, Significance)
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.under.unsettled || side.under.unsettled
 	c.fixed = baseline.fixed && side.fixed
@@ -324,15 +330,23 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 	}
 	c.adaptive = mostRepeatsOf(baseline.rows, side.rows)
 	c.untilHeadline = repeatsUntilHeadline(side.rows)
+	if c.comparesLargest() { // the tests below estimate averages
+		return
+	}
 	c.noteRounds(unit, baseline, side)
 	c.replay(unit, baseline, side)
 }
+
+func (c *Cell) comparesLargest() bool { return min(c.largest[0], c.largest[1]) > 0 }
 
 // compare computes the cell's difference from the baseline at a significance level.
 func (c *Cell) compare(unit Unit, level float64) {
 	baseline, side := c.values[0], c.values[1]
 	if unit != Fraction {
 		*c.Difference = stats.CompareAt(baseline, side, level)
+		if c.comparesLargest() {
+			*c.Difference = c.Difference.OfLargest(c.largest[0], c.largest[1])
+		}
 		return
 	}
 	absolute := stats.CompareAbsolute(baseline, side, level)

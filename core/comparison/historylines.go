@@ -93,11 +93,12 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 
 // fill computes the values from the rows, and reports whether the line is worth keeping. A
 // percentile or a requested metric without any value is kept, because a gate must not pass it.
-// A gate judges the median of each point, so that one disturbed run cannot decide it.
+// A gate judges the median of each point, so that one disturbed run cannot decide it. A maximum is always the largest.
 func (l *HistoryLine) fill(requested, gated bool) bool {
 	l.Values = make([]float64, len(l.rows))
 	var values []float64
 	some := false
+	maximum := l.Metric.definition().Maximum
 	for i, rows := range l.rows {
 		values = values[:0]
 		for _, r := range rows {
@@ -109,6 +110,10 @@ func (l *HistoryLine) fill(requested, gated bool) bool {
 		some = some || n > 0
 		if n == 0 || n < len(rows) { // see Metric.repeats
 			l.Values[i] = math.NaN()
+			continue
+		}
+		if maximum {
+			l.Values[i] = slices.Max(values)
 			continue
 		}
 		if !gated && l.Metric.usesGeometricMean(rows) {

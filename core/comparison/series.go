@@ -61,7 +61,7 @@ func (o *Operation) Succeeded() bool {
 }
 
 // Latency holds the averages of per-run latency percentiles of successful operations, in
-// nanoseconds. A percentile is empty if any run has too few samples for it.
+// nanoseconds, and the largest maximum. A percentile is empty if any run has too few samples for it.
 type Latency struct {
 	P50  stats.Estimate `json:"p50_ns"`
 	P90  stats.Estimate `json:"p90_ns"`

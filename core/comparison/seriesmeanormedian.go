@@ -25,6 +25,16 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 	return averageOfRuns(values, runs, usesGeometricMean(rows))
 }
 
+// combine returns the value of the metric for some rows, from the values of their runs.
+func (m Metric) combine(values []float64, reusing []*Run, rows []*Row) stats.Estimate {
+	if !m.definition().Maximum {
+		return averageOfRuns(values, reusing, m.usesGeometricMean(rows))
+	}
+	e := stats.Largest(values)
+	e.N = len(independent(values, reusing))
+	return e
+}
+
 // averageOfRuns averages the [independent] values of some runs. The range is still that of the single runs.
 func averageOfRuns(values []float64, runs []*Run, geometric bool) stats.Estimate {
 	e := average.Of(independent(values, runs), geometric)

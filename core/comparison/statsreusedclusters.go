@@ -77,9 +77,9 @@ func (o *Operation) Repeats() [][]int {
 }
 
 // Estimate returns the average of the metric's [Metric.Values] with its interval: see [Estimate]. Runs that
-// share a reused cluster count as one repeat.
+// share a reused cluster count as one repeat. The value of a maximum is the largest.
 func (m Metric) Estimate(rows []*Row) stats.Estimate {
-	return averageOfRuns(m.Values(rows), m.reusingRuns(rows), m.usesGeometricMean(rows))
+	return m.combine(m.Values(rows), m.reusingRuns(rows), rows)
 }
 
 // reusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.

@@ -16,7 +16,7 @@ const Confidence = 0.95
 // the median.
 var RangeConfidence = 1 - math.Pow(2, 1-Fewest)
 
-// Estimate is the median or the geometric mean of repeats, with its confidence interval.
+// Estimate is the median, the geometric mean or the largest of repeats, with its confidence interval.
 type Estimate struct {
 	Value     float64
 	Low, High float64 // infinite with too few repeats
@@ -24,6 +24,7 @@ type Estimate struct {
 	N         int     // number of repeats; 0 means no estimate
 	AtLeast   bool    // Value is a lower bound, because the measurement reached its ceiling
 	Geometric bool    // Value is the geometric mean instead of the median
+	Largest   bool    // Value is the largest repeat instead of an average, and has no interval
 	Median    float64 // of the same repeats, if Value is their geometric mean; otherwise 0
 }
 
@@ -49,8 +50,9 @@ func (e Estimate) MarshalJSON() ([]byte, error) {
 		N         int      `json:"n"`
 		AtLeast   bool     `json:"at_least,omitempty"`
 		Geometric bool     `json:"geometric,omitempty"`
+		Largest   bool     `json:"largest,omitempty"`
 		Median    float64  `json:"median,omitempty"`
-	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast, Geometric: e.Geometric, Median: e.Median}
+	}{Value: e.Value, N: e.N, AtLeast: e.AtLeast, Geometric: e.Geometric, Largest: e.Largest, Median: e.Median}
 	if e.Known() {
 		document.Low, document.High = &e.Low, &e.High
 	}

@@ -4,6 +4,7 @@ package average
 import (
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
@@ -28,7 +29,7 @@ func Of(values []float64, geometric bool) stats.Estimate {
 }
 
 // Kinds records which averages a table or a chart shows.
-type Kinds struct{ Geometric, Median bool }
+type Kinds struct{ Geometric, Median, Largest bool }
 
 // KindsOf returns the averages among some estimates.
 func KindsOf(estimates ...stats.Estimate) (k Kinds) {
@@ -41,21 +42,26 @@ func KindsOf(estimates ...stats.Estimate) (k Kinds) {
 // Add records the average of an estimate. A single run is no average.
 func (k *Kinds) Add(e stats.Estimate) {
 	k.Geometric = k.Geometric || e.Geometric
-	k.Median = k.Median || !e.Geometric && e.N > 1
+	k.Median = k.Median || !e.Geometric && !e.Largest && e.N > 1
+	k.Largest = k.Largest || e.Largest
 }
 
 // Singular names the average of one value, such as "geometric mean".
-func (k Kinds) Singular() string { return k.name("geometric mean", "median") }
+func (k Kinds) Singular() string { return k.name("geometric mean", "median", "maximum") }
 
 // Plural names the averages of several values, such as "medians".
-func (k Kinds) Plural() string { return k.name("geometric means", "medians") }
+func (k Kinds) Plural() string { return k.name("geometric means", "medians", "maxima") }
 
-func (k Kinds) name(geometric, median string) string {
-	switch {
-	case k.Geometric && k.Median:
-		return geometric + " or " + median
-	case k.Geometric:
-		return geometric
+func (k Kinds) name(geometric, median, largest string) string {
+	var names []string
+	if k.Geometric {
+		names = append(names, geometric)
 	}
-	return median
+	if k.Median || !k.Geometric && !k.Largest {
+		names = append(names, median)
+	}
+	if k.Largest {
+		names = append(names, largest)
+	}
+	return strings.Join(names, " or ")
 }

@@ -41,6 +41,7 @@ type Metric struct {
 
 	Additive    bool // the values of a phase's operations can be summed, and a workload's `answers` show the sum
 	Peak        bool // the highest level during a phase, as opposed to an amount per operation
+	Maximum     bool // the value of several runs is the largest, not an average
 	Default     bool // compared by default
 	AnswerOnly  bool // can be a workload's primary metric (`answers`), but is not compared on its own
 	TargetOnly  bool // can only be used in an absolute target; see [OfTargets]

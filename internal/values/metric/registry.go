@@ -41,7 +41,7 @@ var registry = []Metric{
 	latency(Metric{Name: "p99", Default: true, Exported: true}, "99th percentile of the", 99, func(in Input) int64 { return in.P99NS }),
 	latency(Metric{Name: "p999", Aliases: []string{"p99.9"}, Short: "p99.9", Label: "p99.9 latency", Exported: true},
 		"99.9th percentile of the", 99.9, func(in Input) int64 { return in.P999NS }),
-	latency(Metric{Name: "max", Label: "maximum latency", Exported: true}, "maximum", 0, func(in Input) int64 { return in.MaxNS }),
+	latency(Metric{Name: "max", Label: "maximum latency", Maximum: true, Exported: true}, "maximum", 0, func(in Input) int64 { return in.MaxNS }),
 	latency(Metric{Name: "mean"}, "mean", 0, func(in Input) int64 { return in.MeanNS }),
 
 	serviceTime(Metric{Name: "service-p50"}, "median", 50, func(in Input) int64 { return in.ServiceP50NS }),
@@ -50,7 +50,7 @@ var registry = []Metric{
 	serviceTime(Metric{Name: "service-p99"}, "99th percentile of the", 99, func(in Input) int64 { return in.ServiceP99NS }),
 	serviceTime(Metric{Name: "service-p999", Aliases: []string{"service-p99.9"}, Label: "p99.9 service time"},
 		"99.9th percentile of the", 99.9, func(in Input) int64 { return in.ServiceP999NS }),
-	serviceTime(Metric{Name: "service-max"}, "maximum", 0, func(in Input) int64 { return in.ServiceMaxNS }),
+	serviceTime(Metric{Name: "service-max", Maximum: true}, "maximum", 0, func(in Input) int64 { return in.ServiceMaxNS }),
 	serviceTime(Metric{Name: "service-mean"}, "mean", 0, func(in Input) int64 { return in.ServiceMeanNS }),
 
 	{Name: "outage", Aliases: []string{"failover"}, Label: "outage", Help: "the longest time after a fault in which no write was acknowledged",
@@ -96,7 +96,7 @@ var registry = []Metric{
 		Group:   Stale, Unit: Fraction, Better: Lower, Anomaly: true, Warning: warning.ReadsStale.Code, Extent: StalenessMax}, checkedReads),
 	freshness(BackwardReads, "backward reads", Stale, Fraction, "gets that returned an older value than their thread had read before"),
 	freshness(Staleness, "p99 staleness", StaleAge, Nanoseconds, "99th percentile of the time from the overwrite to a stale read"),
-	freshness(StalenessMax, "max staleness", StaleAge, Nanoseconds, "longest time from the overwrite to a stale read"),
+	maximum(freshness(StalenessMax, "max staleness", StaleAge, Nanoseconds, "longest time from the overwrite to a stale read")),
 
 	{Name: ErrorRate, Aliases: []string{"error_rate"}, Label: "error rate", Short: "error rate", Help: "failed operations as a percentage of all operations",
 		Group: Errors, Unit: Fraction, Better: Lower, Scope: Operation, Benchfmt: "failed/op", Columns: []string{"ops", "errors"},
@@ -104,7 +104,7 @@ var registry = []Metric{
 			return float64(in.Errors) / float64(max(in.Ops+in.Errors, 1)), in.Ops+in.Errors > 0 && !ErrorsUnknown(in.Run, in.Summary)
 		}},
 	errorLatency("error-mean", "mean", func(in Input) int64 { return in.ErrorMeanNS }),
-	errorLatency("error-max", "maximum", func(in Input) int64 { return in.ErrorMaxNS }),
+	maximum(errorLatency("error-max", "maximum", func(in Input) int64 { return in.ErrorMaxNS })),
 
 	{Name: "achieved", Label: "achieved fraction of the offered rate", Help: "successful operations per second as a percentage of the offered rate",
 		Group: Arrivals, Unit: Fraction, Better: Higher, Scope: Phase, TargetOnly: true,
@@ -114,6 +114,11 @@ var registry = []Metric{
 		}},
 	deviation("stddev", Latency, func(d *Deviation) float64 { return d.Latency }),
 	deviation("service-stddev", ServiceTime, func(d *Deviation) float64 { return d.Service }),
+}
+
+func maximum(m Metric) Metric {
+	m.Maximum = true
+	return m
 }
 
 func deviation(name string, of Group, ns func(*Deviation) float64) Metric {
