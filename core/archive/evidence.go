@@ -17,7 +17,8 @@ import (
 )
 
 // A run of a pooled sizing experiment gets its evidence when it ends, because every reading needs it.
-// Any other run needs it only for a target on a standard deviation, and gets it when it is pruned.
+// Any other run needs it only for a target on a standard deviation or on operations that have failed,
+// and gets it when it is pruned.
 
 // archivedEvidence is a row of the table evidence.
 type archivedEvidence struct {
@@ -72,14 +73,14 @@ func readEvidence(ctx context.Context, from queryer, id int64) (*evidence.Run, e
 }
 
 // collectEvidence computes the evidence of a run from its samples.
-func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits) (*evidence.Run, error) {
+func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits, summaries []record.Summary) (*evidence.Run, error) {
 	const doing = "collect evidence"
 	var setup driver.Setup
 	err := json.Unmarshal(run.Setup, &setup)
 	if err != nil {
 		return nil, a.disagree(doing, "run %d has an invalid setup: %v", run.ID, err)
 	}
-	facts := evidence.Facts{Run: &run, Timeout: setup.Timeout}
+	facts := evidence.Facts{Run: &run, Timeout: setup.Timeout, Summaries: summaries}
 	facts.Phases, err = a.Phases(ctx, run.ID)
 	if err != nil {
 		return nil, err
@@ -98,9 +99,6 @@ func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits ev
 // ownLimits returns the limits of the targets of a run's experiment. The archive does not parse workloads,
 // so it also takes each parameter that a workload's target could use as its limit.
 func (a *Archive) ownLimits(ctx context.Context, run record.Run) (evidence.Limits, error) {
-	if !evidence.Pooled(&run) {
-		return nil, nil
-	}
 	required, err := a.Required(ctx, run.Experiment)
 	if err != nil {
 		return nil, err
@@ -152,7 +150,11 @@ func (a *Archive) encodeEvidence(ctx context.Context, id int64) (*newEvidence, e
 	if err != nil {
 		return nil, err
 	}
-	collected, err := a.collectEvidence(ctx, run.Run, limits)
+	summaries, err := a.readSummaries(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	collected, err := a.collectEvidence(ctx, run.Run, limits, summaries)
 	if err != nil {
 		return nil, err
 	}
@@ -211,7 +213,14 @@ func (v *verifier) evidence(ctx context.Context, run record.Run, hasSamples bool
 	if stored == nil || !hasSamples {
 		return v.damage(run.ID, err)
 	}
-	right, err := v.archive.collectEvidence(ctx, run, stored.Limits)
+	var summaries []record.Summary
+	if stored.HasBlocks() { // earlier releases gave operations that had failed no block
+		summaries, err = v.archive.readSummaries(ctx, run.ID)
+	}
+	if err != nil {
+		return v.damage(run.ID, err)
+	}
+	right, err := v.archive.collectEvidence(ctx, run, stored.Limits, summaries)
 	if err == nil && !bytes.Equal(stored.Encode(), right.Encode()) {
 		v.found(run.ID, "table evidence does not match the samples")
 	}

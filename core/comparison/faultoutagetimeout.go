@@ -42,6 +42,7 @@ func (r *Run) noteTimeout(f record.Failure) {
 	if f.Status != sample.Timeout.String() {
 		return
 	}
+	r.timeouts = append(r.timeouts, f)
 	r.timedOut = append(r.timedOut, f.Phase)
 	op, err := sample.ParseOp(f.Op)
 	if err == nil && (op.Recipe() || op.Ends()) {

@@ -67,7 +67,8 @@ type Run struct {
 	measured   bool             // the run is compared, and has an operation in a measured phase
 	phases     map[string]bool  // the measured phases; nil unless the run has warnings
 	ceilings   []string         // the phases whose rate search ended at its ceiling
-	timedOut   []string         // the phases in which operations timed out
+	timeouts   []record.Failure
+	timedOut   []string // the phases in which operations timed out
 
 	mount         string // see separateDisks
 	severalMounts bool

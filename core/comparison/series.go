@@ -130,7 +130,7 @@ func countedRows(rows []*Row) []*Row {
 
 // Totals sums the operation counts and throughputs within each phase of each run. It excludes watch
 // deliveries, and counts a lock and its unlock once: see [sample.Op.InTotal]. A failed unlock is still an error.
-// Throughputs can be summed because all use the phase's duration. A total has no latency and no operation name.
+// A total has no latency and no operation name.
 func Totals(rows []*Row) []*Row {
 	omitsEnds := len(countedRows(rows)) < len(rows)
 	type total struct {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/headroom"
 	"github.com/benchctl/benchctl/internal/execution/evidence"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -30,10 +31,7 @@ type classTail struct {
 
 func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *classTail {
 	tail := &classTail{Class: class, target: t}
-	threshold := int64(t.Limit)
-	if t.OrEqual {
-		threshold++
-	}
+	threshold := t.TooSlow()
 	var byBlock []stats.Histogram
 	for _, row := range counted.Rows {
 		if row.Phase != class.Phase() || !class.HasGroup(row.Group) || !class.Has(row.Op) {
@@ -44,10 +42,7 @@ func newClassTail(class target.Class, t target.Target, counted *evidence.Run) *c
 				tail.blocks = append(tail.blocks, sizing.Block{})
 				byBlock = append(byBlock, stats.Histogram{})
 			}
-			requests := block.Latency
-			if t.Metric.Group == metric.ServiceTime {
-				requests = block.Service
-			}
+			requests := block.Of(t)
 			requests.CountSlow(threshold, &tail.blocks[i], &byBlock[i])
 			exact := counted.Limits.Separates(requests.Succeeded, threshold) && counted.Limits.Separates(requests.Failed, threshold)
 			tail.inexact = tail.inexact || !exact
@@ -141,7 +136,9 @@ func (r *targetRun) tailValues(t target.Target, phase string) (values []targetVa
 		v.input.Summary = r.commonest(tail.Class)
 		switch {
 		case tail.inexact:
-			v.missing = "its samples were pruned, so the limit of " + t.String() + " can have at most three significant digits"
+			v.missing = tooManyDigits(t)
+		case r.earlyTimeoutsDecide(tail):
+			v.missing = gate.EarlyTimeouts().Reason
 		case tail.latencies.N() == 0 || v.input.Summary == nil:
 			v.missing = "phase " + phase + " has no successful " + tail.Name
 		default:
@@ -154,6 +151,10 @@ func (r *targetRun) tailValues(t target.Target, phase string) (values []targetVa
 		return []targetValue{{missing: "phase " + phase + " has no results"}}
 	}
 	return values
+}
+
+func tooManyDigits(t target.Target) string {
+	return "its samples were pruned, so the limit of " + t.String() + " can have at most three significant digits"
 }
 
 // commonest returns the summary of the most frequent operation of a class, or nil.

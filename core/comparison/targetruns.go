@@ -159,20 +159,22 @@ type evidenceSource interface {
 	Evidence(ctx context.Context, id int64) (*evidence.Run, error)
 }
 
-// readCounted reads the evidence for some targets. It scans the samples only if the stored evidence is
-// missing, or too coarse for a limit.
+// readCounted reads the evidence for some targets. It scans the samples unless they are pruned, or the
+// evidence of a sizing run is stored and fine enough for the limits.
 func (r *targetRun) readCounted(ctx context.Context, from TargetSource, targets ...target.Target) (err error) {
-	if r.counted != nil || r.Origin != nil {
+	if r.Origin != nil {
 		return nil
 	}
-	if source, ok := from.(evidenceSource); ok {
+	pruned := !r.account.PrunedAt.IsZero()
+	if source, ok := from.(evidenceSource); ok && r.counted == nil && (pruned || evidence.Pooled(r.Run.Run)) {
 		r.counted, err = source.Evidence(ctx, r.ID)
 	}
 	limits := evidence.LimitsOf(targets)
-	if err != nil || !r.account.PrunedAt.IsZero() || r.counted != nil && r.counted.Limits.Includes(limits) {
+	if err != nil || pruned || r.counted != nil && r.counted.Limits.Includes(limits) {
 		return err
 	}
 	facts := evidence.Facts{Run: r.Run.Run, Values: r.account.PhaseValues, Faults: r.account.Faults, Timeout: r.Setup.Timeout}
+	facts.Summaries = r.account.Summaries
 	facts.Phases, err = from.Phases(ctx, r.ID)
 	if err != nil {
 		return err
@@ -181,14 +183,14 @@ func (r *targetRun) readCounted(ctx context.Context, from TargetSource, targets 
 	return err
 }
 
-// deviation returns the standard deviations of a row, or nil.
-func (r *targetRun) deviation(name rowName) *metric.Deviation {
+// countedRow returns the evidence of a row, or nil.
+func (r *targetRun) countedRow(name rowName) *evidence.Row {
 	if r.counted == nil {
 		return nil
 	}
-	for _, row := range r.counted.Rows {
+	for i, row := range r.counted.Rows {
 		if name == (rowName{row.Phase, row.Group, row.Op.String()}) {
-			return &row.Deviation
+			return &r.counted.Rows[i]
 		}
 	}
 	return nil

@@ -165,8 +165,8 @@ func judgeTarget(
 	}
 	overall := gate.Decision{Status: gate.Passed}
 	for _, r := range runs {
-		if t.Metric.FromSamples && r.State == record.Complete {
-			if err := r.readCounted(ctx, from); err != nil {
+		if r.State == record.Complete && (t.Metric.FromSamples || r.hasSlowFailures(t)) {
+			if err := r.readCounted(ctx, from, t); err != nil {
 				return result, gate.Decision{}, err
 			}
 		}

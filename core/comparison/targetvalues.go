@@ -95,7 +95,7 @@ func (r *targetRun) values(t target.Target) (values []targetValue) {
 			values = append(values, r.faultValues(t.Metric, phase)...)
 		case t.Metric.Scope == metric.Operation && t.Metric.Unit == metric.Nanoseconds, t.Metric.Group == metric.Arrivals:
 			for _, c := range rest[:n] {
-				values = append(values, r.groupValues(t.Metric, c, scope.Op)...)
+				values = append(values, r.groupValues(t, c, scope.Op)...)
 			}
 		default:
 			values = append(values, r.total(t.Metric, rest[:n], scope.Op))
@@ -167,14 +167,17 @@ func (r *targetRun) rows(c target.Clients, op string) (rows []record.Summary) {
 
 // groupValues returns the values of one group. Latencies are never pooled, so that a
 // frequent operation cannot hide a slow one.
-func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (values []targetValue) {
+func (r *targetRun) groupValues(t target.Target, c target.Clients, op string) (values []targetValue) {
+	m := t.Metric
 	if m.Group == metric.Arrivals {
 		return []targetValue{r.total(m, []target.Clients{c}, op)}
 	}
 	for _, s := range r.rows(c, op) {
 		name, in := rowName{c.Phase, c.Group, s.Op}, r.input
 		in.Summary = &s
-		in.Deviation = r.deviation(name)
+		if row := r.countedRow(name); row != nil {
+			in.Deviation = &row.Deviation
+		}
 		v := targetValue{phase: name.phase, where: name.String(), clients: []target.Clients{c}, input: in}
 		var known bool
 		switch v.value, known = m.Value(in); {
@@ -188,7 +191,7 @@ func (r *targetRun) groupValues(m metric.Metric, c target.Clients, op string) (v
 		default:
 			v.missing = fmt.Sprintf("%s has %s, too few for %s", name, format.Count(int(s.Ops), "successful operation"), m.Name)
 		}
-		values = append(values, v)
+		values = append(values, r.withFailures(t, name, v))
 	}
 	if values == nil {
 		return []targetValue{{missing: fmt.Sprintf("%s has no results", rowName{c.Phase, c.Group, op})}}

@@ -28,6 +28,7 @@ type search struct {
 	broken    float64 // lowest rate that missed the target; 0 if none did
 	latencies *hdrhistogram.Histogram
 	ends      *hdrhistogram.Histogram // operations that end another are judged apart, so that quick unlocks do not hide slow locks
+	succeeded int64
 	failed    int64
 	few       bool // some rate had too few samples for the target's percentile
 }
@@ -58,13 +59,23 @@ func (s *search) next() (rate float64, ok bool) {
 func (s *search) begin() {
 	s.latencies.Reset()
 	s.ends.Reset()
+	s.succeeded = 0
 	s.failed = 0
 }
 
-// observe records samples of the current rate.
+// observe records samples of the current rate. A timeout is too slow for the target, and so is any other
+// failure that took longer than its limit.
 func (s *search) observe(samples []sample.Sample) {
+	limit := int64(s.phase.Until.Below)
 	for i := range samples {
-		if samples[i].Status != sample.OK {
+		latency := samples[i].End() - samples[i].Intended
+		switch status := samples[i].Status; {
+		case status == sample.OK:
+			s.succeeded++
+		case status == sample.Timeout, latency >= limit:
+			s.failed++
+			latency = max(latency, limit)
+		default:
 			s.failed++
 			continue
 		}
@@ -72,13 +83,13 @@ func (s *search) observe(samples []sample.Sample) {
 		if samples[i].Op.Ends() {
 			into = s.ends
 		}
-		_ = into.RecordValue(min(samples[i].End()-samples[i].Intended, int64(hour))) // clamped to the histogram's range
+		_ = into.RecordValue(min(latency, int64(hour))) // clamped to the histogram's range
 	}
 }
 
 // end reports whether the current rate met the target, with an explanation.
 func (s *search) end(rate float64, unstarted int64) (kept bool, why string) {
-	succeeded := s.latencies.TotalCount()
+	succeeded := s.succeeded
 	if s.failed+unstarted > int64(searchFailing*float64(succeeded+s.failed+unstarted)) || succeeded == 0 {
 		why = fmt.Sprintf("%d operations succeeded, %d failed and %d were not started: target missed", succeeded, s.failed, unstarted)
 	} else {

@@ -33,6 +33,7 @@ type collector struct {
 type phaseCollector struct {
 	record.Phase
 	blocks    int
+	failed    []string                           // the operations that get a single block
 	rows      [][math.MaxUint8 + 1]*rowCollector // by operation, for each group and then for the threads without one
 	failovers []*failoverCollector
 }
@@ -54,6 +55,7 @@ func newCollector(facts Facts, limits Limits) *collector {
 		blocks := sizing.BlockCount(phase.Ended - phase.Started)
 		switch {
 		case !Pooled(facts.Run):
+			p.failed = failedOps(facts.Summaries, phase.Name)
 		case sizing.RoleOf(phase.Name).Failover:
 			p.failovers = newFailoverCollectors(facts, phase)
 		case blocks <= mostBlocks:
@@ -62,6 +64,22 @@ func newCollector(facts Facts, limits Limits) *collector {
 		c.phases = append(c.phases, p)
 	}
 	return c
+}
+
+func failedOps(summaries []record.Summary, phase string) (ops []string) {
+	for _, s := range summaries {
+		if s.Phase == phase && s.Errors > 0 {
+			ops = append(ops, s.Op)
+		}
+	}
+	return ops
+}
+
+func (p *phaseCollector) newRow(op sample.Op) *rowCollector {
+	if slices.Contains(p.failed, op.String()) {
+		return &rowCollector{blocks: make([]blockCollector, 1)}
+	}
+	return &rowCollector{blocks: make([]blockCollector, p.blocks)}
 }
 
 func (c *collector) add(h sample.Header, samples []sample.Sample) {
@@ -79,7 +97,7 @@ func (c *collector) add(h sample.Header, samples []sample.Sample) {
 	rows := &p.rows[group]
 	for _, s := range samples {
 		if rows[s.Op] == nil {
-			rows[s.Op] = &rowCollector{blocks: make([]blockCollector, p.blocks)}
+			rows[s.Op] = p.newRow(s.Op)
 		}
 		row := rows[s.Op]
 		latency := s.End() - s.Intended
@@ -87,16 +105,15 @@ func (c *collector) add(h sample.Header, samples []sample.Sample) {
 			row.latency.add(latency)
 			row.service.add(s.Latency)
 		}
-		if p.blocks > 0 {
-			block := &row.blocks[p.blockOf(s)]
+		if len(row.blocks) > 0 {
+			block := &row.blocks[p.blockOf(s, int64(len(row.blocks)))]
 			block.latency.add(s.Status == sample.OK, latency, c.limits)
 			block.service.add(s.Status == sample.OK, s.Latency, c.limits)
 		}
 	}
 }
 
-func (p *phaseCollector) blockOf(s sample.Sample) int64 {
-	blocks := int64(p.blocks)
+func (p *phaseCollector) blockOf(s sample.Sample, blocks int64) int64 {
 	length := max(int64(p.Ended-p.Started)/blocks, 1)
 	index := (s.Intended - int64(p.Started)) / length
 	return min(max(index, 0), blocks-1)

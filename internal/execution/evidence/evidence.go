@@ -24,13 +24,18 @@ type Run struct {
 	Failovers []Failover
 }
 
+// HasBlocks reports whether any row has blocks.
+func (r *Run) HasBlocks() bool {
+	return slices.ContainsFunc(r.Rows, func(row Row) bool { return len(row.Blocks) > 0 })
+}
+
 // Row describes one operation of one client group in a measured phase.
 type Row struct {
 	Phase, Group string
 	Op           sample.Op
 	Deviation    metric.Deviation
-	// Blocks divides the phase by the requests' intended starts. Only the steps of a pooled sizing
-	// experiment have blocks.
+	// Blocks divides the phase by the requests' intended starts. In a pooled sizing experiment, the steps
+	// have blocks. In any other run, an operation that has failed in the phase has a single block.
 	Blocks []Block
 }
 
@@ -47,6 +52,8 @@ type Facts struct {
 	Faults  []record.Fault
 	Values  []record.PhaseValue
 	Timeout time.Duration // of an operation
+
+	Summaries []record.Summary // they show which operations have failed
 }
 
 // Scanner provides the samples of runs.

@@ -2,8 +2,18 @@ package evidence
 
 import (
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
+	"github.com/benchctl/benchctl/internal/values/target"
 )
+
+// Of returns the durations that a target limits.
+func (b Block) Of(t target.Target) Outcomes {
+	if t.Metric.Group == metric.ServiceTime {
+		return b.Service
+	}
+	return b.Latency
+}
 
 // CountSlow adds requests to a block and to a histogram. A request is slow if it took at least `threshold`
 // nanoseconds. One that failed counts only if it was slow too, so that neither timeouts nor quick errors

@@ -17,6 +17,14 @@ func (t Target) LimitsTime() bool {
 // LimitsPercentile reports whether the target limits a percentile of such a time.
 func (t Target) LimitsPercentile() bool { return t.LimitsTime() && t.Metric.Percent > 0 }
 
+// TooSlow returns the shortest time in nanoseconds that exceeds the limit of such a target.
+func (t Target) TooSlow() int64 {
+	if t.OrEqual {
+		return int64(t.Limit) + 1
+	}
+	return int64(t.Limit)
+}
+
 // Class is a set of requests in one phase whose percentile a sizing experiment judges: the reads, the
 // writes, an operation that ends another, or the operation that the target names.
 type Class struct {
