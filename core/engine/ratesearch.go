@@ -28,7 +28,7 @@ type search struct {
 	broken    float64 // lowest rate that missed the target; 0 if none did
 	latencies *hdrhistogram.Histogram
 	ends      *hdrhistogram.Histogram // operations that end another are judged apart, so that quick unlocks do not hide slow locks
-	succeeded int64
+	succeeded int64                   // without the operations that end another
 	failed    int64
 	few       bool // some rate had too few samples for the target's percentile
 }
@@ -70,6 +70,7 @@ func (s *search) observe(samples []sample.Sample) {
 	for i := range samples {
 		latency := samples[i].End() - samples[i].Intended
 		switch status := samples[i].Status; {
+		case status == sample.OK && samples[i].Op.Ends():
 		case status == sample.OK:
 			s.succeeded++
 		case status == sample.Timeout, latency >= limit:

@@ -116,8 +116,8 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 	repeats := o.Repeats()
 	all := make([]*benchfmt.Result, len(repeats))
 	for i, rows := range repeats {
-		all[i] = &benchfmt.Result{Name: name, Iters: int(math.Round(medianAt(ops, rows)))}
-		if throughput := medianAt(throughputs, rows); throughput > 0 {
+		all[i] = &benchfmt.Result{Name: name, Iters: int(math.Round(combineAt(ops, rows, stats.Summarize)))}
+		if throughput := combineAt(throughputs, rows, stats.Summarize); throughput > 0 {
 			all[i].Values = append(all[i].Values, benchfmt.Value{Value: 1e9 / throughput, Unit: unitTime})
 		}
 	}
@@ -126,8 +126,12 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 		if len(values) != len(o.Rows) {
 			continue
 		}
+		combine := stats.Summarize
+		if metric.Of(m.Name).Maximum {
+			combine = stats.Largest
+		}
 		for i, rows := range repeats {
-			all[i].Values = append(all[i].Values, benchfmt.Value{Value: medianAt(values, rows), Unit: unitOfMetric(m)})
+			all[i].Values = append(all[i].Values, benchfmt.Value{Value: combineAt(values, rows, combine), Unit: unitOfMetric(m)})
 		}
 	}
 	return all
@@ -149,8 +153,8 @@ func faultResults(l *comparison.Workload, s *comparison.Series, metrics []compar
 	return all
 }
 
-// medianAt returns the median of the values at some indexes.
-func medianAt(values []float64, indexes []int) float64 {
+// combineAt combines the values at some indexes.
+func combineAt(values []float64, indexes []int, combine func([]float64) stats.Estimate) float64 {
 	if len(indexes) == 1 {
 		return values[indexes[0]]
 	}
@@ -158,7 +162,7 @@ func medianAt(values []float64, indexes []int) float64 {
 	for i, at := range indexes {
 		some[i] = values[at]
 	}
-	return stats.Summarize(some).Value
+	return combine(some).Value
 }
 
 // configOf returns the configuration lines of a series.
