@@ -205,6 +205,7 @@ type ServerInspector interface {
 // ServerState is the answer of a [ServerInspector].
 type ServerState struct {
 	// Ignored has the effective value of each option that a server did not apply as given, such as "config.hz": "500".
+	// An entry fails the run, so omit a value that the server only spells differently.
 	Ignored map[string]string `json:"ignored,omitempty"`
 	// LocalSessions means that a new session exists only in the memory of one node.
 	LocalSessions bool `json:"local_sessions,omitempty"`

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"encoding/json"
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -24,6 +25,7 @@ type guaranteesWriter interface {
 }
 
 // inspectServers records what the user's programs, settings and variables did to the running servers.
+// It fails if the servers have ignored a setting.
 func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 	cluster, deployed := r.deployment.cluster.(*node.Cluster)
 	if !deployed || !p.hasOpaqueSettings() {
@@ -34,7 +36,11 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 		return err
 	}
 	p.cluster.Servers = found.Servers
-	warn(r.writer, r.run, settingWarnings(*p, found, cluster)...)
+	warn(r.writer, r.run, settingWarnings(*p, cluster)...)
+	err = checkSettingsApplied(*p, found.Servers)
+	if err != nil {
+		return err
+	}
 	declared := len(p.guarantees.Notes)
 	if found.Writes != nil && isLessDurable(*found.Writes, p.guarantees) {
 		p.weaken(*found.Writes, "the running servers showed that a binary, setting or variable has weakened their durability")
@@ -78,8 +84,27 @@ func (p *prepared) weaken(found driver.Guarantees, note string) {
 	p.guarantees.Notes = append(p.guarantees.Notes, note)
 }
 
-// settingWarnings names the settings that the servers ignored or warned about.
-func settingWarnings(p prepared, found protocol.Inspection, cluster *node.Cluster) (warnings []record.Warning) {
+// checkSettingsApplied rejects the user's settings that the servers did not apply, because these would label a result of other values.
+func checkSettingsApplied(p prepared, servers driver.ServerState) error {
+	var ignored []string
+	for _, option := range slices.Sorted(maps.Keys(servers.Ignored)) {
+		name, given := p.description.Name+"."+option, p.run.Options[option]
+		if given == "" {
+			name, given = option, p.run.Env[option]
+		}
+		if given != "" {
+			effective := secret.Value(name, protocol.Line(servers.Ignored[option]))
+			ignored = append(ignored, fmt.Sprintf("%s=%s did not take effect: the server uses %s", name, secret.Input.Value(name, given), effective))
+		}
+	}
+	if len(ignored) == 0 {
+		return nil
+	}
+	return fmt.Errorf("%s; choose a value that the server accepts, or raise the system's limit that caps it", strings.Join(ignored, "; "))
+}
+
+// settingWarnings names the settings that the servers warned about.
+func settingWarnings(p prepared, cluster *node.Cluster) (warnings []record.Warning) {
 	settings := map[string]string{}
 	maps.Copy(settings, p.run.Env)
 	for name, value := range p.run.Options {
@@ -90,10 +115,6 @@ func settingWarnings(p prepared, found protocol.Inspection, cluster *node.Cluste
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
 		setting := name + "=" + secret.Input.Value(name, settings[name])
 		option := strings.TrimPrefix(name, p.description.Name+".")
-		if effective, ignored := found.Servers.Ignored[option]; ignored {
-			effective = secret.Value(name, protocol.Line(effective))
-			warnings = append(warnings, warning.SettingIgnored.New(warning.String("setting", setting), warning.String("effective", effective)))
-		}
 		_, key, _ := strings.Cut(option, ".")
 		if line := cluster.StartupWarning(cmp.Or(key, name), settings[name]); line != "" {
 			warnings = append(warnings, warning.SettingWarned.New(warning.String("setting", setting), warning.Detail(protocol.Line(line))))

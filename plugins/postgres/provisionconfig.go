@@ -124,7 +124,7 @@ func (postgres) InspectServers(ctx context.Context, setup driver.Setup) (state d
 	var withoutUnit []string
 	for key, value := range serverConfig.Literals(setup, unquote) {
 		if strings.Trim(value, "0123456789.") == "" {
-			withoutUnit = append(withoutUnit, key)
+			withoutUnit = append(withoutUnit, strings.ToLower(key))
 		}
 	}
 	effective, err := queryPrimary(ctx, setup, `SELECT name, CASE WHEN name = ANY($1) THEN setting ELSE current_setting(name) END

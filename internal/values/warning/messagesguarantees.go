@@ -22,12 +22,11 @@ var (
 		Remedy: "Check the servers' binary, flags and cluster membership.",
 	})
 	SettingIgnored = define(Kind{
-		Code: "setting-ignored", Scope: run, Severity: caution,
-		Prominence: NotAsAsked,
-		Template:   "{setting} did not take effect: the server uses {effective}",
-		Meaning:    "A running server reports another value than you gave it.",
-		Effect:     "The run is labelled with your value, but measured the server's.",
-		Remedy:     "Choose a value that the server accepts, or raise the system's limit that caps it.",
+		Code: "setting-ignored", Scope: run, Severity: invalid, Retired: true,
+		Template: "{setting} did not take effect: the server uses {effective}",
+		Meaning:  "A running server reported another value than you gave it. Only runs of 0.14.0 have this warning: later releases fail the run.",
+		Effect:   "The run is labelled with your value, but measured the server's.",
+		Remedy:   "Choose a value that the server accepts, or raise the system's limit that caps it.",
 	})
 	SettingWarned = define(Kind{
 		Code: "setting-warned", Scope: run, Severity: caution,

@@ -2,6 +2,7 @@ package serverconfig
 
 import (
 	"encoding/json"
+	"math"
 	"regexp"
 	"slices"
 	"strconv"
@@ -14,6 +15,7 @@ import (
 var (
 	separators = strings.NewReplacer(".", "", "_", "", "-", "")
 	booleans   = map[string]string{"yes": "true", "true": "true", "no": "false", "false": "false"}
+	switches   = map[string]string{"on": "true", "off": "false"} // these may also be members of a longer list
 	word       = regexp.MustCompile(`^[a-z][a-z-]*$`)
 	// quantity has no sign, because a negative value asks for the server's default.
 	quantity = regexp.MustCompile(`^([0-9]+(?:\.[0-9]+)?(?:e\+?[0-9]+)?)(|b|[kmgt](?:b|ib?)?)$`)
@@ -43,14 +45,28 @@ func differs(given, effective string) bool {
 	asked, used := readings(given), readings(effective)
 	switch {
 	case asked != nil && used != nil:
-		inSeconds := used[0] / float64(time.Second) // a number without a unit may be seconds, which are reported in nanoseconds
-		return !slices.Contains(asked, used[0]) && !slices.Contains(asked, inSeconds)
+		tolerance := 1e-12 // of floating-point arithmetic
+		if strings.Contains(given, ".") {
+			tolerance = roundingOfFractions
+		}
+		return !slices.ContainsFunc(asked, func(n float64) bool { return sameQuantity(n, used[0], tolerance) })
+	case switches[effective] != "" && switches[effective] == booleans[given]:
+		return false
 	case booleans[given] != "" && booleans[effective] != "":
 		return booleans[given] != booleans[effective]
 	case booleans[effective] != "", effective == "hidden": // an alias, or a secret
 		return false
 	}
 	return word.MatchString(given) && word.MatchString(effective) && given != effective
+}
+
+// roundingOfFractions is the relative error that a value such as 1.1GB may have after a server has rounded it to its own unit.
+const roundingOfFractions = 1e-3
+
+// sameQuantity compares two readings. Either may be seconds without a unit, while the other is in nanoseconds.
+func sameQuantity(a, b, tolerance float64) bool {
+	low, high := min(a, b), max(a, b)
+	return high-low <= tolerance*high || math.Abs(high-low*float64(time.Second)) <= tolerance*high
 }
 
 // readings returns the numbers that a value may stand for, in nanoseconds or bytes. 2m is two minutes or two million.
