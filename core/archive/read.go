@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Runs returns the runs with the given ids, or all runs, ordered by id. A run whose
@@ -95,6 +96,7 @@ func (a *Archive) runs(ctx context.Context, doing, rest string, args []any) ([]r
 		}
 		mask.run(&r.Run)
 		clearUnknownThreads(&r.Run)
+		warning.RegradeRun(&r.Run)
 		found.add(r.Run)
 		return nil
 	})

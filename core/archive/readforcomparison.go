@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Compared returns the given runs, or all runs, ordered by id, with only the fields that
@@ -30,6 +31,7 @@ func (a *Archive) readCompared(ctx context.Context, ids ...int64) ([]record.Run,
 	err = comparedTable.eachOfMany(ctx, a.reader, whereIn("id", ids)+" order by id", values(ids), func(r *archivedRun) error {
 		mask.run(&r.Run)
 		clearUnknownThreads(&r.Run)
+		warning.RegradeRun(&r.Run)
 		found.add(r.Run)
 		return nil
 	})

@@ -91,9 +91,7 @@ func (a *Archive) readEntries(ctx context.Context, ids ...int64) ([]listEntry, e
 // entriesWithoutResults reads the fields of the runs table.
 func (a *Archive) entriesWithoutResults(ctx context.Context, ids []int64, expected int, c cleanups) ([]listEntry, error) {
 	columns := `id, experiment, started_at, case state when 'running' then owner else '' end, state, store, nodes, coalesce(` + knownThreads + `, 0),
-		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup,
-		iif(instr(warning_details, '"severity":"` + string(record.SeverityInvalid) + `"'),
-			exists (select 1 from json_each(r.warning_details) where ` + c.invalidWarning() + `), 0)`
+		workload, workload_version, coalesce(origin ->> '$.kind', ''), warnings, params, labels, setup, ` + c.anyInvalidWarning()
 	var common commonFields
 	var e listEntry
 	var started time.Time

@@ -2,6 +2,7 @@ package archive
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -11,15 +12,28 @@ import (
 
 const joinGroups = "left join group_summaries g on (g.run_id, g.phase, g.op) = (s.run_id, s.phase, s.op)"
 
+// unconfirmedByText is about a run whose warnings have no codes: see [warning.RegradeRun].
+const unconfirmedByText = "instr(r.warnings, '" + warning.UnconfirmedText + "') > 0"
+
+// anyInvalidWarning is about a run. It searches the text first, which is faster than parsing it.
+func (c cleanups) anyInvalidWarning() string {
+	mentions := `instr(r.warning_details, '"severity":"invalid"')`
+	for _, code := range warning.Regraded {
+		mentions += " or instr(r.warning_details, '" + code + "')"
+	}
+	return unconfirmedByText + " or iif(" + mentions + ", exists (select 1 from json_each(r.warning_details) where " + c.invalidWarning() + "), 0)"
+}
+
 // invalidWarning is about an element of r.warning_details.
 func (c cleanups) invalidWarning() string {
-	return "value ->> '$.severity' = 'invalid'" + c.unless("r.id", "value ->> '$.phase'", "''", "value ->> '$.ops[0]'")
+	return "(value ->> '$.severity' = 'invalid' or value ->> '$.code' in ('" + strings.Join(warning.Regraded, "', '") + "'))" +
+		c.unless("r.id", "value ->> '$.phase'", "''", "value ->> '$.ops[0]'")
 }
 
 func (c cleanups) invalidPhase() string {
-	return `exists (select 1 from json_each(r.warning_details)
+	return "(" + unconfirmedByText + ` or exists (select 1 from json_each(r.warning_details)
                where ` + c.invalidWarning() + ` and (value ->> '$.phase' = s.phase or value ->> '$.scope' = 'node'
-                   or coalesce(value ->> '$.phase', '') not in (select phase from summaries where run_id = r.id and warmup = 0)))`
+                   or coalesce(value ->> '$.phase', '') not in (select phase from summaries where run_id = r.id and warmup = 0))))`
 }
 
 func (c cleanups) invalidResult() string {

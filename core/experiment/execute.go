@@ -70,6 +70,7 @@ type Outcome struct {
 //
 // A run that loses a remote host is void: it is archived as interrupted, and repeated. If the host
 // does not return, or is lost again and again, the experiment stops with [host.ErrLost].
+// A run whose rate search does not confirm its rate is void too, and is repeated at a lower rate.
 func (x *Executor) Execute(ctx context.Context, plan *Plan) (Outcome, error) {
 	return x.execute(ctx, plan, Earlier{})
 }
@@ -113,7 +114,7 @@ func (e *execution) executeQueue(ctx context.Context, s scheduler, q *queue, out
 		if err != nil {
 			return err
 		}
-		err = e.executeInContact(ctx, q, &next, outcome)
+		err = e.executeUntilConfirmed(ctx, q, &next, outcome)
 		if err != nil {
 			return err
 		}
@@ -150,7 +151,7 @@ func (e *execution) executeTogether(ctx context.Context, experiment int64, r sch
 	if e.plan.IsPaired(r.runs[0]) {
 		return e.executeRound(ctx, experiment, r.runs)
 	}
-	end, err := e.executeRun(ctx, experiment, r.runs[0], r.step)
+	end, err := e.executeRun(ctx, experiment, r)
 	return []runOutcome{end}, err
 }
 

@@ -442,6 +442,7 @@ type fakeRun struct {
 	verdicts []record.Verdict
 	failures []record.Failure
 	client   record.Client
+	offered  record.Offered // the latest
 	warnings []string
 	state    record.State
 	failure  string
@@ -471,7 +472,10 @@ func (r *fakeRun) PhaseStarted(phase int, _ time.Duration) error {
 
 func (r *fakeRun) Chunk(sample.Header, []byte) error { return r.put("chunk", func() { r.chunks++ }) }
 
-func (r *fakeRun) Offered(int, record.Offered) error { return nil }
+func (r *fakeRun) Offered(_ int, o record.Offered) error {
+	r.offered = o
+	return nil
+}
 
 func (r *fakeRun) PhaseEnded(phase int, at time.Duration, _, _ int64) error {
 	return r.put("phase's end", func() { r.phases[phase].Ended = at })

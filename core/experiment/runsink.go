@@ -56,6 +56,8 @@ type sink struct {
 	troubled    bool             // a request failed, and no fault explains it
 	failed      []record.Failure // failures in the current phase
 	empty       []error          // measured phases in which no operation succeeded
+	offered     map[int]float64  // the rates of the stages so far
+	unconfirmed *unconfirmedRate // see checkConfirmed
 }
 
 // Started archives the run start and starts the recorders whose times are relative to it.
@@ -120,7 +122,10 @@ func (s *sink) Held(phase int, end bool) {
 }
 
 // Offered archives the offered load of a phase.
-func (s *sink) Offered(phase int, o record.Offered) error { return s.writer.Offered(phase, o) }
+func (s *sink) Offered(phase int, o record.Offered) error {
+	s.offered[phase] = o.Rate
+	return s.writer.Offered(phase, o)
+}
 
 // Chunk archives samples.
 func (s *sink) Chunk(header sample.Header, data []byte) error {
@@ -234,7 +239,15 @@ func (s *sink) Incident(at time.Duration, i driver.Incident) error {
 
 // Finished archives the plugin's final report.
 func (s *sink) Finished(f protocol.Finished) error {
-	s.warn(warning.Join(f.Warnings, f.WarningDetails)...)
+	warnings := warning.Join(f.Warnings, f.WarningDetails)
+	for i, w := range warnings {
+		checked, err := s.checkConfirmed(warning.Regrade(w))
+		if err != nil {
+			return err
+		}
+		warnings[i] = checked
+	}
+	s.warn(warnings...)
 	return s.writer.Client(f.Client)
 }
 

@@ -26,7 +26,8 @@ type scheduledRound struct {
 	step *capacityStep // nil unless the run is a step of a capacity search
 	ends []runOutcome  // set once the runs have been executed
 	// wasted is the time spent on void attempts and on reconnecting, which no budget pays for.
-	wasted time.Duration
+	wasted   time.Duration
+	ceilings ceilings // see executeUntilConfirmed
 }
 
 // queue holds the runs that an execution has yet to attempt.

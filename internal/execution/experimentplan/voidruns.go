@@ -7,9 +7,12 @@ import (
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// isVoid reports whether a run was interrupted by the loss of a host.
+// isVoid reports whether a run was interrupted by the loss of a host, or because its search did not confirm a rate.
 func isVoid(r *record.Run) bool {
-	return r.State == record.Interrupted && slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.HostLost.Code })
+	voids := func(w record.Warning) bool {
+		return w.Code == warning.HostLost.Code || w.Code == warning.TargetMissedAgain.Code
+	}
+	return r.State == record.Interrupted && slices.ContainsFunc(r.WarningDetails, voids)
 }
 
 // DeleteRepeatedVoids removes the void runs that have been repeated. Until then, a void run stands for

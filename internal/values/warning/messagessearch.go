@@ -10,11 +10,12 @@ var (
 		Remedy:   "Start the search at a lower rate, or relax the target.",
 	})
 	TargetMissedAgain = define(Kind{
-		Code: "target-not-confirmed", Scope: phase, Severity: caution, Prominence: Essential,
+		Code: "target-not-confirmed", Scope: phase, Severity: invalid,
 		Template: "the latency target {target} was met during the rate search, but missed when that rate was measured again ({detail})",
 		Meaning:  "A rate met the target during the search, but not in the measured phase that followed.",
-		Effect:   "The reported rate may not be sustainable.",
-		Remedy:   "Lengthen the phase, so that the search tries each rate for longer.",
+		Effect: "The rate is not a result. benchctl archives the run as interrupted, and repeats it at a lower rate. " +
+			"Releases up to 0.14.0 completed such a run.",
+		Remedy: "Measure again if the run was not repeated. In a longer phase, fewer rates meet the target by chance.",
 	})
 	SearchFewSamples = define(Kind{
 		Code: "search-few-samples", Scope: phase, Severity: caution,
