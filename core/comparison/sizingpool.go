@@ -21,7 +21,7 @@ import (
 type SlowRequests struct {
 	Measure  string  `json:"measure"`
 	Phase    string  `json:"phase"`
-	Class    string  `json:"class"` // reads, writes, or the operation that the target names
+	Class    string  `json:"class"` // reads, writes, an operation such as unlock, or the one that the target names
 	Requests int64   `json:"requests"`
 	Slow     int64   `json:"slow"`
 	Allowed  float64 `json:"allowed"` // the fraction of slow requests that the target allows
