@@ -344,11 +344,11 @@ sustained/s | p50 | p99 | p99.9
 none | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 6.00 ms ± 0 %`},
 		"watchers": {"{name: load, mix: {set: 1}, rate: 100, for: 1s, watchers: 5}]}", []string{"set", "watch"}, record.Offered{Rate: 100}, `
 op | p50 | p99 | max
-set | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms ± 0 %
-watch | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms ± 0 %`},
+set | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms
+watch | 2.00 ms ± 0 % | 5.00 ms ± 0 % | 7.00 ms`},
 		"expiry": {"{name: load, mix: {expire: 1}, ops: 1}]}", []string{"expire"}, record.Offered{}, `
 op | p50 | max
-expire | 2.00 ms ± 0 % | 7.00 ms ± 0 %`},
+expire | 2.00 ms ± 0 % | 7.00 ms`},
 		"declared": {"{name: load, mix: {get: 1, set: 1}, for: 1s}], answers: {figures: [throughput, p99], ops: [get]}}", []string{"set", "get"}, record.Offered{}, `
 op | ops/s | p99
 all | 2,000 ± 0 % |

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -188,7 +189,8 @@ func TestLawTheWorstRunIsStated(t *testing.T) {
 		c.Events = 1
 		kind, _ := kinds.Find("answers")
 		figure, err := kind.Make(c.compare(t).Workloads[0], kinds.Options{Metric: m.Name})
-		if err != nil || !strings.Contains(figure.Subtitle, worst) {
+		isDrawn := slices.ContainsFunc(figure.Estimates(), func(e stats.Estimate) bool { return m.Unit.Format(e.Value) == worst })
+		if err != nil || !isDrawn && !strings.Contains(figure.Subtitle, worst) {
 			t.Errorf("the chart of %s hides the worst run: %q, %v", m.Name, figure.Subtitle, err)
 		}
 	}

@@ -99,6 +99,9 @@ func (a *lawArchive) add(experiment int64, position, repeat int, setup string, t
 			value.SetInt(size)
 		}
 	}
+	if a.metric.Group != metric.ErrorLatency { // a target would count slow failures, whose samples these runs lack
+		summary.ErrorMeanNS, summary.ErrorMaxNS = 1, 1
+	}
 	account := record.Account{Run: run, Summaries: []record.Summary{summary}, Phases: []record.Phase{{RunID: id, Name: "p", Begun: true}}}
 	switch period := time.Duration(size); {
 	case tr.Flaw == noValue && a.metric.Scope == metric.Operation:
