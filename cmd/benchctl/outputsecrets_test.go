@@ -172,8 +172,9 @@ func (c leakCheck) display() {
 	c.Helper()
 	for _, command := range []string{
 		"runs", "runs --json", "show 1", "show 1 --json", "show last", "show last --json", "report", "report --json", "report -o report",
-		"compare --by experiment", "plot all -o charts", "archive verify", "export --format csv", "export --format jsonl", "export --format benchfmt",
-		"export --format openmetrics", "export --format hdrlog", "export --format perfdash", "export -o runs.parquet",
+		"compare --by experiment", "plot all -o charts", "archive verify", "export --format csv", "export --format jsonl",
+		"export --format openmetrics", "export -o runs.parquet",
+		"export invalid:true,false --format benchfmt", "export invalid:true,false --format hdrlog", "export invalid:true,false --format perfdash",
 	} {
 		c.run(0, nil, strings.Fields(command)...)
 	}

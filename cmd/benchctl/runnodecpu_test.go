@@ -56,7 +56,7 @@ func TestNodeCPUOfPlantedStore(t *testing.T) {
 						t.Errorf("want %v within 5 %%", want)
 					}
 				}
-				s.says(`node-cpu-ns/op`, exitDone, "export", "--format", "benchfmt", "--metric", "node-cpu")
+				s.says(`node-cpu-ns/op`, exitDone, "export", "invalid:true,false", "--format", "benchfmt", "--metric", "node-cpu")
 			}
 			check("before the prune")
 			s.says(``, exitDone, "archive", "prune", "store:burning")
