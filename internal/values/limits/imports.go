@@ -6,6 +6,6 @@ var (
 	ImportSize       = define("import size", 64<<20, Bytes)
 	ImportLines      = define("number of imported lines", 200_000, Count)
 	ImportLineLength = define("length of an imported line", 60<<10, Bytes) // benchfmt's reader stops at 64 KiB
-	ImportPairs      = define("number of imported labels and parameters", 200_000, Count)
+	ImportPairs      = define("number of imported labels and parameters", 100_000, Count)
 	ImportCount      = define("imported operation count", 1_000_000_000_000, Count)
 )
