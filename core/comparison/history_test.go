@@ -217,6 +217,33 @@ func TestAHistoryShowsGeometricMeansOfPairedRunsAndItsGateJudgesMedians(t *testi
 	}
 }
 
+func TestAChangeKeepsItsDateNextToAWiderOne(t *testing.T) {
+	for _, workload := range []string{"kv", "locks"} {
+		for _, own := range []int{7, 9} {
+			h := nightly{nights: 16, series: 12, plant: func(night int, r *comparisontest.Record) {
+				r.Workload = "locks"
+				if r.Store == "nats" {
+					r.Workload = workload
+				}
+				if r.Store == "etcd" && night >= 8 {
+					r.Throughput *= 0.6
+					slowTail(r, 1.6)
+				}
+				if r.Store == "nats" && r.Threads == 1 && r.Nodes == 1 && night >= own {
+					slowTail(r, 2)
+				}
+			}}.history(t)
+			var nights []int
+			for _, c := range h.Changes {
+				nights = append(nights, int(c.Time.Sub(firstNight).Hours()/24))
+			}
+			if !slices.Equal(nights, []int{8, own}) {
+				t.Errorf("%s: changes in the nights %v, want 8 and %d", workload, nights, own)
+			}
+		}
+	}
+}
+
 func TestHistoryCountsChangesBelowTheMargin(t *testing.T) {
 	m := comparisontest.Measured(t, nightly{nights: 24, plant: slowNights(12, 24, nil)}.records())
 	if h := historyOf(t, m, comparison.Criteria{Margin: 0.8}, "p99>+20%"); len(h.Changes) != 0 || h.Small != 1 || h.Verdict.Status != comparison.StatusRegression {

@@ -82,10 +82,15 @@ func columnsBlock[R any](t *document.Columns[R]) document.Block {
 	return document.Alternative{Text: text, Markdown: t.Flat()}
 }
 
-// numberedClaim is a row of the overview. Only the first claim of a change has its number, date and suspect.
+// numberedClaim is a row of the overview. Only the first claim of a change has its number and suspect.
+// A further claim has a date if that differs from the one above, as when its workload got the same upgrade later.
 type numberedClaim struct {
 	history.Claim
 	number, since, recorded string
+}
+
+func (y changeList) dateOf(c history.Claim) string {
+	return history.FindingsIn(y.of).ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
 }
 
 // overview has a row for each claim, unless the headline is the only one.
@@ -93,14 +98,16 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 	var rows []numberedClaim
 	for _, e := range y.Entries {
 		s := e.Claims[0].Typical
-		since := history.FindingsIn(y.of).ShortDate(s.Line.TimeFrom(s.At))
-		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: since}
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: y.dateOf(e.Claims[0])}
 		if len(e.Events) > 0 {
 			first.recorded = e.Events[0].Label(s.Line.Series.Store)
 		}
 		rows = append(rows, first)
+		since := first.since
 		for _, c := range e.Claims[1:] {
-			rows = append(rows, numberedClaim{Claim: c})
+			own := y.dateOf(c)
+			rows = append(rows, numberedClaim{Claim: c, since: phrase.If(own != since, own)})
+			since = own
 		}
 	}
 	if len(rows) == 1 {

@@ -87,8 +87,10 @@ func (s *Shift) join(groups []*shiftGroup, support int) bool {
 		if g.until.Before(after) || g.after.After(until) {
 			continue
 		}
+		// An outlier next to a step looks exactly like an earlier or later step. Only the same result in
+		// the store's other setups can tell them apart.
 		slack := 0
-		if g.support >= 3*support { // an outlier next to a step looks exactly like an earlier or later step
+		if g.support >= 3*support && slices.ContainsFunc(g.shifts, s.isSibling) {
 			slack = 1
 		}
 		at, found := g.pointIn(series)
@@ -105,6 +107,10 @@ func (s *Shift) join(groups []*shiftGroup, support int) bool {
 		}
 	}
 	return false
+}
+
+func (s *Shift) isSibling(other *Shift) bool {
+	return s.Line.Series.Store == other.Line.Series.Store && s.Line.subject() == other.Line.subject()
 }
 
 // pointIn returns the first point of a series after the change, if the same cause applies there.
