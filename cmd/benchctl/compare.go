@@ -56,9 +56,10 @@ repeat, which cancels the machine's performance drift. Neither group is called
 better if they differ in a guarantee that the workload uses, or if only one of
 them uses TLS or runs its store inside the load generator's process.
 
---fail-on exits with code 6 if a difference is significantly beyond a threshold,
-such as p99>+10% or throughput<-5%. To test one operation or phase, put its name
-first: set p99>+10%. A threshold on the error rate may be in percentage points:
+--fail-on exits with code 6 if a result is significantly worse, and its estimate
+is beyond a threshold, such as p99>+10% or throughput<-5%. To test one operation
+or phase, put its name first: set p99>+10%.
+A threshold on the error rate may be in percentage points, as in
 error-rate>+0.1pp. Every use of --fail-on includes that threshold, unless you set
 another for error-rate. Every selected result is judged, unless a newer experiment
 repeated it under the same conditions. The exit code is 1 if a result is missing
@@ -126,7 +127,7 @@ which an operation was due, and service time from the time at which it started.
 	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
 	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline")
 	cmd.Flags().StringVar(&baseline, "baseline", "", "use the runs in the archive `FILE` as the baseline, such as those of the last release")
-	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a difference is significantly beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a significant change is beyond `THRESHOLD` (repeatable)")
 	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and profiled functions that changed most (needs 4 repeats)")
 	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
 	formatFlag(cmd, &layout)

@@ -114,9 +114,7 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 			}
 			s.slowDown(t, 8*len(jobs))
 			for _, selection := range selections {
-				if h := s.expectGate(t, selection, comparison.StatusInconclusive); len(h.Verdict.FarBeyond) == 0 { // one night is no level
-					t.Errorf("history %s does not report the slow night", selection)
-				}
+				s.expectGate(t, selection, comparison.StatusRegression)
 			}
 		})
 	}

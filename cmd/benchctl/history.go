@@ -33,8 +33,8 @@ between two changes. Two experiments with repeats can show a change. A change
 that all stores share needs 8 results, and so does --fail-on. If nothing changed,
 the chance that the command lists any change is below 5 %.
 
---fail-on exits with code 6 while results are significantly beyond a threshold,
-relative to a reference level. The reference is the best level that lasted for
+--fail-on exits with code 6 while results are clearly worse than a reference
+level, and beyond a threshold. The reference is the best level that lasted for
 8 results, or the last one that you accepted with history accept. Write
 thresholds as for compare. The exit code is 1 if the newest result is missing
 or invalid, if there are too few results, or if nothing of the newest selected
@@ -59,7 +59,7 @@ ratio to that setup.`,
 			return a.history(cmd.Context(), args, criteria, layout, all, asJSON)
 		},
 	}
-	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest level is significantly beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest results are clearly worse, and beyond `THRESHOLD` (repeatable)")
 	cmd.Flags().StringVar(&margin, "margin", "", "do not list changes smaller than `PERCENT`; print only their number (default 5%)")
 	formatFlag(cmd, &layout)
 	acceptFlag(cmd.Flags(), &accept)

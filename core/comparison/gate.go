@@ -47,14 +47,14 @@ type GateResult struct {
 	Status    GateStatus
 }
 
-// GateStatus says where a confidence interval lies, relative to a threshold.
+// GateStatus says how a change compares with a threshold.
 type GateStatus string
 
 // The statuses of a result.
 const (
-	GateRegressed    GateStatus = "regression"   // entirely beyond the threshold
-	GateInconclusive GateStatus = "inconclusive" // on both sides of the threshold
-	GatePassed       GateStatus = "pass"         // entirely within the threshold
+	GateRegressed    GateStatus = "regression"   // significantly worse, with an estimate beyond the threshold
+	GateInconclusive GateStatus = "inconclusive" // otherwise, the confidence interval includes the threshold
+	GatePassed       GateStatus = "pass"         // the confidence interval is entirely within the threshold
 )
 
 // gateStatuses holds the released names of the statuses of a judged result.
@@ -90,12 +90,6 @@ func (c Compared) subject() string {
 // threshold, so that only the size of the change is in doubt.
 func (r GateResult) Suspect() bool {
 	return r.Status == GateInconclusive && r.Outcome == Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.share)
-}
-
-// FarBeyond reports whether a result is inconclusive although its estimate is far beyond its
-// threshold.
-func (r GateResult) FarBeyond() bool {
-	return r.Status == GateInconclusive && r.Threshold.limit().FarExceededBy(r.Threshold.difference(r.Compared).Effect)
 }
 
 // String names a result and gives its change.
@@ -323,6 +317,7 @@ func (t thresholdTest) gaps() (gaps []string, expected []gate.Selected) {
 // evidence collects what is known about a cell that has the gate's interval.
 func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evidence {
 	e := gate.Evidence{Position: t.threshold.locate(c), Implied: t.threshold.implied, Unlike: k.unaccepted(c.unlike()), AtCeiling: c.AtCeiling}
+	e.ClearLoss = t.threshold.isClearLoss(c)
 	e.Invalid, e.SharedLoad = c.invalidWarnings()
 	if m := c.Table.Metric; m.countsRareEvents() {
 		e.Pooled = []gate.Pooled{t.threshold.pool(m, m.sum(c.RowsOf(0)), m.sum(c.RowsOf(c.Side)))}
@@ -333,7 +328,7 @@ func (k Criteria) evidence(t thresholdTest, c Compared, level float64) gate.Evid
 	if c.Verdict == TooFew {
 		e.TooFew = c.TooFew()
 	}
-	if e.Position == gate.Beyond {
+	if e.Position == gate.Beyond || e.ClearLoss {
 		e.Confounder = generatorLimitOf(c.runsOf(c.Side), c.Table.Metric, c.Row.part())
 	}
 	if c.ReservedBy != "" {
@@ -385,6 +380,12 @@ func (t Threshold) difference(c Compared) *stats.Difference {
 func (t Threshold) locate(c Compared) gate.Position {
 	d := t.difference(c)
 	return t.limit().Locate(d.Low, d.High, c.Outcome == Differs)
+}
+
+// isClearLoss reports whether a cell is significantly worse, and its estimate is beyond the threshold.
+func (t Threshold) isClearLoss(c Compared) bool {
+	d := t.difference(c)
+	return c.Outcome == Differs && t.limit().ClearlyExceededBy(d.Effect, d.Low, d.High)
 }
 
 // StoreVersion returns the product and version of a side's servers.

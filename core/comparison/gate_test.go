@@ -49,6 +49,34 @@ func TestGateStatus(t *testing.T) {
 	}
 }
 
+// Each interval includes the threshold.
+func TestAClearLossIsARegression(t *testing.T) {
+	for name, c := range map[string]struct {
+		candidate []float64
+		want      comparison.GateStatus
+	}{
+		"significant and beyond":      {[]float64{2400, 2100, 3700, 2000}, comparison.GateRegressed},
+		"beyond, but not significant": {[]float64{2400, 2100, 4200, 2000}, comparison.GateInconclusive},
+		"significant, but within":     {[]float64{3700, 3750, 3650, 3720}, comparison.GateInconclusive},
+	} {
+		values := map[string][]float64{"etcd": {4000, 4300, 3800, 4100}, "zookeeper": c.candidate}
+		records := blocks(4, 1, func(r *made) {
+			r.Throughput = values[r.Store][r.Repeat]
+			if r.Store == "zookeeper" {
+				r.Experiment = 2
+			}
+		})
+		g := gateOf(t, records, "throughput<-10%")
+		r := g.Results[0]
+		if unsure := len(g.Checked[0].Unsure) > 0; unsure != (r.Difference.High > 0) {
+			t.Errorf("%s: %+v", name, g.Checked[0])
+		}
+		if r.Status != c.want || r.Difference.Low > -0.1 || r.Difference.High < -0.1 {
+			t.Errorf("%s: %s is %s, want %s", name, r, r.Status, c.want)
+		}
+	}
+}
+
 func TestGateSuspectsOnlySignificantChangesTowardsTheThreshold(t *testing.T) {
 	for factor, want := range map[float64]bool{0.95: true, 0.8: false, 1: false, 1.05: false} {
 		if r := gateOf(t, blocks(6, factor), "throughput<-5%").Results[0]; r.Suspect() != want {
@@ -61,12 +89,12 @@ func TestGateSuspectsOnlySignificantChangesTowardsTheThreshold(t *testing.T) {
 // releases. In two of the eight baseline runs, the server had to read its data from disk.
 func TestGateFindsARegressionDespiteOutliers(t *testing.T) {
 	p99 := map[string][]time.Duration{"etcd": {20, 25, 23, 23, 328, 29, 336, 21}, "zookeeper": {107, 199, 427, 179, 199, 106, 453, 166}}
-	for repeats, want := range map[int]comparison.GateStatus{8: comparison.GateInconclusive, 16: comparison.GateRegressed} {
+	for _, repeats := range []int{8, 16} {
 		records := blocks(repeats, 1, func(r *made) {
 			r.P99 = p99[r.Store][r.Repeat%8]*time.Millisecond + time.Duration(r.Repeat)*time.Microsecond
 		})
-		if r := gateOf(t, records, "p99>+100%").Results[0]; r.Status != want {
-			t.Errorf("%d repeats: %s is %s, want %s", repeats, r, r.Status, want)
+		if r := gateOf(t, records, "p99>+100%").Results[0]; r.Status != comparison.GateRegressed {
+			t.Errorf("%d repeats: %s is %s", repeats, r, r.Status)
 		}
 	}
 }

@@ -80,9 +80,9 @@ func (c Compared) cautious(level float64, blocks int) float64 {
 	return level / float64(lastEarlyLook-blocks+2)
 }
 
-// decidingLook returns the number of blocks at the look that decides a result, or else `last`. A
-// regression at any look is final. A pass stands unless the estimate has since moved beyond the
-// threshold, which `beyond` reports for the most recent call of `look`.
+// decidingLook returns the number of blocks at the look that decides a result, or else `last`. An
+// interval beyond the threshold at any look is final. A pass stands unless the estimate has since moved
+// beyond the threshold, which `beyond` reports for the most recent call of `look`.
 func decidingLook(first, last int, look func(blocks int) gate.Position, beyond func() bool) int {
 	passed, revoked := 0, false
 	for n := last; n >= first; n-- {

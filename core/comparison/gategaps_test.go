@@ -88,8 +88,8 @@ func TestLawAGateOnThreeRounds(t *testing.T) {
 	if got := count(1, 0.03, 0); got[comparison.StatusPass]+got[comparison.StatusInconclusive] != trials {
 		t.Errorf("identical stores: %v", got)
 	}
-	if got := count(0.9, 0.03, suiteRows); got[comparison.StatusRegression] > trials/20 {
-		t.Errorf("all rows at the threshold: %v", got)
+	if got := count(0.97, 0.03, suiteRows); got[comparison.StatusRegression] > trials/20 {
+		t.Errorf("all rows well within the threshold: %v", got)
 	}
 	if got := count(0.5, 0.1, 1); got[comparison.StatusRegression]+got[comparison.StatusNotJudged] != trials {
 		t.Errorf("one row halved: %v", got)

@@ -70,7 +70,7 @@ func (c Compared) concludeSharingNoise(limit gate.Limit, strict, lenient float64
 
 	change := math.Expm1(e.Mean)
 	likely := limit.FarExceededBy(change) || limit.ExceededBy(change) && e.P() <= Significance
-	regressed := limit.Locate(low, high, true) == gate.Beyond
+	regressed := limit.ClearlyExceededBy(change, low, high)
 	if !regressed && (once || likely && e.Rounds < c.firstLook()) {
 		return false
 	}

@@ -50,20 +50,27 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 	if os.Getenv("STATS_TEST_LONG") != "" {
 		trials = 1000
 	}
-	found := func(regressed, _ int) bool { return regressed >= trials*90/100 }
-	sometimesFound := func(regressed, _ int) bool { return regressed >= trials*20/100 }
-	rarelyFound := func(regressed, _ int) bool { return regressed <= trials*5/100 }
-	rarelyRed := func(_, red int) bool { return red <= trials*5/100 }
-	alwaysRed := func(_, red int) bool { return red == trials }
+	// A gate is red unless it exits with 0. It has proved a loss if an interval is entirely beyond the threshold.
+	type counts struct{ regressed, red, proved int }
+	found := func(n counts) bool { return n.regressed >= trials*90/100 }
+	sometimesFound := func(n counts) bool { return n.regressed >= trials*20/100 }
+	rarelyFound := func(n counts) bool { return n.regressed <= trials*5/100 }
+	seldomFound := func(n counts) bool { return n.regressed <= trials*10/100 }
+	rarelyProved := func(n counts) bool { return n.proved <= trials*5/100 }
+	rarelyRed := func(n counts) bool { return n.red <= trials*5/100 }
+	alwaysRed := func(n counts) bool { return n.red == trials }
 	halved := ratioIn(mainRow, 0.5)
+	withinThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.95)}, focusedRows))
 	atThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.9)}, focusedRows))
 	for name, c := range map[string]struct {
 		suite gatedSuite
-		holds func(regressed, red int) bool
+		holds func(counts) bool
 	}{
 		"identical":                    {gatedSuite{rounds: 3}, rarelyRed},
 		"identical, shared":            {gatedSuite{rounds: 3, shares: true}, rarelyRed},
 		"identical, a noisy row":       {gatedSuite{rounds: 3, noisy: []int{shortRow}}, rarelyFound},
+		"identical, noisy single node": {gatedSuite{rounds: 3, noisy: []int{onceRow}}, rarelyFound},
+		"half the threshold":           {gatedSuite{rounds: 3, truth: withinThreshold}, seldomFound},
 		"halved":                       {gatedSuite{rounds: 3, truth: halved}, found},
 		"halved, shared":               {gatedSuite{rounds: 3, truth: halved, shares: true}, found},
 		"halved, four rounds":          {gatedSuite{rounds: 4, truth: halved}, found},
@@ -71,21 +78,27 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 		"a short row is halved":        {gatedSuite{rounds: 3, truth: ratioIn(shortRow, 0.5)}, alwaysRed},
 		"the single node loses 90 %":   {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.1)}, found},
 		"the single node is halved":    {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.5)}, sometimesFound},
-		"threshold":                    {gatedSuite{rounds: 3, truth: atThreshold}, rarelyFound},
-		"threshold, noisy main row":    {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{mainRow}}, rarelyFound},
-		"threshold, noisy short row":   {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{shortRow}}, rarelyFound},
-		"threshold, noisy single node": {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{onceRow}}, rarelyFound},
-		"the same with six rounds":     {gatedSuite{rounds: 6, truth: atThreshold, noisy: []int{onceRow}}, rarelyFound},
+		"threshold":                    {gatedSuite{rounds: 3, truth: atThreshold}, rarelyProved},
+		"threshold, noisy main row":    {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{mainRow}}, rarelyProved},
+		"threshold, noisy short row":   {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{shortRow}}, rarelyProved},
+		"threshold, noisy single node": {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{onceRow}}, rarelyProved},
+		"the same with six rounds":     {gatedSuite{rounds: 6, truth: atThreshold, noisy: []int{onceRow}}, rarelyProved},
 	} {
 		t.Run(name, func(t *testing.T) {
 			random := rand.New(rand.NewPCG(3, 5))
 			statuses := map[comparison.Status]int{}
+			var n counts
 			for range trials {
-				statuses[verdictByStore(t, focusedComparison(t, c.suite.draw(random), 9)).Status]++
+				v := verdictByStore(t, focusedComparison(t, c.suite.draw(random), 9))
+				statuses[v.Status]++
+				if slices.ContainsFunc(v.Gate.Results, func(r comparison.GateResult) bool { return r.Difference.High < -0.1 }) {
+					n.proved++
+				}
 			}
 			t.Logf("of %d gates: %v", trials, statuses)
-			red := trials - statuses[comparison.StatusPass] - statuses[comparison.StatusInconclusive]
-			if !c.holds(statuses[comparison.StatusRegression], red) {
+			n.regressed = statuses[comparison.StatusRegression]
+			n.red = trials - statuses[comparison.StatusPass] - statuses[comparison.StatusInconclusive]
+			if !c.holds(n) {
 				t.Error("the rate is outside its bound")
 			}
 		})

@@ -96,7 +96,7 @@ func (t Threshold) AppliesTo(l *load.Load, threads int) bool {
 // Checked is the result of checking a threshold.
 type Checked struct {
 	Threshold  Threshold
-	Exceeded   []string // results significantly beyond the threshold
+	Exceeded   []string // the regressions
 	Unsure     []string // results beyond the threshold, but not significantly
 	Judged     int      // the number of differences that were judged
 	Unjudged   string   // the results that could not be judged, and why; empty if all were

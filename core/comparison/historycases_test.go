@@ -71,7 +71,7 @@ func TestHistoryCasesNightByNight(t *testing.T) {
 		"bad-then-worse":      {31, 32, comparison.StatusRegression, "× its level of 1 to ", 2, 0},
 		"drift-1":             {45, 62, comparison.StatusRegression, "drifted", 1, 1},
 		"drift-with-upgrades": {18, 36, comparison.StatusRegression, "drifted", 1, 1},
-		"old-spike-newest-2":  {32, 32, comparison.StatusNotJudged, "in 2 results since 31 Jan 2026", 0, 0},
+		"old-spike-newest-2":  {32, 32, comparison.StatusRegression, "in 2 results since 31 Jan 2026", 0, 0},
 		"paired-new-baseline": {22, 22, comparison.StatusRegression, "3.5.0 to 3.5.1", 1, 0},
 		"absent-3":            {31, 31, comparison.StatusNotJudged, "missing from the newest job", 0, 0},
 		"errors-1":            {31, 31, comparison.StatusNotJudged, "23.1 % of its operations failed", 0, 0},
@@ -82,7 +82,11 @@ func TestHistoryCasesNightByNight(t *testing.T) {
 			for night := int64(8); night <= all[len(all)-1].Experiment; night++ {
 				soFar := slices.DeleteFunc(slices.Clone(all), func(r comparisontest.Record) bool { return r.Experiment > night })
 				h = historyOf(t, comparisontest.Measured(t, soFar), comparison.Criteria{}, "p99>+20%")
-				if fails(h.Verdict) {
+				if name == "old-spike-newest-2" && night == 11 { // the spike fails only its own night
+					if h.Verdict.Status != comparison.StatusRegression {
+						t.Errorf("the night of the spike has %s", h.Verdict)
+					}
+				} else if fails(h.Verdict) {
 					first = cmp.Or(first, night)
 				} else if first > 0 {
 					t.Errorf("night %d passes, although night %d failed", night, first)

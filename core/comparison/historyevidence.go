@@ -65,17 +65,14 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 	}
 	s.Standing = l.analysis.Stand(points, accepted, t.threshold.limit())
 	e.Position, e.EstimateBeyond, e.Unlike = s.Position, t.threshold.limit().ExceededBy(t.change(s.Standing)), g.unlike(l, s.Standing)
-	if s.Position == gate.Beyond {
+	if s.Alarm != history.NoAlarm {
+		e.ClearLoss = true
 		e.Confounder = generatorLimitOf(runsOf(slices.Concat(l.rows[s.Newest.First:]...)), l.Metric, l.Part)
 		return e, s
 	}
 	carried := g.carry(t, &e, &s)
 	if carried {
 		return e, s
-	}
-	if s.Alarm == history.Streak {
-		description := g.analysis.DescribeStanding(l.analysis, s.Standing, points)
-		e.Unsettled = fmt.Sprintf("it %s; a level needs %d results that are clearly beyond it", description, history.FewestInLevel)
 	}
 	if s.Fixed > 0 && s.Fixed >= len(l.Values)-history.MostCompared {
 		g.notes = append(g.notes, fmt.Sprintf("the regression of %s was fixed on %s", g.resultOf(l), g.Date(l.Series.Points[s.Fixed].Time)))

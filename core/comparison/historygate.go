@@ -222,7 +222,7 @@ func (g *historyGate) verdict(newest *Comparison, corrupt []corruptRun) *FinalVe
 		evidence, standing := g.evidence(t, level)
 		d := gate.Judge(evidence)
 		tally.Results = append(tally.Results, d)
-		if len(standing.points) > 0 && (d.Rule == gate.BeyondLimit || d.Rule == gate.UnsettledAlarm || standing.acceptable) {
+		if len(standing.points) > 0 && (d.Status == gate.Regressed || standing.acceptable) {
 			h.propose(t.line, standing.ToAccept, standing.points[len(standing.points)-1])
 		}
 		switch d.Status {

@@ -39,6 +39,7 @@ func TestHistoryGate(t *testing.T) {
 		r.Warnings = []string{"busy"}
 		r.WarningDetails = []record.Warning{{Code: "background-load", Severity: record.SeverityInvalid, Message: "busy", Text: "busy"}}
 	}
+	tripled := func(r *run) { slowTail(r, 3.5) }
 	unsynced := func(r *run) { r.Durability = driver.DurableMemory }
 	for name, c := range map[string]struct {
 		plant     func(int, *run)
@@ -52,7 +53,7 @@ func TestHistoryGate(t *testing.T) {
 		"regression without a cause":     {plant: slowNights(20, 24, nil), want: regression},
 		"regression in one series":       {plant: in(14, 24, ofOneSeries(func(r *run) { slowTail(r, 1.6) })), want: regression},
 		"within the threshold":           {plant: slowNights(14, 24, nil), threshold: "p99>+80%", want: pass},
-		"at the threshold":               {plant: slowNights(14, 24, nil), threshold: "p99>+60%", want: comparison.StatusInconclusive, suspects: true},
+		"just within it":                 {plant: slowNights(14, 24, nil), threshold: "p99>+66%", want: comparison.StatusInconclusive, suspects: true},
 		"another metric":                 {plant: slowNights(14, 24, nil), threshold: "throughput<-10%", want: pass},
 		"less throughput":                {plant: in(14, 24, func(r *run) { r.Throughput /= 2 }), threshold: "throughput<-10%", want: regression},
 		"improvement":                    {plant: slowNights(0, 14, nil), want: pass},
@@ -60,7 +61,10 @@ func TestHistoryGate(t *testing.T) {
 		"fixed too recently":             {plant: slowNights(8, 23, nil), want: regression},
 		"earlier outlier":                {plant: slowNights(20, 21, nil), want: pass},
 		"the last result":                {plant: slowNights(23, 24, nil), want: comparison.StatusInconclusive, suspects: true},
-		"the last two results":           {plant: slowNights(22, 24, nil), want: notJudged},
+		"the last two results":           {plant: slowNights(22, 24, nil), want: regression},
+		"the last result is far worse":   {plant: in(23, 24, tripled), want: regression},
+		"it is far worse, and invalid":   {plant: both(in(23, 24, tripled), in(23, 24, invalid)), want: notJudged},
+		"an earlier one was far worse":   {plant: in(22, 23, tripled), want: pass},
 		"too few results":                {plant: in(0, 17, omit), want: notJudged},
 		"unknown operation":              {threshold: "get p99>+20%", want: notJudged},
 		"metric never measured":          {threshold: "cpu>+20%", want: notJudged},

@@ -125,7 +125,7 @@ func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
 	if shift == nil && e.Position == gate.Within {
 		g.noteReturns(t)
 	}
-	if shift == nil || s.Alarm != history.NoAlarm || e.EstimateBeyond {
+	if shift == nil || e.EstimateBeyond {
 		return
 	}
 	e.Position = gate.Across

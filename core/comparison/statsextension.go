@@ -92,7 +92,7 @@ func (t thresholdTest) earlierRegression(c Compared, level float64) string {
 		cell.Difference, cell.values, cell.extended, cell.Confidence = &stats.Difference{Paired: c.Difference.Paired}, &values, new(c.looks()[:i]), 0
 		then.Cell = &cell
 		then.conclude(level)
-		if t.threshold.locate(then) == gate.Beyond {
+		if t.threshold.isClearLoss(then) || t.threshold.locate(then) == gate.Beyond {
 			return fmt.Sprintf("it was a regression at %s, and the added repeats have not settled it", format.Count(min(look.A, look.B), "repeat"))
 		}
 	}

@@ -217,7 +217,7 @@ func (v *FinalVerdict) conclude(t gate.Tally, found finding.Verdict) {
 			found.Excused += len(own)
 		}
 	}
-	found.Status, found.FarBeyond = t.Status(), v.FarBeyond
+	found.Status = t.Status()
 	v.Status, v.Headline = statuses[found.Status], found.Headline()
 	if t.Unusable > t.Final {
 		v.noteRemedies(remedyForUnusable)

@@ -18,7 +18,7 @@ func (v *FinalVerdict) describeGate(g *Gate) {
 		case r.Suspect():
 			v.Suspects = append(v.Suspects, r.String())
 		}
-		if r.FarBeyond() {
+		if r.Status == GateInconclusive && r.Threshold.limit().FarExceededBy(r.Threshold.difference(r.Compared).Effect) {
 			v.FarBeyond = append(v.FarBeyond, r.String())
 		}
 	}

@@ -1,7 +1,6 @@
 package comparison_test
 
 import (
-	"strings"
 	"testing"
 	"time"
 
@@ -19,7 +18,7 @@ func TestInconclusiveResultsInTheVerdict(t *testing.T) {
 		status    comparison.Status // with and without FailOnInconclusive
 	}{
 		"a drop of 75 %":          {factor: 0.25, threshold: "throughput<-5%", far: 1, status: comparison.StatusInconclusive},
-		"beyond a large drop":     {factor: 0.1, threshold: "throughput<-60%", far: 1, status: comparison.StatusInconclusive},
+		"a clear loss":            {factor: 0.1, threshold: "throughput<-60%", status: comparison.StatusRegression},
 		"four times the latency":  {factor: 0.25, threshold: "p99>+25%", far: 1, status: comparison.StatusInconclusive},
 		"just beyond":             {factor: 0.93, threshold: "throughput<-5%", status: comparison.StatusInconclusive},
 		"just beyond zero":        {factor: 0.99, threshold: "throughput<-0%", status: comparison.StatusInconclusive},
@@ -34,7 +33,7 @@ func TestInconclusiveResultsInTheVerdict(t *testing.T) {
 				}
 			}), c.threshold)
 			v := comparison.Judgement{Gate: gate}.Verdict()
-			if len(v.FarBeyond) != c.far || strings.Contains(v.Headline, gate.Results[0].String()) != (c.far > 0) || v.Status != c.status {
+			if len(v.FarBeyond) != c.far || v.Status != c.status {
 				t.Errorf("got %+v", v)
 			}
 			gate.FailOnInconclusive = true
@@ -52,7 +51,12 @@ func TestInconclusiveResultsInAHistory(t *testing.T) {
 		status comparison.Status
 	}{
 		"constant": {status: comparison.StatusPass},
-		"noisy and much slower": {far: true, status: comparison.StatusInconclusive, plant: func(night int, r *comparisontest.Record) {
+		"one night is twice as slow": {far: true, status: comparison.StatusInconclusive, plant: func(night int, r *comparisontest.Record) {
+			if night == 23 {
+				slowTail(r, 2)
+			}
+		}},
+		"noisy and much slower": {status: comparison.StatusRegression, plant: func(night int, r *comparisontest.Record) {
 			if slowTail(r, []float64{1, 6, 1.5, 4}[night%4]); night >= 20 {
 				slowTail(r, 2)
 			}
@@ -60,7 +64,7 @@ func TestInconclusiveResultsInAHistory(t *testing.T) {
 	} {
 		m := comparisontest.Measured(t, nightly{nights: 24, repeats: 3, series: 1, plant: c.plant}.records())
 		v := historyOf(t, m, comparison.Criteria{}, "p99>+20%").Verdict
-		if v.Status != c.status || len(v.FarBeyond) > 0 != c.far || c.far && !strings.Contains(v.Headline, v.FarBeyond[0]) {
+		if v.Status != c.status || len(v.FarBeyond) > 0 != c.far {
 			t.Errorf("%s: got %+v", name, v)
 		}
 		if v := historyOf(t, m, comparison.Criteria{FailOnInconclusive: true}, "p99>+20%").Verdict; v.Status != c.status {

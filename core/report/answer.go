@@ -85,7 +85,6 @@ func (b *builder) verdict(grids []*grid) document.Block {
 	v := *b.Verdict
 	v.Regressions = nil
 	v.Suspects = nil
-	v.FarBeyond = nil
 	v.Ungated = nil
 	v.Gate = new(*v.Gate)
 	v.Gate.Checked = document.Map(v.Gate.Checked, func(c comparison.Checked) comparison.Checked {

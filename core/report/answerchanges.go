@@ -209,10 +209,7 @@ func gateStatus(v *comparison.FinalVerdict, results []comparison.GateResult) (st
 	var statuses, limits []string
 	for _, r := range results {
 		text := v.Label(r.Status)
-		switch {
-		case r.FarBeyond():
-			text += ", far beyond"
-		case r.Suspect():
+		if r.Suspect() {
 			text += ", but " + string(r.Verdict)
 		}
 		statuses = append(statuses, text)

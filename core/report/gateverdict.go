@@ -20,7 +20,6 @@ func findingsOf(v *comparison.FinalVerdict) (groups []Group) {
 	all := []Group{
 		{"Missing or unreliable results:", v.Obstacles},
 		{v.Summary, v.Regressions},
-		{"Inconclusive, but the estimate is far beyond the threshold:", shortList(v.FarBeyond)},
 		{"Significantly worse, but possibly within the threshold:", v.Suspects},
 		{"Significantly worse, but without a threshold:", shortList(v.Ungated)},
 		{"Failed operations, which throughput and latency exclude:", shortList(v.Failures)},
@@ -92,7 +91,7 @@ func toneOf(v *comparison.FinalVerdict) string {
 		return "doubtful"
 	case v.Status != comparison.StatusPass:
 		return "bad"
-	case len(v.Suspects)+len(v.FarBeyond)+len(v.Ungated)+len(v.Failures) > 0, v.Gate != nil && len(v.Gate.Accepted) > 0:
+	case len(v.Suspects)+len(v.Ungated)+len(v.Failures) > 0, v.Gate != nil && len(v.Gate.Accepted) > 0:
 		return "doubtful"
 	}
 	return "good"

@@ -14,8 +14,8 @@ func TestGateListsResultsThatAreWorseButNearTheThreshold(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	const heading = "Significantly worse, but possibly within the threshold:\n\n· w: throughput of set changed by -5"
-	for factor, want := range map[float64]bool{0.95: true, 1: false, 0.5: false} {
+	const heading = "Significantly worse, but possibly within the threshold:\n\n· w: throughput of set changed by -4.8"
+	for factor, want := range map[float64]bool{0.952: true, 1: false, 0.5: false} {
 		var records []comparisontest.Record
 		for repeat := range 6 {
 			for i, store := range []string{"a", "b"} {

@@ -131,7 +131,17 @@ var noises = map[string]func(*rand.Rand) float64{
 	"two modes": func(r *rand.Rand) float64 { return 0.85*float64(2*r.IntN(2)-1) + 0.5*r.NormFloat64() },
 }
 
-// A regression at any look is final, so a gate that executes all its repeats raises every alarm
+// countAlarm returns 1 if a gate has a regression. If the true ratio is the threshold itself, half the estimates are
+// beyond it, so only an interval that is entirely beyond it is a false alarm.
+func countAlarm(g *comparison.Gate, ratio float64) int {
+	alarms := g.With(comparison.GateRegressed)
+	if ratio == gateThreshold {
+		alarms = slices.DeleteFunc(alarms, func(r comparison.GateResult) bool { return r.Difference.High >= gateThreshold-1 })
+	}
+	return min(1, len(alarms))
+}
+
+// An interval beyond the threshold is final at any look, so a gate that executes all its repeats raises every such alarm
 // that a gate with any budget could raise on the same noise.
 func TestFalseVerdictsOfAdaptiveGatesAtAnyLook(t *testing.T) {
 	testenv.Slow(t)
@@ -147,7 +157,7 @@ func TestFalseVerdictsOfAdaptiveGatesAtAnyLook(t *testing.T) {
 					if len(gate.Results) != 12 {
 						t.Fatalf("%d results; not judged: %q", len(gate.Results), gate.Unjudged)
 					}
-					alarms, passed = alarms+min(1, len(gate.With(comparison.GateRegressed))), passed+len(gate.With(comparison.GatePassed))
+					alarms, passed = alarms+countAlarm(gate, ratio), passed+len(gate.With(comparison.GatePassed))
 				}
 				if checkRate(t, alarms, n); ratio == gateThreshold {
 					checkRate(t, passed, 12*n) // a result at its threshold rarely passes
@@ -188,7 +198,7 @@ func TestFalseVerdictsAndPowerOfAdaptiveGates(t *testing.T) {
 				fixed.measured = comparison.Measured{}
 				fixed.archive(fixed.plan.Runs[:8*fixedRepeats], shift)
 				for i, gate := range []*comparison.Gate{g.executeGate(shift), fixed.analyze()} {
-					alarms[i], open[i] = alarms[i]+min(1, len(gate.With(comparison.GateRegressed))), open[i]+len(gate.With(comparison.GateInconclusive))
+					alarms[i], open[i] = alarms[i]+countAlarm(gate, c.all), open[i]+len(gate.With(comparison.GateInconclusive))
 				}
 				if runs += len(g.measured.Runs); len(g.measured.Runs) > 8*fixedRepeats {
 					t.Errorf("%d runs exceed the budget", len(g.measured.Runs))

@@ -1,7 +1,6 @@
 package finding
 
 import (
-	"fmt"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
@@ -25,12 +24,11 @@ type Verdict struct {
 	Title     string // names what was judged; may be empty
 	OverTime  bool   // the baselines are earlier results of the same series
 
-	Suspects  int      // the results that are significantly worse, but possibly within their threshold
-	Excused   int      // the results or series that have nothing to be compared with
-	FarBeyond []string // the inconclusive results whose estimate is far beyond their threshold
-	Failures  string   // describes the worst case of failed operations
-	Ungated   string   // names a result that is worse, and has no threshold
-	Accepted  []string // the guarantees in which the sides differ
+	Suspects int      // the results that are significantly worse, but possibly within their threshold
+	Excused  int      // the results or series that have nothing to be compared with
+	Failures string   // describes the worst case of failed operations
+	Ungated  string   // names a result that is worse, and has no threshold
+	Accepted []string // the guarantees in which the sides differ
 }
 
 // Headline returns the first line of the verdict.
@@ -75,14 +73,8 @@ func (v Verdict) opening() string {
 }
 
 func (v Verdict) concerns() (clauses []string) {
-	if v.Suspects > len(v.FarBeyond) && !v.Status.Fails() {
+	if v.Suspects > 0 && !v.Status.Fails() {
 		clauses = append(clauses, format.Count(v.Suspects, "result")+" may have regressed")
-	}
-	switch n := len(v.FarBeyond); {
-	case n == 1:
-		clauses = append(clauses, fmt.Sprintf("an inconclusive result is far beyond its threshold (%s)", v.FarBeyond[0]))
-	case n > 1:
-		clauses = append(clauses, fmt.Sprintf("%d inconclusive results are far beyond their thresholds (first, %s)", n, v.FarBeyond[0]))
 	}
 	switch {
 	case v.Excused > 0 && v.OverTime:

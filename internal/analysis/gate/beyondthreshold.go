@@ -34,6 +34,13 @@ func (l Limit) ExceededBy(change float64) bool {
 	return change > l.Change
 }
 
+// ClearlyExceededBy reports whether a change is beyond the limit, and its confidence interval shows a loss.
+// The interval may include the limit. An unchanged build is as unlikely to meet this as to exceed a limit of zero.
+func (l Limit) ClearlyExceededBy(change, low, high float64) bool {
+	zero := Limit{Change: math.Copysign(0, l.Change)}
+	return l.ExceededBy(change) && zero.ExceededBy(low) && zero.ExceededBy(high)
+}
+
 // FarExceededBy reports whether a change is at least twice what the limit allows. A relative change
 // must also exceed the default margin, so that a limit near zero does not report noise.
 func (l Limit) FarExceededBy(change float64) bool {

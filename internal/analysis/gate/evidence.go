@@ -7,6 +7,7 @@ import "github.com/benchctl/benchctl/core/record"
 type Evidence struct {
 	Position       Position
 	EstimateBeyond bool // the point estimate is beyond the limit
+	ClearLoss      bool // the result is significantly worse than its baseline, and its estimate is beyond the limit
 	Absolute       bool // the limit is an absolute target, not a threshold on a change
 	Implied        bool // the limit is a default that the user did not set
 

@@ -43,6 +43,8 @@ func examples() []example {
 		{Evidence{}, NotJudged},
 		{Evidence{Position: Within}, Passed},
 		{Evidence{Position: Across}, Inconclusive},
+		{Evidence{Position: Across, ClearLoss: true}, Regressed},
+		{Evidence{Position: Across, ClearLoss: true, Invalid: steal}, NotJudged},
 		{Evidence{Position: Beyond}, Regressed},
 		{Evidence{Position: Beyond, Invalid: steal}, Regressed},
 		{Evidence{Position: Beyond, Unlike: []string{"reads"}}, NotJudged},

@@ -27,6 +27,7 @@ const (
 	TooFewRepeats   Rule = "too few repeats"
 	InvalidRun      Rule = "invalid measurement"
 	TooManyFailures Rule = "too many failures"
+	ClearLoss       Rule = "clear loss"
 	UnsettledAlarm  Rule = "unsettled regression"
 	RisingLatency   Rule = "rising latency"
 	AcrossLimit     Rule = "across the limit"
@@ -41,7 +42,7 @@ type rule struct {
 }
 
 // rules is the ordered list of rules. The first that applies decides. Only the first two can excuse
-// a result beyond its limit, and every obstacle precedes the statuses that exit with 0.
+// an interval that is entirely beyond its limit, and every obstacle precedes the statuses that exit with 0.
 var rules = []rule{
 	{UnlikeSides, NotJudged, checkAlike},
 	{Confounded, NotJudged, checkConfounder},
@@ -53,6 +54,7 @@ var rules = []rule{
 	{TooFewRepeats, NotJudged, checkRepeats},
 	{InvalidRun, NotJudged, checkValidity},
 	{TooManyFailures, NotJudged, checkFailures},
+	{ClearLoss, Regressed, checkClearLoss},
 	{UnsettledAlarm, NotJudged, checkSettled},
 	{RisingLatency, NotJudged, checkSteady},
 	{UnusedOperation, Skipped, checkUsed},
@@ -88,6 +90,8 @@ func judgeBy(rules []rule, e Evidence) Decision {
 func checkPosition(p Position) func(Evidence) (Obstacle, bool) {
 	return func(e Evidence) (Obstacle, bool) { return Obstacle{}, e.Position == p }
 }
+
+func checkClearLoss(e Evidence) (Obstacle, bool) { return Obstacle{}, e.ClearLoss }
 
 func checkAlike(e Evidence) (Obstacle, bool) {
 	aspects := strings.Join(e.Unlike, " and ")

@@ -19,13 +19,16 @@ const (
 // regressions in noisy lines.
 var windows = []int{FewestInLevel, 2 * FewestInLevel, 4 * FewestInLevel}
 
+// grossExcess is the score of a result that is three times worse than its reference, less the rounding of logarithms.
+var grossExcess = math.Log(3) - 1e-9
+
 // Alarm is the way in which results are beyond a threshold.
 type Alarm int
 
 // The alarms.
 const (
 	NoAlarm   Alarm = iota
-	Streak          // too many results for outliers, but too few for a level
+	Streak          // results that are too many or too bad for outliers, but too few for a level
 	Recurring       // bad results among good ones
 	Sustained       // a level
 )
@@ -69,6 +72,8 @@ type replay struct {
 	floor  int     // the results before it belong to an earlier alarm or reference
 	fixed  int
 	spikes []float64 // the excess of the earlier bad results that did not last
+
+	worstOutlier float64 // the largest excess of an earlier result that did not belong to a bad level
 }
 
 // Stand replays the results at some points against a threshold. The points must have known values.
@@ -130,11 +135,12 @@ func median(values []float64) float64 {
 // start makes the first n results the reference. It omits their first half if that is far better
 // than the second, because such a stretch has not lasted.
 func (r *replay) start(n int) {
+	from := 0
 	if !r.accepted && slices.Max(r.scores[:n/2])+r.limit < slices.Min(r.scores[n/2:n]) {
-		r.setReference(n/2, n)
-		return
+		from = n / 2
 	}
-	r.setReference(0, n)
+	r.setReference(from, n)
+	r.noteOutliers(from, n-1)
 }
 
 func (r *replay) setReference(from, until int) {
@@ -204,7 +210,17 @@ func (r *replay) judge(n int) {
 	}
 }
 
-func (r *replay) noteSpike(i int) { r.spikes = append(r.spikes, r.excess(i)) }
+// noteSpike records the bad results that ended with the result i.
+func (r *replay) noteSpike(i int) {
+	r.spikes = append(r.spikes, r.excess(i))
+	r.noteOutliers(r.streakStart(i+1), i+1)
+}
+
+func (r *replay) noteOutliers(from, until int) {
+	for i := from; i < until; i++ {
+		r.worstOutlier = max(r.worstOutlier, r.excess(i))
+	}
+}
 
 // streakStart returns the first of the consecutive bad results that end the first n.
 func (r *replay) streakStart(n int) int {
@@ -221,7 +237,11 @@ func (r *replay) raise(n int) {
 		if from < r.floor || r.countAbove(from, n, r.limit) < size-size/8 {
 			continue
 		}
-		if level := median(r.scores[from:n]) - r.reference; level > r.limit+r.uncertainty(from, n) {
+		// The level is beyond the threshold, because most of its results are. It is clearly worse than
+		// the reference at twice its uncertainty, or once even its best case is beyond the threshold.
+		level := median(r.scores[from:n]) - r.reference
+		uncertainty := r.uncertainty(from, n)
+		if level > uncertainty+min(uncertainty, r.limit) {
 			r.alarm, r.failed, r.since = Sustained, level, r.firstBeyond(r.streakStart(from+1))
 			return
 		}
@@ -256,7 +276,10 @@ func (r *replay) recurs(from, n int) bool {
 // the line has had.
 func (r *replay) unlikelyStreak(n int) bool {
 	const rare = 1e-4
-	gross := max(math.Log(3), 2*r.limit)
+	if newest := r.excess(n - 1); newest >= grossExcess && newest > r.worstOutlier {
+		return true
+	}
+	gross := max(grossExcess, 2*r.limit)
 	for from := n - 2; from >= max(r.floor, n-lasting) && r.beyond(from); from-- {
 		least := slices.Min(r.scores[from:n]) - r.reference
 		if least <= r.limit+r.noise(from) {

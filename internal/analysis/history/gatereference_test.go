@@ -74,6 +74,46 @@ func TestLawANewestResultBeyondTheThresholdIsNotWithinIt(t *testing.T) {
 	}
 }
 
+func TestASingleResultFailsIfItIsGrossAndUnprecedented(t *testing.T) {
+	for name, c := range map[string]struct {
+		nights  int
+		factors map[int]float64 // by night, from 1
+		limit   float64
+		want    Alarm
+	}{
+		"a fifth of the throughput":       {21, map[int]float64{21: 0.2}, -0.1, Streak},
+		"three times the latency":         {21, map[int]float64{21: 3}, 0.2, Streak},
+		"less than three times":           {21, map[int]float64{21: 2.9}, 0.2, NoAlarm},
+		"far better":                      {21, map[int]float64{21: 5}, -0.1, NoAlarm},
+		"within a wide threshold":         {21, map[int]float64{21: 4}, 5, NoAlarm},
+		"the eighth result":               {8, map[int]float64{8: 5}, 0.2, Streak},
+		"the next night is healthy":       {22, map[int]float64{21: 5}, 0.2, NoAlarm},
+		"after a milder outlier":          {21, map[int]float64{12: 4, 21: 5}, 0.2, Streak},
+		"after a worse outlier":           {21, map[int]float64{12: 6, 21: 5}, 0.2, NoAlarm},
+		"after one in the reference":      {21, map[int]float64{2: 6, 21: 5}, 0.2, NoAlarm},
+		"after one that faded":            {21, map[int]float64{12: 6, 13: 1.5, 21: 5}, 0.2, NoAlarm},
+		"after a worse, fixed regression": {30, map[int]float64{12: 6, 13: 6, 14: 6, 15: 6, 30: 5}, 0.2, Streak},
+	} {
+		values := slices.Repeat([]float64{4000}, c.nights)
+		for night, factor := range c.factors {
+			values[night-1] *= factor
+		}
+		if s := standingAfter(values, c.nights, c.limit); s.Alarm != c.want {
+			t.Errorf("%s: got %+v, want the alarm %d", name, s, c.want)
+		}
+	}
+}
+
+// The uncertainty of these levels includes the threshold.
+func TestALevelFailsIfItIsClearlyWorseAndBeyondTheThreshold(t *testing.T) {
+	for level, want := range map[float64]Alarm{0.89: Sustained, 0.91: NoAlarm} {
+		values := slices.Concat(slices.Repeat([]float64{1.005, 0.995}, 10), slices.Repeat([]float64{1.005 * level, 0.995 * level}, 2))
+		if s := standingAfter(values, len(values), -0.1); s.Alarm != want {
+			t.Errorf("a level of %v: got %+v, want the alarm %d", level, s, want)
+		}
+	}
+}
+
 // noiseModels return the logarithm of a factor for each night, with a scale of 3 %.
 func noiseModels(rng *rand.Rand) map[string]func() float64 {
 	const scale = 0.03
