@@ -60,7 +60,7 @@ var (
 	})
 	SyncedReads = define(Kind{
 		Code: "synced-reads", Scope: operation, Severity: caution, Prominence: Marked,
-		Template: "each read of {stores} is a sync and a read, and is compared with reads of one request",
+		Template: "each read of {stores} needs an extra sync request",
 		Meaning: "Only some of the compared runs send a sync request before each read, as ZooKeeper does with `--reads linearizable`. " +
 			"The request makes the server catch up with the leader, and is not a disk sync.",
 		Effect: "Each read is two requests, a sync and a read, while others send one.",
