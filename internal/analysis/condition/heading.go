@@ -11,16 +11,12 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
-// IsAxis reports whether a key is an amount of load or hardware. Its values are never ranked.
-func IsAxis(key string) bool {
-	amounts := append(dimension.AxisKeys(), "nodes", "threads", "node-cores")
-	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
-}
+// IsAxis is [runchoice.IsAxis].
+func IsAxis(key string) bool { return runchoice.IsAxis(key) }
 
 // OfCommon is like [Of], but omits the settings that tell the series of a store apart.
 func OfCommon(l *comparison.Workload) Statement {

@@ -1,7 +1,6 @@
 package runchoice
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -225,54 +224,4 @@ func (c *Candidates) closestFirst(keys []int, cases map[string]bool) []Choice {
 		}
 	}
 	return append(closest, others...)
-}
-
-// closestSettings keeps, of the settings with which a store was measured by itself, those that are the closest to
-// a setup of another store. Of equally close ones, it keeps the one that most experiments have.
-func (c *Candidates) closestSettings(choice Choice, by []string) Choice {
-	store := c.setups.indexes(storeKey)
-	if !slices.Equal(by, []string{storeKey}) || len(c.setups.distinct(choice, store)) < 2 {
-		return choice
-	}
-	own := slices.DeleteFunc(c.setups.configuration(), func(key int) bool { return slices.Contains(c.request.Named, c.setups.Keys[key]) })
-	var others []int
-	for key, name := range c.setups.Keys {
-		if name == storeKey || !Follows(name, storeKey) || slices.Contains(c.request.Named, name) {
-			others = append(others, key)
-		}
-	}
-	uses := map[string]int{}
-	for _, m := range choiceOf(c.repeats...) {
-		uses[c.setups.project(m.setup(), own)] += len(m.experiments)
-	}
-	variants := map[string]Choice{}
-	for _, m := range choice {
-		if !c.comparesStores(m.pool) {
-			variants[c.setups.project(m.setup(), others)] = append(variants[c.setups.project(m.setup(), others)], m)
-		}
-	}
-	kept := map[member]bool{}
-	for _, alike := range variants {
-		for _, other := range choice {
-			if c.setups.project(other.setup(), store) == c.setups.project(alike[0].setup(), store) {
-				continue
-			}
-			closest := slices.MinFunc(alike, func(a, b member) int {
-				distance := c.setups.distance(a.setup(), other.setup()) - c.setups.distance(b.setup(), other.setup())
-				return cmp.Or(distance, uses[c.setups.project(b.setup(), own)]-uses[c.setups.project(a.setup(), own)])
-			})
-			kept[closest] = true
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(choice), func(m member) bool { return !kept[m] && !c.comparesStores(m.pool) })
-}
-
-// distance counts the keys in which two setups differ.
-func (s Setups) distance(a, b int) (keys int) {
-	for key, value := range s.Values[a] {
-		if value != s.Values[b][key] {
-			keys++
-		}
-	}
-	return keys
 }

@@ -32,6 +32,12 @@ func AreSettings(keys []string) bool {
 	return !slices.ContainsFunc(keys, func(key string) bool { return !IsSetting(key) })
 }
 
+// IsAxis reports whether a key is an amount of load or hardware. Its values are never ranked.
+func IsAxis(key string) bool {
+	amounts := append(dimension.AxisKeys(), "nodes", "threads", "node-cores")
+	return strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(amounts, key)
+}
+
 // IsCondition reports whether a key describes how or where runs were measured, and not their subject.
 func IsCondition(key string) bool {
 	switch key {

@@ -171,6 +171,24 @@ func TestANamedStoreTakesItsClosestSetting(t *testing.T) {
 	}
 }
 
+func TestTwoStoresWithoutACommonSetupAreTwoSides(t *testing.T) {
+	from := notebook(t, []entry{
+		{workload: "kv", stores: []string{"beta"}, threads: []int{10}, syncs: []bool{true, false}, repeats: 2},
+		{workload: "kv", stores: []string{"beta"}, threads: []int{4, 16}, syncs: []bool{true}, repeats: 4, paired: true},
+		{workload: "kv", stores: []string{"gamma"}, threads: []int{4, 16}, repeats: 4},
+		{workload: "kv", stores: []string{"beta"}, threads: []int{12}, syncs: []bool{false}, repeats: 4, paired: true},
+	})
+	for name, q := range map[string]results.Query{
+		"compare": {Selection: parse(t, "store:gamma"), Other: parse(t, "store:beta")},
+		"report":  {Selection: parse(t, "store:gamma,beta")},
+	} {
+		runs, _ := printed(t, from, q)
+		if got := selection.ValuesOf(runs, "experiment"); !slices.Equal(got, []string{"2", "3"}) {
+			t.Errorf("%s uses the experiments %q, want 2 and 3", name, got)
+		}
+	}
+}
+
 func TestAStoreWithoutTheKeyIsNoSide(t *testing.T) {
 	from := notebook(t, []entry{
 		{workload: "kv", stores: []string{"alpha", "beta"}, threads: []int{8}, syncs: []bool{true, false}, repeats: 2},
