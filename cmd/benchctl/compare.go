@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
@@ -36,9 +35,9 @@ setup, and a number selects an experiment. If you give more than two names, each
 becomes one group. Without A and B, compare takes the stores of the newest
 experiment, or of the one whose number you give.
 
-The first name is the baseline. With --by, name the baseline with --vs. Otherwise
-gates and JSON start from the value that sorts first, and a gate exits with code 1
-if its outcome depends on that guess (see docs/reference/selections.md).
+The first name is the baseline. With --by, name the baseline with --vs, which
+--fail-on requires. Otherwise the baseline is the default of the key, or the value
+that you gave first (see docs/reference/selections.md).
 
 The answer shows what differs between the groups, and then a table: the value of
 each group, its change from the baseline with a confidence interval, and a
@@ -107,6 +106,9 @@ which an operation was due, and service time from the time at which it started.
 				return err
 			}
 			criteria.FailOnInconclusive = strict
+			if by != "" && versus == "" && len(failOn) > 0 {
+				return usagef("a gate with --by needs --vs: add --vs VALUE to say which value of %s is the baseline", by)
+			}
 			// A gate must name its sides, so that an empty variable in a script cannot make it pass.
 			if by == "" && baseline == "" && len(failOn)+len(require) == 0 && meansOneExperiment(args) {
 				by = "store"
@@ -121,11 +123,11 @@ which an operation was due, and service time from the time at which it started.
 			}
 			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
 			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
-			return a.compare(cmd.Context(), q, sides, compareFlags{cmp.Or(by, sides.listKey), baseline, layout, asJSON})
+			return a.compare(cmd.Context(), q, sides.selections, compareFlags{cmp.Or(by, sides.listKey), baseline, layout, asJSON})
 		},
 	}
 	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
-	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline")
+	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline (required with --fail-on)")
 	cmd.Flags().StringVar(&baseline, "baseline", "", "use the runs in the archive `FILE` as the baseline, such as those of the last release")
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a significant change is beyond `THRESHOLD` (repeatable)")
 	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and profiled functions that changed most (needs 4 repeats)")
@@ -180,8 +182,7 @@ type compareFlags struct {
 }
 
 // compare compares two selections, two archives, or the groups of one selection.
-func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments, f compareFlags) error {
-	args := sides.selections
+func (a *app) compare(ctx context.Context, q results.Query, args []string, f compareFlags) error {
 	from, err := a.readArchive(ctx)
 	if err != nil {
 		return err
@@ -221,15 +222,6 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 	if err != nil {
 		return a.explainNoRuns(ctx, from, asRequireError(err))
 	}
-	sorted := baselinechoice.Comparison{From: from, Query: q, Result: r}
-	refusal, err := a.checkGuessedBaseline(ctx, sorted, sides)
-	if err != nil {
-		return err
-	}
-	r, err = a.settleBaseline(ctx, sorted, sides, f.asJSON)
-	if err != nil {
-		return err
-	}
 	a.warnOfUnmatched(ctx, from, r.Missing)
 	a.warnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
 	noteAge(r.Verdict, r.Until)
@@ -241,9 +233,9 @@ func (a *app) compare(ctx context.Context, q results.Query, sides sideArguments,
 		a.warnOfThresholds(r.Verdict)
 	}
 	if f.asJSON || f.layout == "markdown" { // these usually go to a file, so the error is all that a log has
-		return cmp.Or(refusal, r.Err())
+		return r.Err()
 	}
-	return cmp.Or(refusal, withoutResults(r))
+	return withoutResults(r)
 }
 
 // withoutResults returns the error of a comparison. That of a regression names only the thresholds, because the table has the results.

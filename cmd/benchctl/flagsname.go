@@ -45,8 +45,8 @@ func (a *app) withSides(
 	if err != nil {
 		return nil, usagef("--name: %v", err)
 	}
-	sides.Typed, err = a.typedOrder(ctx, e)
-	return display.With(ctx, sides), err
+	sides.Typed = typedOrder(e)
+	return display.With(ctx, sides), nil
 }
 
 // runsToName reads the settings of the selected runs, including the failed ones, whose stores an answer names too.
@@ -75,26 +75,16 @@ func runsToName(ctx context.Context, from *archive.Archive, e *selection.Express
 	return runs, nil
 }
 
-// typedOrder returns [display.Sides.Typed]. It reads the text that a chart records, so that --from finds the same order.
-func (a *app) typedOrder(ctx context.Context, e *selection.Expression) (map[string][]func(string) bool, error) {
-	shorthand, done := a.shorthand(ctx)
-	defer done()
-	expanded, err := shorthand.Expand(e.String())
-	if err != nil {
-		return nil, expansionError(e.String(), err)
-	}
+// typedOrder returns [display.Sides.Typed].
+func typedOrder(e *selection.Expression) map[string][]func(string) bool {
 	typed := map[string][]func(string) bool{}
-	for key, texts := range expanded.Named {
+	for _, key := range e.Keys() {
 		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
 			continue // its values may lie on an axis
 		}
-		for _, text := range texts {
-			term, err := selection.Parse(text)
-			if err != nil {
-				return nil, &usageError{err}
-			}
+		for _, term := range e.Listed(key) {
 			typed[key] = append(typed[key], func(value string) bool { return term.Match([]string{value}) })
 		}
 	}
-	return typed, nil
+	return typed
 }

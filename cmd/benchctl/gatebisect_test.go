@@ -75,7 +75,7 @@ func TestFailedGatePrintsBisectCommand(t *testing.T) {
 	if !strings.HasPrefix(command, want) {
 		t.Fatalf("got %q, want %q and more", command, want)
 	}
-	compare := []string{"compare", "--by", "label.setup", "--fail-on", etcdThreshold}
+	compare := []string{"compare", "--by", "label.setup", "--vs", "baseline", "--fail-on", etcdThreshold}
 	views["report"] = g.benchctl(exitDone, "report")
 	views["compare"] = g.benchctl(exitThreshold, compare...)
 	views["compare as Markdown"] = g.benchctl(exitThreshold, append(compare, "--format", "markdown")...)

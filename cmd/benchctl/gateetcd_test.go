@@ -108,7 +108,7 @@ func TestGateAcrossAChangeOfGuarantees(t *testing.T) {
 	accepted("run", "gate.yaml", "--accept", "durability")
 	accepted("run", "--resume", "1")
 	accepted("report")
-	compare := []string{"compare", "--by", "label.setup", "--fail-on", etcdThreshold}
+	compare := []string{"compare", "--by", "label.setup", "--vs", "baseline", "--fail-on", etcdThreshold}
 	accepted(compare...) // the plan has the accepted difference
 
 	// Exported and imported, the same runs have no plan.

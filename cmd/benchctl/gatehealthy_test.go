@@ -71,7 +71,7 @@ func (j *gatedJob) runSuite(suite string) {
 
 func (j *gatedJob) expectGate(flags string, want int) comparison.FinalVerdict {
 	j.t.Helper()
-	code, stdout, stderr := j.execute("compare --by store --fail-on throughput<-10% --json " + flags)
+	code, stdout, stderr := j.execute("compare --by store --vs alpha --fail-on throughput<-10% --json " + flags)
 	if code != want {
 		j.t.Fatalf("the gate with %s exits with %d, want %d\n%s", flags, code, want, stderr)
 	}

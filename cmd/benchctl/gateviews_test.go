@@ -207,7 +207,7 @@ func TestEveryViewShowsTheSameVerdict(t *testing.T) {
 				shows(name+" --fail-on", textHeading, g.benchctl(c.code, append(sides, "--fail-on", plantedThreshold)...))
 			}
 			by := []string{"compare", "--by", "label.setup"}
-			gated := slices.Concat(by, []string{"--fail-on", plantedThreshold})
+			gated := slices.Concat(by, []string{"--vs", "baseline", "--fail-on", plantedThreshold})
 			shows("compare as Markdown", markdownHeading, g.benchctl(exitDone, append(by, "--format", "markdown")...))
 			shows("compare --fail-on as Markdown", markdownHeading, g.benchctl(c.code, append(gated, "--format", "markdown")...))
 			holds("compare --json", g.benchctl(exitDone, append(by, "--json")...))
@@ -276,7 +276,7 @@ func TestInterruptedGateDoesNotPass(t *testing.T) {
 	if comment := g.read("a-gate.md"); saysPass.MatchString(comment) {
 		t.Errorf("the comment:\n%s", comment)
 	}
-	for code, args := range map[int][]string{exitDone: {"report"}, exitFailed: {"compare", "--by", "label.setup", "--fail-on", plantedThreshold}} {
+	for code, args := range map[int][]string{exitDone: {"report"}, exitFailed: {"compare", "--by", "label.setup", "--vs", "baseline", "--fail-on", plantedThreshold}} {
 		if got := verdictIn(t, g.benchctl(code, append(args, "--json")...)); got.Status != comparison.StatusNotJudged {
 			t.Errorf("%v: %+v", args, got)
 		}

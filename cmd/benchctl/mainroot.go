@@ -20,7 +20,6 @@ type app struct {
 	archivePath    string
 	verbose        bool
 	allNotes       bool
-	named          map[string][]string // see [selection.Expansion.Named]
 	now            func() time.Time
 	kube           kube.Options // for Kubernetes hosts
 	specSources    map[*cobra.Command]specSource

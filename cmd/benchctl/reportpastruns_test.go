@@ -84,7 +84,7 @@ func TestCompareTakesTheStoresOfOneExperiment(t *testing.T) {
 	for _, flags := range []string{"", "--notes", "--by store --vs redis 2"} {
 		expectMentions(t, s.unwrapped(t, "compare "+flags), "etcd", "Redis 2.0")
 	}
-	expectMentions(t, s.unwrapped(t, "compare --by store 2 --fail-on 'throughput<-5%'"), "pass", "limit")
+	expectMentions(t, s.unwrapped(t, "compare --by store --vs etcd 2 --fail-on 'throughput<-5%'"), "pass", "limit")
 	for _, arguments := range []string{"1", "--fail-on 'throughput<-5%'"} {
 		_, stderr, code, err := s.run("benchctl compare " + arguments)
 		if err != nil || code != exitUsage {

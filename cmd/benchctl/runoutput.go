@@ -67,7 +67,7 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.
 	if a.allNotes {
 		scope.Hidden = nil
 	}
-	err = answerscope.ReadShown(ctx, from, r, &scope, a.named)
+	err = answerscope.ReadShown(ctx, from, r, scope)
 	if err != nil { // an unreadable plan must not cost the runs their answer
 		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
 	}

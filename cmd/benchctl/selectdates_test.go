@@ -85,9 +85,9 @@ func TestAGateSaysTheAgeOfOldResults(t *testing.T) {
 	t.Parallel()
 	s := importVersions(t, "00:00:00")
 	for command, want := range map[string]int{
-		"history --fail-on 'p99>+80%'":                                                      exitDone,
-		"history --fail-on 'p99>+20%' --format markdown":                                    exitThreshold,
-		"compare --by store-version --fail-on 'p99>+80%' --accept durability,held-by,reads": exitDone,
+		"history --fail-on 'p99>+80%'":                                                             exitDone,
+		"history --fail-on 'p99>+20%' --format markdown":                                           exitThreshold,
+		"compare --by store-version --vs 1 --fail-on 'p99>+80%' --accept durability,held-by,reads": exitDone,
 	} {
 		for today, old := range map[string]bool{"2026-11-01": false, "2026-11-21": false, "2026-12-30": true} {
 			stdout, stderr, code, err := s.run(todayVariable + "=" + today + " benchctl " + command)

@@ -83,7 +83,6 @@ func (a *app) expand(ctx context.Context, keyedNumbers bool, selections ...strin
 			return nil, expansionError(text, err)
 		}
 		all = append(all, expanded)
-		a.named = expanded.Named
 		notes = append(notes, expanded.Notes...)
 	}
 	a.noteExpansions(notes)
@@ -119,8 +118,7 @@ func (a *app) noteExpansions(notes []string) {
 // sideArguments holds the expanded arguments of `compare`.
 type sideArguments struct {
 	selections []string
-	listKey    string              // the key whose listed values are the sides, if any
-	named      map[string][]string // see selection.Expansion
+	listKey    string // the key whose listed values are the sides, if any
 }
 
 // expandSides expands the arguments of `compare`, which are two selections unless a flag chooses
@@ -144,7 +142,6 @@ func (a *app) expandSides(ctx context.Context, args []string, sidesChosen, twoAr
 	for _, e := range expanded {
 		sides.selections = append(sides.selections, e.Text)
 	}
-	sides.named = expanded[0].Named
 	switch {
 	case sidesChosen:
 		return sides, nil

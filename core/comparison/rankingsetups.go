@@ -19,7 +19,7 @@ import (
 // This file arranges the series of a workload by setup and store, and chooses the main setup.
 
 // followsNodes lists the keys that may differ between setups only because their sizes do.
-var followsNodes = []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", selection.LabelPrefix + selection.SetupLabel}
+var followsNodes = []string{selection.NodeHosts, "endpoints", selection.Distance, "held-by", setupKey}
 
 // Beyond these counts, a table is too large to read.
 const (

@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
@@ -36,7 +35,8 @@ func (d *Differences) judgedOnBasis() *Differences {
 	}
 	q, _ := d.question()
 	l := d.Workload.basisFor(q)
-	if l == d.Workload && (len(q.By) == 0 || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
+	isRanked := len(q.By) == 0 && (d.By[0] != "store" || d.Sides[0].Name == d.Workload.leadingStore())
+	if l == d.Workload && (isRanked || slices.Equal(q.By, d.By) && d.Sides[0].label != "") {
 		return d
 	}
 	by := q.By
@@ -45,13 +45,9 @@ func (d *Differences) judgedOnBasis() *Differences {
 	}
 	sides := namesBy(by, l).sides(l)
 	if len(q.By) == 0 {
-		sides = l.sidesBy(by[0])
-	}
-	if q.Base != nil || d.split == splitBySelections {
-		baseline := valuesOf(d.Sides[0].runs[0], by)
-		if i := slices.IndexFunc(sides, func(s *Side) bool { return maps.Equal(valuesOf(s.runs[0], by), baseline) }); i >= 0 {
-			moveToFront(sides, sides[i].Name)
-		}
+		sides = l.sidesBy(by[0], true)
+	} else {
+		moveSideOfRunToFront(sides, by, d.Sides[0].runs[0])
 	}
 	if len(sides) < 2 {
 		return d
@@ -94,6 +90,14 @@ func (d *Differences) question() (q runchoice.Question, keyed bool) {
 func (d *Differences) hasBasis() bool {
 	q, keyed := d.question()
 	return keyed && !d.gated && runchoice.AreSettings(q.By)
+}
+
+// AskedSides returns the sides behind the summary if a query chose their keys or their baseline, and otherwise nil.
+func (s *Summary) AskedSides() *Differences {
+	if s.asked == nil || s.asked.split != splitByKeys && s.asked.split != splitWithBaseline {
+		return nil
+	}
+	return s.asked
 }
 
 // nameSidesAsAsked gives the sides of the rankings the names of the two selections, so that they

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -64,6 +65,7 @@ func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expre
 	of.twoSelections = true
 	of.requested.Add(a)
 	of.requested.Add(b)
+	of.userOrder.selections = []*selection.Expression{a, b}
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *Row) bool { return keep[side(r.RunID)](r) }
 	}
@@ -194,13 +196,8 @@ func (c *Comparison) workloadsOf(side func(run int64) int) string {
 }
 
 // By groups the runs by the values of the keys. It compares each group with the group
-// named `base`, or with the first group if `base` is empty.
+// named `base`, or else with the first by [Workload.SideOrder].
 func (c *Comparison) By(keys []string, base string) ([]*Differences, error) {
-	return c.groupBy(keys, base, nil)
-}
-
-// groupBy is like By, and applies [Criteria.PreferredBaselines].
-func (c *Comparison) groupBy(keys []string, base string, preferred []string) ([]*Differences, error) {
 	base = c.sideName(keys, base)
 	masked := secret.GroupName(keys, base)
 	var all []*Differences
@@ -214,12 +211,11 @@ func (c *Comparison) groupBy(keys []string, base string, preferred []string) ([]
 			c.noteExcluded(l.Ref(), l.LeftOut)
 			continue
 		}
-		chosen := base
-		if chosen == "" {
-			chosen = movePreferredToFront(sides, preferred)
+		if base == "" && len(sides) > 1 {
+			moveBaselineToFront(sides, keys, l.Basis(keys...))
 		}
 		if len(sides) > 1 {
-			all = append(all, compareSides(l, sides, keys).splitAs(splitByKeys, chosen))
+			all = append(all, compareSides(l, sides, keys).splitAs(splitByKeys, base))
 		} else {
 			c.noteExcluded(l.Ref(), l.LeftOut)
 		}
@@ -267,15 +263,12 @@ func moveToFront(sides []*Side, name string) bool {
 	return i >= 0
 }
 
-// movePreferredToFront moves the first of the named sides that exists to the front, and returns its name or "".
-func movePreferredToFront(sides []*Side, names []string) string {
-	for _, name := range names {
-		found := moveToFront(sides, name)
-		if found {
-			return name
-		}
+// moveSideOfRunToFront moves the side that has a run's values of some keys to the front.
+func moveSideOfRunToFront(sides []*Side, keys []string, r *Run) {
+	values := valuesOf(r, keys)
+	if i := slices.IndexFunc(sides, func(s *Side) bool { return maps.Equal(valuesOf(s.runs[0], keys), values) }); i >= 0 {
+		moveToFront(sides, sides[i].Name)
 	}
-	return ""
 }
 
 // sideNames names sides by their values of some keys.

@@ -81,13 +81,12 @@ func (c *Comparison) BetweenSetups() []*Differences {
 
 // Contrasts splits each workload into sides by its [Workload.Contrast] key. It judges the
 // difference of each side from the side named `base`. If `base` is empty, the baseline is
-// the leading store when the key is the store, and otherwise the key's first value.
-// Contrasts skips workloads in which nothing varies.
+// the first by [Workload.SideOrder]. Contrasts skips workloads in which nothing varies.
 func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
 	return Criteria{}.Split(c, nil, base)
 }
 
-func (c *Comparison) contrasts(base string) ([]*Differences, error) {
+func (c *Comparison) contrasts(base string, fromLeader bool) ([]*Differences, error) {
 	var all []*Differences
 	var names []string
 	found := base == ""
@@ -96,7 +95,7 @@ func (c *Comparison) contrasts(base string) ([]*Differences, error) {
 		if key == "" {
 			continue
 		}
-		sides := l.sidesBy(key)
+		sides := l.sidesBy(key, fromLeader)
 		for _, s := range sides {
 			names = append(names, s.Name)
 		}
@@ -113,12 +112,14 @@ func (c *Comparison) contrasts(base string) ([]*Differences, error) {
 	return all, nil
 }
 
-// sidesBy splits the workload into sides by one of its keys. The alphabetical order of
-// stores means nothing, so the leading store comes first.
-func (l *Workload) sidesBy(key string) []*Side {
-	sides := namesBy([]string{key}, l).sides(l)
-	if key == "store" {
+// sidesBy splits the workload into sides by one of its keys, with the baseline first. See [Criteria.FromLeader].
+func (l *Workload) sidesBy(key string, fromLeader bool) []*Side {
+	keys := []string{key}
+	sides := namesBy(keys, l).sides(l)
+	if fromLeader && key == "store" {
 		moveToFront(sides, l.leadingStore())
+	} else {
+		moveBaselineToFront(sides, keys, l.Basis())
 	}
 	return sides
 }

@@ -80,9 +80,8 @@ type Criteria struct {
 	Targets []string
 	// Nightly makes a history choose its runs as a gate does, even without thresholds.
 	Nightly bool
-	// PreferredBaselines names sides for a split by keys that has no requested baseline. Each workload
-	// starts from the first of them that it has.
-	PreferredBaselines []string
+	// FromLeader makes the leading store the baseline of the default sides, as in a ranking.
+	FromLeader bool
 }
 
 // Needs returns the data required to judge sides by the criteria. `keys`, if given, are
@@ -185,10 +184,16 @@ func judgeUngated(cells []Compared) (tests int) {
 // Split splits each workload into sides by the given keys, as [Comparison.By] does, or else by
 // its default key, as [Comparison.Contrasts] does. It judges the differences by the criteria.
 func (k Criteria) Split(c *Comparison, keys []string, base string) (all []*Differences, err error) {
+	if base == "" && len(keys) > 0 && len(k.Thresholds) > 0 {
+		base, err = c.listedBaseline(keys)
+		if err != nil {
+			return nil, err
+		}
+	}
 	if len(keys) == 0 {
-		all, err = c.contrasts(base)
+		all, err = c.contrasts(base, k.FromLeader)
 	} else {
-		all, err = c.groupBy(keys, base, k.PreferredBaselines)
+		all, err = c.By(keys, base)
 	}
 	k.Judge(all)
 	return all, err

@@ -177,7 +177,7 @@ func (l *Workload) Summarize() *Summary {
 	if key == "" {
 		return l.summary(nil)
 	}
-	return l.judgePrimary(l.sidesBy(key), []string{key}, 0).Summarize()
+	return l.judgePrimary(l.sidesBy(key, true), []string{key}, 0).Summarize()
 }
 
 // judgePrimary compares sides in only the metrics that a summary needs. The primary metric

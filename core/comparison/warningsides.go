@@ -98,7 +98,7 @@ func warnConfounders(sides []*Side, keys, asked []string) []Caveat {
 				continue // follows from the parameters that size the client groups
 			case byFault && (name == "workload" || name == selection.ParamPrefix+workload.ParamFaults):
 				continue // these define the fault being compared
-			case name == "durability" || name == "promised" || name == selection.LabelPrefix+selection.SetupLabel:
+			case name == "durability" || name == "promised" || name == setupKey:
 				continue // guarantees have their own warning, and a setup's name has no effect
 			}
 			unset := slices.Contains(a, "") || slices.Contains(b, "")

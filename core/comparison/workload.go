@@ -76,6 +76,7 @@ type Workload struct {
 	capacity     *FinalVerdict   // of the newest capacity search in the basis
 	wantedStores []string        // the stores that a chart of a sizing experiment should have
 	named        []string        // the keys whose values the selection names
+	userOrder    userOrder
 }
 
 // Part identifies one operation in one measured phase, or in one client group of that phase.

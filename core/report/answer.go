@@ -135,7 +135,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 		s.Alerts = append(s.Alerts, answer.Note{Text: text})
 	}
 	for i := range s.Tables {
-		s.Tables[i] = b.inUserOrder(g, s.Tables[i])
+		s.Tables[i] = g.inUserOrder(s.Tables[i])
 		s.Tables[i].Bars = b.Bars
 	}
 	s.Footer = g.footer(s.Tables, shown)

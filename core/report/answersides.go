@@ -1,7 +1,6 @@
 package report
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 
@@ -16,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/answer"
-	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // This file divides the chosen runs of a workload into the columns of a table, and names those.
@@ -54,17 +52,17 @@ func (b *builder) subjectOf(l *comparison.Workload, asked *comparison.Difference
 		s.sides = asked
 	case whole:
 		s.Workload = l
-		s.sides = b.split(l, defaultSides(l), s.summary.Margin)
+		s.sides = splitBy(l, defaultSides(l), s.summary.Margin)
 	case bySettings:
 		s.Workload = used.Workload
-		s.sides = b.split(s.Workload, used.By, used.Margin)
+		s.sides = splitBy(s.Workload, used.By, used.Margin)
 	case asked != nil && len(used.Workload.Runs) == len(l.Runs):
 		s.sides = asked
 	case asked != nil:
 		s.sides = used
 	default:
 		s.Workload = basisOf(l, s.summary)
-		s.sides = b.split(s.Workload, defaultSides(s.Workload), s.summary.Margin)
+		s.sides = splitBy(s.Workload, defaultSides(s.Workload), s.summary.Margin)
 	}
 	if s.sides != nil {
 		s.Workload = s.sides.Workload
@@ -139,33 +137,18 @@ func defaultSides(l *comparison.Workload) []string {
 	return settings
 }
 
-// split judges the sides that some keys define. It returns nil if there is only one.
-func (b *builder) split(l *comparison.Workload, keys []string, margin float64) *comparison.Differences {
+// splitBy judges the sides that some keys define. It returns nil if there is only one.
+func splitBy(l *comparison.Workload, keys []string, margin float64) *comparison.Differences {
 	if len(keys) == 0 {
 		return nil
 	}
-	first := slices.MinFunc(selection.GroupBy(l.Runs, keys...), func(x, y selection.Group[*comparison.Run]) int {
-		return slices.Compare(b.places(l, keys, x.Values), b.places(l, keys, y.Values))
-	})
-	baseline := strings.Join(document.Map(first.Values, func(value string) string { return cmp.Or(value, "none") }), ",")
-	for _, name := range []string{baseline, ""} { // a side whose name would be ambiguous has another
-		all, err := comparison.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, name)
-		if err == nil {
-			// Resource usage was not asked for, and may not have been read.
-			all[0].Caveats = without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
-			return all[0]
-		}
+	all, err := comparison.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, "")
+	if err != nil {
+		return nil
 	}
-	return nil
-}
-
-// places returns the place of each value in the user's order. The other values follow.
-func (b *builder) places(l *comparison.Workload, keys, values []string) (places []int) {
-	for i, key := range keys {
-		places = append(places, display.Of(l.Runs).Place(key, values[i]))
-		places = append(places, slices.Index(slices.Concat(b.scope.Order[key], values[i:i+1]), values[i]))
-	}
-	return places
+	// Resource usage was not asked for, and may not have been read.
+	all[0].Caveats = without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
+	return all[0]
 }
 
 // valuesOfSides returns each side's value of a key, or nil if a side has several.
@@ -255,19 +238,17 @@ func without[T any](all []T, omitted func(T) bool) []T {
 func is(text string) func(string) bool { return func(other string) bool { return other == text } }
 
 // inUserOrder returns a table whose sides after the baseline are in the order in which the user named them.
-func (b *builder) inUserOrder(g *grid, t answer.Table) answer.Table {
-	order := make([]int, len(t.Sides))
-	values := make([][]string, len(t.Sides))
-	for _, key := range g.namedBy {
-		for side, value := range valuesOfSides(g.sides, key) {
-			values[side] = append(values[side], value)
-		}
+func (g *grid) inUserOrder(t answer.Table) answer.Table {
+	if len(t.Sides) < 3 {
+		return t
 	}
+	order := make([]int, len(t.Sides))
+	compare := g.SideOrder(g.namedBy)
 	for side := range order {
 		order[side] = side
 	}
 	slices.SortStableFunc(order[1:], func(x, y int) int {
-		return slices.Compare(b.places(g.Workload, g.namedBy, values[x]), b.places(g.Workload, g.namedBy, values[y]))
+		return compare(g.sides.Sides[x].Members()[0], g.sides.Sides[y].Members()[0])
 	})
 	t.Sides = permuted(t.Sides, order)
 	for i, row := range t.Rows {

@@ -211,10 +211,7 @@ func (s Section) withAnswer(c *comparison.Comparison, l *comparison.Workload, sa
 	}
 	s.Conclusion = conclusionOf(withoutContest(summary), said)
 	b := Terminal{More: "the appendix"}.builderOf(c, nil)
-	if d := summary.Differences; d != nil && len(d.By) == 1 && (d.By[0] != "store" || len(d.Sides) > 2) { // the page's other tables have this baseline
-		b.scope.Order = map[string][]string{d.By[0]: valuesOfSides(d, d.By[0])}
-	}
-	g := b.gridOf(b.subjectOf(l, nil))
+	g := b.gridOf(b.subjectOf(l, l.Summarize().AskedSides()))
 	own := b.section(g)
 	stated := append(stateAnomalies(summary), withFailover("", summary))
 	for _, n := range slices.Concat(b.alerts([]*grid{g}), own.Alerts, own.Warnings) {

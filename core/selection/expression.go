@@ -32,6 +32,7 @@ type Expression struct {
 
 	exclusions []string
 	inclusions []string
+	listed     []listedValue
 	dates      []extent // those that are not negated
 }
 
@@ -93,6 +94,22 @@ func (e *Expression) Terms() []*Expression {
 	var terms []*Expression
 	for _, text := range e.terms {
 		if term, err := Parse(text); err == nil {
+			terms = append(terms, term)
+		}
+	}
+	return terms
+}
+
+// listedValue is one value of a term that is not negated, as a term of its own.
+type listedValue struct{ key, term string }
+
+// Listed returns an expression for each value of a key that is not negated, in the order of the text.
+func (e *Expression) Listed(key string) (terms []*Expression) {
+	for _, v := range e.listed {
+		if v.key != key {
+			continue
+		}
+		if term, err := Parse(v.term); err == nil {
 			terms = append(terms, term)
 		}
 	}

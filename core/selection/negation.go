@@ -56,6 +56,9 @@ func (t *translation) classify(key string, values []value, text string) {
 		t.dates = append(t.dates, extent{t.offset() - len(text), t.offset()})
 	default:
 		t.inclusions = append(t.inclusions, conditions...)
+		for _, v := range values {
+			t.listed = append(t.listed, listedValue{key, formatTerm(key, []value{v})})
+		}
 	}
 }
 

@@ -42,9 +42,6 @@ type Expansion struct {
 	Notes []string
 	// Lists holds the keys that got several values from words without a key.
 	Lists []string
-	// Named holds a term for each value that was written without a key, in a list or in a selection with OR, by key and in the
-	// order of the text. It omits negated terms.
-	Named map[string][]string
 }
 
 // ShorthandError is the error for a word that has no meaning or several.
@@ -88,7 +85,6 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	var out strings.Builder
 	open := "" // the key of the preceding term, if the next word may join its values
 	negated := false
-	hasAlternatives := slices.Contains(strings.Fields(text), "OR")
 	for x.scan.rest != "" {
 		gap := x.skipSigns()
 		if strings.TrimSpace(gap) != "" {
@@ -115,9 +111,6 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 		if err != nil {
 			return Expansion{}, err
 		}
-		if key != "" && !negated && (!keyed || len(values) > 1 || hasAlternatives) {
-			x.addNamed(key, values)
-		}
 		if keyed {
 			key = ""
 		}
@@ -140,15 +133,6 @@ func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error
 	}
 	x.Text = out.String()
 	return x.Expansion, nil
-}
-
-func (x *expander) addNamed(key string, values []value) {
-	if x.Named == nil {
-		x.Named = map[string][]string{}
-	}
-	for _, v := range values {
-		x.Named[key] = append(x.Named[key], formatTerm(key, []value{v}))
-	}
 }
 
 // skipSigns consumes and returns the spaces and signs before the next term.

@@ -56,9 +56,10 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if len(all[0].Compared()) == 0 {
 		return nil, nil
 	}
-	d, err := v.withEarlierBaseline(criteria, all[0])
-	if err != nil {
-		return nil, err
+	d := all[0]
+	if v.index(d.Sides[0].Members()[0]) > 0 { // the baseline has the first bar
+		slices.Reverse(rows.stores)
+		slices.Reverse(rows.series)
 	}
 	b.choose(l, l)
 	if b.o.Brief {
@@ -66,25 +67,6 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	}
 	rows, _ = rows.filter(func(s *comparison.Series) bool { return slices.Contains(b.shown.Series, s) })
 	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
-}
-
-// withEarlierBaseline swaps two sides if they are a store's two variants, and the later one is the baseline.
-func (v variants) withEarlierBaseline(criteria comparison.Criteria, d *comparison.Differences) (*comparison.Differences, error) {
-	l, cells := d.Workload, d.Compared()
-	if len(d.Sides) != 2 || len(v.all) != 2 || len(cells) == 0 || selection.Varies(l.Runs, "store") {
-		return d, nil
-	}
-	baseline := d.SeriesOf(cells[0].Row, 0)
-	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.Contains(baseline, s.Name) && v.index(s.Rows[0].Run) == 0
-	}) {
-		return d, nil
-	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, d.By, d.Sides[1].Name)
-	if err != nil {
-		return nil, err
-	}
-	return all[0], nil
 }
 
 // isAboutSpeed reports whether the throughput and the p99 can stand for all primary metrics and targets of a workload.
@@ -182,7 +164,7 @@ func (c *beforeAndAfter) describeChanges() string {
 	return "between the sides, " + finding.List(clauses)
 }
 
-// causes returns the ways to name the later variant in a title, the most specific first.
+// causes returns the ways to name the variant after the baseline in a title, the most specific first.
 func (c *beforeAndAfter) causes() (names []string) {
 	var settings, labels []string
 	for _, row := range c.changed {

@@ -48,16 +48,11 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 	by := keys
 	if o.By == "" && o.Versus == "" {
 		by = nil // the same sides as in a report
+		criteria.FromLeader = true
 	}
 	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, by, o.Versus)
 	if err != nil {
 		return chart.Figure{}, err
-	}
-	if by == nil {
-		all[0], err = variantsOf(l, l.Keys).withEarlierBaseline(criteria, all[0])
-		if err != nil {
-			return chart.Figure{}, err
-		}
 	}
 	if o.By == "" && o.Versus == "" && o.Metric == "" {
 		s := all[0].Summarize()

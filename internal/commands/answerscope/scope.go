@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
-	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
@@ -43,9 +42,8 @@ func candidateOf(choice results.Choice, l *comparison.Workload) results.Candidat
 	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == l })]
 }
 
-// ReadShown reads the conditions of the runs that a scope shows, and sets the order of their sides. See
-// [selection.Expansion.Named].
-func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s *answer.Scope, named map[string][]string) (err error) {
+// ReadShown reads the conditions of the runs that a scope shows.
+func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s answer.Scope) (err error) {
 	var shown []*comparison.Workload
 	for _, l := range r.Workloads {
 		if slices.Contains(s.Whole, l.Ref()) {
@@ -54,7 +52,6 @@ func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s 
 			shown = append(shown, basis(l))
 		}
 	}
-	s.Order, err = baselinechoice.Order(ctx, from, shown, named)
 	for _, l := range shown {
 		err = cmp.Or(err, condition.Read(ctx, from, l))
 	}

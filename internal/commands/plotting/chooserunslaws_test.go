@@ -19,7 +19,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/commands/baselinechoice"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -227,10 +226,6 @@ func TestEarlierLabelIsTheBaseline(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	r, err := baselinechoice.Comparison{From: from, Query: q, Result: r}.ForPeople(t.Context(), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
 	if got := r.Differences[0].Sides[0].Name; got != "before" {
 		t.Errorf("the baseline is %q, want before", got)
 	}
@@ -246,10 +241,6 @@ func TestDefaultIsTheBaselineEvenIfItRanLater(t *testing.T) {
 	})
 	q := results.Query{Selection: parse(t, ""), By: []string{"label.change"}}
 	r, _ := answered(t, from, q)
-	r, err := baselinechoice.Comparison{From: from, Query: q, Result: r}.ForPeople(t.Context(), nil)
-	if err != nil {
-		t.Fatal(err)
-	}
 	if got := r.Differences[0].Sides[0].Name; got != "none" {
 		t.Errorf("the baseline is %q, want none", got)
 	}
