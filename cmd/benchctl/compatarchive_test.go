@@ -121,9 +121,12 @@ func (want releaseReadings) checkTables(t *testing.T, file string) {
 	for name, table := range want.Tables {
 		t.Run("table "+name, func(t *testing.T) {
 			var lines []string
-			// A run whose server ignored a setting is invalid on purpose, although 0.14.0 called it valid.
-			query := strings.Replace(table.SQL, " invalid, ",
-				" invalid and run_id not in (select id from runs where instr(warning_details, 'setting-ignored')) as invalid, ", 1)
+			query := table.SQL
+			if name == "results" {
+				// A run whose server ignored a setting is invalid on purpose, although 0.14.0 called it valid.
+				query = strings.Replace(query, " invalid, ",
+					" invalid and run_id not in (select id from runs where instr(warning_details, 'setting-ignored')) as invalid, ", 1)
+			}
 			for _, row := range queryRows(t, file, query) {
 				lines = append(lines, canonicalRow(t, row))
 			}
