@@ -20,7 +20,10 @@ import (
 const shortNight = " --nodes 1 --threads 2 --repeat 1 --param warmup=20ms --param duration=100ms"
 
 // nightsWithSet lists the releases in which every job measures the operation set.
-var nightsWithSet = []string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0"}
+var nightsWithSet = []string{"0.1.0", "0.2.0", "0.3.0", "0.4.0", "0.5.0"}
+
+// removedSuites holds the suite of each release's second job, if that version has been removed.
+var removedSuites = map[string]string{"0.6.0": "compare-stores@1", "0.7.0": "compare-stores@2", "0.8.0": "compare-stores@3", "0.9.0": "compare-stores@4"}
 
 // nightlyJobs returns the commands of each release.
 func nightlyJobs(t *testing.T) map[string][]string {
@@ -87,6 +90,9 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 	t.Parallel()
 	all := nightlyJobs(t)
 	for _, release := range slices.Sorted(maps.Keys(all)) {
+		if removedSuites[release] != "" {
+			continue // see TestAHistoryContinuesAcrossARemovedSuite
+		}
 		t.Run(release, func(t *testing.T) {
 			t.Parallel()
 			s := nightsShell(t, release)
@@ -120,6 +126,47 @@ func TestTheNightlyJobsOfEveryReleaseAreJudged(t *testing.T) {
 	}
 }
 
+func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for release, removed := range removedSuites {
+		t.Run(release, func(t *testing.T) {
+			t.Parallel()
+			s := nightsShell(t, release)
+			jobs := nightlyJobs(t)[release]
+			s.must(t, jobs[0]+" --label build=9")
+			expectMentions(t, s.must(t, jobs[1]+" --label build=9 2>&1"), removed, "benchctl history")
+			s.must(t, "benchctl archive prune --older-than 7d && benchctl archive verify")
+			s.steadyNights(t, len(jobs))
+
+			// The suite's job needs a new reference, and keeps its earlier results.
+			h := s.expectGate(t, "", comparison.StatusNotJudged)
+			said := strings.Join(slices.Concat(h.Verdict.Obstacles, h.Verdict.Notes), "\n")
+			expectMentions(t, said, removed)
+			if strings.Contains(said, "run "+removed) {
+				t.Errorf("the gate advises a removed suite: %s", said)
+			}
+			for _, series := range s.expectGate(t, "until:2020-01-08", comparison.StatusPass).Series {
+				if series.Results != 8 {
+					t.Errorf("%s has %d earlier results, want 8", series.Name, series.Results)
+				}
+			}
+			continues := slices.ContainsFunc(h.Series, func(series *comparison.HistorySeries) bool {
+				return series.Workload == "put-then-get" && series.Results == 9
+			})
+			if sameWorkload := release != "0.6.0"; continues != sameWorkload {
+				t.Errorf("a series of the suite has all nine nights: %t, want %t", continues, sameWorkload)
+			}
+
+			// The other job is judged as before.
+			const otherJob = "label.setup:baseline,candidate"
+			s.expectGate(t, otherJob, comparison.StatusPass)
+			s.slowDown(t, 8*len(jobs))
+			s.expectGate(t, otherJob, comparison.StatusRegression)
+		})
+	}
+}
+
 // In this archive, experiment 18 is the first night of compare-stores@2. The odd experiments are another job.
 func TestAGateDoesNotPassOnTheNightsBeforeANewVersion(t *testing.T) {
 	testenv.Slow(t)
@@ -129,7 +176,11 @@ func TestAGateDoesNotPassOnTheNightsBeforeANewVersion(t *testing.T) {
 	for _, selection := range []string{"", "store:raftembed", "op:set", "workload:read-write", "label.suite:compare-stores@1", "label.form:quick nodes:1",
 		"op:set NOT experiment:1", "op:set NOT label.build:none", "op:set since:2020-01-01"} {
 		h := s.expectGate(t, selection, comparison.StatusNotJudged)
-		expectMentions(t, strings.Join(h.Verdict.Obstacles, "\n"), "experiment 18", "suite run compare-stores@1")
+		obstacles := strings.Join(h.Verdict.Obstacles, "\n")
+		expectMentions(t, obstacles, "experiment 18", "compare-stores@1")
+		if strings.Contains(obstacles, "suite run") || h.RetireCommand == "" {
+			t.Errorf("history %s must advise retiring the series, and not the removed suite: %s", selection, obstacles)
+		}
 	}
 	for _, selection := range []string{"label.setup:baseline,candidate", "op:set until:2020-01-08", "experiment:1..16", "label.build:1,2,3,4,5,6,7,8"} {
 		s.expectGate(t, selection, comparison.StatusPass)

@@ -3,6 +3,7 @@ package main
 import (
 	"database/sql"
 	"errors"
+	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -48,5 +49,15 @@ func TestCompatInterruptedPlansResume(t *testing.T) {
 			}
 			s.expect("select count(distinct position) from runs where state = 'complete' and experiment = "+want.experiment, want.planned)
 		})
+	}
+}
+
+// In this archive, the command of experiment 9 names compare-stores@2.
+func TestAdviceOnResultsOfARemovedSuiteNamesTheNewestVersion(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	answer := expectOutcome(t, releaseArchive(t, "787fbf97"), "report --notes experiment:9", exitDone, "suite run compare-stores@5")
+	if strings.Contains(answer, "run compare-stores@2") {
+		t.Errorf("the advice names a removed suite:\n%s", answer)
 	}
 }

@@ -103,7 +103,6 @@ func TestLawAGatePassesIdenticalStores(t *testing.T) {
 		want        comparison.Status
 	}{
 		"default":               {suite: "compare-stores", want: comparison.StatusInconclusive},
-		"one store shares":      {suite: "compare-stores@4 --threads 4 --repeat 5", alphaShares: true, want: comparison.StatusInconclusive},
 		"one store could share": {suite: "compare-stores --threads 4 --repeat 5", alphaShares: true, want: comparison.StatusPass},
 		"two repeats":           {suite: "compare-stores --threads 4 --repeat 2", needsAdvice: true, want: comparison.StatusPass},
 	} {

@@ -41,11 +41,11 @@ func tryArguments(args []string, getenv func(string) string) (trial, error) {
 		return t, checkResumeFlags(cmd.Flags(), rest)
 	}
 	cmd.SetContext(context.Background())
-	specs, err := source(rest)
+	spec, err := source(rest)
 	if err != nil {
 		return t, err
 	}
-	t.spec = &specs[0]
-	t.plan, err = experiment.NewPlan(specs[0])
+	t.spec = &spec
+	t.plan, err = experiment.NewPlan(spec)
 	return t, err
 }

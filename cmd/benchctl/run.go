@@ -40,9 +40,8 @@ early, pass a lower number than the one that it was started with.`,
   benchctl run --resume 7 --repeat 6`,
 		Args: cobra.MaximumNArgs(1),
 	}
-	a.measureWith(cmd, f, func(args []string) ([]experiment.Spec, error) {
-		spec, err := f.spec(workloadOf(args), cmd.Flags().Changed)
-		return []experiment.Spec{spec}, err
+	a.measureWith(cmd, f, func(args []string) (experiment.Spec, error) {
+		return f.spec(workloadOf(args), cmd.Flags().Changed)
 	})
 	return cmd
 }
@@ -55,9 +54,8 @@ func workloadOf(args []string) string {
 	return args[0]
 }
 
-// A specSource returns the experiment that a command's arguments and flags describe, followed by
-// the earlier versions that it may fall back to.
-type specSource func(args []string) ([]experiment.Spec, error)
+// A specSource returns the experiment that a command's arguments and flags describe.
+type specSource func(args []string) (experiment.Spec, error)
 
 // measureWith gives a command the flags and the action of `run`. Such commands differ only in where
 // their experiment comes from.
@@ -65,9 +63,9 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 	f.register(cmd)
 	a.registerKube(cmd.Flags())
 	a.notesFlag(cmd)
-	a.specSources[cmd] = func(args []string) ([]experiment.Spec, error) {
+	a.specSources[cmd] = func(args []string) (experiment.Spec, error) {
 		if err := checkWorkloadFlag(cmd, args); err != nil {
-			return nil, err
+			return experiment.Spec{}, err
 		}
 		f.archived = a.archivedWorkloads(cmd.Context())
 		return source(args)
@@ -92,15 +90,15 @@ func (a *app) measureWith(cmd *cobra.Command, f *runFlags, source specSource) {
 			}
 		}
 		f.kept = a.readKeptVersions(cmd.Context())
-		specs, err := a.specSources[cmd](args)
+		spec, err := a.specSources[cmd](args)
 		if err != nil {
 			return fmt.Errorf("%w%s", err, a.storeMeant(cmd, args))
 		}
-		if note := f.kept.describe(specs[0], args); note != "" {
+		if note := f.kept.describe(spec, args); note != "" {
 			fmt.Fprintln(a.stderr, note)
 		}
-		a.noteOrigins(f.archived, specs[0].Workloads)
-		return a.run(cmd.Context(), f, specs[0], specs[1:]...)
+		a.noteOrigins(f.archived, spec.Workloads)
+		return a.run(cmd.Context(), f, spec)
 	}
 }
 

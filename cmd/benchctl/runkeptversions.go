@@ -113,9 +113,13 @@ func (k keptVersions) describe(spec experiment.Spec, arguments []string) string 
 	if len(older) == 0 {
 		return ""
 	}
-	reason := "which this command last ran"
+	return fmt.Sprintf("keeping %s, %s; to move on, name %s once", strings.Join(older, ", "), k.reason(), strings.Join(newer, ", "))
+}
+
+// reason returns a clause that says where the versions come from.
+func (k keptVersions) reason() string {
 	if k.otherOptions {
-		reason += " with other options"
+		return "which this command last ran with other options"
 	}
-	return fmt.Sprintf("keeping %s, %s; to move on, name %s once", strings.Join(older, ", "), reason, strings.Join(newer, ", "))
+	return "which this command last ran"
 }

@@ -30,36 +30,47 @@ func (s shell) expectVersion(t *testing.T, command, ref string, noted bool) {
 	}
 }
 
+// releaseJob is a command that can run two versions of its suite. A dry run tries to create the network of
+// each planned run, so one repeat saves time.
+const releaseJob = "benchctl suite run etcd-release bundled bundled --repeat 1"
+
+// recordJob gives the experiments that meet an SQL condition another command and suite.
+func (s shell) recordJob(t *testing.T, condition, command, ref string) {
+	t.Helper()
+	s.change(t, fmt.Sprintf(`update experiments set command = '%s', plan = json_set(plan, '$.suite.ref', '%s') where %s`,
+		strings.ReplaceAll(command, "'", "''"), ref, condition))
+}
+
 func TestABareNameKeepsTheArchivedVersion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	newest, err := suites.Find(nextcommand.ComparisonSuite)
-	orFatal(t, err)
-	job := nightlyJobs(t)["0.6.0"][1]
-	s := nightsShell(t, "0.6.0")
-	s.expectVersion(t, job, "compare-stores@1", true)
-	s.expectVersion(t, strings.Replace(job, "--threads 2", "--threads 3", 1), newest.Ref(), false)
-	s.expectVersion(t, job+" --archive absent.db", newest.Ref(), false)
-	nightsShell(t, "0.6.0+0.7.0").expectVersion(t, job, "compare-stores@2", newest.Version > 2)
+	s := nightsShell(t, "0.7.0")
+	s.recordJob(t, "id = 2", releaseJob, "etcd-release@3")
+	s.expectVersion(t, releaseJob, "etcd-release@3", true)
+	for _, other := range []string{" --threads 3", " --archive absent.db"} {
+		_, stderr, code, err := s.run(releaseJob + other + " --dry-run")
+		if err != nil || code != exitDone || strings.Contains(stderr, "keeping") {
+			t.Errorf("with%s, the command exits with %d, %v, or keeps a version:\n%s", other, code, err, stderr)
+		}
+	}
 }
 
 func TestACommandWithOtherOptionsKeepsTheVersion(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	newest, err := suites.Find(nextcommand.ComparisonSuite)
-	orFatal(t, err)
-	const option = " --option etcd.heartbeat=50ms"
-	job := nightlyJobs(t)["0.7.0"][1]
+	const option = " --option etcd.heartbeat=10ms"
 	s := nightsShell(t, "0.7.0")
-	s.expectVersion(t, job+option, "compare-stores@2", true)
-	s.expectVersion(t, strings.Replace(job, "--threads 2", "--threads 3", 1)+option, newest.Ref(), false)
+	s.recordJob(t, "id = 2", releaseJob, "etcd-release@3")
+	s.expectVersion(t, releaseJob+option, "etcd-release@3", true)
 
-	// The last night becomes another job, which has an option and another version.
-	s.change(t, `update experiments set command = command || '`+option+`', plan = json_set(plan, '$.suite.ref', 'compare-stores@1') where id = 16`)
-	s.expectVersion(t, job, "compare-stores@2", true)
-	s.expectVersion(t, job+" --option etcd.election=2s", "compare-stores@1", true)
-	s.change(t, `update experiments set command = command || '`+option+`' where id < 16`)
-	s.expectVersion(t, job, "compare-stores@1", true)
+	// A later job with an option and another version does not move the first job.
+	s.recordJob(t, "id = 4", releaseJob+option, "etcd-release@4")
+	s.expectVersion(t, releaseJob, "etcd-release@3", true)
+
+	// A new command follows the last of those jobs.
+	s.recordJob(t, "id = 2", releaseJob, "etcd-release@4")
+	s.recordJob(t, "id = 4", releaseJob+option, "etcd-release@3")
+	s.expectVersion(t, releaseJob+" --option etcd.election=2s", "etcd-release@3", true)
 }
 
 func TestAWorkloadWithOtherOptionsKeepsTheVersion(t *testing.T) {
@@ -71,24 +82,24 @@ func TestAWorkloadWithOtherOptionsKeepsTheVersion(t *testing.T) {
 	s.expectVersion(t, "benchctl run put-then-get"+flags+" --option etcd.heartbeat=50ms", "put-then-get@1", true)
 }
 
-func TestEveryVersionOfEverySuiteIsKept(t *testing.T) {
+func TestAJobThatKeptARemovedSuiteIsToldThatItMovesOn(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	s := nightsShell(t, "0.7.0")
-	// A dry run tries to create the network of each planned run, so one repeat saves time.
-	arguments := map[string]string{"etcd-release": "bundled bundled --repeat 1", "sizing": "--store etcd --nodes 3 --require 'p99<1s'"}
-	for _, name := range suites.Names() {
+	for removed, arguments := range map[string]string{
+		"choose-a-store@2": "--store etcd,raftembed",
+		"compare-stores@4": "--store etcd,raftembed",
+		"sizing@1":         "--store etcd --nodes 3 --require 'p99<1s'",
+	} {
+		name, _, _ := strings.Cut(removed, "@")
 		newest, err := suites.Find(name)
 		orFatal(t, err)
-		command := "benchctl suite run " + name + " " + arguments[name]
-		if arguments[name] == "" {
-			command += "--store etcd,raftembed"
-		}
-		for version := 1; version < newest.Version; version++ {
-			ref := fmt.Sprintf("%s@%d", name, version)
-			s.change(t, fmt.Sprintf(`update experiments set command = '%s', plan = json_set(plan, '$.suite.ref', '%s') where id = 2`, strings.ReplaceAll(command, "'", "''"), ref))
-			s.expectVersion(t, command, ref, true)
-		}
+		command := "benchctl suite run " + name + " " + arguments
+		s.recordJob(t, "id = 2", command, removed)
+		s.expectVersion(t, command, newest.Ref(), false)
+		_, stderr, _, err := s.run(command + " --dry-run")
+		orFatal(t, err)
+		expectMentions(t, stderr, removed, newest.Ref(), "benchctl history")
 	}
 }
 

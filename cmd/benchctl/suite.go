@@ -87,8 +87,8 @@ and docs/guides/sizing.md.`,
 			return cobra.MinimumNArgs(1)(cmd, args)
 		},
 	}
-	a.measureWith(cmd, f, func(args []string) ([]experiment.Spec, error) {
-		return a.suiteSpecs(f, thorough, args, cmd.Flags().Changed)
+	a.measureWith(cmd, f, func(args []string) (experiment.Spec, error) {
+		return f.suiteSpec(a.resolveSuite(args[0], f), thorough, args[1:], cmd.Flags().Changed)
 	})
 	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
@@ -128,6 +128,9 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, &usageError{err}
 	}
 	spec.Suite.Overridden = slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
+	if suite.Name == nextcommand.ComparisonSuite {
+		spec = f.adapt(spec, given)
+	}
 	return spec, nil
 }
 

@@ -1,20 +1,8 @@
 package main
 
-import (
-	"strings"
+import "github.com/benchctl/benchctl/core/experiment"
 
-	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/internal/execution/nextcommand"
-)
-
-// adapts reports whether a suite, as the user named it, changes its defaults instead of rejecting a
-// command. Version 1 of the comparison was released without that.
-func adapts(ref string) bool {
-	name, version, _ := strings.Cut(ref, "@")
-	return name == nextcommand.ComparisonSuite && version != "1"
-}
-
-// adapt lets a suite change the settings that no flag has chosen.
+// adapt lets a suite change the settings that no flag has chosen, instead of rejecting a command.
 func (f *runFlags) adapt(spec experiment.Spec, given func(flag string) bool) experiment.Spec {
 	_, hasDuration := f.given["duration"]
 	spec.DefaultNodes = !given("nodes")

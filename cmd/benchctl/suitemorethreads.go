@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,18 +17,10 @@ import (
 // This file lets the suite compare-stores go on with more threads until the stores are at their limit.
 // Each step is a new experiment, and the last one that succeeds gives the answer.
 
-// firstToAddThreads is the first version of the suite that does so.
-const firstToAddThreads = 3
-
-// continuableSpec returns the one of some specs from which a plan was made, if its experiment may go on
-// with more threads. Otherwise it returns nil.
-func continuableSpec(plan *experiment.Plan, specs []experiment.Spec) *experiment.Spec {
-	if plan.Suite == nil {
-		return nil
-	}
-	name, number, _ := strings.Cut(plan.Suite.Ref, "@")
-	version, _ := strconv.Atoi(number) // a plan always names the version
-	if name != nextcommand.ComparisonSuite || version < firstToAddThreads {
+// continuableSpec returns the spec from which a plan was made, if its experiment may go on with more
+// threads. Otherwise it returns nil.
+func continuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Spec {
+	if spec.Adaptable == nil || !spec.Adaptable.Threads {
 		return nil
 	}
 	// Others may depend on an existing cluster, and more load could miss a target that the first experiment met.
@@ -37,12 +28,7 @@ func continuableSpec(plan *experiment.Plan, specs []experiment.Spec) *experiment
 	if slices.ContainsFunc(plan.Runs, unsuited) || len(plan.Require) > 0 {
 		return nil
 	}
-	for _, spec := range specs {
-		if spec.Suite.Ref == plan.Suite.Ref && spec.Adaptable != nil && spec.Adaptable.Threads {
-			return &spec
-		}
-	}
-	return nil
+	return &spec
 }
 
 // continuation is an experiment that follows another with more threads.

@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"errors"
-	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
@@ -230,12 +229,11 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 	t.Parallel()
 	l := newThreadsLab(t)
 	for command, want := range map[string]bool{
-		briefSuite + onHosts:                                           true,
-		briefSuite + onHosts + " --thorough":                           true,
-		briefSuite:                                                     false,
-		briefSuite + onHosts + " --threads 16,64":                      false,
-		briefSuite + onHosts + " --require p99<1s":                     false,
-		strings.Replace(briefSuite, "stores", "stores@2", 1) + onHosts: false,
+		briefSuite + onHosts:                       true,
+		briefSuite + onHosts + " --thorough":       true,
+		briefSuite:                                 false,
+		briefSuite + onHosts + " --threads 16,64":  false,
+		briefSuite + onHosts + " --require p99<1s": false,
 	} {
 		stdout, _ := l.run(command+" --dry-run", exitDone)
 		if got := strings.Contains(stdout, "goes on with more"); got != want {
@@ -244,9 +242,8 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 	}
 
 	spec := experiment.Spec{Adaptable: &experiment.Adaptable{Threads: true}}
-	spec.Suite = &experiment.Suite{Ref: fmt.Sprint("compare-stores@", firstToAddThreads)}
 	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{NodeHosts: []string{"ssh:n1"}}, {Endpoints: []string{"model"}}}}
-	if continuableSpec(plan, []experiment.Spec{spec}) != nil {
+	if continuableSpec(plan, spec) != nil {
 		t.Error("the suite may add threads on an existing cluster")
 	}
 }

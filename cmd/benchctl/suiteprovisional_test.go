@@ -157,7 +157,7 @@ func TestAMissedPrecisionIsStated(t *testing.T) {
 			l.beforeRound = func(round int, stores map[string]storeModel, _ func()) {
 				stores["beta"] = storeWithLatency(time.Duration(20+4*(round%2)) * time.Millisecond)
 			}
-			answer, _ := l.run("suite run compare-stores@3"+oneSetup+" "+flags, exitDone)
+			answer, _ := l.run("suite run compare-stores"+oneSetup+" "+flags, exitDone)
 			later, _ := l.run("report", exitDone)
 			page, err := os.ReadFile(filepath.Join(l.dir, "a-compare-stores", "report.md"))
 			orFatal(t, err)

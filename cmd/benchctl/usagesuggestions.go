@@ -32,7 +32,8 @@ func (a *app) canonicalArguments(root *cobra.Command, args []string) []string {
 	}
 	takesWorkload := true
 	if len(words) > first {
-		suite, err := suites.Find(args[words[first]])
+		name, _, _ := strings.Cut(args[words[first]], "@") // `suite run` explains a version that has been removed
+		suite, err := suites.Find(name)
 		switch {
 		case cmd.Parent() == root && err == nil && !isWorkloadOrFile(args[words[first]]):
 			return a.canonicalArguments(root, slices.Insert(slices.Clone(args), words[0], "suite"))

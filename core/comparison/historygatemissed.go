@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/suitefile"
 )
 
 // missedNights returns why each series is out of date although its job has gone on, or "". An upgrade can
@@ -61,6 +62,8 @@ func adviceAfter(last *Run, newer record.Invocation) string {
 	const toContinue = "; to continue the series, "
 	old := last.invocation
 	switch {
+	case suitefile.Successor(old.Suite) != "":
+		return fmt.Sprintf("; %s has been removed, so the series cannot continue", old.Suite)
 	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
 		return toContinue + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)
 	case old.Suite != newer.Suite && old.Suite != "":

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/suitefile"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -48,8 +49,8 @@ func (h *History) upgradeNotes(series []*HistorySeries) (notes []string) {
 			if newSuite && e.Key == history.WorkloadKey { // the suite chose the version
 				continue
 			}
-			advice := toContinue(e, s.Points[e.At-1].setup, s.Points[e.At].setup)
-			note := fmt.Sprintf("the conditions changed on %s: %s. To continue the earlier series, %s", h.Date(s.Points[e.At].Time), e.Text, advice)
+			advice := adviceAt(e, s.Points[e.At-1].setup, s.Points[e.At].setup)
+			note := fmt.Sprintf("the conditions changed on %s: %s. %s", h.Date(s.Points[e.At].Time), e.Text, advice)
 			if advice != "" && !slices.Contains(notes, note) {
 				notes = append(notes, note)
 			}
@@ -58,16 +59,19 @@ func (h *History) upgradeNotes(series []*HistorySeries) (notes []string) {
 	return notes
 }
 
-// toContinue says how to measure what a command measured before an event. It returns "" unless
-// benchctl defines the thing that changed.
-func toContinue(e history.Event, before, after *Run) string {
+// adviceAt says how to measure what a command measured before an event, or that this is impossible.
+// It returns "" unless benchctl defines the thing that changed.
+func adviceAt(e history.Event, before, after *Run) string {
+	const toContinue = "To continue the earlier series, "
 	switch {
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
-		return nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+	case e.Key == history.SuiteKey && suitefile.Successor(e.From) != "":
+		return "The earlier version has been removed, so keep the job running until its new results are the reference"
 	case e.Key == history.SuiteKey && e.From != "":
-		return nextcommand.PinSuite(e.From)
+		return toContinue + nextcommand.PinSuite(e.From)
 	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
-		return nextcommand.PinWorkload(e.From)
+		return toContinue + nextcommand.PinWorkload(e.From)
 	}
 	return ""
 }

@@ -238,7 +238,7 @@ func (s *Summary) adviseFairSettings(l *Workload, experiments []record.Experimen
 	if reads == "" && len(options) == 0 {
 		return
 	}
-	s.Command = nextcommand.WithSettings(experiments[i].Command, reads, options)
+	s.Command = nextcommand.WithSettings(nextcommand.WithShippedSuite(experiments[i].Command), reads, options)
 	found.MakesFair = s.Command != ""
 }
 

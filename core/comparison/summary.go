@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -98,7 +99,7 @@ func (c *Comparison) Summarize(judged []*Differences, experiments []record.Exper
 	c.restoreSeverities(judged)
 	commands := map[int64]string{}
 	for _, e := range experiments {
-		commands[e.ID] = e.Command
+		commands[e.ID] = nextcommand.WithShippedSuite(e.Command)
 	}
 	for _, l := range c.Workloads {
 		previous := l.Summary

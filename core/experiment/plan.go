@@ -197,8 +197,7 @@ type Setup struct {
 type Workload struct {
 	Definition *workload.Definition
 	Params     map[string][]string
-	// Unversioned means that the user gave only the workload's name, so the caller may
-	// substitute an earlier version that the plugins support.
+	// Unversioned means that the user gave only the workload's name, without a version.
 	Unversioned bool
 	// Axis is set by [Spec.Raise].
 	Axis *Axis

@@ -67,6 +67,6 @@ func rerun(e record.Experiment, n int, archived []record.Run) string {
 	for i := range archived {
 		runs = append(runs, &archived[i])
 	}
-	command, _ := nextcommand.Rerun(e.Command, n, plan.Pace(runs))
+	command, _ := nextcommand.Rerun(nextcommand.WithShippedSuite(e.Command), n, plan.Pace(runs))
 	return command
 }

@@ -87,7 +87,7 @@ func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gat
 			}
 			command = rerun(e, repeats, runs)
 		default: // it cannot be extended, but a gate pools a second execution with it
-			command = e.Command
+			command = nextcommand.WithShippedSuite(e.Command)
 		}
 		if command != "" && !slices.Contains(notes, toAddRepeats+command) {
 			notes = append(notes, toAddRepeats+command)

@@ -83,6 +83,7 @@ func (r *Result) judgeSizing(ctx context.Context, from *archive.Archive) error {
 	if err != nil {
 		return err
 	}
+	e.Command = nextcommand.WithShippedSuite(e.Command)
 	if r.again != nil {
 		e.Command = nextcommand.WithTargets(e.Command, r.Plan.Require)
 	}

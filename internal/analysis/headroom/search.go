@@ -10,7 +10,7 @@
 //   - If the store breaks down in a step, that step fails and the earlier ones still count. If a run
 //     fails for another reason, the candidate cannot pass until the experiment is resumed.
 //
-// Without a Method, as in sizing@1, every operation of every run must meet the targets.
+// Without a Method, as with a plain list of multiples, every operation of every run must meet the targets.
 package headroom
 
 import (

@@ -19,9 +19,6 @@ import (
 // Option is the option's name.
 const Option = adapter.Option
 
-// ErrUnusable matches the errors for a plan that cannot measure its libraries.
-var ErrUnusable = errors.New("cannot measure the libraries")
-
 // DeclaredBy reports whether a driver has an option of the same name, which it then keeps.
 func DeclaredBy(plugin protocol.Description) bool {
 	return slices.ContainsFunc(plugin.Options, func(o driver.Option) bool { return o.Name == Option })

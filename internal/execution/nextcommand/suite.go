@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/values/suitefile"
 )
 
 // ComparisonSuite is the suite that compares stores until its headline is decided.
@@ -70,4 +72,24 @@ func WithBudget(command string, budget time.Duration) string {
 		text = strings.TrimSuffix(text, "0m")
 	}
 	return withoutFlags(command, "budget") + " --budget " + text
+}
+
+// WithShippedSuite returns an archived command line in which the newest version of its suite replaces one
+// that has been removed. Advice must start from this form, because it has to be executable.
+func WithShippedSuite(command string) string {
+	arguments, _ := splitCommand(command)
+	if len(arguments) < 3 || arguments[0] != "suite" {
+		return command
+	}
+	ref := arguments[2]
+	successor := suitefile.Successor(ref)
+	if successor == "" {
+		return command
+	}
+	return word.ReplaceAllStringFunc(command, func(w string) string {
+		if unquoter.Replace(w) == ref {
+			return successor
+		}
+		return w
+	})
 }

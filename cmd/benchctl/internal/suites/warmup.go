@@ -10,7 +10,7 @@ import (
 func (s Suite) AddWarmUp(spec *experiment.Spec) error {
 	const param = "warmup"
 	w := &spec.Workloads[0]
-	if !s.AddsWarmUp || !w.Definition.Takes(param) || declares(w.Definition, param) || w.Params[param] != nil {
+	if !s.TakesWorkload || !w.Definition.Takes(param) || declares(w.Definition, param) || w.Params[param] != nil {
 		return nil
 	}
 	if len(spec.Setups[0].Endpoints) > 0 {

@@ -1,0 +1,44 @@
+// Package suitefile holds the experiment files of the built-in suites. Each version of a suite has
+// one file per form, named NAME@VERSION.FORM.yaml. A released file never changes, but a later release
+// may remove it.
+package suitefile
+
+import (
+	"embed"
+	"fmt"
+	"strconv"
+	"strings"
+)
+
+// Files holds the experiment files.
+//
+//go:embed *.yaml
+var Files embed.FS
+
+// Successor returns the newest version of a suite if ref names a version that has been removed, and "" otherwise.
+// Both have the form name@version.
+func Successor(ref string) string {
+	name, version := split(ref)
+	entries, _ := Files.ReadDir(".") // the directory is embedded
+	newest := 0
+	for _, entry := range entries {
+		fileRef, _, _ := strings.Cut(entry.Name(), ".")
+		fileName, fileVersion := split(fileRef)
+		if fileRef == ref {
+			return ""
+		}
+		if fileName == name {
+			newest = max(newest, fileVersion)
+		}
+	}
+	if version < 1 || version >= newest {
+		return ""
+	}
+	return fmt.Sprintf("%s@%d", name, newest)
+}
+
+func split(ref string) (name string, version int) {
+	name, number, _ := strings.Cut(ref, "@")
+	version, _ = strconv.Atoi(number) // 0 is no version
+	return name, version
+}
