@@ -262,6 +262,13 @@ func jsonMembers(t *testing.T, document []byte) []string {
 	return slices.Compact(members)
 }
 
+// removedMembers matches the members of the newest release that the changelog lists as removed.
+var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b`)
+
+// omittedMembers matches the optional members that remain in their types, but that some commands of the newest
+// release printed: the interval of a maximum, and the note on the moves of a history.
+var omittedMembers = regexp.MustCompile(`\.(latency\.max_ns\.(geometric|median|low|high)|over_time\[\]\.notes)\b`)
+
 // expectReleasedMembers compares documents with the newest release's baseline file of that name.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {
 	t.Helper()
@@ -277,7 +284,8 @@ func expectReleasedMembers(t *testing.T, name string, documents map[string][]byt
 		have := jsonMembers(t, document)
 		for line := range strings.Lines(string(section.Data)) {
 			member := strings.TrimSpace(line)
-			if !slices.Contains(have, member) {
+			omitted := name == "json-commands.txtar" && omittedMembers.MatchString(member)
+			if !slices.Contains(have, member) && !removedMembers.MatchString(member) && !omitted {
 				t.Errorf("%s: JSON member %q of release %s was removed or changed type", section.Name, member, newestRelease)
 			}
 		}

@@ -224,7 +224,8 @@ func TestEveryViewShowsTheSameVerdict(t *testing.T) {
 				shows("plot verdict", svgHeading, g.read("plot.svg"))
 				shows("the report's verdict chart", svgHeading, g.read("review/verdict.svg"))
 				shows("the web UI's verdict chart", svgHeading, pageAt(t, address+"files/verdict.svg"))
-				if title := headingOf(svgHeading, g.read("review/throughput.svg")); !strings.HasSuffix(title, "?") {
+				g.benchctl(exitDone, "plot", "throughput", "-o", "throughput.svg")
+				if title := headingOf(svgHeading, g.read("throughput.svg")); !strings.HasSuffix(title, "?") {
 					t.Errorf("the throughput chart claims %q", title)
 				}
 			}

@@ -18,8 +18,8 @@ import (
 // defaultPlotFile returns the file that `plot` writes without -o.
 func defaultPlotFile(kind string) string { return kind + ".png" }
 
-// writePictures renders a figure to a file, and returns the file's path. If the figure has several
-// parts, those after the first are also written to files of their own.
+// writePictures renders a figure to a file, and returns the file's path. The parts after the first
+// get files of their own if they are slides, or if the file cannot hold them.
 func (a *app) writePictures(
 	put fileWriter, figure chart.Figure, file string, format chart.Format, look chart.Theme,
 ) (written string, err error) {
@@ -27,6 +27,9 @@ func (a *app) writePictures(
 	written, whole, err := a.drawWhole(put, figure, parts[0], file, format, look)
 	if err != nil {
 		return "", err
+	}
+	if whole && !isSlideSized(look) {
+		parts = parts[:1]
 	}
 	for _, part := range parts[1:] {
 		_, err := a.draw(a.writeOwn, part, part.FileName(file), format, look)

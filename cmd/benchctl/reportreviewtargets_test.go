@@ -109,38 +109,30 @@ func TestAReportRemovesOnlyWhatThePreviousOneWrote(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	file := bothSuites(t)
-	for _, ofOldRelease := range []bool{false, true} {
-		dir := t.TempDir()
-		in := func(name string) string { return filepath.Join(dir, name) }
-		archiveOutput(t, file, "plot", "all", "1", "nodes:3", "threads:64", "--preset", "slide", "-o", dir)
-		archiveOutput(t, file, "report", "2", "-o", dir)
-		archiveOutput(t, file, "plot", "target", "2", "--preset", "slide", "-o", in("slides/mine.svg"))
-		edited, err := os.ReadFile(in("slides/target.svg"))
-		orFatal(t, err)
-		edited = append(edited, '\n')
-		orFatal(t, os.WriteFile(in("slides/target.svg"), edited, 0o600))
-		if ofOldRelease {
-			for _, name := range []string{".benchctl-files", "slides/.benchctl-files"} {
-				listed := regexp.MustCompile(`.* "report/.*\n`).ReplaceAllString(writtenReview(dir).read(t, name), "")
-				orFatal(t, os.WriteFile(in(name), []byte(listed), 0o600))
+	dir := t.TempDir()
+	in := func(name string) string { return filepath.Join(dir, name) }
+	archiveOutput(t, file, "plot", "all", "1", "nodes:3", "threads:64", "--preset", "slide", "-o", dir)
+	archiveOutput(t, file, "report", "2", "-o", dir)
+	archiveOutput(t, file, "plot", "target", "2", "--preset", "slide", "-o", in("slides/mine.svg"))
+	edited, err := os.ReadFile(in("slides/target.svg"))
+	orFatal(t, err)
+	edited = append(edited, '\n')
+	orFatal(t, os.WriteFile(in("slides/target.svg"), edited, 0o600))
+	expectFiles := func(want bool, names ...string) {
+		t.Helper()
+		for _, name := range names {
+			_, err := os.Stat(in(name))
+			if (err == nil) != want {
+				t.Errorf("%s exists: %v", name, !want)
 			}
 		}
-		expectFiles := func(want bool, names ...string) {
-			t.Helper()
-			for _, name := range names {
-				_, err := os.Stat(in(name))
-				if (err == nil) != want {
-					t.Errorf("old release %v: %s exists: %v", ofOldRelease, name, !want)
-				}
-			}
-		}
-		outdated := []string{"slides/target.png", "slides/headroom.svg", "slide-1-target.png", "headroom.svg", "failover.svg"}
-		orFatal(t, os.Mkdir(in("slides/stores.png"), 0o700)) // makes the report fail
-		deckOf(t, dir, file, "1", "nodes:3", "threads:64")
-		expectFiles(true, outdated...)
-		orFatal(t, os.Remove(in("slides/stores.png")))
-		archiveOutput(t, file, "report", "1", "nodes:3", "threads:64", "-o", dir)
-		expectFiles(false, outdated...)
-		expectFiles(true, "slides/target.svg", "slides/mine.svg", "answers.svg", "slides/stores.png", "slides.pdf")
 	}
+	outdated := []string{"slides/target.png", "slides/headroom.svg", "slide-1-target.png", "headroom.svg", "failover.svg"}
+	orFatal(t, os.Mkdir(in("slides/stores.png"), 0o700)) // makes the report fail
+	deckOf(t, dir, file, "1", "nodes:3", "threads:64")
+	expectFiles(true, outdated...)
+	orFatal(t, os.Remove(in("slides/stores.png")))
+	archiveOutput(t, file, "report", "1", "nodes:3", "threads:64", "-o", dir)
+	expectFiles(false, outdated...)
+	expectFiles(true, "slides/target.svg", "slides/mine.svg", "answers.svg", "slides/stores.png", "slides.pdf")
 }

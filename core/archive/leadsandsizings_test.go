@@ -127,7 +127,7 @@ func TestWarmupOfSamplesBreaksNoJoin(t *testing.T) {
 		"select count(*) from samples s join (select * from phases)" + on + "where not warmup",
 		"with recursive own as (select * from phases) select count(*) from samples s join own" + on + "where not warmup",
 		"with own as (select 1) select count(*) from samples s join phases" + on +
-			"join runs r on r.id = s.run_id join environments e on e.id = environment where not warmup and coalesce(fsync_ns, 0) >= 0",
+			"join runs r on r.id = s.run_id join environments e on e.id = environment where not warmup and coalesce(r.fsync_ns, 0) >= 0",
 	} {
 		got, err := answer(t, a, query)
 		if diff := cmp.Diff(want, got); err != nil || diff != "" {

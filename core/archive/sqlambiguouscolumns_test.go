@@ -62,20 +62,25 @@ func resultOf(t *testing.T, rows interface {
 	return lines
 }
 
-func TestUnqualifiedFsyncKeepsItsMeaning(t *testing.T) {
-	old, upgraded := ofSchema(t, 3), ofSchema(t, 3)
-	plain := plainly(t, old)
-	defer plain.Close()
-	archives := map[string]*Archive{"old": openReadOnly(t, old), "upgraded": openAt(t, upgraded)}
+func TestUnqualifiedFsyncInAViewKeepsItsMeaning(t *testing.T) {
+	path := ofSchema(t, 3)
+	plain := plainly(t, path)
+	want := map[string][]string{}
 	for name, query := range schema3Queries {
+		_, err := plain.Exec("create view " + quoteName(name) + " as " + query)
+		if err != nil {
+			t.Fatal(err)
+		}
+		rows, err := plain.Query("select * from " + quoteName(name))
+		want[name] = resultOf(t, rows, err)
+	}
+	plain.Close()
+	upgraded := openAt(t, path)
+	for name := range schema3Queries {
 		t.Run(name, func(t *testing.T) {
-			rows, err := plain.Query(query)
-			want := resultOf(t, rows, err)
-			for kind, a := range archives {
-				rows, err := a.Query(t.Context(), query)
-				if diff := cmp.Diff(want, resultOf(t, rows, err)); diff != "" {
-					t.Errorf("%s archive: %s", kind, diff)
-				}
+			rows, err := upgraded.Query(t.Context(), "select * from "+quoteName(name))
+			if diff := cmp.Diff(want[name], resultOf(t, rows, err)); diff != "" {
+				t.Error(diff)
 			}
 		})
 	}
@@ -97,8 +102,8 @@ func TestFsyncOfANewRun(t *testing.T) {
 			t.Errorf("environment %s lacks %s: %v", document, want, err)
 		}
 	}
-	rows, err := a.Query(t.Context(), "select fsync_ns, runs.fsync_ns, environments.fsync_ns"+runsAndEnvironments)
-	if got := resultOf(t, rows, err)[1]; got != "[7000 7000 <nil>]" {
+	rows, err := a.Query(t.Context(), "select runs.fsync_ns, environments.fsync_ns"+runsAndEnvironments)
+	if got := resultOf(t, rows, err)[1]; got != "[7000 <nil>]" {
 		t.Error(got)
 	}
 	for _, query := range []string{
@@ -116,6 +121,7 @@ func FuzzQualify(f *testing.F) {
 		f.Add(query)
 	}
 	f.Add("select , ) from main.")
+	before := tableColumns{"runs": {"id"}, "environments": {"id", fsyncColumn}}
 	columns := tableColumns{"runs": {"id", fsyncColumn}, "environments": {"id", fsyncColumn}}
 	f.Fuzz(func(t *testing.T, query string) {
 		if got := qualify(query, columns, columns); got != query {
@@ -125,7 +131,7 @@ func FuzzQualify(f *testing.F) {
 		if len(redirected) < len(query) {
 			t.Errorf("%q lost text: %q", query, redirected)
 		}
-		if got := qualifyFsync(query, columns); len(got) < len(query) {
+		if got := qualify(query, before, columns); len(got) < len(query) {
 			t.Errorf("%q lost text: %q", query, got)
 		}
 	})

@@ -27,9 +27,6 @@ type Provenance struct {
 	Picture   int               `json:"picture,omitempty"`  // from 1, if the chart has several pictures
 	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
 	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
-
-	// EarlierLayout is set by [ReadProvenance] for a chart of a release up to 0.10.0. Those had other panels and parts.
-	EarlierLayout bool `json:"-"`
 }
 
 // embedded is a provenance as a file has it. Program cannot tell the layout, because a build may have a pseudo-version.
@@ -45,11 +42,7 @@ const namespace = "https://github.com/benchctl/benchctl/chart"
 
 // json encodes the provenance as ASCII-only JSON, which all file formats preserve.
 func (p Provenance) json() ([]byte, error) {
-	e := embedded{Provenance: p}
-	if !p.EarlierLayout {
-		e.Layout = currentLayout
-	}
-	document, err := json.Marshal(e)
+	document, err := json.Marshal(embedded{Provenance: p, Layout: currentLayout})
 	var plain []byte
 	for _, r := range string(document) {
 		if r < 0x7f {
@@ -107,12 +100,11 @@ func ReadProvenance(from io.Reader) (Provenance, error) {
 		return Provenance{}, errkind.Errorf(ErrProvenance, "the chart has no provenance metadata: "+
 			"it was not created by benchctl, comes from an older version, or was rewritten by another program")
 	}
-	var p embedded
+	var p Provenance
 	if err := json.Unmarshal(document, &p); err != nil {
 		return Provenance{}, errkind.Errorf(ErrProvenance, "cannot read the chart's provenance metadata: %w", err)
 	}
-	p.EarlierLayout = p.Layout < currentLayout
-	return p.Provenance, p.check()
+	return p, p.check()
 }
 
 // check rejects a provenance from which no chart can be drawn.

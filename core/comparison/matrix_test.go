@@ -62,13 +62,6 @@ func summarizeMatrix(t *testing.T, records []comparisontest.Record) *comparison.
 	return s
 }
 
-func wantRatio(t *testing.T, got comparison.MatrixRatio, ahead, behind string, value float64) {
-	t.Helper()
-	if got.Ahead != ahead || got.Behind != behind || !got.Ratio.Behind() || math.Abs(got.Ratio.Value/value-1) > 0.05 {
-		t.Errorf("got %+v, want %s ahead of %s by %v", got, ahead, behind, value)
-	}
-}
-
 func changed(records []comparisontest.Record, change func(*comparisontest.Record)) []comparisontest.Record {
 	records = slices.Clone(records)
 	for i := range records {
@@ -77,24 +70,15 @@ func changed(records []comparisontest.Record, change func(*comparisontest.Record
 	return records
 }
 
-func TestMatrixHasThreeFindings(t *testing.T) {
+func TestMatrixHasACellForEachSeries(t *testing.T) {
 	records := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
 	s := summarizeMatrix(t, records)
 	m := s.Matrix
-	if len(m.Cells) != 18 || m.Rounds != 6 || len(m.Findings) != 3 || len(s.Setups) != 6 || s.RepeatsNeeded != 0 {
+	if len(m.Cells) != 18 || len(s.Setups) != 6 || s.RepeatsNeeded != 0 {
 		t.Fatalf("%+v", m)
 	}
-	wantRatio(t, m.Findings[0].Ratios[1], "s2", "s0", 4)
-	wantRatio(t, m.Findings[1].Ratios[0], "1 node", "3 nodes", 3)
-	wantRatio(t, m.Findings[2].Ratios[1], "16 threads", "1 thread", 4)
-	wantRatio(t, *m.Findings[2].PerThread, "1 thread", "16 threads", 4)
-	for i, e := range m.Stores.Entries {
-		if e.Rank != i+1 || e.Side != fmt.Sprint("s", 2-i) || i > 0 && math.Abs(m.Stores.Entries[0].Estimate.Value/e.Estimate.Value-e.Ratio.Value) > 1e-9 {
-			t.Errorf("entry %d has the wrong rank, or a ratio that is not that of the values: %+v", i, e)
-		}
-		if i == 1 && !strings.Contains(s.Headline, s.Setups[5].Entries[i].Ratio.Factor()) || len(m.Findings[i].Departures) > 0 {
-			t.Errorf("%s: %+v", s.Headline, m.Findings[i])
-		}
+	if !strings.Contains(s.Headline, s.Setups[5].Entries[1].Ratio.Factor()) {
+		t.Errorf("%q lacks the lead in the main setup", s.Headline)
 	}
 	l := comparisontest.Workload(t, records)
 	for i, c := range m.Cells {
@@ -107,24 +91,15 @@ func TestMatrixHasThreeFindings(t *testing.T) {
 }
 
 func TestMatrixReportsReversedOrder(t *testing.T) {
-	for name, c := range map[string]struct {
-		leads    map[int]float64 // of s1, by threads
-		reversed int
-	}{
-		"no overall winner": {map[int]float64{1: 1.3, 4: 1, 16: 1 / 1.3}, 2},
-		"an overall winner": {map[int]float64{1: 3, 4: 2, 16: 1 / 1.3}, 1},
+	for name, leads := range map[string]map[int]float64{ // of s1, by threads
+		"no overall winner": {1: 1.3, 4: 1, 16: 1 / 1.3},
+		"an overall winner": {1: 3, 4: 2, 16: 1 / 1.3},
 	} {
 		t.Run(name, func(t *testing.T) {
 			records := matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.02, func(store, nodes, threads int) float64 {
-				return typical(0, nodes, threads) * math.Pow(c.leads[threads], float64(store))
+				return typical(0, nodes, threads) * math.Pow(leads[threads], float64(store))
 			})
 			s := summarizeMatrix(t, records)
-			reversed := slices.DeleteFunc(slices.Clone(s.Matrix.Findings[0].Departures), func(r comparison.MatrixRatio) bool { return !r.Reversed })
-			i := slices.IndexFunc(reversed, func(r comparison.MatrixRatio) bool { return r.Where == "with 16 threads" })
-			if len(reversed) != c.reversed || i < 0 {
-				t.Fatalf("%+v", reversed)
-			}
-			wantRatio(t, reversed[i], "s0", "s1", 1.3)
 			if !strings.Contains(s.Headline, "with 16 threads, s0 is 1.3") || !strings.Contains(s.Headline, "s1 leads with 1 thread") {
 				t.Errorf("%q omits one of the leaders", s.Headline)
 			}
@@ -143,8 +118,8 @@ func TestMatrixHeadlineIgnoresAReversalBehindTheLeader(t *testing.T) {
 		return typical(store, nodes, threads)
 	})
 	s := summarizeMatrix(t, records)
-	if f := s.Matrix.Findings[0]; !f.Departures[0].Reversed || strings.Contains(s.Headline, "1 thread") || !strings.Contains(s.Text(), "s1 is ahead of s0") || s.Headline != f.Headline || len(s.Headline) > 80 {
-		t.Errorf("%q, with %+v", s.Headline, f.Departures)
+	if strings.Contains(s.Headline, "1 thread") || !strings.Contains(s.Text(), "s1 is ahead of s0") || len(s.Headline) > 80 {
+		t.Errorf("%q, with %q", s.Headline, s.Text())
 	}
 	if !strings.HasPrefix(s.Sentences[0], "s2 is ") {
 		t.Errorf("%q does not name the leader", s.Sentences[0])
@@ -155,7 +130,7 @@ func TestMatrixNamesSharedCores(t *testing.T) {
 	local := matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.01, typical)
 	external := changed(local, func(r *comparisontest.Record) { r.Endpoints = []string{"a:1", "b:1", "c:1"}[:r.Nodes] })
 	for shared, records := range map[bool][]comparisontest.Record{true: local, false: external} {
-		if got := summarizeMatrix(t, records).Matrix.Findings[1].Headline; !strings.Contains(got, "33 %") || strings.Contains(got, "2 shared cores") != shared {
+		if got := summarizeMatrix(t, records).Text(); !strings.Contains(got, "33 %") || strings.Contains(got, "2 shared cores") != shared {
 			t.Errorf("shared: %t, but the finding is %q", shared, got)
 		}
 	}
@@ -222,30 +197,28 @@ func TestMatrixSafeguards(t *testing.T) {
 	type record = comparisontest.Record
 	base := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
 	without := func(drop func(record) bool) []record { return slices.DeleteFunc(slices.Clone(base), drop) }
-	caseByCase := func(s *comparison.Summary) bool { return !s.Matrix.HasFindings() }
 	for name, c := range map[string]struct {
 		records []record
 		holds   func(*comparison.Summary) bool
 	}{
 		"a missing cell is left out for all stores": {without(func(r record) bool { return r.Store == "s1" && r.Nodes == 3 }), func(s *comparison.Summary) bool {
-			f := s.Matrix.Findings
-			return f[0].Scope == "on 1 node" && f[1].Scope == "for s0 and s2" && math.Abs(f[0].Ratios[0].Ratio.Value-2) < 0.1 && strings.Contains(s.Headline, "1 node")
+			return strings.Contains(s.Headline, "1 node")
 		}},
 		"an incomplete round is left out": {without(func(r record) bool { return r.Run == 1 }), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 5 && runsIn(s, 0) == 17 && runsIn(s, 5) == 18
+			return runsIn(s, 0) == 17 && runsIn(s, 5) == 18
 		}},
 		"one round decides nothing": {without(func(r record) bool { return r.Repeat > 0 }), func(s *comparison.Summary) bool {
-			return s.RepeatsNeeded == 6 && !s.Matrix.Findings[1].Ratios[0].Ratio.Behind() && s.Matrix.Stores.Entries[2].Rank == 1
+			return s.RepeatsNeeded == 6 && s.Setups[5].Entries[2].Rank == 1
 		}},
 		"one store": {without(func(r record) bool { return r.Store != "s0" }), func(s *comparison.Summary) bool {
-			return s.Matrix.Stores == nil && len(s.Sentences) == 3 && strings.Contains(s.Headline, "16 threads")
+			return len(s.Sentences) == 3 && strings.Contains(s.Headline, "16 threads")
 		}},
 		"unequal guarantees": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Nodes == 3 {
 				r.Durability = driver.DurableMemory
 			}
 		}), func(s *comparison.Summary) bool {
-			return !s.LikeForLike() && !strings.Contains(s.Sentences[0], "s2") && s.Matrix.Stores.Entries[2].Rank == 0 && s.Matrix.Findings[1].Ratios[0].Incomparable != ""
+			return !s.LikeForLike() && !strings.Contains(s.Sentences[0], "s2") && s.Setups[5].Entries[2].Rank == 0
 		}},
 		"failed operations": {changed(base, func(r *record) {
 			if r.Store == "s2" && r.Op == "set" {
@@ -279,18 +252,13 @@ func TestMatrixSafeguards(t *testing.T) {
 				r.State, r.Throughput = archived.Failed, 1e9
 			}
 		}), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 5 && runsIn(s, 1) == 17 && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
+			return runsIn(s, 1) == 17 && math.Abs(s.Setups[1].Entries[1].Ratio.Value-2) < 0.1
 		}},
 		"an interrupted round is left out": {changed(base, func(r *record) {
 			if r.Repeat == 5 && r.Threads > 1 {
 				r.State = archived.Interrupted
 			}
-		}), func(s *comparison.Summary) bool { return s.Matrix.Rounds == 5 && runsIn(s, 5) == 15 }},
-		"a cell fails in most rounds": {changed(base, func(r *record) {
-			if r.Store == "s2" && r.Nodes == 3 && r.Threads == 16 && r.Repeat > 1 {
-				r.State = archived.Failed
-			}
-		}), caseByCase},
+		}), func(s *comparison.Summary) bool { return runsIn(s, 5) == 15 }},
 		"one invalid run invalidates the findings": {changed(base, func(r *record) {
 			if r.Paired = false; r.Run == 20 {
 				w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
@@ -298,31 +266,26 @@ func TestMatrixSafeguards(t *testing.T) {
 			}
 		}), func(s *comparison.Summary) bool { return len(s.Invalid) > 0 }},
 		"whole experiments add their rounds": {changed(base, func(r *record) { r.Experiment, r.Repeat = int64(1+r.Repeat/3), r.Repeat%3 }),
-			func(s *comparison.Summary) bool { return s.Matrix.Rounds == 6 && s.Matrix.Omissions == "" }},
+			func(s *comparison.Summary) bool { return runsIn(s, 5) == 18 }},
 		"more repeats of one store add no round": {slices.Concat(base, changed(without(func(r record) bool { return r.Store != "s0" }), func(r *record) {
 			r.Run, r.Repeat, r.Throughput = r.Run+1000, r.Repeat+100, 9*r.Throughput
 		})), func(s *comparison.Summary) bool {
-			return s.Matrix.Rounds == 6 && s.Setups[5].Entries[0].Side == "s2" && math.Abs(s.Matrix.Findings[0].Ratios[0].Ratio.Value-2) < 0.1
+			return s.Setups[5].Entries[0].Side == "s2" && math.Abs(s.Setups[5].Entries[1].Ratio.Value-2) < 0.1
 		}},
-		"one import is no round": {changed(base, func(r *record) { r.Imported, r.Paired, r.Repeat = true, false, 0 }), caseByCase},
 		"six imports are no rounds": {changed(base, func(r *record) { r.Imported, r.Paired, r.Experiment, r.Repeat = true, false, int64(1+r.Repeat), 0 }),
 			func(s *comparison.Summary) bool {
-				return caseByCase(s) && !slices.ContainsFunc(s.Differences.Compared(), func(c comparison.Compared) bool { return c.Difference.Paired })
+				return !slices.ContainsFunc(s.Differences.Compared(), func(c comparison.Compared) bool { return c.Difference.Paired })
 			}},
-		"a missing operation": {without(func(r record) bool { return r.Store == "s0" && r.Op == "set" }), caseByCase},
-		"no shared rounds":    {changed(base, func(r *record) { r.Repeat += 100 * r.Nodes }), caseByCase},
-		"a parameter varies":  {changed(base, func(r *record) { r.Params = map[string]string{"size": fmt.Sprint(r.Threads)} }), caseByCase},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if s := summarizeMatrix(t, c.records); !c.holds(s) {
-				t.Errorf("%+v", s.Matrix)
+				t.Errorf("%q: %+v", s.Headline, s.Setups)
 			}
 		})
 	}
 }
 
-// The stores are identical. Any claim about stores is false, and so is any claim about nodes or
-// threads if they have no effect.
+// The stores are identical. Any claim that they differ is false.
 func TestMatrixFalseFindings(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
@@ -340,12 +303,8 @@ func TestMatrixFalseFindings(t *testing.T) {
 				return 1
 			})).Summarize()
 			claims := strings.Contains(s.Headline, "worse")
-			for _, f := range s.Matrix.Findings {
-				absent := f.Key == "store" || !c.effects
-				claims = claims || absent && (len(f.Departures) > 0 || slices.ContainsFunc(f.Ratios, func(r comparison.MatrixRatio) bool { return r.Ratio.Behind() })) ||
-					slices.ContainsFunc(f.Departures, func(r comparison.MatrixRatio) bool {
-						return strings.HasPrefix(r.Where, "for s") && !strings.Contains(r.Where[5:], " ")
-					})
+			for _, ranking := range s.Setups {
+				claims = claims || slices.ContainsFunc(ranking.Entries, func(e comparison.Entry) bool { return e.Rank > 1 })
 			}
 			if claims {
 				wrong++

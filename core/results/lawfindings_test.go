@@ -383,9 +383,6 @@ func TestLawTiesAreBrokenByResults(t *testing.T) {
 			if got := s.Differences.Label(0); got != "s1" {
 				t.Errorf("%s: the baseline is %s, want s1", name, got)
 			}
-			if s.Matrix != nil && s.Matrix.Findings[0].Departures[0].Where != "with 1 thread" {
-				t.Errorf("%s: the smaller ratio comes first: %s", name, s.Headline)
-			}
 		}
 	}
 }

@@ -219,3 +219,18 @@ func (t *Table) changesMachine(before, after int) bool {
 	machineOf := func(row int) string { return t.Rows[row].Cases[0].Values[0].Conditions[history.MachineKey] }
 	return machineOf(before) != machineOf(after)
 }
+
+// allCases returns one case for each setup and operation.
+func (t *Table) allCases() (all []Case) {
+	for _, op := range t.Operations {
+		all = append(all, Case{Setup: t.Setup, Operation: op})
+	}
+	for _, row := range slices.Backward(t.Rows) {
+		for _, c := range row.Cases {
+			if !slices.ContainsFunc(all, func(other Case) bool { return other.Setup == c.Setup && other.Is(c.Operation) }) {
+				all = append(all, c)
+			}
+		}
+	}
+	return all
+}

@@ -9,8 +9,6 @@ import (
 
 func (t *Table) Comparisons() []*OldAndNew { return t.comparisons }
 
-func (t *Table) Moves() []Move { return t.findMoves() }
-
 func (t *Table) Marked() bool { return len(t.comparisons) > 0 && t.comparisons[0].marked() }
 
 func (o *OldAndNew) Marked() bool { return o.marked() }

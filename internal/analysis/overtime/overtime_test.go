@@ -5,7 +5,6 @@ import (
 	"math"
 	"math/rand/v2"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -13,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -106,69 +104,6 @@ func resultsOf(weeks []week, noise func(int) float64) (all []*overtime.Result) {
 func times(n int, w week) []week { return slices.Repeat([]week{w}, n) }
 
 func noNoise(int) float64 { return 0 }
-
-// leadMoves returns the experiments at which the lead in writes moved in the table's setup.
-func leadMoves(table *overtime.Table) (experiments []int64) {
-	for _, m := range table.Moves() {
-		if m.Setup == table.Setup && m.Name == "writes" && m.Rival != "" {
-			experiments = append(experiments, m.Experiment)
-		}
-	}
-	return experiments
-}
-
-// The released JSON field moves keeps its method. Each execution has an error that all its setups share, in addition to that of its intervals.
-func TestLawFalseChangesAreRare(t *testing.T) {
-	testenv.Slow(t)
-	const histories = 400
-	for _, c := range []struct {
-		weeks        int
-		variation    float64
-		rough        bool
-		upgradeEvery int // weeks, without an effect
-	}{
-		{2, 0, false, 99}, {2, 0.05, false, 99}, {5, 0.05, false, 99}, {12, 0, false, 99}, {12, 0.05, false, 99}, {12, 0.15, false, 99}, {12, 0.15, true, 99},
-		{40, 0.1, false, 99}, {6, 0.05, false, 2}, {12, 0.05, false, 2}, {12, 0.1, false, 4}, {12, 0.15, false, 1},
-	} {
-		random := rand.New(rand.NewPCG(uint64(c.weeks), 1))
-		claims := 0
-		for range histories {
-			weeks := times(c.weeks, usual)
-			for i := range weeks {
-				weeks[i].alpha = math.Exp(c.variation * random.NormFloat64())
-				weeks[i].rough = c.rough
-				weeks[i].version = strconv.Itoa(i / c.upgradeEvery)
-			}
-			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.025 * random.NormFloat64() }))[0]
-			if slices.ContainsFunc(table.Moves(), func(m overtime.Move) bool { return m.Rival != "" }) {
-				claims++
-			}
-		}
-		t.Logf("%+v: %d of %d histories claim a change", c, claims, histories)
-		if claims > histories/20 {
-			t.Errorf("%+v: %d of %d histories claim a change, want at most 5 %%", c, claims, histories)
-		}
-	}
-}
-
-func TestLawClearChangesAreFound(t *testing.T) {
-	const histories = 100
-	random := rand.New(rand.NewPCG(2, 2))
-	for _, c := range []struct{ before, after int }{{1, 1}, {3, 1}, {5, 1}, {6, 6}, {1, 11}, {11, 1}} {
-		found := 0
-		for range histories {
-			weeks := slices.Concat(times(c.before, usual), times(c.after, upgraded))
-			table := overtime.Tables(resultsOf(weeks, func(int) float64 { return 0.02 * random.NormFloat64() }))[0]
-			if slices.Equal(leadMoves(table), []int64{int64(c.before + 1)}) {
-				found++
-			}
-		}
-		t.Logf("%+v: found in %d of %d histories", c, found, histories)
-		if found < 85 {
-			t.Errorf("%+v: a gain of 30 %% was found in %d of %d histories", c, found, histories)
-		}
-	}
-}
 
 func TestLawOrderDoesNotMatter(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
