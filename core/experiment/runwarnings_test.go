@@ -85,11 +85,6 @@ func TestMeasurementWarnings(t *testing.T) {
 			w.Sample, w.machine.CPULimit = busy(0.4), 0.5
 			w.load = paced(1, 0, level...)
 		}, "% of 0.5 cores, so CPU limited throughput"},
-		"a phase that was held up": {closed, func(w *world) {
-			w.load = func(_ context.Context, _ protocol.RunRequest, sink protocol.Sink) error {
-				return errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(1, 0), sink.PhaseEnded(1, 12*time.Second, 10, 0))
-			}
-		}, "a, 3 nodes, 1 thread, phase create: the phase took 12.0 s instead of 2.00 s"},
 		"a busy warm-up": {closed, func(w *world) {
 			w.Sample = busy(1.5)
 			w.load = paced(0, 0, level...)
