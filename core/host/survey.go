@@ -11,8 +11,7 @@ import (
 	"strings"
 )
 
-// A Surveyor is a host that can be checked before an experiment. If its agent is of an earlier
-// release, the methods return errors.ErrUnsupported.
+// A Surveyor is a host that can be checked before an experiment.
 type Surveyor interface {
 	// Interfaces returns the addresses of the running interfaces, except loopback and link-local ones.
 	Interfaces(ctx context.Context) ([]Interface, error)
@@ -42,7 +41,7 @@ func AsSurveyor(h Host) (Surveyor, bool) {
 type Interface struct {
 	Name    string       `json:"name"`
 	Address netip.Prefix `json:"address"` // with the prefix length of its network
-	// PointToPoint is set for tunnels such as WireGuard and tun devices. Agents of earlier releases omit it.
+	// PointToPoint is set for tunnels such as WireGuard and tun devices.
 	PointToPoint bool `json:"point_to_point,omitempty"`
 }
 

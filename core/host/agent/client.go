@@ -18,10 +18,12 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/internal/deployment/freespace"
-	"github.com/benchctl/benchctl/internal/deployment/platform"
 	"github.com/benchctl/benchctl/internal/deployment/proctree"
 	"github.com/benchctl/benchctl/internal/deployment/upload"
 )
+
+// ErrTooOld is the error of [Connect] for an agent that benchctl does not support.
+var ErrTooOld = errors.New("benchctl-agent is older than 0.14.0: rebuild it, or the image that contains it, from this release")
 
 // remote is a host.Host backed by an agent at the other end of a stream.
 type remote struct {
@@ -48,12 +50,12 @@ func Connect(ctx context.Context, name string, stream io.ReadWriteCloser) (host.
 	r.about.Name = name
 	err = r.ask(ctx, callAbout, struct{}{}, &r.about)
 	r.about.Name = name
+	if err == nil && !r.about.Supported {
+		err = fmt.Errorf("host %s: %w", name, ErrTooOld)
+	}
 	if err != nil {
 		session.Close()
 		return nil, err
-	}
-	if r.about.Platform == "" && r.about.Machine != 0 && r.about.Machine != ownMachine() { // an agent of an earlier release
-		r.about.Platform = platform.FromUname("linux", nameOf(r.about.Machine))
 	}
 	return r, nil
 }
@@ -194,7 +196,7 @@ func (r *remote) Activity(ctx context.Context, groups []string) (a machine.Activ
 }
 
 func (r *remote) Dial(ctx context.Context, network, address string) (net.Conn, error) {
-	compressed := r.about.Compresses && network == "tcp" // the Unix sockets of plugins carry encrypted data
+	compressed := network == "tcp" // the Unix sockets of plugins carry encrypted data
 	stream, err := r.begin(ctx, callDial, dialled{network, address, compressed}, nil)
 	if err != nil {
 		return nil, err
@@ -222,7 +224,7 @@ func (r *remote) PlaceProgram(ctx context.Context, p *host.Program, path string)
 	}
 	defer file.Close()
 	there := false
-	stream, err := r.begin(ctx, callProgram, program{filepath.Base(p.Name), sum, size, path, r.about.Compresses}, &there)
+	stream, err := r.begin(ctx, callProgram, program{filepath.Base(p.Name), sum, size, path, true}, &there)
 	if err != nil {
 		return err
 	}
@@ -267,9 +269,6 @@ type process struct {
 }
 
 func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error) {
-	if c.User != nil && !r.about.SwitchesUser {
-		return nil, errors.New("the host's agent is too old to run a server as an ordinary user: use the agent of this release")
-	}
 	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), delivered: make(chan error, 1), ended: make(chan struct{})}
 	var err error
 	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally, c.Tree, c.User}, &p.started); err != nil {
@@ -343,16 +342,12 @@ func (p *process) Signal(s syscall.Signal) {
 	select {
 	case <-p.paused:
 	case <-p.ended:
-	case <-time.After(Silence): // an agent of an earlier release does not acknowledge
+	case <-time.After(Silence):
 	}
 }
 
-// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. It is
-// unsupported if the agent is of an earlier release.
+// Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running.
 func (p *process) Deliver(s syscall.Signal) error {
-	if !p.Delivers {
-		return errors.ErrUnsupported
-	}
 	p.delivering.Lock()
 	defer p.delivering.Unlock()
 	_ = send(p.stream, deliver+signals.toWire(s)) // fails only if the process is ending, or the host is lost

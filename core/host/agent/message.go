@@ -56,10 +56,8 @@ type (
 	about struct {
 		host.About
 		Machine uint16 `json:"machine"` // CPU architecture, as an ELF machine code
-		// Compresses means that the agent knows the field Compressed of requests, which 0.7.0 does not.
-		Compresses bool `json:"compresses,omitempty"`
-		// SwitchesUser means that the agent knows the field User of commands, which 0.13.0 does not.
-		SwitchesUser bool `json:"switches_user,omitempty"`
+		// Supported is set by every agent since 0.14.0, the first release that sends this key.
+		Supported bool `json:"switches_user"`
 	}
 	written struct {
 		Path    string `json:"path"`
@@ -74,15 +72,15 @@ type (
 		Dir    string   `json:"dir"`
 		Except []string `json:"except,omitempty"`
 	}
-	// If the reply to a `program` request reports a cache miss, the client sends the file.
-	// A second reply follows.
+	// If the reply to a `program` request reports a cache miss, a reply with an upload.Partial follows.
+	// The client then sends the offset at which it continues, and the rest of the file as a zstd
+	// stream. A last reply ends the call.
 	program struct {
 		Name   string `json:"name"`
 		SHA256 string `json:"sha256"`
 		Size   int64  `json:"size"`
 		Path   string `json:"path"` // where to make the program available
-		// If Compressed is set, a reply with an upload.Partial follows a cache miss. The client then
-		// sends the offset at which it continues, and the rest of the file as a zstd stream.
+		// Compressed is always set, because the agent of 0.14.0 otherwise expects a plain file.
 		Compressed bool `json:"compressed,omitempty"`
 	}
 	// After a `command` request, the client may send signals. The agent replies and then
@@ -99,9 +97,7 @@ type (
 	started struct {
 		ID     int   `json:"id"`
 		Logged int64 `json:"logged"`
-		Drops  bool  `json:"drops,omitempty"` // the agent understands dropPackets
-		// Delivers means that the agent understands Tree and `deliver`, which 0.11.0 does not.
-		Delivers bool `json:"delivers,omitempty"`
+		Drops  bool  `json:"drops,omitempty"` // the host's operating system supports dropPackets
 	}
 	news struct {
 		Stdout []byte `json:"stdout,omitempty"`

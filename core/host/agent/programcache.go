@@ -136,28 +136,24 @@ func receiveProgram(call io.ReadWriter, p program, path string) (err error) {
 		return err
 	}
 	defer func() { err = errors.Join(err, file.Close()) }()
+	hash := sha256.New()
+	size, err := io.Copy(hash, file)
+	if err != nil {
+		return err
+	}
 	var from int64
-	var content io.Reader = call
-	if p.Compressed {
-		hash := sha256.New()
-		size, err := io.Copy(hash, file)
-		if err != nil {
-			return err
-		}
-		err = reply(call, upload.Partial{Size: size, SHA256: hex.EncodeToString(hash.Sum(nil))}, nil)
-		if err == nil {
-			err = receive(call, &from)
-		}
-		if err != nil {
-			return fmt.Errorf("%w: %w", errInterrupted, err)
-		}
-		content = decompressed(call)
+	err = reply(call, upload.Partial{Size: size, SHA256: hex.EncodeToString(hash.Sum(nil))}, nil)
+	if err == nil {
+		err = receive(call, &from)
+	}
+	if err != nil {
+		return fmt.Errorf("%w: %w", errInterrupted, err)
 	}
 	err = file.Truncate(from)
 	if err != nil {
 		return err
 	}
-	_, err = io.CopyN(file, content, p.Size-from)
+	_, err = io.CopyN(file, decompressed(call), p.Size-from)
 	if _, ofDisk := errors.AsType[*fs.PathError](err); err != nil && !ofDisk {
 		return fmt.Errorf("%w: %w", errInterrupted, err)
 	}

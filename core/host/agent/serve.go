@@ -73,7 +73,7 @@ func (s *server) answer(ctx context.Context, call *yamux.Stream) {
 	}
 	surveyor, _ := host.AsSurveyor(s.Host) // a local host is one
 	does := map[string]func(context.Context, *yamux.Stream, json.RawMessage) error{
-		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true, true}, nil }),
+		callAbout:     asked(func(context.Context, struct{}) (about, error) { return about{s.About(), ownMachine(), true}, nil }),
 		callMachine:   asked(s.Machine),
 		callMakeDir:   asked(s.MakeFolder),
 		callRemoveDir: told(s.RemoveFolder),
@@ -143,8 +143,8 @@ func (s *server) start(ctx context.Context, call *yamux.Stream, of json.RawMessa
 		return reply(call, nil, missing(c.Args[0], err))
 	}
 	dropper, drops := p.(interface{ DropPackets() error })
-	deliverer := p.(interface{ Deliver(syscall.Signal) error })                                 // a local process is one
-	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops, Delivers: true}, nil) // fails only if the stream has ended
+	deliverer := p.(interface{ Deliver(syscall.Signal) error })                 // a local process is one
+	_ = reply(call, started{ID: p.ID(), Logged: p.Logged(), Drops: drops}, nil) // fails only if the stream has ended
 	spoken.Unlock()
 	go func() {
 		for {

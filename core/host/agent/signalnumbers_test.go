@@ -13,7 +13,7 @@ import (
 	"github.com/hashicorp/yamux"
 )
 
-// Agents of earlier releases use Linux's numbers without translating them.
+// The protocol uses Linux's numbers on every platform.
 func TestTheWireHasTheNumbersOfLinux(t *testing.T) {
 	if runtime.GOOS != "linux" {
 		t.Skip("the reference is this platform")

@@ -171,15 +171,20 @@ func TestMetricsComeBackCompressed(t *testing.T) {
 	}
 }
 
-func TestAgentThatDoesNotCompress(t *testing.T) {
-	const size = 100_000
-	up := &wire{}
-	down := &wire{hide: "compresses"}
-	h, _ := connectOver(t, up, down, t.TempDir())
-	expectPlaced(t, h, noise(t, size))
-	pages := scrapeTenTimes(t, h)
-	if up.written.Load() < 2*size || down.written.Load() < pages {
-		t.Errorf("%d bytes up and %d down", up.written.Load(), down.written.Load())
+func TestConnectRejectsAnAgentBeforeTheOldestRelease(t *testing.T) {
+	near, far := net.Pipe()
+	programs := t.TempDir()
+	served := make(chan error, 1)
+	go func() {
+		served <- agent.Serve(t.Context(), &wire{Conn: far, hide: "switches_user"}, host.About{}, programs)
+	}()
+	_, err := agent.Connect(t.Context(), "n1", near)
+	if !errors.Is(err, agent.ErrTooOld) {
+		t.Fatalf("got %v, want %v", err, agent.ErrTooOld)
+	}
+	err = <-served // the rejection ends the agent
+	if err != nil {
+		t.Error(err)
 	}
 }
 

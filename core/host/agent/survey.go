@@ -2,8 +2,6 @@ package agent
 
 import (
 	"context"
-	"errors"
-	"strings"
 
 	"github.com/benchctl/benchctl/core/host"
 )
@@ -16,11 +14,6 @@ const (
 	callReach       = "reach"
 	callSearchPaths = "search-paths"
 )
-
-// Is recognizes the reply to an unknown call. Agents of earlier releases send no code for it.
-func (r *refusal) Is(target error) bool {
-	return target == errors.ErrUnsupported && strings.HasPrefix(r.text, "unknown agent call")
-}
 
 func (r *remote) Interfaces(ctx context.Context) (all []host.Interface, err error) {
 	err = r.ask(ctx, callInterfaces, struct{}{}, &all)

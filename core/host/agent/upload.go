@@ -11,28 +11,21 @@ import (
 
 // sendProgram sends a program that the host's cache lacks. Its errors name the host.
 func (r *remote) sendProgram(ctx context.Context, stream io.ReadWriter, file upload.File) error {
-	from := int64(0)
-	write := func(part io.Reader) error {
-		_, err := io.Copy(stream, part)
-		return err
+	var kept upload.Partial
+	err := awaitReply(stream, &kept)
+	if err != nil {
+		return r.failed(ctx, err)
 	}
-	if r.about.Compresses {
-		var kept upload.Partial
-		err := awaitReply(stream, &kept)
-		if err == nil {
-			from = file.Resume(kept)
-			err = send(stream, from)
-		}
-		if err != nil {
-			return r.failed(ctx, err)
-		}
-		c := newCompressor(stream)
-		defer c.release()
-		write = c.copyFrom
+	from := file.Resume(kept)
+	err = send(stream, from)
+	if err != nil {
+		return r.failed(ctx, err)
 	}
+	c := newCompressor(stream)
+	defer c.release()
 	return file.Send(from, r.meter, func(part io.Reader) error {
-		err := write(part)
-		// This call follows the part on the link, so any agent's reply shows that the part has arrived.
+		err := c.copyFrom(part)
+		// This call follows the part on the link, so its reply shows that the part has arrived.
 		arrival := r.CheckPorts(ctx)
 		if err != nil && !errors.Is(arrival, host.ErrLost) {
 			return r.failed(ctx, err)

@@ -2,7 +2,6 @@ package launcher
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"os"
 
@@ -20,7 +19,7 @@ func (l Plugins) startResident(ctx context.Context, on host.Host, store string, 
 			local[name] = os.Getenv(name)
 		}
 		paths, err := surveyor.SearchPaths(ctx, local)
-		if err != nil && !errors.Is(err, errors.ErrUnsupported) {
+		if err != nil {
 			return nil, err
 		}
 		maps.Copy(all, paths)

@@ -19,13 +19,10 @@ func Connect(ctx context.Context, members []*Member, report *Report) (warnings [
 	if len(nodes) == 0 {
 		return nil
 	}
-	surveyed, unchecked := survey(ctx, members, report)
-	if len(unchecked) > 0 {
-		warnings = append(warnings, "the ports of "+list(unchecked)+" were not checked, because the agent there is of an earlier release")
-	}
+	surveyed := survey(ctx, members, report)
 	problems, found := choose(ctx, surveyed, report)
 	if found {
-		warnings = slices.Concat(warnings, warnOfPublicPods(nodes), warnOfTunnel(nodes, problems))
+		warnings = slices.Concat(warnOfPublicPods(nodes), warnOfTunnel(nodes, problems))
 		problems = nil
 	}
 	for _, err := range problems {
@@ -58,13 +55,13 @@ func choose(ctx context.Context, surveyed []*Member, report *Report) (preferred 
 }
 
 // survey reads the members' interfaces.
-func survey(ctx context.Context, members []*Member, report *Report) (surveyed []*Member, unchecked []string) {
+func survey(ctx context.Context, members []*Member, report *Report) (surveyed []*Member) {
 	errs := make([]error, len(members))
 	var asking sync.WaitGroup
 	for i, m := range members {
 		surveyor, ok := host.AsSurveyor(m.Host)
 		if !ok {
-			errs[i] = errors.ErrUnsupported
+			errs[i] = errors.New("this kind of host cannot list its network interfaces")
 			continue
 		}
 		asking.Go(func() {
@@ -76,16 +73,13 @@ func survey(ctx context.Context, members []*Member, report *Report) (surveyed []
 	}
 	asking.Wait()
 	for i, m := range members {
-		switch {
-		case errs[i] == nil:
-			surveyed = append(surveyed, m)
-		case errors.Is(errs[i], errors.ErrUnsupported):
-			unchecked = append(unchecked, m.name())
-		default:
+		if errs[i] != nil {
 			report.Add(Network, m.name(), errs[i])
+			continue
 		}
+		surveyed = append(surveyed, m)
 	}
-	return surveyed, unchecked
+	return surveyed
 }
 
 // try returns the problems that the nodes would have at the given addresses.

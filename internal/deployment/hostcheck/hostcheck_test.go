@@ -23,7 +23,6 @@ type fakeHost struct {
 	about      host.About
 	interfaces []host.Interface
 	blocked    string // matches "NAME>ADDRESS"
-	old        bool
 	listening  atomic.Int32
 }
 
@@ -31,9 +30,6 @@ func (f *fakeHost) About() host.About   { return f.about }
 func (f *fakeHost) ReleasePorts(...int) { f.listening.Add(-1) }
 
 func (f *fakeHost) Interfaces(context.Context) ([]host.Interface, error) {
-	if f.old {
-		return nil, errors.ErrUnsupported
-	}
 	return f.interfaces, nil
 }
 
@@ -58,10 +54,10 @@ func TestConnect(t *testing.T) {
 	const public = "eth0=198.51.100.N/24 "
 	const refusal = " on h1, h2, h3 .*ssh:h1=198.51.100.1$"
 	for name, c := range map[string]struct {
-		interfaces, blocked     string // SSH uses the first interface; N is the host's number
-		fixed, old, pods, usage bool
-		want, warning, problem  string
-		network                 string
+		interfaces, blocked    string // SSH uses the first interface; N is the host's number
+		fixed, pods, usage     bool
+		want, warning, problem string
+		network                string
 	}{
 		"shared private network":    {interfaces: public + "eth1=10.7.0.N/24", want: "10.7.0.1"},
 		"lowest network":            {interfaces: public + "a=fd00::N/64 b=192.168.0.N/24 c=10.7.0.N/24", want: "10.7.0.1"},
@@ -77,7 +73,6 @@ func TestConnect(t *testing.T) {
 		"only public":               {interfaces: public, want: "198.51.100.1", problem: refusal, usage: true},
 		"only public IPv6":          {interfaces: "eth0=2001:db8::N/64", want: "2001:db8::1", problem: "ssh:h1=2001:db8::1$", usage: true},
 		"one public address given":  {interfaces: public, fixed: true, want: "198.51.100.1", problem: " on h2, h3 .*ssh:h2=198.51.100.2$", usage: true},
-		"old agents in public":      {interfaces: public, old: true, want: "198.51.100.1", warning: "not checked", problem: refusal, usage: true},
 		"public pods":               {interfaces: public, pods: true, want: "198.51.100.1", warning: "h1 at 198.51.100.1"},
 		"Tailscale":                 {interfaces: "tailscale0=100.64.0.N/32 eth1=192.168.0.N/24", want: "192.168.0.1", network: `^192.168.0.0/24 on eth1 \(h1 at 192.168.0.1, h2 at 192.168.0.2, h3 at 192.168.0.3\)$`},
 		"lower tunnel":              {interfaces: public + "wg0=10.1.0.N/24 eth1=192.168.0.N/24", want: "192.168.0.1"},
@@ -88,14 +83,13 @@ func TestConnect(t *testing.T) {
 		"separate sites":            {interfaces: "tailscale0=100.64.0.N/32 eth0=10.0.N.5/24", blocked: `>10\.`, want: "100.64.0.1", warning: "through a tunnel.*cannot reach", network: `^the tunnel tailscale0 \(h1 at 100.64.0.1,`},
 		"tunnel before public":      {interfaces: public + "wg0=10.1.0.N/24", want: "10.1.0.1", warning: "through a tunnel"},
 		"given tunnel":              {interfaces: "wg0=10.1.0.N/24 eth1=192.168.0.N/24", fixed: true, want: "10.1.0.1", network: "the tunnel wg0.*h1 at 10.1.0.1"},
-		"old agents":                {interfaces: "eth0=10.7.0.N/24", old: true, want: "10.7.0.1", warning: "not checked", network: "^h1 at 10.7.0.1, h2"},
 		"one host blocked":          {interfaces: "eth0=10.7.0.N/24", blocked: `>10\.7\.0\.2`, want: "10.7.0.1", problem: `^h1, h3, h4 cannot reach h2 at 10.7.0.2 \(`},
 		"all blocked":               {interfaces: public + "eth1=10.7.0.N/24", blocked: ">", want: "198.51.100.1", problem: "h1, h2, h3, h4 cannot.*from 10.7.0.1, 10.7.0.2, 10.7.0.3, 10.7.0.4 only\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			var members []*Member
 			for _, number := range []string{"1", "2", "3", "4"} {
-				h := &fakeHost{blocked: c.blocked, old: c.old}
+				h := &fakeHost{blocked: c.blocked}
 				for field := range strings.FieldsSeq(strings.ReplaceAll(c.interfaces, "N", number)) {
 					device, address, _ := strings.Cut(field, "=")
 					h.interfaces = append(h.interfaces, host.Interface{Name: device, Address: netip.MustParsePrefix(address), PointToPoint: device == "ptp"})

@@ -8,8 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 )
 
-// tunnelName matches the usual names of tunnels. It finds those that imitate Ethernet, and those
-// of hosts whose agent is of an earlier release.
+// tunnelName matches the usual names of tunnels. It finds those that imitate Ethernet.
 var tunnelName = regexp.MustCompile(`^(tailscale|wg|u?tun|tap|zt|nebula|vpn|ipsec|vxlan|gre)`)
 
 func isTunnel(i host.Interface) bool { return i.PointToPoint || tunnelName.MatchString(i.Name) }
