@@ -23,9 +23,8 @@ func (p *Plan) Document() ([]byte, error) {
 	cache := &secret.Cache{Set: secret.Input}
 	document := p.toDocument()
 	if numbers, found := p.numberSecrets(cache); found {
-		document.Version, document.Secrets = experimentplan.MaskedVersion, numbers
+		document.Secrets = numbers
 	}
-	document.RaiseVersion()
 	text, err := document.Encode()
 	return cache.JSON(text), err
 }
@@ -47,7 +46,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	} else if err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
-	if read.Version < experimentplan.PlainVersion || read.Version > experimentplan.LatestVersion() {
+	if read.Version < experimentplan.FirstVersion || read.Version > experimentplan.LatestVersion() {
 		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl",
 			read.Version, experimentplan.LatestVersion())
 	}

@@ -9,7 +9,7 @@ import (
 // to and from the plan document. A test checks that no field is lost.
 
 func (p *Plan) toDocument() *experimentplan.Plan {
-	d := &experimentplan.Plan{Version: experimentplan.PlainVersion, Terms: p.toDesign(), Unshuffled: p.unshuffledPositions()}
+	d := &experimentplan.Plan{Version: experimentplan.LatestVersion(), Terms: p.toDesign(), Unshuffled: p.unshuffledPositions()}
 	for _, run := range p.Runs {
 		d.Runs = append(d.Runs, run.toDesign())
 	}

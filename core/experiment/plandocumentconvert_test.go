@@ -42,7 +42,7 @@ func TestEveryFieldOfAPlanIsArchived(t *testing.T) {
 	populate(reflect.ValueOf(&plan).Elem(), new(0))
 	want, _ := json.Marshal(plan)
 	document, err := plan.toDocument().Encode()
-	if err != nil || string(document) != `{"version":1,`+string(want[1:]) {
+	if err != nil || string(document) != `{"version":7,`+string(want[1:]) {
 		t.Fatalf("%v: got\n%s\nwant the fields of\n%s", err, document, want)
 	}
 	decoded, err := experimentplan.Decode(document)

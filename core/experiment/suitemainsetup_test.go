@@ -95,7 +95,7 @@ func TestFocusedPlans(t *testing.T) {
 				}
 			}
 			archived, err := experimentplan.Decode(document)
-			if err != nil || (archived.Version == experimentplan.FocusedVersion) != plan.Paired {
+			if err != nil || archived.Version != experimentplan.LatestVersion() {
 				t.Errorf("the plan has version %d, error %v", archived.Version, err)
 			}
 		})
@@ -116,7 +116,7 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			plan := focusedPlan(t, func(s *Spec) { s.Threads = []int{c.threads} })
 			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r Run) bool { return !r.Guest })]
-			description := protocol.Description{AutoWarmUp: true, MinWarmUp: c.least, Capabilities: []driver.Capability{driver.CapabilityProvision}}
+			description := protocol.Description{MinWarmUp: c.least, Capabilities: []driver.Capability{driver.CapabilityProvision}}
 			p := prepared{run: owner, description: description}
 			p.fitWarmUp(&deployment{})
 			got := fmt.Sprint(*p.run.load.Phases[1].Auto, *p.run.load.Phases[3].Auto)

@@ -14,44 +14,19 @@ import (
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
-// The versions of the plan format. A plan has the lowest version that describes it, so that an
-// older benchctl refuses to resume it only if it would do so wrongly.
-const (
-	PlainVersion  = 1
-	MaskedVersion = 2 // has masked secrets
-	// FocusedVersion has runs with a warm-up factor or shared connections.
-	FocusedVersion = 5
-	// LibrariesVersion has runs with adapters of client libraries.
-	LibrariesVersion = 6
-)
-
 var runDimensions = dimension.FieldsOf[Run]()
 
-// LatestVersion returns the highest version of the plan format. Each version after MaskedVersion
-// adds dimensions or other fields of runs, and may have masked secrets.
+// FirstVersion is the lowest version of the plan format. Later versions only add fields.
+const FirstVersion = 1
+
+// LatestVersion returns the version with which plans are written. A new dimension raises it, so
+// that an older benchctl refuses to resume a plan that it would execute wrongly.
 func LatestVersion() int {
-	latest := LibrariesVersion
+	latest := FirstVersion
 	for _, d := range dimension.All {
 		latest = max(latest, d.PlanVersion)
 	}
 	return latest
-}
-
-// RaiseVersion raises the plan's version to the lowest that has the settings of its runs.
-func (p *Plan) RaiseVersion() {
-	for i := range p.Runs {
-		if p.Runs[i].WarmUpFactor > 0 || p.Runs[i].SharesConnections {
-			p.Version = max(p.Version, FocusedVersion)
-		}
-		if len(p.Runs[i].Libraries) > 0 {
-			p.Version = max(p.Version, LibrariesVersion)
-		}
-		for _, d := range dimension.All {
-			if d.PlanVersion > p.Version && runDimensions.Value(&p.Runs[i], d) != d.Default {
-				p.Version = d.PlanVersion
-			}
-		}
-	}
 }
 
 // Plan is the archived plan of an experiment, which docs/format/archive.md describes. The plan of
