@@ -27,7 +27,7 @@ func TestListsOfAUsedArchiveFitTheScreen(t *testing.T) {
 	t.Parallel()
 	ctx := browser(t)
 	address := served(t, releaseArchive(t, "fe603a43"))
-	for i, page := range []string{"", "runs", "?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
+	for i, page := range []string{"", "runs", "runs?page=2", "experiments", "experiments/1", "workloads", "plugins"} {
 		orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 800), chromedp.Navigate(address+page)))
 		keepPicture(ctx, t, fmt.Sprint("used-", i))
 		if evaluated[bool](ctx, t, tableScrolls+" || document.documentElement.scrollWidth > innerWidth") {

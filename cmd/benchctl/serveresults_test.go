@@ -60,7 +60,7 @@ func TestPagesOfOnePlainRun(t *testing.T) {
 	expectOnPage(t, address, firstSlide, "create-set-delete on etcd", "per second")
 	expectOnPage(t, address+"runs/1", `id="results"`, `id="timeline"`, `id="operations"`, `id="run"`)
 	expectOnPage(t, address+"experiments/1", firstSlide, "One run", "<table", "ops/s", "p99", "create", "set", "delete")
-	for _, list := range []string{"runs", "?select=", "?select=store:etcd", "?page=1"} {
+	for _, list := range []string{"runs", "runs?select=", "runs?select=store:etcd", "runs?page=1"} {
 		expectOnPage(t, address+list, `runs/1"`)
 	}
 	if strings.Contains(fetchPage(t, address), "alert invalid") {

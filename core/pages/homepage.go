@@ -14,10 +14,6 @@ const (
 // firstPage shows the slides of the archive's report, and the newest experiments. The report reads every
 // run, so a page that cannot list all experiments does not wait for it.
 func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
-	asked := r.URL.Query()
-	if asked.Has("select") || asked.Has("page") { // earlier releases listed the runs here
-		return s.runs(w, r)
-	}
 	all, err := s.Archive.NewestExperiments(r.Context())
 	if err != nil {
 		return err
@@ -37,7 +33,7 @@ func (s *Server) firstPage(w http.ResponseWriter, r *http.Request) error {
 		list.Total = len(all)
 	}
 	top := opening{Deferred: true}
-	if list.Total == 0 || asked.Has("slides") {
+	if list.Total == 0 || r.URL.Query().Has("slides") {
 		top, err = s.openingOfArchive(r)
 		top.explain(err)
 		top.Violated, err = s.violatedRuns(r, "")

@@ -153,7 +153,7 @@ func TestLargeArchives(t *testing.T) {
 		{"last:5", usage{10, 10}, list("last:5")},
 		{"last:5 of a store", usage{10, 10}, list("store:etcd last:5")},
 		{"an experiment", usage{10, 10}, func(a *archive.Archive) error { _, err := a.RunsOf(ctx, 5); return err }},
-		{"a page of runs", usage{25, 10}, page("/?page=2", `runs?experiment="`)}, // counting the runs reads an index
+		{"a page of runs", usage{25, 10}, page("/runs?page=2", `runs?experiment="`)}, // counting the runs reads an index
 		{"a page with filters", usage{1200, 100}, page("/runs?experiment=", `name="store" value="etcd"`)},
 		{"selection", usage{200, 100}, func(a *archive.Archive) error {
 			_, _, err := comparison.Find(ctx, a, parse(t, "store:etcd nodes:3 label.build:b5 state:complete"))
