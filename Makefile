@@ -13,7 +13,7 @@ export CGO_CFLAGS ?= -O2
 TOOLS = $(CURDIR)/.tools
 DEMO  = demo
 
-.PHONY: build cross dist demo test test-all test-rest test-new test-hosts test-pods cover stress endure check bench verdicts generate clean
+.PHONY: build cross dist demo test test-all test-rest test-new cover stress endure check bench verdicts generate clean
 
 # The programs that benchctl copies to other hosts.
 PROGRAMS = ./cmd/benchctl-agent ./cmd/benchctl-engine ./plugins/...
@@ -92,9 +92,6 @@ ROUNDS = 10
 test-new:
 	$(if $(SINCE),,$(error name a commit, as in `make test-new SINCE=main`))
 	$(TESTRUN) -rounds $(ROUNDS) $(if $(SHORT),-short) new '$(SINCE)' $(PACKAGES)
-
-# Deprecated: test-all includes the tests that these targets ran.
-test-hosts test-pods: test-all
 
 # Statement coverage of all tests.
 cover:

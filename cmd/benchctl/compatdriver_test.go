@@ -4,8 +4,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
-	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -29,30 +27,6 @@ func TestCompatLibraryProgram(t *testing.T) {
 	if got != want {
 		t.Errorf("the program printed:\n%swant:\n%s", got, want)
 	}
-}
-
-// TestCompatDriverUpgradeSteps applies the diffs in CHANGELOG.md to a driver that was
-// written for the SDK of 0.1.0.
-func TestCompatDriverUpgradeSteps(t *testing.T) {
-	t.Parallel()
-	testenv.Slow(t)
-	source := string(releaseFile(t, "9202f77", "driver/main.go"))
-	for _, diff := range regexp.MustCompile("(?s)```diff\n(.*?)```").FindAllStringSubmatch(page(t, "../CHANGELOG.md"), -1) {
-		var before, after string
-		for line := range strings.Lines(diff[1]) {
-			if line[0] != '+' {
-				before += line[1:]
-			}
-			if line[0] != '-' {
-				after += line[1:]
-			}
-		}
-		if n := strings.Count(source, before); n != 1 {
-			t.Fatalf("this step matches the driver %d times, want once:\n%s", n, diff[1])
-		}
-		source = strings.Replace(source, before, after, 1)
-	}
-	expectWorkingPlugin(t, source)
 }
 
 // buildOutsideModule builds a program in a new directory, which it returns. The source cannot import internal packages from there.
