@@ -31,8 +31,6 @@ func (p *progress) Notify(n quota.Notice) {
 	switch {
 	case n.Policy.Budget == 0:
 		bound = "A run stops before " + format.Size(int64(quota.StopAt*float64(n.Policy.Limit))) + " is in use"
-	case n.Unguarded:
-		bound = "This plugin may exceed the " + budget + " budget"
 	case n.SizesIgnored:
 		bound = "Your sizes did not raise the " + budget + " budget"
 	}

@@ -21,7 +21,6 @@ func TestNoticeTakesTwoLinesOncePerCommand(t *testing.T) {
 		"budget, history":   {quota.Notice{Policy: budget, KeepsSpace: true}, "keep their space"},
 		"heap":              {quota.Notice{Policy: budget, MemoryRisk: true}, "can kill"},
 		"heap with a limit": {quota.Notice{Policy: limit, MemoryRisk: true}, "can kill"},
-		"older plugin":      {quota.Notice{Policy: budget, Unguarded: true, SizesIgnored: true}, "may exceed"},
 		"incomplete sizes":  {quota.Notice{Policy: budget, SizesIgnored: true}, "did not raise"},
 	} {
 		t.Run(name, func(t *testing.T) {

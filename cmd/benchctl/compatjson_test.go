@@ -263,7 +263,7 @@ func jsonMembers(t *testing.T, document []byte) []string {
 }
 
 // removedMembers matches the members of the newest release that the changelog lists as removed.
-var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b`)
+var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b|^\.unsupported\[`)
 
 // omittedMembers matches the optional members that remain in their types, but that some commands of the newest
 // release printed: the interval of a maximum, and the note on the moves of a history.

@@ -32,7 +32,6 @@ type libraryPreparer struct{ experiment.Preparer }
 func (p libraryPreparer) Describe(ctx context.Context) (protocol.Description, error) {
 	d, err := p.Preparer.Describe(ctx)
 	d.Capabilities = append(d.Capabilities, driver.CapabilityLibraryClients)
-	d.RunsAdapters = d.Name != "old"
 	if d.Name == "own" {
 		d.Options = append(d.Options, driver.Option{Name: "libraries", Type: driver.String})
 	}
@@ -110,10 +109,6 @@ func TestLibrariesInThePlan(t *testing.T) {
 		if !slices.Equal(values, []string{"x", "y"}) {
 			t.Errorf("the runs have the values %q", values)
 		}
-	})
-	t.Run("an older plugin", func(t *testing.T) {
-		_, stderr := dryRun(t, exitUsage, sizing+"--store new,old --option old.libraries=./a")
-		expectMentions(t, stderr, "plugin old", "SDK")
 	})
 }
 

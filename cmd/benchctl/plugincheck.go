@@ -64,8 +64,7 @@ against, with the options that make the comparison fair. It ends with the rows o
 the review that the driver does not fill yet, and the interface or field for each.
 
 On an existing cluster, a case is skipped if it could fill the storage, or if it
-needs a consent that --allow does not give, as for compaction or watches. A plugin
-that was built with an older SDK skips the cases for native locks and elections.`,
+needs a consent that --allow does not give, as for compaction or watches.`,
 		Example: `  benchctl plugin check etcd
   benchctl plugin check etcd --case consistency,watch
   benchctl plugin check etcd --nodes 3 --reads sequential --option etcd.binary=/usr/bin/etcd

@@ -93,10 +93,7 @@ func (p *inspected) disorder(samples []sample.Sample, end, now int64, watches bo
 			return at, "ended as " + s.Status.String() + ", which is not a known status"
 		}
 		if s.Status != sample.OK {
-			kind := failureKind{s.Op, s.Status}
-			if p.failed[kind]++; p.failed[kind] == 1 || s.End() < p.firstFailed[kind] {
-				p.firstFailed[kind] = s.End()
-			}
+			p.failed[failureKind{s.Op, s.Status}]++
 		}
 		end = s.End()
 	}

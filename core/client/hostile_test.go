@@ -186,6 +186,38 @@ func TestUnansweredCallTimesOut(t *testing.T) {
 	}
 }
 
+func TestDescribeChecksTheSDK(t *testing.T) {
+	for name, c := range map[string]struct {
+		fields   string
+		rejected string // the program that the error names
+	}{
+		"the oldest release":   {fields: `"sdk_version": "0.14.0"`},
+		"this release":         {fields: `"sdk_version": "` + driver.SDKVersion + `"`},
+		"a later release":      {fields: `"sdk_version": "0.100.0"`},
+		"the release before":   {`"sdk_version": "0.13.0"`, "plugin bad"},
+		"a later one, as text": {`"sdk_version": "0.9.0"`, "plugin bad"},
+		"no version":           {`"version": "1.0.0"`, "plugin bad"},
+		"an invalid version":   {`"sdk_version": "new"`, "plugin bad"},
+		"an old engine":        {`"sdk_version": "0.13.0", "engine": false`, "benchctl-engine"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			answer := func(string) (any, error) {
+				return &driverpb.DescribeReply{DescriptionJson: []byte(`{"name": "bad", ` + c.fields + `}`)}, nil
+			}
+			_, err := dial(t, &hostile{answer: answer}).Describe(t.Context())
+			if c.rejected == "" {
+				if err != nil {
+					t.Fatal(err)
+				}
+				return
+			}
+			if !errors.Is(err, ErrPlugin) || !strings.Contains(err.Error(), c.rejected) || !strings.Contains(err.Error(), "0.14.0") {
+				t.Errorf("got %v, want a plugin error that names %s and 0.14.0", err, c.rejected)
+			}
+		})
+	}
+}
+
 func TestRejectsInvalidResponses(t *testing.T) {
 	document := func(text string) func(string) (any, error) {
 		return func(what string) (any, error) {

@@ -24,7 +24,7 @@ const (
 )
 
 // failsOver reports whether the reconnect policy can be tested. The test skips drivers
-// that declare no failure detection, because they predate the policy.
+// that declare no failure detection.
 func failsOver(c claims) bool {
 	return c.guarantees.FailureDetection != "" && len(c.setup.Endpoints) > 1 && c.proxyable()
 }

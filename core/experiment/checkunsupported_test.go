@@ -109,7 +109,6 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 	const lock, election = driver.CapabilityNativeLock, driver.CapabilityNativeElection
 	locker := protocol.Description{Capabilities: capabilities{lock}, LoadFeatures: load.Features}
 	elector := protocol.Description{Capabilities: capabilities{election, driver.CapabilityAwait}, LoadFeatures: load.Features}
-	old := protocol.Description{Capabilities: capabilities{lock}}
 	both := protocol.Description{Ops: []sample.Op{sample.OpLock}, Capabilities: append(sample.OpLock.Needs(), lock)}
 	for name, c := range map[string]struct {
 		op     sample.Op
@@ -127,7 +126,6 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 		"withheld":               {sample.OpLock, []bool{true}, locker, capabilities{lock}, "Locker setup EphemeralSequentialCreator Awaiter", ""},
 		"withheld, with recipe":  {sample.OpLock, []bool{true}, both, capabilities{lock}, "", "recipe"},
 		"the recipe is withheld": {sample.OpLock, []bool{true}, both, sample.OpLock.Needs(), "", "native"},
-		"an old plugin":          {sample.OpLock, []bool{true}, old, nil, "rebuild", ""},
 	} {
 		l := &load.Load{}
 		for _, native := range c.native {
@@ -135,7 +133,7 @@ func TestNativeLocksNeedNoRecipe(t *testing.T) {
 		}
 		g := driver.Guarantees{Lacks: c.lacks}
 		lacks := Lacking(l, c.plugin, g)
-		named := regexp.MustCompile(`Locker|Elector|Ephemeral\w+|Awaiter|setup|rebuild`).FindAllString(fmt.Sprint(lacks), -1)
+		named := regexp.MustCompile(`Locker|Elector|Ephemeral\w+|Awaiter|setup`).FindAllString(fmt.Sprint(lacks), -1)
 		if strings.Join(named, " ") != c.names || (len(lacks) == 0) != (c.names == "") {
 			t.Errorf("%s: %v, want %q", name, lacks, c.names)
 		}

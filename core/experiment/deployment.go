@@ -175,7 +175,7 @@ func (k *deployments) start(ctx context.Context, d *deployment, name string, p p
 		return err
 	}
 	var findLeader func(context.Context, driver.Setup) (int, error)
-	if finder, ok := d.generator().Loads.(driver.LeaderFinder); ok && p.description.FindsDeployedLeader {
+	if finder, ok := d.generator().Loads.(driver.LeaderFinder); ok && p.description.FindsLeader {
 		findLeader = finder.Leader
 	}
 	d.cluster, err = k.deploy(ctx, node.Deployment{

@@ -65,7 +65,6 @@ func sharedWorld(t *testing.T, phase string, inspect func() (protocol.Inspection
 	})
 	w, compacted = newWorld(t), new([]bool)
 	w.description.Capabilities = []driver.Capability{driver.CapabilityCompactHistory, driver.CapabilityCompact}
-	w.description.LoadFeatures = plan.Runs[0].load.Features()
 	if inspect != nil {
 		w.Launcher = inspecting{w, inspect}
 	}

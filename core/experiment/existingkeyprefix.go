@@ -70,7 +70,7 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 
 // keyPrefix returns the prefix of a run's keys. On an external cluster the prefix includes
 // the current time and a random number, because runs of other archives have the same numbers
-// and may start in the same second. Plugins of earlier releases recognize only hexadecimal
+// and may start in the same second. Plugins recognize only hexadecimal
 // digits after the hyphen.
 func keyPrefix(setup driver.Setup, run int64) string {
 	if setup.External {

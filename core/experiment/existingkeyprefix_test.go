@@ -102,20 +102,3 @@ func TestKeyPrefixSurvivesResume(t *testing.T) {
 	}
 	expect(t, "cleanup", w.asked("clean"), "clean /team/bench/1")
 }
-
-func TestRejectsScrambledZipfianForOlderPlugins(t *testing.T) {
-	for _, c := range []struct {
-		workload string
-		choices  []load.Choice
-		refused  bool
-	}{{"ycsb-a", nil, true}, {"ycsb-a@1", nil, false}, {"ycsb-a", load.Choices, false}} {
-		plan, err := parseAndPlan("name: x\nstores: a\nworkloads: [" + c.workload + "]\n")
-		if err != nil {
-			t.Fatal(err)
-		}
-		err = plan.CheckFeatures(t.Context(), plan.Runs[0], protocol.Description{KeyChoices: c.choices}, nil, driver.Setup{}, 0)
-		if (err != nil) != c.refused {
-			t.Errorf("%s with the choices %v: %v", c.workload, c.choices, err)
-		}
-	}
-}

@@ -6,12 +6,10 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -127,33 +125,6 @@ func TestBudgetSpansTheExperiment(t *testing.T) {
 			outcome := onStorage(t, w, protocol.Inspection{WriteCost: driver.WriteCost{Copies: 1, History: c.history}}, 0)
 			if !slices.Equal(spent, c.spent) || suggestsLimit(outcome.Failure) != c.hinted {
 				t.Errorf("spent %v, want %v; failure %v with hints %v", spent, c.spent, outcome.Failure, hint.Of(outcome.Failure))
-			}
-		})
-	}
-}
-
-func TestOlderPluginIsHeldToTheBudget(t *testing.T) {
-	for name, report := range map[string]func(sink protocol.Sink, ops int) error{
-		"chunks":   func(sink protocol.Sink, _ int) error { return sink.Chunk(sample.Header{Count: 100}, nil) },
-		"progress": func(sink protocol.Sink, ops int) error { sink.Progress(0, time.Second, int64(ops), 0); return nil },
-	} {
-		t.Run(name, func(t *testing.T) {
-			w, ops := newWorld(t), 0
-			var size int
-			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
-				size = r.Load.Values.Size
-				err := errors.Join(sink.Started(time.Now(), ""), sink.PhaseStarted(0, 0))
-				for err == nil && ctx.Err() == nil && ops < 1e6 {
-					ops += 100
-					err = report(sink, ops)
-				}
-				return errors.Join(err, ctx.Err())
-			}
-			outcome := onStorage(t, w, protocol.Inspection{}, 0)
-			expect(t, "states", w.ended(), "failed")
-			expect(t, "loads", w.asked("load"), "load a")
-			if written := (ops - 100) * (size + 256); written > 16<<20 || written < 12<<20 || !suggestsLimit(outcome.Failure) {
-				t.Errorf("%d bytes before the last report; failure: %v", written, outcome.Failure)
 			}
 		})
 	}

@@ -55,10 +55,9 @@ func newWorld(t *testing.T) *world {
 		node:    driver.Node{Command: []string{"a"}, Leads: driver.Probe{Address: "a:1"}},
 		machine: record.Environment{CPU: "Able", Cores: 2, MemoryBytes: 4 << 30, Filesystem: "ext4"},
 		description: protocol.Description{
-			Ops:           []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete},
-			Capabilities:  []driver.Capability{driver.CapabilityProvision},
-			PlacesClients: true,
-			AutoWarmUp:    true,
+			Ops:          []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete},
+			Capabilities: []driver.Capability{driver.CapabilityProvision},
+			LoadFeatures: load.Features,
 		},
 	}
 	w.Executor = Executor{

@@ -344,13 +344,7 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 		},
 		"the driver finds the leader": {
 			fault: "{do: kill, to: leader, at: 1s}", nodes: 3, node: mute,
-			world: func(w *world) { w.description.FindsDeployedLeader = true },
-		},
-		"an older plugin finds only the leader of an existing cluster": {
-			fault: "{do: kill, to: follower, at: 1s}", nodes: 3, node: mute,
 			world: func(w *world) { w.description.FindsLeader = true },
-			want: "cannot inject kill follower at 1s into a with 3 nodes: the plugin cannot identify the leader " +
-				"(it needs Node.Leads, or a rebuild with the current SDK so that its LeaderFinder serves deployed nodes): use the target \"any\" or a node number",
 		},
 		"who leads need not be said": {fault: "{do: kill, to: leader, at: 1s}", nodes: 1, node: mute},
 		"a pause inside the plugin": {

@@ -12,9 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/target"
-	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -136,19 +134,6 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 		if err := admit(advice, "127.0.0.1:1").checkConnections(); err != nil || advice == "" {
 			t.Errorf("%s, one server with %q: %v", name, advice, err)
 		}
-	}
-}
-
-func TestCacheRunsOnAPluginWithoutPools(t *testing.T) {
-	p := prepared{run: cachePlan(t, cacheSpec(t, "")).Runs[0]}
-	p.description.LoadFeatures = []load.Feature{load.FeatureGroups, load.FeatureLiveClients, load.FeatureUntilRecovered}
-	if err := p.run.checkLanguage(p.description); err != nil {
-		t.Fatal(err)
-	}
-	p.fitSessions()
-	sessions := quota.Sessions(p.run.load, p.run.Threads)
-	if len(p.warnings) != 1 || p.warnings[0].Code != warning.PerThreadArrivals.Code || sessions != p.run.Threads+100 {
-		t.Errorf("%d sessions for %d threads, with %v", sessions, p.run.Threads, p.warnings)
 	}
 }
 

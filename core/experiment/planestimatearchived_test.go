@@ -23,10 +23,9 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		took           time.Duration
 	}
 	const s, complete = time.Second, record.Complete
-	plain := protocol.Description{Name: "a", AutoWarmUp: true, Capabilities: []driver.Capability{driver.CapabilityProvision}}
-	compiled, fixed := plain, plain
+	plain := protocol.Description{Name: "a", Capabilities: []driver.Capability{driver.CapabilityProvision}}
+	compiled := plain
 	compiled.TypicalWarmUp, compiled.MinWarmUp = 40*s, driver.WarmUp{Time: 15 * s}
-	fixed.AutoWarmUp = false
 	for name, c := range map[string]struct {
 		plugin   protocol.Description
 		archive  []old
@@ -35,7 +34,6 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 	}{
 		"the driver declares none":  {plain, nil, typicalWarmUp, false},
 		"the driver's typical one":  {compiled, nil, 40 * s, false},
-		"a plugin without auto":     {fixed, nil, 4 * s, false},
 		"the mean of equal runs":    {compiled, []old{{3, 10, "auto", complete, 20 * s}, {3, 10, "auto", complete, 30 * s}, {3, 1, "auto", complete, 80 * s}}, 25 * s, true},
 		"nodes count before others": {compiled, []old{{1, 10, "auto", complete, 20 * s}, {3, 1, "auto", complete, 60 * s}}, 60 * s, true},
 		"a guest, a failed run and a fixed warm-up": {
@@ -58,10 +56,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		plan.NotePlugin(c.plugin)
 		plan.NoteArchived(runs, phases)
 		const rest = 3*typicalPerNode + 6*s + 3*s // three phases, and their read-backs
-		longest := 90 * s
-		if !c.plugin.AutoWarmUp {
-			longest = c.want
-		}
+		const longest = 90 * s
 		if got, want := plan.Estimates(plan.Runs)[0], (RunEstimate{Typical: rest + c.want, Longest: rest + longest, Archived: c.archived}); got != want {
 			t.Errorf("%s: %+v, want %+v", name, got, want)
 		}
@@ -80,7 +75,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 }
 
 func TestEstimateForeseesAFullWarmUp(t *testing.T) {
-	plain := protocol.Description{Name: "a", AutoWarmUp: true, Capabilities: []driver.Capability{driver.CapabilityProvision}}
+	plain := protocol.Description{Name: "a", Capabilities: []driver.Capability{driver.CapabilityProvision}}
 	compiled := plain
 	compiled.MinWarmUp = driver.WarmUp{Ops: 50_000}
 	for name, c := range map[string]struct {

@@ -15,7 +15,7 @@ import (
 
 // The measured phase of a rate search must confirm the rate that its tries found. If it misses the latency target,
 // the run is void, and is repeated with a lower ceiling. A run has only one measured phase for each search, so the
-// engine cannot step down by itself. This also works with plugins that were built with earlier releases.
+// engine cannot step down by itself.
 
 // The fractions by which a ceiling lies below the rate that missed. Each step doubles, which limits the number of repeats.
 const (

@@ -44,9 +44,9 @@ func TestChosenPlacementNeedsALeader(t *testing.T) {
 	if _, err := r.placeClients(t.Context(), p, &protocol.RunRequest{}); !errors.Is(err, cause) {
 		t.Errorf("got %v", err)
 	}
-	for _, plugin := range []protocol.Description{{FindsLeader: true}, {PlacesClients: true}, {FindsLeader: true, PlacesClients: true}} {
+	for _, plugin := range []protocol.Description{{FindsLeader: true}, {}} {
 		err := r.run.checkLeader(t.Context(), plugin, nil, driver.Setup{External: true}, 0)
-		if (err == nil) != (plugin.FindsLeader && plugin.PlacesClients) {
+		if (err == nil) != plugin.FindsLeader {
 			t.Errorf("%+v: got %v", plugin, err)
 		}
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -30,7 +29,7 @@ func TestBriefSingleNode(t *testing.T) {
 			}
 			var sizes []string
 			for _, run := range slices.DeleteFunc(plan.Runs, func(r Run) bool { return r.Store != "a" }) {
-				p := prepared{run: run, description: protocol.Description{AutoWarmUp: true}}
+				p := prepared{run: run}
 				p.fitWarmUp(&deployment{})
 				size := fmt.Sprintf("%d×%d", run.Nodes, run.Threads)
 				if p.run.load.Phases[1].Auto.Brief {

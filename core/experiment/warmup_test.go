@@ -15,8 +15,8 @@ func TestFitWarmUp(t *testing.T) {
 	asked, compiled := load.Auto{Least: time.Second}, load.Auto{Least: 15 * time.Second, Ops: 500}
 	run := Run{Workload: "w@1", load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
-		Capabilities: []driver.Capability{driver.CapabilityProvision}, AutoWarmUp: true,
-		MinWarmUp: driver.WarmUp{Time: compiled.Least, Ops: compiled.Ops},
+		Capabilities: []driver.Capability{driver.CapabilityProvision},
+		MinWarmUp:    driver.WarmUp{Time: compiled.Least, Ops: compiled.Ops},
 	}
 	other := run
 	other.Workload = "other@1"

@@ -33,8 +33,8 @@ func (p Phase) OpsOf(thread, threads int) int64 {
 	return ops
 }
 
-// WithThreads returns a copy in which each phase with TotalOps also has Ops, rounded up. A
-// plugin that predates TotalOps executes that number in every thread.
+// WithThreads returns a copy in which each phase with TotalOps also has Ops, rounded up. That
+// number bounds the samples that a plugin may send for one thread.
 func (l *Load) WithThreads(threads int) *Load {
 	if l == nil {
 		return nil

@@ -23,7 +23,7 @@ type Phase struct {
 	Optional bool `json:"-"`
 
 	// Climbs lets the load generator skip the phase if the latest measured phase has missed one of
-	// [Load.ClimbLimits], or has left requests unanswered. Plugins that predate the field execute it.
+	// [Load.ClimbLimits], or has left requests unanswered.
 	Climbs bool `json:"climbs,omitempty"`
 
 	// TotalOps ends the phase after this many operations of all threads together. It takes
@@ -78,7 +78,6 @@ type Phase struct {
 	Background bool `json:"background,omitempty"`
 
 	// Native makes locks and elections use the store's own primitive if the driver has one.
-	// Plugins that predate the field ignore it, and use the generic recipe.
 	Native bool `json:"native,omitempty"`
 
 	// Faults are injected by benchctl, not by the plugin. The plugin sees only the field

@@ -6,8 +6,9 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 )
 
-// Feature is a part of the workload language that the engine of an older plugin would
-// silently ignore. A plugin lists the features that it implements.
+// Feature is a behaviour of the engine that a workload may need. The engine runs inside the plugin,
+// so a plugin lists the features that it implements, and benchctl rejects a workload that needs
+// another. Declare one for each change without which a plugin would give a wrong result.
 type Feature string
 
 // The features.
@@ -22,17 +23,13 @@ const (
 	FeatureTimeLimit      Feature = "time-limit"
 	FeatureUntilRecovered Feature = "until-recovered"
 	FeatureFailover       Feature = "failover"
-	// FeatureProductionOps covers five operations. It is a feature because a plugin may
-	// report that its driver supports these operations although the plugin's engine cannot
-	// execute them.
+	// FeatureProductionOps covers range, update, conditional-delete, create-leased and multi.
 	FeatureProductionOps Feature = "production-operations"
-	// FeaturePools covers [Group.Pooled] and [Load.Clients]. [Load.Features] omits it, because a
-	// plugin without it still offers the same rates and operations.
-	FeaturePools Feature = "pools"
-	// FeatureNativeLocks means that native locks and elections need none of the recipe's capabilities,
-	// and that the conformance suite can call them. [Load.Features] omits it, because older plugins
-	// execute them too if they also support the recipe.
-	FeatureNativeLocks Feature = "native-locks"
+	FeaturePools         Feature = "pools"
+	FeatureNativeLocks   Feature = "native-locks"
+	// FeatureStrictRateSearch means that a rate search counts a timeout as too slow for its target,
+	// and judges an operation that ends another, such as an unlock, apart from the others.
+	FeatureStrictRateSearch Feature = "strict-rate-search"
 )
 
 // Features lists the features that this version implements.
@@ -50,9 +47,11 @@ var Features = []Feature{
 	FeatureFailover,
 	FeaturePools,
 	FeatureNativeLocks,
+	FeatureStrictRateSearch,
 }
 
-// Features returns the features that the load uses.
+// Features returns the features that the load uses. It omits FeatureFailover, FeaturePools and
+// FeatureNativeLocks, which every supported plugin must implement.
 func (l *Load) Features() (used []Feature) {
 	if len(l.Groups) > 0 {
 		used = append(used, FeatureGroups)
@@ -81,9 +80,11 @@ func (l *Load) Features() (used []Feature) {
 	if l.Bulk() {
 		used = append(used, FeatureBulk)
 	}
-	// A failover phase is omitted for a plugin without FeatureFailover, so it requires nothing.
 	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.UntilRecovered > 0 && !p.Failover }) {
 		used = append(used, FeatureUntilRecovered)
+	}
+	if slices.ContainsFunc(l.Phases, Phase.Searches) {
+		used = append(used, FeatureStrictRateSearch)
 	}
 	return used
 }

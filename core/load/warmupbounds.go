@@ -22,8 +22,7 @@ const warmUpKeys = 4
 type Auto struct {
 	Least time.Duration `json:"least_ns"`
 	Ops   int64         `json:"ops,omitempty"` // successful operations of all threads together
-	// Brief ends the warm-up at its minimums, unless performance is clearly still changing. Plugins of
-	// earlier releases ignore it, and warm up in full.
+	// Brief ends the warm-up at its minimums, unless performance is clearly still changing.
 	Brief bool `json:"brief,omitempty"`
 }
 
@@ -61,22 +60,11 @@ func (l *Load) WarmsUpUntilSteady() bool {
 
 // WithMinimumWarmUp returns a copy whose automatic warm-ups have at least these minimums.
 func (l *Load) WithMinimumWarmUp(least time.Duration, ops int64) *Load {
-	return l.withWarmUps(func(p *Phase) {
-		p.Auto = &Auto{Least: max(p.Auto.Least, least), Ops: max(p.Auto.Ops, ops), Brief: p.Auto.Brief}
-	})
-}
-
-// WithFixedWarmUp returns a copy whose automatic warm-ups last exactly their minimum.
-func (l *Load) WithFixedWarmUp() *Load {
-	return l.withWarmUps(func(p *Phase) { p.For, p.Auto = min(p.Auto.Least, p.For), nil })
-}
-
-func (l *Load) withWarmUps(change func(*Phase)) *Load {
 	changed := *l
 	changed.Phases = slices.Clone(l.Phases)
-	for i := range changed.Phases {
-		if changed.Phases[i].Auto != nil {
-			change(&changed.Phases[i])
+	for i, p := range l.Phases {
+		if p.Auto != nil {
+			changed.Phases[i].Auto = &Auto{Least: max(p.Auto.Least, least), Ops: max(p.Auto.Ops, ops), Brief: p.Auto.Brief}
 		}
 	}
 	return &changed

@@ -44,7 +44,7 @@ func (s *server) Inspect(ctx context.Context, request *driverpb.InspectRequest) 
 		return nil, failure(codes.Aborted, fmt.Errorf("open the store: %w", err))
 	}
 	defer store.Close()
-	found := protocol.Inspection{WriteCost: driver.WriteCostOf(store), Shortens: true, Servers: servers}
+	found := protocol.Inspection{WriteCost: driver.WriteCostOf(store), Servers: servers}
 	if found.Members, err = askStore(ctx, store, driver.MemberLister.Members); err != nil {
 		found.Members, found.MembersError = nil, err.Error()
 	}

@@ -26,7 +26,7 @@ type Sink interface {
 
 // HoldSink is a Sink that is called before and after each measured phase, while the store
 // is idle. The run waits until Held returns. Held is called only if RunRequest.Hold is
-// set. Plugins of earlier releases never trigger the call.
+// set.
 type HoldSink interface {
 	Held(phase int, end bool)
 }
@@ -37,7 +37,7 @@ type Finished struct {
 	Stopped  bool // the run was stopped early on request
 	Client   record.Client
 	Warnings []string
-	// WarningDetails has the structured forms of Warnings, matched by Text. Older plugins send none.
+	// WarningDetails has the structured forms of Warnings, matched by Text.
 	WarningDetails []record.Warning
 }
 

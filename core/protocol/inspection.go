@@ -25,8 +25,6 @@ type Inspection struct {
 	Hazards []driver.Hazard `json:"hazards,omitempty"`
 	// HealthChecked means that Hazards would show a lost member.
 	HealthChecked bool `json:"health_checked,omitempty"`
-	// Shortens means that the plugin's engine applies [StorageTerms.Allowance].
-	Shortens bool `json:"shortens,omitempty"`
 	// Writes is the answer of a [driver.DurabilityInspector] about a deployed cluster, and Servers that of a [driver.ServerInspector].
 	Writes  *driver.Guarantees `json:"writes,omitempty"`
 	Servers driver.ServerState `json:"servers,omitzero"`

@@ -41,7 +41,7 @@ type StorageUse struct {
 }
 
 // StorageSink is a Sink that receives the StorageUse of each load generator, even if the run
-// fails. Plugins of earlier releases never trigger the call.
+// fails.
 type StorageSink interface {
 	StorageUsed(use StorageUse)
 }

@@ -933,7 +933,7 @@ const (
 //
 // For semantics around ctx use and closing/ending streaming RPCs, please refer to https://pkg.go.dev/google.golang.org/grpc/?tab=doc#ClientConn.NewStream.
 //
-// Inspection is not served by plugins of earlier releases.
+// Inspection lets benchctl check a cluster before it applies a load.
 type InspectionClient interface {
 	// Inspect examines an existing cluster without changing it. It fails with Aborted if the
 	// store cannot be opened or rejects the credentials.
@@ -962,7 +962,7 @@ func (c *inspectionClient) Inspect(ctx context.Context, in *InspectRequest, opts
 // All implementations must embed UnimplementedInspectionServer
 // for forward compatibility.
 //
-// Inspection is not served by plugins of earlier releases.
+// Inspection lets benchctl check a cluster before it applies a load.
 type InspectionServer interface {
 	// Inspect examines an existing cluster without changing it. It fails with Aborted if the
 	// store cannot be opened or rejects the credentials.

@@ -80,9 +80,6 @@ func (f *facts) askStore(ctx context.Context, s Subject) {
 	if err == nil {
 		err = json.Unmarshal(result, &f.interfaces)
 	}
-	if errors.Is(err, errors.ErrUnsupported) {
-		err = errors.New("the plugin cannot tell: rebuild it with the current SDK")
-	}
 	if err != nil {
 		f.noInterfaces = fmt.Errorf("not checked, because %w", err)
 	}

@@ -26,7 +26,7 @@ func DeclaredBy(plugin protocol.Description) bool {
 
 // AllOptions returns the options that a user can give to a plugin.
 func AllOptions(plugin protocol.Description) []driver.Option {
-	if !plugin.RunsAdapters || DeclaredBy(plugin) {
+	if !plugin.Has(driver.CapabilityLibraryClients) || DeclaredBy(plugin) {
 		return plugin.Options
 	}
 	help := "further client libraries for a sizing's failovers, as a list of " + describeChoices(plugin.Name)

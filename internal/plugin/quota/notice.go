@@ -6,6 +6,5 @@ type Notice struct {
 	Policy       Policy
 	MemoryRisk   bool // see [Resource.MemoryRisk]
 	KeepsSpace   bool // removing keys does not free their space
-	Unguarded    bool // the plugin can be stopped only after its writes
 	SizesIgnored bool // the user stated sizes, but a default bound applies
 }

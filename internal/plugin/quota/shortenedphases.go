@@ -1,9 +1,7 @@
 package quota
 
 import (
-	"maps"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -57,11 +55,6 @@ func Weights(cost driver.WriteCost, l *load.Load, phases []load.Phase) (total fl
 	return total
 }
 
-// HasClosedLoop reports whether some group of a phase runs as fast as it can.
-func HasClosedLoop(phase load.Phase) bool {
-	return slices.ContainsFunc(phase.Each(), func(own load.Phase) bool { return own.Rate == 0 })
-}
-
 // Shortened returns the warning for a measured phase that ended early to save storage.
 func Shortened(phase load.Phase, ops int64, took time.Duration) record.Warning {
 	planned := max(phase.For, phase.TimeLimit)
@@ -72,15 +65,4 @@ func Shortened(phase load.Phase, ops int64, took time.Duration) record.Warning {
 		warning.Duration("planned_ns", planned),
 		warning.Duration("omitted_ns", max(planned-took, 0)),
 	)
-}
-
-// WithoutCountingError removes the precision that plugins of an earlier release state for a
-// shortened phase. It assumes independent operations, and real repeats differ by more.
-func WithoutCountingError(w record.Warning) record.Warning {
-	const claim = ", so counting error"
-	w.Message, _, _ = strings.Cut(w.Message, claim)
-	w.Text, _, _ = strings.Cut(w.Text, claim)
-	w.Numbers = maps.Clone(w.Numbers)
-	delete(w.Numbers, "fraction")
-	return w
 }

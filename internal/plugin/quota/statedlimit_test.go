@@ -113,12 +113,4 @@ func TestShortenedPhaseStatesNoPrecision(t *testing.T) {
 	if _, stated := current.Numbers["fraction"]; stated || strings.ContainsAny(current.Text, "±%") {
 		t.Errorf("%+v", current)
 	}
-	const claim = ", so counting error alone is about ± 10 %"
-	old := Shortened(phase, 400, time.Second)
-	old.Text += claim
-	old.Message += claim
-	old.Numbers["fraction"] = 0.1
-	if got := WithoutCountingError(old); got.Text != current.Text || got.Message != current.Message || len(got.Numbers) != len(current.Numbers) {
-		t.Errorf("an earlier plugin's warning became %+v", got)
-	}
 }

@@ -2,7 +2,6 @@ package quota
 
 import (
 	"testing"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
@@ -34,21 +33,6 @@ func TestVolume(t *testing.T) {
 	} {
 		if got := writerOf(c.cost, cycle...).Volume(); got != c.want {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)
-		}
-	}
-}
-
-func TestCountedPhasesKeepToTheAllowance(t *testing.T) {
-	timed := func(p *load.Phase) { p.For = time.Minute }
-	for allowance := int64(100_000); allowance < 1<<30; allowance *= 7 {
-		for _, timeLimit := range []bool{false, true} {
-			w := writerOf(driver.WriteCostOf(nil), phaseOf(sample.OpCreate, timed), phaseOf(sample.OpSet, timed), phaseOf(sample.OpGet, timed))
-			counted := w.Counted(allowance, timeLimit)
-			create, set, get := counted.Phases[0], counted.Phases[1], counted.Phases[2]
-			written := (create.Ops + set.Ops) * 2 * 1256
-			if create.Ops == 0 || written > allowance || get.For != time.Minute || (create.TimeLimit > 0) != timeLimit {
-				t.Errorf("allowance %d: %+v", allowance, counted.Phases)
-			}
 		}
 	}
 }
