@@ -10,9 +10,9 @@ import (
 	"path/filepath"
 	"time"
 
+	"github.com/gofrs/flock"
 	"github.com/pressly/goose/v3"
 	"github.com/pressly/goose/v3/database"
-	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/migrations"
@@ -123,24 +123,10 @@ func applyMigrations(ctx context.Context, tx *sql.Tx) error {
 // lock the archive itself, because closing a second descriptor of an SQLite file would
 // release SQLite's own locks.
 func lockDir(ctx context.Context, directory string) (unlock func(), err error) {
-	f, err := os.Open(directory)
+	lock := flock.New(directory, flock.SetFlag(os.O_RDONLY))
+	_, err = lock.TryLockContext(ctx, 10*time.Millisecond)
 	if err != nil {
-		return nil, err
+		return nil, fmt.Errorf("lock directory %s: %w", directory, err)
 	}
-	poll := time.NewTicker(10 * time.Millisecond)
-	defer poll.Stop()
-	for {
-		err := unix.Flock(int(f.Fd()), unix.LOCK_EX|unix.LOCK_NB)
-		if err == nil {
-			return func() { f.Close() }, nil
-		}
-		if !errors.Is(err, unix.EWOULDBLOCK) && !errors.Is(err, unix.EINTR) {
-			return nil, errors.Join(fmt.Errorf("lock directory %s: %w", directory, err), f.Close())
-		}
-		select {
-		case <-ctx.Done():
-			return nil, errors.Join(ctx.Err(), f.Close())
-		case <-poll.C:
-		}
-	}
+	return func() { lock.Close() }, nil
 }
