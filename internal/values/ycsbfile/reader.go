@@ -1,13 +1,13 @@
 package ycsbfile
 
 import (
-	"cmp"
 	"fmt"
-	"iter"
 	"maps"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/magiconair/properties"
 
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/internal/values/input"
@@ -15,7 +15,7 @@ import (
 
 // reader reads typed properties and collects every problem.
 type reader struct {
-	properties map[string]property
+	properties *properties.Properties
 	known      []string          // the names of the properties that were looked up
 	problems   map[string]string // the first problem of each property
 }
@@ -29,8 +29,8 @@ func (r *reader) refuse(name, format string, args ...any) {
 
 func (r *reader) text(name, fallback string) string {
 	r.known = append(r.known, name)
-	if p, ok := r.properties[name]; ok {
-		return strings.Trim(p.value, `"'`) // no valid value has quotes
+	if value, ok := r.properties.Get(name); ok {
+		return strings.Trim(strings.TrimSpace(value), `"'`) // no valid value has quotes
 	}
 	return fallback
 }
@@ -79,20 +79,13 @@ var unrelated = []string{"maxscanrate", "readallfieldsbyname", "batchsize", "fie
 // mostListed is the number of properties that a message names.
 const mostListed = 20
 
-// byLine sorts the names of properties by their position.
-func (r *reader) byLine(names iter.Seq[string]) []string {
-	return slices.SortedFunc(names, func(a, b string) int {
-		return cmp.Or(cmp.Compare(r.properties[a].line, r.properties[b].line), cmp.Compare(a, b))
-	})
-}
-
 // ignored returns a note that names the properties that were never looked up, or "". They
 // configure YCSB's output or a database client, or YCSB ignores them too. A name that is close
 // to a known one is refused instead, because its author expects it to change the load. The
 // note has no values, which may be passwords.
 func (r *reader) ignored() string {
 	var names []string
-	for _, name := range r.byLine(maps.Keys(r.properties)) {
+	for _, name := range r.properties.Keys() {
 		if slices.Contains(r.known, name) {
 			continue
 		}
@@ -113,19 +106,19 @@ func (r *reader) ignored() string {
 	return "ignored the properties that do not affect the load: " + strings.Join(names, ", ")
 }
 
-// err returns the problems, ordered by line.
+// err returns the problems, ordered by name.
 func (r *reader) err(file string) error {
 	if len(r.problems) == 0 {
 		return nil
 	}
 	var list strings.Builder
-	for i, name := range r.byLine(maps.Keys(r.problems)) {
+	for i, name := range slices.Sorted(maps.Keys(r.problems)) {
 		if i == mostListed {
 			fmt.Fprintf(&list, "\n  and %d more", len(r.problems)-i)
 			break
 		}
-		if p, given := r.properties[name]; given {
-			fmt.Fprintf(&list, "\n  line %d: %.100q: %s", p.line, name+"="+p.value, r.problems[name])
+		if value, given := r.properties.Get(name); given {
+			fmt.Fprintf(&list, "\n  %.100q: %s", name+"="+value, r.problems[name])
 		} else {
 			fmt.Fprintf(&list, "\n  %s is not set: %s", name, r.problems[name])
 		}

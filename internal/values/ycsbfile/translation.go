@@ -12,10 +12,15 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/magiconair/properties"
+
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
+
+// loader parses the syntax of java.util.Properties, in which ${name} has no meaning.
+var loader = properties.Loader{Encoding: properties.UTF8, DisableExpansion: true}
 
 // IsFile reports whether a file holds YCSB properties rather than YAML.
 func IsFile(path string, source []byte) bool {
@@ -26,8 +31,11 @@ func IsFile(path string, source []byte) bool {
 		return true
 	}
 	text, _, _ := input.DecodeLegacy(source) // a file that is not text has no properties
-	properties := parseProperties(string(text))
-	has := func(name string) bool { _, ok := properties[name]; return ok }
+	parsed, err := loader.LoadBytes(text)
+	if err != nil {
+		return false
+	}
+	has := func(name string) bool { _, ok := parsed.Get(name); return ok }
 	return !slices.ContainsFunc([]string{"phases", "workloads"}, has) &&
 		slices.ContainsFunc([]string{"recordcount", "operationcount", "readproportion", "updateproportion", "requestdistribution"}, has)
 }
@@ -47,7 +55,11 @@ func Parse(path string, source []byte) (definition *workload.Definition, threads
 	if err != nil {
 		return nil, 0, fmt.Errorf("%s: %w", path, err)
 	}
-	r := &reader{properties: parseProperties(string(text)), problems: map[string]string{}}
+	parsed, err := loader.LoadBytes(text)
+	if err != nil {
+		return nil, 0, fmt.Errorf("%s: %w", path, err)
+	}
+	r := &reader{properties: parsed, problems: map[string]string{}}
 	clients := r.integer("threadcount", 1, 1, load.Limits.Active.Most)
 	records := r.integer("recordcount", 0, 1, load.Limits.Count.Most)
 	params, end := r.length()

@@ -26,7 +26,7 @@ func TestTranslation(t *testing.T) {
 		counts + "scanproportion=2\nminscanlength=11\nmaxscanlength=13":                "depth: 1, fan-out: 4}",
 		counts + "fieldcount=1\nfieldlengthdistribution=uniform":                       "size: 1, size-to: 100",
 		counts + "operationcount=0\nmaxexecutiontime=7":                                "duration: {default: 7s,",
-		counts + "! a comment \\\n  field\\u0063ount : 3 \r\nfieldlength 1\\\n   1\\":  "size: 33}",
+		counts + "! a comment \\\n  field\\u0063ount : 3 \r\nfieldlength 1\\\n   1":    "size: 33}",
 	} {
 		d, _, err := Parse("dir/My Load.Properties", []byte(source))
 		if err != nil {
@@ -53,14 +53,23 @@ func TestTheVersionFollowsTheMeaning(t *testing.T) {
 func TestAllProblemsAreListed(t *testing.T) {
 	_, _, err := Parse("w", []byte("operationcount=1,000\nbatch.size=4\nreadproportoin=1\nrequestdistribution=exponential\nupdateproportion=NaN"))
 	want := `w has YCSB properties that benchctl cannot use:
+  "batch.size=4": benchctl supports only 1
+  "operationcount=1,000": want a whole number from 0 to 9223372036854775807
+  "readproportoin=1": not a property of YCSB's core workload (did you mean readproportion?)
   recordcount is not set: want a whole number from 1 to 100000000
-  line 1: "operationcount=1,000": want a whole number from 0 to 9223372036854775807
-  line 2: "batch.size=4": benchctl supports only 1
-  line 3: "readproportoin=1": not a property of YCSB's core workload (did you mean readproportion?)
-  line 4: "requestdistribution=exponential": benchctl supports only uniform, zipfian, latest, hotspot, sequential
-  line 5: "updateproportion=NaN": want a number from 0 to 1e+06`
+  "requestdistribution=exponential": benchctl supports only uniform, zipfian, latest, hotspot, sequential
+  "updateproportion=NaN": want a number from 0 to 1e+06`
 	if err == nil || err.Error() != want {
 		t.Errorf("got %v\nwant %s", err, want)
+	}
+}
+
+func TestASyntaxErrorNamesItsLine(t *testing.T) {
+	for _, line := range []string{`exportfile=C:\users`, `fieldlength=1\`} {
+		_, _, err := Parse("w", []byte(counts+line))
+		if err == nil || !strings.Contains(err.Error(), "Line 3") {
+			t.Errorf("%s: %v", line, err)
+		}
 	}
 }
 
