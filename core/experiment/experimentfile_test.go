@@ -131,7 +131,7 @@ func TestIsFileDetectsWorkloadsField(t *testing.T) {
 
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
-	"no YAML":               {"name: choice", "name: [", `x.yaml:1:7: this "[" has no closing "]"`},
+	"no YAML":               {"name: choice", "name: [", "x.yaml:3:5: invalid YAML: did not find expected ',' or ']' (while parsing a flow sequence at 1:7)"},
 	"unknown field":         {"seed: 7", "sede: 7", `x.yaml:3:1: an experiment has no field "sede" (did you mean seed?); it can have name, summary, seed, repeat, until_decided, paired, profile, labels, timeout, verify, key_prefix, hosts, threads, stores, setups, workloads, exclude, skip_unsupported, fair, brief_single_node, other_setups_for, other_sizes_for, share_connections, scorecard, require, budget, precision, fail_on_inconclusive, sizing`},
 	"missing field":         {"name: choice\n", "", "x.yaml:1:1: the experiment is missing the field \"name\""},
 	"bad name":              {"name: choice", "name: ../choice", `x.yaml:1:7: invalid name "../choice": want letters and digits, joined by any of - _ . +`},

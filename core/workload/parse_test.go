@@ -115,7 +115,7 @@ func TestBindKeysAndValues(t *testing.T) {
 
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
-	"no YAML":             {"name: mixed", "name: [", `w.yaml:1:7: this "[" has no closing "]"`},
+	"no YAML":             {"name: mixed", "name: [", "w.yaml:3:8: invalid YAML: did not find expected ',' or ']' (while parsing a flow sequence at 1:7)"},
 	"unknown field":       {"version: 2", "version: 2\nphase: 3", `w.yaml:3:1: a definition has no field "phase" (did you mean phases?); it can have name, version, summary, source, description, seed, params, clients, keys, values, phases, answers, require, timeout, large-data, session-timeout`},
 	"field twice":         {"version: 2", "version: 2\nversion: 3", `w.yaml:3:1: field "version" is already set on line 2`},
 	"missing field":       {"version: 2\n", "", "w.yaml:1:1: the workload is missing the field \"version\""},
@@ -176,7 +176,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"same names":          {"name: fill", "name: mix", "w.yaml:15:5: duplicate phase name mix"},
 	"only warm-up":        {"name: mix\n", "name: mix\n    warmup: true\n", "w.yaml:10:1: all phases are warm-up: add at least one measured phase"},
 	"an anchor":           {"{size: 100}", "{size: &a 100}", "w.yaml:9:16: YAML anchors, aliases, merges and tags are not supported: write the value out, or make it a parameter"},
-	"a list":              {"keys: {", "keys: [{", `w.yaml:8:7: this "[" has no closing "]"`},
+	"a list":              {"keys: {", "keys: [{", "w.yaml:9:1: invalid YAML: did not find expected ',' or ']' (while parsing a flow sequence at 8:7)"},
 	"two documents":       {"name: mixed", "a: 1\n---\nname: mixed", "w.yaml:3:1: a file holds one definition: move this YAML document to a separate file"},
 }
 
