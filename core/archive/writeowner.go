@@ -4,14 +4,15 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"runtime"
-	"strconv"
-	"strings"
+	"syscall"
 
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/prometheus/procfs"
 	"github.com/shirou/gopsutil/v4/host"
 	"github.com/shirou/gopsutil/v4/process"
 )
@@ -127,17 +128,15 @@ func bootIdentity(ctx context.Context) (string, error) {
 // that shifts when the clock is set.
 func processStart(ctx context.Context, pid int) (started int64, alive bool, err error) {
 	if runtime.GOOS == "linux" {
-		stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+		p, err := procfs.NewProc(pid)
 		if err != nil {
 			return 0, false, nil
 		}
-		// The command name, in parentheses, can contain any character.
-		fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
-		if len(fields) < 20 {
-			return 0, false, fmt.Errorf("read /proc/%d/stat: %d fields", pid, len(fields))
+		stat, err := p.Stat()
+		if errors.Is(err, os.ErrNotExist) || errors.Is(err, os.ErrPermission) || errors.Is(err, syscall.ESRCH) {
+			return 0, false, nil // it has exited, or is another user's
 		}
-		started, err = strconv.ParseInt(fields[19], 10, 64)
-		return started, fields[0] != "Z" && fields[0] != "X", err
+		return int64(stat.Starttime), stat.State != "Z" && stat.State != "X", err
 	}
 	if exists, err := process.PidExistsWithContext(ctx, int32(pid)); err != nil || !exists {
 		return 0, false, err

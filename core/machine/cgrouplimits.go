@@ -60,11 +60,11 @@ func (s system) groups(controller string) (dirs []string) {
 		if !unified && !slices.Contains(strings.Split(fields[1], ","), controller) {
 			continue
 		}
-		i := slices.IndexFunc(mounts, func(m mount) bool {
+		i := slices.IndexFunc(mounts, func(m Mount) bool {
 			if unified {
-				return m.kind == "cgroup2"
+				return m.Kind == "cgroup2"
 			}
-			return m.kind == "cgroup" && slices.Contains(strings.Split(m.options, ","), controller)
+			return m.Kind == "cgroup" && slices.Contains(strings.Split(m.Options, ","), controller)
 		})
 		if i >= 0 {
 			dirs = append(dirs, upTo(mounts[i], fields[2])...)
@@ -75,13 +75,13 @@ func (s system) groups(controller string) (dirs []string) {
 
 // upTo returns the directories of a cgroup and its ancestors under a mount. If the cgroup
 // is outside the mount, as happens across cgroup namespaces, it returns the mount point.
-func upTo(m mount, group string) (dirs []string) {
-	below, err := filepath.Rel(m.root, group)
-	if err != nil || !filepath.IsLocal(below) || strings.HasPrefix(m.root, "/..") {
+func upTo(m Mount, group string) (dirs []string) {
+	below, err := filepath.Rel(m.Root, group)
+	if err != nil || !filepath.IsLocal(below) || strings.HasPrefix(m.Root, "/..") {
 		below = "."
 	}
 	for {
-		dirs = append(dirs, filepath.Join(m.point, below))
+		dirs = append(dirs, filepath.Join(m.Point, below))
 		if below == "." {
 			return dirs
 		}

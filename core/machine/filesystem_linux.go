@@ -21,7 +21,7 @@ func filesystem(dir string) (string, error) {
 	}
 	device := fmt.Sprintf("%d:%d", unix.Major(stat.Dev), unix.Minor(stat.Dev))
 	mounts := here.mounts()
-	i := slices.IndexFunc(mounts, func(m mount) bool { return m.device == device })
+	i := slices.IndexFunc(mounts, func(m Mount) bool { return m.Device == device })
 	if i < 0 {
 		return magic(itself), nil // for example on a btrfs subvolume, or without /proc
 	}
@@ -30,18 +30,18 @@ func filesystem(dir string) (string, error) {
 
 // layered returns a mount's filesystem type. For an overlay it adds the type of the upper
 // layer, if that is visible.
-func layered(m mount) string {
-	if m.kind != "overlay" {
-		return m.kind
+func layered(m Mount) string {
+	if m.Kind != "overlay" {
+		return m.Kind
 	}
-	for option := range strings.SplitSeq(m.options, ",") {
+	for option := range strings.SplitSeq(m.Options, ",") {
 		upper, ok := strings.CutPrefix(option, "upperdir=")
 		var below unix.Statfs_t
 		if ok && unix.Statfs(plain(upper), &below) == nil {
 			return "overlay on " + magic(below)
 		}
 	}
-	return m.kind
+	return m.Kind
 }
 
 // magic returns the filesystem name for a statfs magic number.

@@ -22,24 +22,24 @@ func MountPoint(dir string) string {
 }
 
 // firstMountPoint skips the mounts that others hide, and those of single files, such as a container's /etc/hosts.
-func firstMountPoint(mounts []mount, dir string, isDir func(string) bool) string {
+func firstMountPoint(mounts []Mount, dir string, isDir func(string) bool) string {
 	own := mountOf(mounts, dir)
-	if KeptInMemory(own.kind) {
-		return own.kind
+	if KeptInMemory(own.Kind) {
+		return own.Kind
 	}
 	for _, m := range mounts {
-		if m.device == own.device && mountOf(mounts, m.point).device == own.device && isDir(m.point) {
-			return m.point
+		if m.Device == own.Device && mountOf(mounts, m.Point).Device == own.Device && isDir(m.Point) {
+			return m.Point
 		}
 	}
-	return own.point
+	return own.Point
 }
 
 // mountOf returns the visible mount that holds a path.
-func mountOf(mounts []mount, path string) (nearest mount) {
+func mountOf(mounts []Mount, path string) (nearest Mount) {
 	for _, m := range mounts {
-		below, err := filepath.Rel(m.point, path)
-		if err == nil && filepath.IsLocal(below) && len(m.point) >= len(nearest.point) {
+		below, err := filepath.Rel(m.Point, path)
+		if err == nil && filepath.IsLocal(below) && len(m.Point) >= len(nearest.Point) {
 			nearest = m
 		}
 	}

@@ -3,15 +3,15 @@ package machine
 import "testing"
 
 func TestOneDiskHasOneMountPoint(t *testing.T) {
-	mounts := []mount{
-		{device: "0:1", point: "/", kind: "overlay"},
-		{device: "8:1", point: "/etc/hosts", kind: "ext4"},
-		{device: "8:1", point: "/data", kind: "ext4"},
-		{device: "8:1", point: "/builds/17", kind: "ext4"},
-		{device: "8:2", point: "/mnt/a", kind: "ext4"},
-		{device: "8:2", point: "/mnt/bound", kind: "ext4"},
-		{device: "8:3", point: "/mnt/a", kind: "ext4"},
-		{device: "0:2", point: "/run/user/1000", kind: "tmpfs"},
+	mounts := []Mount{
+		{Device: "0:1", Point: "/", Kind: "overlay"},
+		{Device: "8:1", Point: "/etc/hosts", Kind: "ext4"},
+		{Device: "8:1", Point: "/data", Kind: "ext4"},
+		{Device: "8:1", Point: "/builds/17", Kind: "ext4"},
+		{Device: "8:2", Point: "/mnt/a", Kind: "ext4"},
+		{Device: "8:2", Point: "/mnt/bound", Kind: "ext4"},
+		{Device: "8:3", Point: "/mnt/a", Kind: "ext4"},
+		{Device: "0:2", Point: "/run/user/1000", Kind: "tmpfs"},
 	}
 	for dir, want := range map[string]string{
 		"/tmp/x":           "/",

@@ -1,11 +1,9 @@
 package machine
 
 import (
-	"os"
 	"path/filepath"
-	"strconv"
-	"strings"
 
+	"github.com/prometheus/procfs"
 	"golang.org/x/sys/unix"
 
 	"github.com/benchctl/benchctl/internal/deployment/proctree"
@@ -40,34 +38,30 @@ func (s system) preciseSeconds(p process) float64 {
 // processes reads the process table entries for which `wanted` returns true. It runs
 // during measurement, so it opens as few files as possible.
 func (s system) processes(wanted func(id int) bool) (all []process) {
-	dir, err := os.Open(filepath.Join(string(s), "proc"))
+	fs, err := procfs.NewFS(filepath.Join(string(s), "proc"))
 	if err != nil {
 		return nil
 	}
-	defer dir.Close()
-	names, _ := dir.Readdirnames(-1) // use whatever could be read
-	buffer := make([]byte, 4096)
-	for _, name := range names {
-		if id, err := strconv.Atoi(name); err != nil || !wanted(id) {
+	entries, _ := fs.AllProcs() // an unreadable table has no entries
+	for _, entry := range entries {
+		if !wanted(entry.PID) {
 			continue
 		}
-		n, err := readInto(buffer, dir, name+"/stat")
-		if p, ok := parseProcess(string(buffer[:n])); err == nil && ok { // on failure, the process has exited
-			all = append(all, p)
+		stat, err := entry.Stat()
+		if err != nil {
+			continue // the process has exited
 		}
+		reaped := float64(stat.CUTime+stat.CSTime) * tick
+		all = append(all, process{
+			id:     stat.PID,
+			parent: stat.PPID,
+			group:  stat.PGRP,
+			kernel: stat.Flags&kernelThread != 0,
+			used:   float64(stat.UTime+stat.STime)*tick + reaped,
+			reaped: reaped,
+		})
 	}
 	return all
-}
-
-// readInto reads the start of a file at a path relative to dir.
-func readInto(buffer []byte, dir *os.File, path string) (int, error) {
-	fd, err := unix.Openat(int(dir.Fd()), path, unix.O_RDONLY|unix.O_CLOEXEC, 0)
-	if err != nil {
-		return 0, err
-	}
-	defer unix.Close(fd)
-	n, err := unix.Read(fd, buffer)
-	return max(n, 0), err
 }
 
 // trees maps the processes of nodes to their roots.
@@ -112,33 +106,4 @@ func families(all []process, roots []int, self int) map[int]int {
 		}
 	}
 	return of
-}
-
-// parseProcess parses /proc/PID/stat, in which the process name may contain any character.
-func parseProcess(text string) (p process, ok bool) {
-	front, name, _ := strings.Cut(text, " ")
-	end := strings.LastIndex(name, ") ")
-	if end < 0 {
-		return p, false
-	}
-	fields := strings.Fields(name[end+2:])
-	if len(fields) < 15 {
-		return p, false
-	}
-	var err error
-	if p.id, err = strconv.Atoi(front); err != nil {
-		return p, false
-	}
-	p.parent, _ = strconv.Atoi(fields[1])
-	p.group, _ = strconv.Atoi(fields[2])
-	flags, _ := strconv.Atoi(fields[6])
-	p.kernel = flags&kernelThread != 0
-	for i, field := range fields[11:15] { // utime, stime, cutime, cstime
-		ticks, _ := number(field)
-		p.used += ticks * tick
-		if i >= 2 {
-			p.reaped += ticks * tick
-		}
-	}
-	return p, true
 }

@@ -21,25 +21,28 @@ func (s system) read(path ...string) string {
 	return string(text)
 }
 
-// mount is an entry of /proc/self/mountinfo.
-type mount struct {
-	device  string // major:minor
-	root    string // path within the filesystem that is mounted
-	point   string
-	kind    string
-	options string // superblock options
+// Mount is an entry of /proc/self/mountinfo.
+type Mount struct {
+	Device  string // major:minor
+	Root    string // path within the filesystem that is mounted
+	Point   string
+	Kind    string
+	Options string // superblock options
 }
 
-func (s system) mounts() (mounts []mount) {
-	for line := range strings.Lines(s.read("proc/self/mountinfo")) {
+func (s system) mounts() []Mount { return ParseMounts(s.read("proc/self/mountinfo")) }
+
+// ParseMounts parses the text of /proc/self/mountinfo, and skips incomplete lines.
+func ParseMounts(text string) (mounts []Mount) {
+	for line := range strings.Lines(text) {
 		front, back, _ := strings.Cut(line, " - ")
 		left, right := strings.Fields(front), strings.Fields(back)
 		if len(left) < 5 || len(right) < 1 {
 			continue
 		}
-		mounts = append(mounts, mount{
-			device: left[2], root: plain(left[3]), point: plain(left[4]),
-			kind: right[0], options: right[len(right)-1],
+		mounts = append(mounts, Mount{
+			Device: left[2], Root: plain(left[3]), Point: plain(left[4]),
+			Kind: right[0], Options: right[len(right)-1],
 		})
 	}
 	return mounts

@@ -11,6 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
+// statRest holds the fields of /proc/PID/stat that follow the nice value.
+const statRest = " 1 0 1 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0 0\n"
+
 // made returns a fake system with the given files.
 func made(t *testing.T, files map[string]string) system {
 	t.Helper()
@@ -128,7 +131,7 @@ func TestBackgroundLoadExcludesOwnAndKernelCPU(t *testing.T) {
 		other  = " (other) R 1 90 90 0 0 0 0 0 0 0 "
 		beside = " (tee) R 60 70 60 0 0 0 0 0 0 0 "
 		kernel = " (kworker/0:1) I 2 0 0 0 -1 69238880 0 0 0 0 "
-		rest   = " 20 0 1 0 1 0 0\n"
+		rest   = " 20 0" + statRest
 	)
 	processes := func(self1, plugin1, node1, orphan1, other1, kernel1 string) map[string]string {
 		return map[string]string{

@@ -18,7 +18,7 @@ func TestProcessTreeUsage(t *testing.T) {
 	files := map[string]string{}
 	process := func(id, parent, group, ticks int, resident, shared, bytes int64) {
 		dir := fmt.Sprintf("proc/%d/", id)
-		files[dir+"stat"] = fmt.Sprintf("%d (a b) S %d %d 1 0 0 0 0 0 0 0 %d 0 0 0 20 0\n", id, parent, group, ticks)
+		files[dir+"stat"] = fmt.Sprintf("%d (a b) S %d %d 1 0 0 0 0 0 0 0 %d 0 0 0 20 0"+statRest, id, parent, group, ticks)
 		files[dir+"statm"] = fmt.Sprintf("9999 %d %d 0 0 0 0\n", resident, shared)
 		files[dir+"io"] = fmt.Sprintf("rchar: 1\nwchar: %d\nread_bytes: %d\nwrite_bytes: %d\n", 3*bytes, bytes, 2*bytes)
 	}
@@ -46,7 +46,7 @@ func TestProcessTreeUsage(t *testing.T) {
 		// Make the unrelated process look like a child. Rereading its file would change
 		// the result.
 		stat := filepath.Join(string(s), "proc/90/stat")
-		if err := os.WriteFile(stat, []byte("90 (x) S 71 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n"), 0o600); err != nil {
+		if err := os.WriteFile(stat, []byte("90 (x) S 71 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0"+statRest), 0o600); err != nil {
 			t.Fatal(err)
 		}
 	}
@@ -68,7 +68,7 @@ func TestSharedMemoryCountsOnce(t *testing.T) {
 		files := map[string]string{}
 		for i, m := range test.processes {
 			dir := fmt.Sprintf("proc/%d/", 71+i)
-			files[dir+"stat"] = fmt.Sprintf("%d (a) S %d 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n", 71+i, 70+i)
+			files[dir+"stat"] = fmt.Sprintf("%d (a) S %d 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0"+statRest, 71+i, 70+i)
 			files[dir+"statm"] = fmt.Sprintf("9999 %d %d 0 0 0 0\n", m.resident, m.mapped)
 			if m.pss > 0 {
 				files[dir+"smaps_rollup"] = fmt.Sprintf("Pss:     %d kB\nPss_Dirty:   1 kB\nPss_Anon:    %d kB\n", m.pss*kib, m.anonymousPSS*kib)
@@ -96,7 +96,7 @@ func TestMemoryAtSeveralAddressesCountsOnce(t *testing.T) {
 		"a program on tmpfs that three nodes run": {"1000-2000 r-xp 00000000 00:01 7 /tmp/a\n2000-3000 r--p 00000000 00:01 7 /tmp/a\n", rollup, 1050},
 	} {
 		p := &Processes{self: 70, system: made(t, map[string]string{
-			"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n",
+			"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0" + statRest,
 			"proc/71/statm":        "9999 1050 950 0 0 0 0\n",
 			"proc/71/status":       fmt.Sprintf("RssFile:\t  %d kB\nRssShmem:\t%d kB\n", 50*kib, 900*kib),
 			"proc/71/maps":         test.maps,
@@ -124,7 +124,7 @@ func TestAllocatedMemfdCountsOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	s := made(t, map[string]string{
-		"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0\n",
+		"proc/71/stat":         "71 (a) S 70 71 1 0 0 0 0 0 0 0 1 0 0 0 20 0" + statRest,
 		"proc/71/statm":        "9999 10 10 0 0 0 0\n",
 		"proc/71/status":       "RssFile:\t0 kB\nRssShmem:\t40 kB\n",
 		"proc/71/maps":         "1000-2000 rw-s 00000000 00:01 7 /memfd:heap (deleted)\n",

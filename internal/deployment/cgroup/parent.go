@@ -55,8 +55,6 @@ func readSystem(proc string) system {
 	return s
 }
 
-var unescape = strings.NewReplacer(`\040`, " ", `\011`, "\t", `\012`, "\n", `\134`, `\`)
-
 // findParent fails if no mount shows this process's cgroup: any other directory could escape its limits.
 func (s system) findParent(controller string) (_ parent, found bool) {
 	path, kind := "", "cgroup2"
@@ -72,21 +70,14 @@ func (s system) findParent(controller string) (_ parent, found bool) {
 		}
 	}
 	unified := kind == "cgroup2"
-	for line := range strings.Lines(read(s.proc, "self/mountinfo")) {
-		front, back, _ := strings.Cut(line, " - ")
-		left, right := strings.Fields(front), strings.Fields(back)
-		if len(left) < 5 || len(right) < 3 || right[0] != kind {
+	for _, m := range machine.ParseMounts(read(s.proc, "self/mountinfo")) {
+		if m.Kind != kind || !unified && !slices.Contains(strings.Split(m.Options, ","), controller) {
 			continue
 		}
-		if !unified && !slices.Contains(strings.Split(right[2], ","), controller) {
-			continue
-		}
-		root := unescape.Replace(left[3])
-		mount := unescape.Replace(left[4])
-		below, err := filepath.Rel(root, path)
-		outsideNamespace := strings.HasPrefix(root, "/..") || strings.HasPrefix(path, "/..")
+		below, err := filepath.Rel(m.Root, path)
+		outsideNamespace := strings.HasPrefix(m.Root, "/..") || strings.HasPrefix(path, "/..")
 		if err == nil && filepath.IsLocal(below) && !outsideNamespace {
-			return parent{dir: filepath.Join(mount, below), mount: mount, unified: unified}, true
+			return parent{dir: filepath.Join(m.Point, below), mount: m.Point, unified: unified}, true
 		}
 	}
 	return parent{}, false

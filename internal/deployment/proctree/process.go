@@ -1,11 +1,12 @@
 package proctree
 
 import (
-	"bytes"
 	"os"
 	"strconv"
 	"strings"
 	"syscall"
+
+	"github.com/prometheus/procfs"
 )
 
 // process is an entry of the process table.
@@ -19,19 +20,10 @@ type process struct {
 }
 
 // listProcesses returns the IDs of all visible processes.
-func listProcesses() []int {
-	dir, err := os.Open("/proc")
-	if err != nil {
-		return nil
-	}
-	defer dir.Close()
-	names, _ := dir.Readdirnames(-1) // use whatever could be read
-	var ids []int
-	for _, name := range names {
-		id, err := strconv.Atoi(name)
-		if err == nil {
-			ids = append(ids, id)
-		}
+func listProcesses() (ids []int) {
+	all, _ := procfs.AllProcs() // an unreadable table has no entries
+	for _, entry := range all {
+		ids = append(ids, entry.PID)
 	}
 	return ids
 }
@@ -42,32 +34,17 @@ func readFile(id int, name string) []byte {
 	return content
 }
 
-// splitStat returns the name in a stat file, and the fields that follow it, which begin with the state.
-func splitStat(stat []byte) (name string, fields []string) {
-	begin, end := bytes.IndexByte(stat, '('), bytes.LastIndexByte(stat, ')')
-	if begin < 0 || end < begin {
-		return "", nil
-	}
-	return string(stat[begin+1 : end]), strings.Fields(string(stat[end+1:]))
-}
-
-func readProcess(id int) (p process, found bool) { return parseProcess(id, readFile(id, "stat")) }
-
-// parseProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
-func parseProcess(id int, stat []byte) (p process, found bool) {
-	// These are the field numbers of proc(5), less the three that precede fields[0].
-	const parentField, groupField, startedField = 4 - 3, 5 - 3, 22 - 3
-	name, fields := splitStat(stat)
-	if len(fields) <= startedField {
+// readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
+func readProcess(id int) (p process, found bool) {
+	entry, err := procfs.NewProc(id)
+	if err != nil {
 		return process{}, false
 	}
-	parent, parentErr := strconv.Atoi(fields[parentField])
-	group, groupErr := strconv.Atoi(fields[groupField])
-	started, startedErr := strconv.ParseUint(fields[startedField], 10, 64)
-	if parentErr != nil || groupErr != nil || startedErr != nil {
+	stat, err := entry.Stat()
+	if err != nil {
 		return process{}, false
 	}
-	return process{id: id, parent: parent, group: group, name: name, started: started}, true
+	return process{id: id, parent: stat.PPID, group: stat.PGRP, name: stat.Comm, started: stat.Starttime}, true
 }
 
 func (p process) is(other process) bool { return p.id == other.id && p.started == other.started }
@@ -107,10 +84,11 @@ func (p process) threads() (ids []string) {
 // threadStates returns the state letter of each thread, as in proc(5).
 func (p process) threadStates() string {
 	var states strings.Builder
-	for _, thread := range p.threads() {
-		_, fields := splitStat(readFile(p.id, "task/"+thread+"/stat"))
-		if len(fields) > 0 {
-			states.WriteString(fields[0])
+	threads, _ := procfs.AllThreads(p.id) // a process that has exited has none
+	for _, thread := range threads {
+		stat, err := thread.Stat()
+		if err == nil {
+			states.WriteString(stat.State)
 		}
 	}
 	return states.String()
