@@ -139,12 +139,15 @@ func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
 			s.must(t, "benchctl archive prune --older-than 7d && benchctl archive verify")
 			s.steadyNights(t, len(jobs))
 
-			// The suite's job needs a new reference, and keeps its earlier results.
-			h := s.expectGate(t, "", comparison.StatusNotJudged)
+			// The gate needs a new reference, unless both versions measure the same with the job's flags.
+			want := comparison.StatusNotJudged
+			if removed == "compare-stores@3" {
+				want = comparison.StatusPass
+			}
+			h := s.expectGate(t, "", want)
 			said := strings.Join(slices.Concat(h.Verdict.Obstacles, h.Verdict.Notes), "\n")
-			expectMentions(t, said, removed)
-			if strings.Contains(said, "run "+removed) {
-				t.Errorf("the gate advises a removed suite: %s", said)
+			if strings.Contains(said, removed) != (want == comparison.StatusNotJudged) || strings.Contains(said, "run "+removed) {
+				t.Errorf("the gate must name the removed suite if it is an obstacle, and never advise it: %s", said)
 			}
 			for _, series := range s.expectGate(t, "until:2020-01-08", comparison.StatusPass).Series {
 				if series.Results != 8 {
