@@ -136,7 +136,7 @@ func (a *app) merge(ctx context.Context, others []*archive.Archive, options arch
 	into.OnLock(a.lockReporter(line))
 	var all []archive.Merged
 	for _, other := range others {
-		merged, err := into.MergeWith(ctx, other, options, func(done, total int) {
+		merged, err := into.Merge(ctx, other, options, func(done, total int) {
 			line.status("%s: merged %s of %s", other.Path(), format.Integer(done), format.Count(total, "run"))
 		})
 		all = append(all, merged)

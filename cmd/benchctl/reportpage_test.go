@@ -76,7 +76,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 		}
 	}
 	c := comparisontest.Compare(t, records)
-	differences, err := c.Contrasts("")
+	differences, err := comparison.Criteria{}.Split(c, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

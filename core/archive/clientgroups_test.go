@@ -64,7 +64,7 @@ func TestGroupSummaries(t *testing.T) {
 	}
 	check(a)
 	merged := open(t)
-	if _, err := merged.Merge(t.Context(), a, func(int, int) {}); err != nil {
+	if _, err := merged.Merge(t.Context(), a, MergeOptions{}, func(int, int) {}); err != nil {
 		t.Fatal(err)
 	}
 	check(merged)

@@ -40,7 +40,7 @@ func TestEvidenceSurvivesPruneMergeAndRepair(t *testing.T) {
 	prune(t, a)
 	merged := open(t)
 	finished(t, merged, 1, 1, 10)
-	if _, err := merged.Merge(t.Context(), a, func(int, int) {}); err != nil {
+	if _, err := merged.Merge(t.Context(), a, MergeOptions{}, func(int, int) {}); err != nil {
 		t.Fatal(err)
 	}
 	closeNow(t, a)
@@ -73,7 +73,7 @@ func TestCorruptEvidenceIsReportedAndReplacedByPrune(t *testing.T) {
 			if problems := verification(t, a.path).Problems; len(problems) != 1 || problems[0].RunID != 1 {
 				t.Errorf("verification finds %v", problems)
 			}
-			merged, err := open(t).Merge(t.Context(), a, func(int, int) {})
+			merged, err := open(t).Merge(t.Context(), a, MergeOptions{}, func(int, int) {})
 			if err != nil || merged.Runs != 1 || len(merged.LeftOut) != 1 {
 				t.Errorf("a merge returns %+v, %v", merged, err)
 			}

@@ -86,7 +86,7 @@ func TestMergeSkipsUnreadableImports(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		merged, err := into.Merge(t.Context(), from, func(_, _ int) {})
+		merged, err := into.Merge(t.Context(), from, MergeOptions{}, func(_, _ int) {})
 		if err != nil || merged.Runs != 1 || !errors.Is(merged.Err(), ErrDamaged) {
 			t.Errorf("%s: got %+v, %v", change, merged, err)
 		}

@@ -73,7 +73,7 @@ func TestMaintenanceOnFullDisk(t *testing.T) {
 	}
 	for name, work := range map[string]func(a *Archive) error{
 		"merge": func(a *Archive) error {
-			_, err := a.Merge(t.Context(), from, silent)
+			_, err := a.Merge(t.Context(), from, MergeOptions{}, silent)
 			return err
 		},
 		"import": func(a *Archive) error {

@@ -32,7 +32,7 @@ var keepings = map[string]func(ctx context.Context, path string, step func()) er
 			return errors.Join(err, a.Close())
 		}
 		step()
-		_, err = a.Merge(ctx, from, func(int, int) { step() })
+		_, err = a.Merge(ctx, from, MergeOptions{}, func(int, int) { step() })
 		return errors.Join(err, from.Close(), a.Close())
 	},
 	"backup": func(ctx context.Context, path string, step func()) error {
@@ -256,7 +256,7 @@ func TestAllAtOnce(t *testing.T) {
 func TestMaintenanceWaitsForLock(t *testing.T) {
 	a, from := open(t), openReadOnly(t, eventful(t))
 	for _, work := range []func() error{
-		func() error { _, err := a.Merge(t.Context(), from, silent); return err },
+		func() error { _, err := a.Merge(t.Context(), from, MergeOptions{}, silent); return err },
 		func() error {
 			p, err := a.Prunable(t.Context(), time.Now().Add(time.Hour))
 			if err == nil {

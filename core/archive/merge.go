@@ -45,12 +45,7 @@ type Merged struct {
 // it cannot copy is in Merged.LeftOut, so check [Merged.Err] before deleting the source.
 // Each run is copied atomically, so an interrupted merge can be resumed by calling Merge
 // again. The progress callback receives the number of runs copied and the total.
-func (a *Archive) Merge(ctx context.Context, from *Archive, progress func(done, total int)) (Merged, error) {
-	return a.MergeWith(ctx, from, MergeOptions{}, progress)
-}
-
-// MergeWith is like Merge, with options.
-func (a *Archive) MergeWith(ctx context.Context, from *Archive, options MergeOptions, progress func(done, total int)) (Merged, error) {
+func (a *Archive) Merge(ctx context.Context, from *Archive, options MergeOptions, progress func(done, total int)) (Merged, error) {
 	m := newMerger(from, options)
 	err := a.commitDurably(ctx, "merge "+from.path, func(tx *sql.Tx) error {
 		here := newIndex()

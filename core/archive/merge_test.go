@@ -30,7 +30,7 @@ func mergeFrom(t *testing.T, into *Archive, path string) Merged {
 		t.Fatal(err)
 	}
 	defer from.Close()
-	m, err := into.Merge(t.Context(), from, silent)
+	m, err := into.Merge(t.Context(), from, MergeOptions{}, silent)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -146,7 +146,7 @@ func TestArchivesOfEverySchemaMerge(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		merged, err := into.Merge(t.Context(), from, silent)
+		merged, err := into.Merge(t.Context(), from, MergeOptions{}, silent)
 		if err != nil || merged.Runs != lacking || merged.Present != len(there)-lacking || merged.Err() != nil {
 			t.Errorf("schema %d: %+v, %v; it has %d runs, %d of them lacking", version, merged, err, len(there), lacking)
 		}
@@ -320,7 +320,7 @@ func TestNothingDamagedComes(t *testing.T) {
 			continue
 		}
 		into := open(t)
-		m, err := into.Merge(t.Context(), from, silent)
+		m, err := into.Merge(t.Context(), from, MergeOptions{}, silent)
 		if err != nil && !errors.Is(err, ErrDamaged) || err == nil && m.Runs+len(m.LeftOut) != len(whole) {
 			t.Errorf("place %d: %+v, %v", at, m, err)
 		}
@@ -365,14 +365,14 @@ func TestMergeChecksSealInDestination(t *testing.T) {
 func TestInterruptedMergeResumes(t *testing.T) {
 	a, from := open(t), openReadOnly(t, eventful(t))
 	ctx, cancel := context.WithCancel(t.Context())
-	if _, err := a.Merge(ctx, from, func(int, int) { cancel() }); !errors.Is(err, context.Canceled) {
+	if _, err := a.Merge(ctx, from, MergeOptions{}, func(int, int) { cancel() }); !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
 	if n := one[int](t, a, "select count(*) from runs"); n != 1 {
 		t.Errorf("%d runs have come", n)
 	}
 	sound(t, a)
-	m, err := a.Merge(t.Context(), from, silent)
+	m, err := a.Merge(t.Context(), from, MergeOptions{}, silent)
 	if err != nil || m.Runs != 2 || m.Present != 1 {
 		t.Errorf("%+v, %v", m, err)
 	}

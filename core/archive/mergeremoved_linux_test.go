@@ -20,7 +20,7 @@ func expectRemoved(t *testing.T, into, from *Archive, options MergeOptions, want
 	t.Helper()
 	dry, err := LackingWith(t.Context(), into, options, from)
 	orFatal(t, err)
-	merged, err := into.MergeWith(t.Context(), from, options, silent)
+	merged, err := into.Merge(t.Context(), from, options, silent)
 	orFatal(t, err)
 	if diff := cmp.Diff(dry[0], merged, cmpopts.IgnoreFields(RemovedExperiment{}, "RestoredAs"), cmp.AllowUnexported(LeftOut{})); diff != "" {
 		t.Error("the dry run differs:", diff)
@@ -153,7 +153,7 @@ func TestAnInterruptedRestorationIsReported(t *testing.T) {
 	lab, team := labAndTeam(t)
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
-	merged, err := team.Merge(ctx, lab, func(int, int) { cancel() })
+	merged, err := team.Merge(ctx, lab, MergeOptions{}, func(int, int) { cancel() })
 	if err == nil || len(merged.Restored) != 1 || merged.Restored[0].Runs != 1 {
 		t.Errorf("got %+v, %v", merged, err)
 	}

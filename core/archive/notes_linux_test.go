@@ -184,7 +184,7 @@ func TestANoteFollowsItsExperiment(t *testing.T) {
 
 	setNote(t, a, 3, "edited")
 	orFatal(t, removeExperiments(t.Context(), a, 3))
-	_, err := a.MergeWith(t.Context(), from, MergeOptions{SkipRemoved: true}, silent)
+	_, err := a.Merge(t.Context(), from, MergeOptions{SkipRemoved: true}, silent)
 	orFatal(t, err)
 	expectAnswer(t, a, "select count(*) from benchctl_notes", "0")
 	mergeFrom(t, a, from.Path())

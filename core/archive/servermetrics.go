@@ -153,9 +153,3 @@ func (a *Archive) ServerSeconds(ctx context.Context, ids ...int64) ([]record.Ser
 func (a *Archive) ServerPhases(ctx context.Context, ids ...int64) ([]record.ServerPhase, error) {
 	return readOf(ctx, a, readingServerMetrics, serverPhaseTable, "phase, node, metric", ids)
 }
-
-// ServerScrapes returns every metric series that the nodes exposed in each measured phase.
-// It covers the given runs, or all runs, and is ordered by run, phase name and node.
-func (a *Archive) ServerScrapes(ctx context.Context, ids ...int64) ([]record.ServerScrape, error) {
-	return readOf(ctx, a, readingServerMetrics, serverScrapeTable, "phase, node", ids)
-}

@@ -69,7 +69,7 @@ func TestAGroupsRateCoversItsOwnTime(t *testing.T) {
 				t.Fatal(err)
 			}
 			merged := open(t)
-			if _, err := merged.Merge(t.Context(), a, func(int, int) {}); err != nil {
+			if _, err := merged.Merge(t.Context(), a, MergeOptions{}, func(int, int) {}); err != nil {
 				t.Fatal(err)
 			}
 			check(merged)

@@ -60,9 +60,10 @@ func TestSetAxes(t *testing.T) {
 	if !errors.Is(err, ErrAxis) {
 		t.Errorf("lines over categories: %v", err)
 	}
-	differing := markCases()["differences"]
-	if err := differing.SetAxes(Axes{Y: "-50%..50%"}); err != nil || *differing.Panels[0].Y.To != 0.5 {
-		t.Errorf("differences: %v", err)
+	relative := markCases()["levels"]
+	relative.Panels[0].Y.Unit = Percent
+	if err := relative.SetAxes(Axes{Y: "-50%..200000%"}); err != nil || *relative.Panels[0].Y.From != -0.5 {
+		t.Errorf("percentages: %v", err)
 	}
 	zero := hardCases()["one-point"]
 	zero.Panels[0].X = &Axis{Places: []float64{0}}

@@ -46,20 +46,6 @@ func (u Unit) measured(x float64) string {
 	return format.Number(x)
 }
 
-// brief formats a difference compactly. A ratio keeps three significant digits. A percentage
-// keeps two, or more if it would otherwise round to -100 %.
-func (u Unit) brief(x float64) string {
-	switch size := math.Abs(x); {
-	case u == Ratio, x < -0.99:
-		return u.measured(x)
-	case size < 0.01:
-		return Percent.round(math.Round(x*10000) / 10000)
-	case size < 0.1:
-		return Percent.round(math.Round(x*1000) / 1000)
-	}
-	return Percent.round(math.Round(x*100) / 100)
-}
-
 // round formats a tick label of a unit that has no multiples.
 func (u Unit) round(x float64) string {
 	switch u {

@@ -89,10 +89,6 @@ func markCases() map[string]Figure {
 		"steps":    figure(series, Panel{YLabel: "share of operations", X: &Axis{Unit: Time, Log: true, Low: 1e6, High: 3e8}, Marks: []Mark{cumulated}}),
 		"tradeoff": figure(series, Panel{YLabel: "p99 latency", X: &Axis{Low: 0, High: 16000}, Y: Scale{Unit: Time}, Marks: []Mark{tradeoff}}),
 		"levels":   figure(series, Panel{YLabel: "ops/s", X: named, Marks: []Mark{levels, Lines{Estimates: steps, Bridge: true}}}),
-		"differences": figure(series, Panel{YLabel: "throughput, more is better", Groups: []string{"create", "set"}, Y: Scale{Unit: Percent}, Marks: []Mark{Differences{
-			Estimates: Estimates{{estimate(-0.2, -0.5), estimate(0.05, 2)}, {estimate(-0.01, -9), estimate(0.3, 0.1)}, {estimate(0, 0), {}}},
-			Shown:     Flags{{true, false}, {false, true}, {false, false}}, Worse: Flags{{true, false}, {false, false}, {false, false}},
-		}}}),
 		"references": figure(series, Panel{YLabel: "ops/s", Groups: []string{"create", "set"}, Y: Scale{Log: true}, Marks: []Mark{
 			Bars{Estimates: Estimates{{estimate(500, 0.1), estimate(600, 0.1)}, {estimate(900, 0.1), estimate(800, 0.1)}, {estimate(700, 0.1), {}}}},
 			References{{0, 5, "etcd"}, {0, 5.2, "a store with a long name, and a long setup"}, {0, 50, "zookeeper"}, {1, 9, "etcd"}},

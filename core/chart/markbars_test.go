@@ -39,10 +39,6 @@ func TestBarsShowEveryField(t *testing.T) {
 			mark: Bars{Estimates: one(50), Alerts: Alerts{{"40 % failed"}}},
 			want: slide.Bar{Shape: slide.Solid, Length: 0.5, Distrusted: true, Text: "50.0, 40 % failed"},
 		},
-		"difference": {
-			mark: Differences{Estimates: wide, Worse: set},
-			want: slide.Bar{Shape: slide.Dot, Length: 0.5, Low: 0.25, High: 2, Pale: true, Text: "+5,000 %, worse"},
-		},
 		"box": {
 			mark: Boxes{[][]Box{{{Low: 10, Q1: 25, Median: 50, Q3: 75, High: 150, Outside: []float64{200}, N: 6}}}},
 			want: slide.Bar{Shape: slide.Box, Length: 0.5, Low: 0.1, High: 1.5, Q1: 0.25, Q3: 0.75, Runs: []float64{2}, Text: "50.0"},

@@ -50,14 +50,13 @@ func TestClippedMarksEndInArrows(t *testing.T) {
 		mark   Mark
 		arrows int
 	}{
-		"lines":       {Lines{Estimates: Estimates{estimates}}, 2},
-		"intervals":   {Lines{Estimates: Estimates{wide}}, 2},
-		"points":      {Points{Series: [][]Point{points}, Joined: true}, 2},
-		"curves":      {Curves{Series: [][]Point{points}}, 2},
-		"steps":       {Curves{Series: [][]Point{points}, Stepped: true}, 2},
-		"cells":       {Cells{X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
-		"rules":       {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
-		"proportions": {Proportions{100}, 0},
+		"lines":     {Lines{Estimates: Estimates{estimates}}, 2},
+		"intervals": {Lines{Estimates: Estimates{wide}}, 2},
+		"points":    {Points{Series: [][]Point{points}, Joined: true}, 2},
+		"curves":    {Curves{Series: [][]Point{points}}, 2},
+		"steps":     {Curves{Series: [][]Point{points}, Stepped: true}, 2},
+		"cells":     {Cells{X: []float64{0, 1, 2, 3, 4}, Y: []float64{-50, -20, 0, 50, 100, 150}, Counts: [][]float64{{1, 0, 1, 0, 0}, {0, 0, 0, 1, 2}, {1, 1, 0, 0, 0}, {0, 0, 0, 0, 0}}}, 3},
+		"rules":     {Rules{Y: []Rule{{At: 500}, {At: 50}}}, 1},
 	} {
 		canvas := &recorder.Canvas{}
 		frame := vg.Rectangle{Min: vg.Point{X: 100, Y: 100}, Max: vg.Point{X: 500, Y: 300}}

@@ -106,7 +106,7 @@ func TestValuesTable(t *testing.T) {
 		Tables: []Values{{Title: "own", Columns: []string{"from"}, Rows: [][]string{{"1 s"}}}},
 		Series: []Series{{Words: []string{"etcd"}}, {Words: []string{"memory"}}},
 		Panels: []Panel{
-			{Title: "create", YLabel: "ops/s", X: &Axis{Places: []float64{1, 10}}, Marks: []Mark{Lines{Estimates: Estimates{{estimate(10, 0.1), {}}, {{}, estimate(2000, 0.1)}}}, Proportions{1, 2}}},
+			{Title: "create", YLabel: "ops/s", X: &Axis{Places: []float64{1, 10}}, Marks: []Mark{Lines{Estimates: Estimates{{estimate(10, 0.1), {}}, {{}, estimate(2000, 0.1)}}}}},
 			{YLabel: "p99", X: &Axis{}, Y: Scale{Unit: Time}, Marks: []Mark{Points{Series: [][]Point{{{X: 5, Y: 2e6, Label: "a"}}, nil}}}},
 			{YLabel: "seconds", X: &Axis{}, Marks: []Mark{Curves{Series: [][]Point{nil, nil}}}},
 		},

@@ -81,18 +81,3 @@ func TestRatioColoursAreCentredOnOne(t *testing.T) {
 		}
 	}
 }
-
-func TestDifferenceLabelsKeepTheirDigits(t *testing.T) {
-	for _, c := range []struct {
-		unit  Unit
-		value float64
-		want  string
-	}{
-		{Ratio, 0.00123, "0.00123×"}, {Ratio, 1.043, "1.04×"}, {Ratio, 12.03, "12.0×"},
-		{Percent, 0.0004, "+0.04 %"}, {Percent, 0.043, "+4.3 %"}, {Percent, -0.996, "-99.6 %"},
-	} {
-		if got := c.unit.brief(c.value); got != c.want {
-			t.Errorf("%v: %q, want %q", c.value, got, c.want)
-		}
-	}
-}

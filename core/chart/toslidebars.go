@@ -230,10 +230,6 @@ func (p Panel) limits(place int, on scale) (rules []slide.Rule) {
 			if m.Places == nil || slices.Contains(m.Places, place) {
 				add(m.At, m.Label)
 			}
-		case Differences:
-			add(m.Zero-m.Margin, "")
-			add(m.Zero, "no difference")
-			add(m.Zero+m.Margin, "")
 		case Rules:
 			for _, rule := range m.Y {
 				add(rule.At, rule.Label)

@@ -23,9 +23,6 @@ func Now() time.Duration { return time.Since(epoch) }
 // At converts a reading of this process's monotonic clock to a time.Time.
 func At(now time.Duration) time.Time { return epoch.Add(now) }
 
-// Reading converts t to a reading of this process's monotonic clock.
-func Reading(t time.Time) time.Duration { return t.Sub(epoch) }
-
 // Probe holds the four timestamps of one request for a remote clock's time.
 type Probe struct {
 	Sent, Received  time.Duration // on the local clock

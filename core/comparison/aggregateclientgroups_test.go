@@ -84,7 +84,7 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	for _, cell := range all[0].Compared() {
 		if fixed := cell.Table.Name == "throughput" && cell.Row.Group != "lists"; fixed != (cell.Outcome == comparison.NotTested) {
 			t.Errorf("%s of %s is %s", cell.Table.Name, cell.Row.Name, cell.Outcome)
@@ -95,7 +95,7 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+		checked, err := checkThresholds(all, []comparison.Threshold{threshold})
 		if got := [2]int{checked[0].Judged, len(checked[0].Exceeded)}; got != want || (err != nil) != (want[0] == 0) {
 			t.Errorf("%s: %v judged and exceeded, want %v; %v", scope, got, want, err)
 		}
@@ -108,7 +108,7 @@ func TestGroupSizeIsNoConfounder(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	d, s := all[0], all[0].Summarize()
 	if slices.Contains(c.Workloads[0].Keys, "threads") || len(d.Keys) > 0 || strings.Contains(strings.Join(d.Warnings, " "), "threads") {
 		t.Errorf("keys %v and %v, warnings %q", c.Workloads[0].Keys, d.Keys, d.Warnings)

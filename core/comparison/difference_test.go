@@ -49,7 +49,7 @@ func by(t *testing.T, records []made, keys ...string) []*comparison.Differences 
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	return all
 }
 
@@ -248,7 +248,7 @@ func TestThresholds(t *testing.T) {
 			var checked comparison.Checked
 			if err == nil {
 				var all []comparison.Checked
-				all, err = comparison.Check(c.all, []comparison.Threshold{threshold})
+				all, err = checkThresholds(c.all, []comparison.Threshold{threshold})
 				checked = all[0]
 			}
 			if len(checked.Exceeded) != c.exceeded || len(checked.Unsure) != c.unsure {
@@ -326,7 +326,7 @@ func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+	checked, err := checkThresholds(all, []comparison.Threshold{threshold})
 	if err != nil || len(checked[0].Exceeded) != 1 || cell.Verdict != comparison.TooFew {
 		t.Errorf("%+v, %v", checked, err)
 	}
@@ -339,7 +339,7 @@ func TestReportsUnderpoweredThreshold(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+		checked, err := checkThresholds(all, []comparison.Threshold{threshold})
 		if err != nil || checked[0].Blind() != blind {
 			t.Errorf("%s: %+v, %v", text, checked, err)
 		}

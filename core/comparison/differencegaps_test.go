@@ -50,11 +50,11 @@ func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparis
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, c, err := comparison.Against(t.Context(), archive("old.db", baseline, corrupt), archive("new.db", next, nil), e)
+	all, c, err := comparison.Criteria{}.Against(t.Context(), archive("old.db", baseline, corrupt), archive("new.db", next, nil), e)
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	return all, c
 }
 
@@ -66,7 +66,7 @@ func unjudged(t *testing.T, all []*comparison.Differences, text string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+	checked, err := checkThresholds(all, []comparison.Threshold{threshold})
 	if errors.Is(err, comparison.ErrThreshold) != (checked[0].Unjudged != "") || len(checked[0].Exceeded) > 0 {
 		t.Errorf("%+v, %v", checked, err)
 	}

@@ -56,12 +56,3 @@ func (c Cell) lead(m Metric, side, baseline string) (effect, interval string) {
 	}
 	return effect, cmp.Or(r.Interval(), format.NotEnoughData)
 }
-
-// Gap describes a ratio in the metric's terms, such as "1.38× slower". It also returns the
-// ratio in the direction of those words, which is at least 1.
-//
-// Deprecated: use [Metric.Lead], which has the same direction as a summary.
-func (m Metric) Gap(r Ratio) (string, Ratio) {
-	text, gap := finding.StateGap(m.definition(), r.plain())
-	return text, publicRatio(gap)
-}

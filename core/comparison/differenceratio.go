@@ -65,9 +65,6 @@ func (r Ratio) Known() bool { return r.plain().Known() }
 // Bounded reports whether the ratio has a finite confidence interval.
 func (r Ratio) Bounded() bool { return r.plain().Bounded() }
 
-// TooWide reports whether the ratio has a confidence interval that is too wide to mean anything.
-func (r Ratio) TooWide() bool { return r.plain().TooWide() }
-
 // NoLead is like [Cell.NoLead]. If it is not empty, the ratio must not be shown.
 func (r Ratio) NoLead() string { return string(r.flaw) }
 

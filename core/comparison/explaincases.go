@@ -67,7 +67,7 @@ func (e Evidence) String() string {
 const mostExplained = 40
 
 // Explain sets the Explanations field of each element of `all`. If the differences come
-// from [Against], `baseline` is the baseline archive. Otherwise it is nil.
+// from [Criteria.Against], `baseline` is the baseline archive. Otherwise it is nil.
 func Explain(ctx context.Context, all []*Differences, from, baseline ServerSource) error {
 	for _, d := range all {
 		d.Explanations = nil

@@ -78,7 +78,7 @@ func TestOutagesAreCompared(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	for _, c := range all[0].Compared() {
 		if c.Table.OfFaults() && (c.Verdict != comparison.Worse || c.Difference.Effect < 0.9 || c.Difference.Effect > 1.2) {
 			t.Errorf("%s of %s: %s by %v", c.Table.Name, c.Row.Name, c.Verdict, c.Difference.Effect)
@@ -89,7 +89,7 @@ func TestOutagesAreCompared(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		checked, err := comparison.Check(all, []comparison.Threshold{threshold})
+		checked, err := checkThresholds(all, []comparison.Threshold{threshold})
 		if err != nil || len(checked[0].Exceeded) != exceeded {
 			t.Errorf("%s: %+v, %v", text, checked, err)
 		}
@@ -139,7 +139,7 @@ func TestComparesFaultKinds(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	var said []string
 	for _, one := range all[0].Compared() {
 		if one.Table.OfFaults() {

@@ -121,11 +121,6 @@ func (g *Gate) Err() (err error) {
 	return err
 }
 
-// CheckGate is [Criteria.Gate] for thresholds that are keyed by workload (name@version).
-func CheckGate(all []*Differences, thresholds map[string][]Threshold) *Gate {
-	return Criteria{ByWorkload: thresholds}.Gate(all)
-}
-
 // Gate checks the thresholds as one decision, and leaves the tables unchanged.
 //
 // A single result can fail a gate, so it controls the familywise error rate: its m one-sided

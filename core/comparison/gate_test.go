@@ -23,7 +23,7 @@ func gateOf(t *testing.T, records []made, threshold string, moreRefs ...string) 
 	for _, ref := range moreRefs {
 		thresholds[ref] = []comparison.Threshold{parsed}
 	}
-	return comparison.CheckGate(all, thresholds)
+	return comparison.Criteria{ByWorkload: thresholds}.Gate(all)
 }
 
 func TestGateStatus(t *testing.T) {
@@ -130,4 +130,9 @@ func TestGateControlsFalseAlarmsOverAllWorkloads(t *testing.T) {
 	if alarms > gates/10 {
 		t.Errorf("%d of %d gates failed for identical stores", alarms, gates)
 	}
+}
+
+func checkThresholds(all []*comparison.Differences, thresholds []comparison.Threshold) ([]comparison.Checked, error) {
+	g := comparison.Criteria{Thresholds: thresholds}.Gate(all)
+	return g.Checked, g.Err()
 }

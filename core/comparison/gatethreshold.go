@@ -121,14 +121,6 @@ func (c Checked) Hidden() string {
 	return fmt.Sprintf("this many repeats have an 80 %% chance of detecting a true difference of %s", format.Share(c.Detectable))
 }
 
-// Check judges the differences to which the thresholds apply, as [Criteria.Gate] does. It
-// returns an error unless each threshold could be judged for every matching result of the
-// baseline.
-func Check(all []*Differences, thresholds []Threshold) (checked []Checked, err error) {
-	g := Criteria{Thresholds: thresholds}.Gate(all)
-	return g.Checked, g.Err()
-}
-
 // unread describes the results that match the threshold, if its metric was not read. That happens if
 // the caller did not pass the threshold in Criteria.
 func (t Threshold) unread(d *Differences) (gaps []string) {

@@ -36,7 +36,7 @@ func compareTwo(t *testing.T, op string, a, b premisedSide) (*comparison.Workloa
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := c.Contrasts("")
+	all, err := comparison.Criteria{}.Split(c, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -73,7 +73,7 @@ func TestAPremiseSetsOnlyDifferentStoresApartAndNoGate(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, all := compareTwo(t, c.op, c.a, c.b)
-			comparison.Judge(all)
+			comparison.Criteria{}.Judge(all)
 			unlike := c.want != nil
 			cell := firstCompared(all)
 			if (cell.SetBy != "") != unlike || (cell.Verdict == comparison.Different) != unlike || l.Summarize().LikeForLike() == unlike {
@@ -112,7 +112,7 @@ func TestASubstituteIsMarkedAndStillRanked(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			l, all := compareTwo(t, c.op, premisedSide{store: "a", declares: c.a}, premisedSide{store: "b", declares: c.b})
-			comparison.Judge(all)
+			comparison.Criteria{}.Judge(all)
 			if firstCompared(all).Verdict == comparison.Different || !l.Summarize().LikeForLike() {
 				t.Error("the mark changed the verdict")
 			}

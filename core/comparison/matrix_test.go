@@ -323,7 +323,7 @@ func TestTooWideIntervals(t *testing.T) {
 		wide      bool
 	}{{1.3e-9, 790_900, true}, {0.2, 3, true}, {0.61, 4.9, false}, {2, 90, false}, {0.05, 1.02, false}} {
 		r := comparison.Ratio{Value: math.Sqrt(c.low * c.high), Low: c.low, High: c.high}
-		if (r.Interval() == "not enough data") != c.wide || r.Inverse().TooWide() != c.wide {
+		if (r.Interval() == "not enough data") != c.wide || (r.Inverse().Interval() == "not enough data") != c.wide {
 			t.Errorf("%+v: %s", c, r.Interval())
 		}
 	}

@@ -54,7 +54,7 @@ func TestErrorRateThresholds(t *testing.T) {
 			if _, err := json.Marshal(all); err != nil {
 				t.Error(err)
 			}
-			checked, err := comparison.Check(all, k.Thresholds)
+			checked, err := checkThresholds(all, k.Thresholds)
 			got := "passed"
 			switch one := checked[0]; {
 			case err != nil:

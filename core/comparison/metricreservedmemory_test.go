@@ -55,7 +55,7 @@ func TestReservedMemoryIsNotRankedAgainstAnotherStore(t *testing.T) {
 					t.Errorf("the scorecard has %+v", row.Cells)
 				}
 			}
-			all, err := compared.Contrasts("")
+			all, err := comparison.Criteria{}.Split(compared, nil, "")
 			if err != nil {
 				t.Fatal(err)
 			}

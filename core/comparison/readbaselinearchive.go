@@ -25,13 +25,7 @@ type Archived struct {
 }
 
 // Against applies an expression to two archives, and compares the runs selected in `from`
-// with the runs selected in `baseline`.
-func Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
-	return Criteria{}.Against(ctx, baseline, from, e)
-}
-
-// Against is like the function [Against], but also compares the metrics named in the
-// criteria.
+// with the runs selected in `baseline`. It also compares the metrics named in the criteria.
 func (k Criteria) Against(ctx context.Context, baseline, from Archived, e *selection.Expression) ([]*Differences, *Comparison, error) {
 	var both [2]Measured
 	var missing []selection.Missing

@@ -178,18 +178,6 @@ func TestGateConcludesFromAllRuns(t *testing.T) {
 	}
 }
 
-func TestOverallHasEveryHeadline(t *testing.T) {
-	of := func(workload string, p plan) plan {
-		return p.with(func(r *comparisontest.Record) { r.Workload = workload })
-	}
-	c := comparisontest.Compare(t, inOrder(of("v", matrixPlan("ab")), of("w", simplePlan("xy", 1))))
-	for _, l := range c.Workloads {
-		if !strings.Contains(c.Overall(), l.Ref()+": "+l.Summarize().Headline) {
-			t.Errorf("%q lacks %s", c.Overall(), l.Ref())
-		}
-	}
-}
-
 // drawIncomparable draws an experiment that contradicts every matrixPlan, usually with another setting.
 func drawIncomparable(t *rapid.T) plan {
 	p := plan{

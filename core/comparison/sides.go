@@ -29,11 +29,6 @@ func SidedBy(keys ...string) Needs {
 	return needs
 }
 
-// Versus compares the runs of two selections.
-func Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {
-	return Criteria{}.Versus(ctx, from, a, b)
-}
-
 // Versus compares the runs of two selections. It also compares the metrics named in the
 // criteria.
 func (k Criteria) Versus(ctx context.Context, from Source, a, b *selection.Expression) ([]*Differences, *Comparison, error) {

@@ -59,33 +59,8 @@ func (l *Workload) varying() (of [byThreads + 1][]string) {
 	return of
 }
 
-// BetweenSetups compares the stores of each workload and judges the differences. If a
-// workload ran on only one store, it compares that store's setups. Nodes, threads and
-// parameters become rows, never sides. Runs that lost a node get no verdict.
-//
-// Deprecated: Use [Comparison.Summarize] or [Comparison.Contrasts].
-func (c *Comparison) BetweenSetups() []*Differences {
-	var all []*Differences
-	for _, l := range c.Workloads {
-		if slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 }) {
-			continue
-		}
-		of := l.varying()
-		if keys := slices.Concat(of[byStore], of[bySetup]); len(keys) > 0 {
-			all = append(all, compareSides(l, namesBy(keys[:1], l).sides(l), keys[:1]))
-		}
-	}
-	Judge(all)
-	return all
-}
-
-// Contrasts splits each workload into sides by its [Workload.Contrast] key. It judges the
-// difference of each side from the side named `base`. If `base` is empty, the baseline is
-// the first by [Workload.SideOrder]. Contrasts skips workloads in which nothing varies.
-func (c *Comparison) Contrasts(base string) ([]*Differences, error) {
-	return Criteria{}.Split(c, nil, base)
-}
-
+// contrasts splits each workload into sides by its [Workload.Contrast] key, with the side named `base`
+// as the baseline. It skips workloads in which nothing varies.
 func (c *Comparison) contrasts(base string, fromLeader bool) ([]*Differences, error) {
 	var all []*Differences
 	var names []string

@@ -28,7 +28,7 @@ func TestDefaultComparisonKey(t *testing.T) {
 		if got := both.Workloads[0].Contrast(); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
-		all, err := both.Contrasts("")
+		all, err := comparison.Criteria{}.Split(both, nil, "")
 		if err != nil || len(all) > 0 != (c.want != "") {
 			t.Errorf("%s: %d comparisons, %v", name, len(all), err)
 		}
@@ -55,7 +55,7 @@ func TestUnjudgedCellsDoNotHideDifferences(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	judged := comparison.Judge(all)
+	judged := comparison.Criteria{}.Judge(all)
 	few := 0
 	for _, row := range all[0].Tables[0].Rows {
 		cell := row.Cells[1]

@@ -25,9 +25,6 @@ func (s *Sizing) Latency() CapacityMeasure {
 	return untargetedLatency
 }
 
-// Headrooms returns the sentences on the largest load that each candidate passed, the largest first.
-func (s *Sizing) Headrooms() []string { return s.finding().Headrooms() }
-
 // Failovers returns a sentence on the outages. One on the failed nodes that each cluster size survives
 // follows, if that is known and equal for all stores.
 // If the clients were observed, it returns the finding about them, and the client settings that help.
@@ -101,12 +98,4 @@ func (s *Sizing) OutageDoubts() (doubts []string) {
 		}
 	}
 	return doubts
-}
-
-// SharesCores reports whether the nodes of some run shared this machine's cores with each other and
-// with the load generator.
-func (s *Sizing) SharesCores() bool {
-	return slices.ContainsFunc(s.Candidates, func(c *Candidate) bool {
-		return slices.ContainsFunc(c.runs, func(r *targetRun) bool { return r.sharesCores() && len(r.Setup.Hosts) == 0 })
-	})
 }

@@ -92,7 +92,6 @@ func (s *Sizing) remedyForTooClose() string {
 func (s *Sizing) finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
 	for _, c := range s.Candidates {
-		closeAt, passedAbove := c.passAboveClose()
 		found.Candidates = append(found.Candidates, finding.SizedCandidate{
 			Store:          storename.Label(c.storeAndSettings()),
 			Nodes:          c.Nodes,
@@ -101,31 +100,9 @@ func (s *Sizing) finding() finding.Sizing {
 			Status:         c.status(),
 			Headroom:       orZero(c.Headroom),
 			MachineLimited: c.MachineLimited,
-			CloseAt:        closeAt,
-			PassedAbove:    passedAbove,
 		})
 	}
 	return found
-}
-
-// passAboveClose returns the first multiple from the stated load on that is too close to call, and the highest
-// one above it that passed, or 0. It looks no further than a step with any other result.
-func (c *Candidate) passAboveClose() (closeAt, passed float64) {
-	if c.violated || c.changedHosts() {
-		return 0, 0
-	}
-	for _, step := range c.Steps {
-		switch {
-		case step.Size < sizing.Stated:
-		case step.Result == StepTooClose:
-			closeAt = cmp.Or(closeAt, step.Size)
-		case step.Result != StepPass:
-			return closeAt, passed
-		case closeAt > 0:
-			passed = step.Size
-		}
-	}
-	return closeAt, passed
 }
 
 // Unsteady reports whether some run's warm-up ended before the store's performance had settled.

@@ -111,9 +111,6 @@ func WithMargin(text string) (Criteria, error) {
 	return Criteria{Margin: margin}, nil
 }
 
-// Judge judges differences by the default criteria.
-func Judge(all []*Differences) int { return Criteria{}.Judge(all) }
-
 // Judge sets the interval and the verdict of every difference, and returns the number of tests.
 //
 // The results that have a threshold are one family of tests, the primary metric of each
@@ -182,7 +179,7 @@ func judgeUngated(cells []Compared) (tests int) {
 }
 
 // Split splits each workload into sides by the given keys, as [Comparison.By] does, or else by
-// its default key, as [Comparison.Contrasts] does. It judges the differences by the criteria.
+// its [Workload.Contrast] key. It judges the differences by the criteria.
 func (k Criteria) Split(c *Comparison, keys []string, base string) (all []*Differences, err error) {
 	if base == "" && len(keys) > 0 && len(k.Thresholds) > 0 {
 		base, err = c.listedBaseline(keys)

@@ -90,7 +90,7 @@ func TestThroughputAtAFixedRate(t *testing.T) {
 	if c := cellOf(t, all, "throughput"); c.Outcome != comparison.NotTested || c.Difference.Known() || !math.IsNaN(c.Adjusted) || all[0].Primary != "p99" {
 		t.Errorf("both keep up: primary %s, %+v", all[0].Primary, c.Cell)
 	}
-	if checked, err := comparison.Check(all, thresholds(t, "throughput<-0.1%")); err != nil || len(checked[0].Exceeded) != 1 {
+	if checked, err := checkThresholds(all, thresholds(t, "throughput<-0.1%")); err != nil || len(checked[0].Exceeded) != 1 {
 		t.Errorf("a threshold must still be tested: %+v, %v", checked, err)
 	}
 	if c := cellOf(t, at(400), "throughput"); c.Verdict != comparison.Worse {
@@ -159,7 +159,7 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 			}
 		}
 		// Check fails on too few repeats, but still reports the exceeded results.
-		if checked, _ := comparison.Check(all, k.Thresholds); len(checked[0].Exceeded) != exceeded {
+		if checked, _ := checkThresholds(all, k.Thresholds); len(checked[0].Exceeded) != exceeded {
 			t.Errorf("trial %d: %d intervals are beyond the threshold: %+v", trial, exceeded, checked)
 		}
 	}

@@ -166,7 +166,7 @@ func (c *Comparison) Experiments() []int64 {
 }
 
 // Summarize returns the workload's Summary if it is set. Otherwise it computes the summary
-// of the sides that [Comparison.Contrasts] would compare by default.
+// of the sides that [Criteria.Split] would compare by default.
 func (l *Workload) Summarize() *Summary {
 	if l.Summary != nil {
 		return l.Summary

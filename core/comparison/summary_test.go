@@ -95,7 +95,7 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 				return speeds[[2]int{store, nodes}]
 			}}
 		c := comparisontest.Compare(t, s.records(random))
-		all, err := c.Contrasts("")
+		all, err := comparison.Criteria{}.Split(c, nil, "")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -127,7 +127,7 @@ func TestFailedOperationsDoNotVoidAnOutage(t *testing.T) {
 		r.Faults = []record.Fault{{Phase: r.Phase, Action: "kill", Recovery: &record.Recovery{Outage: outage, FirstAck: &outage, RateBefore: 1}}}
 	}), "store")
 	for text, judged := range map[string]bool{"outage>+20%": true, "p50>+20%": false} {
-		if checked, _ := comparison.Check(all, thresholds(t, text)); (checked[0].Judged > 0) != judged {
+		if checked, _ := checkThresholds(all, thresholds(t, text)); (checked[0].Judged > 0) != judged {
 			t.Errorf("%s: %+v", text, checked[0])
 		}
 	}

@@ -41,7 +41,7 @@ func TestPartlyTestedMetricNeverPasses(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			_, err = comparison.Check(all, []comparison.Threshold{threshold})
+			_, err = checkThresholds(all, []comparison.Threshold{threshold})
 			if (err == nil) != passes || err != nil && !strings.Contains(err.Error(), "planted cause") {
 				t.Errorf("%s with a partly tested %s: %v", text, m.Name, err)
 			}

@@ -2,6 +2,7 @@ package exchange_test
 
 import (
 	"bytes"
+	"io"
 	"slices"
 	"strings"
 	"testing"
@@ -18,7 +19,7 @@ var fromFile = record.Origin{Kind: record.External, Source: "a.csv"}
 
 func given(t *testing.T, text string, format exchange.Format) []archive.External {
 	t.Helper()
-	runs, _, err := exchange.Read("a.csv", strings.NewReader(text), format, fromFile, shipped)
+	runs, _, err := importFile("a.csv", strings.NewReader(text), format, fromFile, shipped)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -106,7 +107,7 @@ func TestBenchfmtRoundTrip(t *testing.T) {
 }
 
 func TestImportsOutputOfOtherTools(t *testing.T) {
-	runs, left, err := exchange.Read("bench.txt", strings.NewReader(`goos: linux
+	runs, warnings, err := importFile("bench.txt", strings.NewReader(`goos: linux
 pkg: go.etcd.io/bbolt
 cpu: some CPU
 BenchmarkPut/size=100-8   	  100000	     12000 ns/op	     512 B/op	       3 allocs/op
@@ -117,7 +118,8 @@ PASS
 	if err != nil {
 		t.Fatal(err)
 	}
-	if len(runs) != 3 || !slices.Equal(left, []string{"B/op", "allocs/op"}) || runs[0].UID == runs[1].UID {
+	left := strings.Join(warnings, "\n")
+	if len(runs) != 3 || !strings.Contains(left, "B/op") || !strings.Contains(left, "allocs/op") || runs[0].UID == runs[1].UID {
 		t.Fatalf("%d runs, left %q", len(runs), left)
 	}
 	put, get := runs[0], runs[2]
@@ -166,10 +168,20 @@ func TestPublishedResultsAreLabelledInComparisons(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	comparison.Judge(all)
+	comparison.Criteria{}.Judge(all)
 	for _, cell := range all[0].Compared() {
 		if !cell.Unequal {
 			t.Errorf("%s of %s counts as equal", cell.Table.Name, cell.Row.Name)
 		}
 	}
+}
+
+// importFile converts one file, and returns its runs and warnings.
+func importFile(name string, from io.Reader, format exchange.Format, origin record.Origin, loads exchange.Loads) ([]archive.External, []string, error) {
+	im := exchange.NewImporter(loads)
+	err := im.Add(name, from, format, origin)
+	if err != nil {
+		return nil, nil, err
+	}
+	return im.Runs()
 }

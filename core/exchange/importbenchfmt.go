@@ -116,7 +116,6 @@ func (c *collector) readBenchfmt(text []byte) error {
 		return malformed
 	}
 	for _, unit := range slices.Sorted(maps.Keys(omitted)) {
-		c.units[unit] = true
 		c.warn("omitted units", "%s: omitted the values in %s, a unit that archives do not store", c.file, input.Quote(unit))
 	}
 	return nil
@@ -239,7 +238,7 @@ func splitName(name benchfmt.Name, params map[string]string) (phase, op string) 
 	return phase, op
 }
 
-// setValues copies a result's values to a row, and records the units that have no column.
+// setValues copies a result's values to a row, and warns of the units that have no column.
 func setValues(r *benchfmt.Result, row cells, omitted map[string]bool) error {
 	row["ops"] = strconv.Itoa(r.Iters)
 	var each, failed float64

@@ -46,7 +46,7 @@ func TestPublishedResultsAreArchivedOnce(t *testing.T) {
 					t.Errorf("dry run of a merge: %+v, %v", dry, err)
 				}
 				for _, pair := range [][2]*archive.Archive{{old, fresh}, {fresh, old}} {
-					m, err := pair[0].Merge(t.Context(), pair[1], func(int, int) {})
+					m, err := pair[0].Merge(t.Context(), pair[1], archive.MergeOptions{}, func(int, int) {})
 					if err != nil || m.Runs != 0 || m.Present != len(runs) || m.Experiments != 0 {
 						t.Errorf("merge: %+v, %v", m, err)
 					}
@@ -69,7 +69,7 @@ func TestRemovedPublishedResultsAreRecognizedInEveryRelease(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := fresh.MergeWith(t.Context(), old, archive.MergeOptions{SkipRemoved: true}, func(int, int) {})
+	m, err := fresh.Merge(t.Context(), old, archive.MergeOptions{SkipRemoved: true}, func(int, int) {})
 	if err != nil || m.Runs+m.Experiments+m.Workloads != 0 || len(m.Skipped) != 1 || m.Skipped[0].Runs != runs {
 		t.Errorf("merge: %+v, %v", m, err)
 	}
@@ -124,7 +124,7 @@ func TestPublishedResultsCountForBothVersions(t *testing.T) {
 // A workload name without a version meant version 1 in 0.2.0.
 func TestUnversionedFileIsImportedOnce(t *testing.T) {
 	const text = "store,threads,workload,op,throughput\nmine,10,read-write,get,5\nmine,10,read-write,get,5\n"
-	old, _, err := exchange.Read("a.csv", strings.NewReader(text), exchange.CSV, fromFile, func(string) (record.Workload, bool) { return shipped("read-write@1") })
+	old, _, err := importFile("a.csv", strings.NewReader(text), exchange.CSV, fromFile, func(string) (record.Workload, bool) { return shipped("read-write@1") })
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,7 +40,7 @@ func TestOnlyAnImportWithoutRunsIsPassedOver(t *testing.T) {
 			if listed := results.Describe(t.Context(), a, 2); (listed.State == "imported") != (name == "imported") {
 				t.Errorf("listed as %+v", listed)
 			}
-			merged, err := opened(t).Merge(t.Context(), a, func(int, int) {})
+			merged, err := opened(t).Merge(t.Context(), a, archive.MergeOptions{}, func(int, int) {})
 			if err != nil || merged.Experiments != len(c.counted) {
 				t.Errorf("merged %+v, %v", merged, err)
 			}

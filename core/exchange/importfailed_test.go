@@ -80,7 +80,7 @@ func TestMergeRecognizesAnotherReading(t *testing.T) {
 		t.Errorf("dry run: %+v, %v", dry, err)
 	}
 	for _, want := range []int{5, 0} { // a run with further values is never reported as present
-		m, err := a.Merge(t.Context(), b, func(int, int) {})
+		m, err := a.Merge(t.Context(), b, archive.MergeOptions{}, func(int, int) {})
 		if err != nil || m.Runs != want || m.Present != 5-want || len(m.LeftOut) != 4 {
 			t.Errorf("merge: %+v, %v; want %d runs", m, err, want)
 		}

@@ -42,8 +42,7 @@ type Importer struct {
 	names    map[string]*input.LookAlikes // by kind of name, as in Archive.Names
 	archived map[[2]string]bool           // by kind and name
 	warnings []string
-	warned   map[string]int  // by kind of warning
-	units    map[string]bool // units of the benchfmt values that were omitted
+	warned   map[string]int // by kind of warning
 }
 
 type importFile struct {
@@ -59,20 +58,9 @@ type importFile struct {
 func NewImporter(loads Loads) *Importer {
 	return &Importer{
 		loads: loads, now: time.Now(), names: map[string]*input.LookAlikes{},
-		archived: map[[2]string]bool{}, warned: map[string]int{}, units: map[string]bool{},
+		archived: map[[2]string]bool{}, warned: map[string]int{},
 		options: importOptions{named: map[string]csvColumn{}, settings: map[string]string{}},
 	}
-}
-
-// Read converts one file to runs, and returns the benchfmt units that it omitted.
-// Use an Importer to receive all warnings.
-func Read(name string, from io.Reader, format Format, origin record.Origin, loads Loads) (runs []archive.External, left []string, err error) {
-	im := NewImporter(loads)
-	if err := im.Add(name, from, format, origin); err != nil {
-		return nil, nil, err
-	}
-	runs, _, err = im.Runs()
-	return runs, slices.Sorted(maps.Keys(im.units)), err
 }
 
 // Archived records a name from Archive.Names, so that [Importer.Runs] can warn about

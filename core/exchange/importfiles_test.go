@@ -271,7 +271,7 @@ func TestImportLimits(t *testing.T) {
 		"repeated-config": {strings.NewReader("note: " + long[6:] + "\n" + strings.Repeat(result, 2000)), limits.ImportSize, "a: "},
 		"operations":      {strings.NewReader(basic + ",ops\ns,get,1e9,1000000000001\n"), limits.ImportCount, "a:2: "},
 	} {
-		_, _, err := exchange.Read("a", c.from, "", fromFile, shipped)
+		_, _, err := importFile("a", c.from, "", fromFile, shipped)
 		if exceeded, ok := errors.AsType[*limits.Error](err); !ok || exceeded.Limit != c.limit || !strings.HasPrefix(err.Error(), c.where) {
 			t.Errorf("%s: got %v", name, err)
 		}
@@ -313,7 +313,7 @@ func FuzzImportBenchfmt(f *testing.F) {
 // checkImport imports a text. The import must either fail with a short error or leave the
 // archive intact and readable.
 func checkImport(t *testing.T, text string, format exchange.Format) {
-	runs, _, err := exchange.Read("a", strings.NewReader(text), format, fromFile, shipped)
+	runs, _, err := importFile("a", strings.NewReader(text), format, fromFile, shipped)
 	if err != nil {
 		if !errors.Is(err, exchange.ErrGiven) || len(err.Error()) > 2000 {
 			t.Fatalf("unexpected error: %v", err)

@@ -42,7 +42,7 @@ func importNight(t *testing.T, central *archive.Archive, rows string, merges boo
 	if !merges {
 		return added
 	}
-	merged, err := central.Merge(t.Context(), into, func(int, int) {})
+	merged, err := central.Merge(t.Context(), into, archive.MergeOptions{}, func(int, int) {})
 	if err != nil || len(merged.LeftOut) > 0 || merged.Experiments != min(merged.Runs, 1) {
 		t.Fatalf("merge %s: %+v, %v", rows, merged, err)
 	}

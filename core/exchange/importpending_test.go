@@ -10,7 +10,12 @@ import (
 func TestACallerMayModifyOneImportedRun(t *testing.T) {
 	const table = "store,op,throughput,param.size,label.disk,cpu\na,put,100,1,ssd,Able\na,put,110,1,ssd,Able\n"
 	noLoads := func(string) (record.Workload, bool) { return record.Workload{}, false }
-	runs, _, err := Read("runs.csv", strings.NewReader(table), CSV, record.Origin{Source: "runs.csv"}, noLoads)
+	im := NewImporter(noLoads)
+	err := im.Add("runs.csv", strings.NewReader(table), CSV, record.Origin{Source: "runs.csv"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	runs, _, err := im.Runs()
 	if err != nil || len(runs) != 2 {
 		t.Fatalf("got %d runs and the error %v, want two runs", len(runs), err)
 	}

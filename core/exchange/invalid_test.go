@@ -300,7 +300,7 @@ func TestImportReadsTheColumnInvalid(t *testing.T) {
 		t.Run(c.name, func(t *testing.T) {
 			// The phase comes from the workload.
 			text := fmt.Sprintf("store,workload,op,throughput,%s\na,read-write@1,get,5,%s\n", c.column, c.value)
-			runs, _, err := exchange.Read("a.csv", strings.NewReader(text), exchange.CSV, fromFile, shipped)
+			runs, _, err := importFile("a.csv", strings.NewReader(text), exchange.CSV, fromFile, shipped)
 			if (err != nil) != c.rejected {
 				t.Fatalf("error: %v", err)
 			}

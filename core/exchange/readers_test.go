@@ -128,7 +128,7 @@ func TestImportLimitsLabels(t *testing.T) {
 			exchange.CSV:      "store,op,throughput" + columns.String() + "\ns,get,5" + strings.Repeat(",x", n) + "\n",
 			exchange.Benchfmt: "store: s\n" + config.String() + "BenchmarkGet 1 5 ns/op\n",
 		} {
-			_, _, err := exchange.Read("a", strings.NewReader(text), format, fromFile, shipped)
+			_, _, err := importFile("a", strings.NewReader(text), format, fromFile, shipped)
 			if (err != nil) != (n > limits.Labels.Int()) || err != nil && !errors.Is(err, exchange.ErrGiven) {
 				t.Errorf("%s with %d labels: %v", format, n, err)
 			}

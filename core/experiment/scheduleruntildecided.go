@@ -85,16 +85,6 @@ func (p *Plan) checkPairs() error {
 	return nil
 }
 
-// Looks returns the schedule of interim analyses for a single test. The plan's own tests share
-// the error rate: see results.Deciding.
-func (p *Plan) Looks() (stats.Looks, error) {
-	most := 0
-	for _, run := range p.Runs {
-		most = max(most, run.Repeat+1)
-	}
-	return stats.PlanLooks(most)
-}
-
 // compared groups the plan's combinations by workload, parameters, threads and nodes. It
 // also returns the selection keys that are needed to tell all combinations apart.
 func (p *Plan) compared() (groups [][]planned, keys []string) {

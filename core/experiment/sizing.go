@@ -106,13 +106,8 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 	return candidates
 }
 
-// WithSteps returns a run of a sizing experiment that measures the stated load, the given multiples
-// of it, and perhaps the failover.
-func (r Run) WithSteps(multiples []float64, failover bool) Run {
-	return r.WithStepsAndFailures(multiples, failover, failover)
-}
-
-// WithStepsAndFailures is like [Run.WithSteps], but chooses the leader's crash and its silence separately.
+// WithStepsAndFailures returns a run of a sizing experiment that measures the stated load, the given
+// multiples of it, and perhaps the leader's crash and its silence.
 func (r Run) WithStepsAndFailures(multiples []float64, crash, silence bool) Run {
 	r.load = sizing.Choice{Multiples: multiples, Failover: crash, Silence: silence}.Of(r.load)
 	return r

@@ -182,14 +182,3 @@ func Kill(processes ...Process) {
 	}
 	killing.Wait()
 }
-
-// Stop sends SIGTERM to a process, and kills it if it does not exit in time.
-func Stop(p Process, within time.Duration) {
-	p.Signal(syscall.SIGTERM)
-	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
-	select {
-	case <-p.Ended():
-	case <-time.After(within):
-		Kill(p)
-	}
-}

@@ -66,13 +66,6 @@ func (p Phase) active(threads int) staircase {
 
 func (s staircase) threads(step int) int { return int(math.Round(s.level(step))) }
 
-// ActiveAt returns how many of a run's threads are active at an offset into the phase. The
-// active threads are those with the lowest numbers.
-func (p Phase) ActiveAt(at time.Duration, threads int) int {
-	s := p.active(threads)
-	return s.threads(s.at(at))
-}
-
 // Activity returns the interval [from, to) in which a thread is active, relative to the
 // phase start. The result `ok` is false if the thread is never active. If the phase is not
 // timed, `to` is the maximum duration.

@@ -30,7 +30,7 @@ func TestActivity(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			var got []int
 			for i := range c.want {
-				got = append(got, c.phase.ActiveAt(time.Duration(i)*second+second/2, c.threads))
+				got = append(got, activeAt(c.phase, time.Duration(i)*second+second/2, c.threads))
 			}
 			if !slices.Equal(got, c.want) {
 				t.Errorf("%v, want %v", got, c.want)
@@ -68,9 +68,14 @@ func agree(t *testing.T, p Phase, threads int) {
 			if at < 0 || at >= p.For {
 				continue
 			}
-			if active := p.ActiveAt(at, threads) > thread; active != (from <= at && at < to) {
+			if active := activeAt(p, at, threads) > thread; active != (from <= at && at < to) {
 				t.Fatalf("thread %d of %+v at %v: active %v, though it is from %v to %v", thread, p, at, active, from, to)
 			}
 		}
 	}
+}
+
+func activeAt(p Phase, at time.Duration, threads int) int {
+	s := p.active(threads)
+	return s.threads(s.at(at))
 }

@@ -26,7 +26,7 @@ func arrivalsOf(t *testing.T, p Phase, seed uint64, threads, n int) [][]float64 
 			if at < before || p.For > 0 && at >= p.For {
 				t.Fatalf("thread %d: an arrival at %v, after %v", thread, at, before)
 			}
-			if p.ActiveAt(at, threads) <= thread {
+			if activeAt(p, at, threads) <= thread {
 				t.Fatalf("thread %d has an arrival at %v and is not active", thread, at)
 			}
 			before = at
@@ -79,7 +79,7 @@ func TestConstantArrivals(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			p := open(c.phase)
-			active := p.ActiveAt(0, c.threads)
+			active := activeAt(p, 0, c.threads)
 			all := arrivalsOf(t, p, 1, c.threads, 400/active)
 			inOrder := merged(all)
 			if p.For > 0 && len(inOrder) < 400/active*active && float64(len(inOrder)) != math.Ceil(c.total*p.For.Seconds()) {

@@ -41,18 +41,6 @@ func (p Phase) validateAuto() *Breach {
 	)
 }
 
-// Shortest is like [Load.Duration], but assumes that every automatic warm-up ends at its
-// minimum duration.
-func (l *Load) Shortest() time.Duration {
-	total, _ := l.Duration()
-	for _, p := range l.Phases {
-		if p.Auto != nil {
-			total -= max(p.For-p.Auto.Least, 0)
-		}
-	}
-	return total
-}
-
 // WarmsUpUntilSteady reports whether the load has an automatic warm-up.
 func (l *Load) WarmsUpUntilSteady() bool {
 	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Auto != nil })

@@ -21,7 +21,12 @@ import (
 func imported(t *testing.T, csv string) string {
 	t.Helper()
 	none := func(string) (record.Workload, bool) { return record.Workload{}, false }
-	runs, _, err := exchange.Read("a.csv", strings.NewReader(csv), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"}, none)
+	importer := exchange.NewImporter(none)
+	err := importer.Add("a.csv", strings.NewReader(csv), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	runs, _, err := importer.Runs()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -45,7 +45,7 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 		{Run: 1, Store: "base", Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 4},
 		{Run: 2, Store: name, Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 5},
 	})
-	differences, err := c.Contrasts("base")
+	differences, err := comparison.Criteria{}.Split(c, nil, "base")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -57,7 +57,7 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare":    rendered(printed(t, func(w io.Writer) error { return MarkdownDifferences(w, differences, c) })),
+		"compare":    rendered(printed(t, func(w io.Writer) error { return Terminal{}.MarkdownDifferences(w, differences, c) })),
 		"report.md":  rendered(printed(t, page.WriteMarkdown)),
 		"index.html": printed(t, page.WriteHTML),
 	}

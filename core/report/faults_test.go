@@ -10,6 +10,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 )
@@ -43,7 +44,7 @@ func killed() []comparisontest.Record {
 }
 
 func TestFaultsOfSeries(t *testing.T) {
-	checkColumns(t, Faults(comparisontest.Workload(t, killed())), `
+	checkColumns(t, faultImpactTable(comparisontest.Workload(t, killed())), `
 fault | store | outage | recovery time | thread outage | time lost | faults
 kill:leader | etcd | 1.25 s ± 20 % | 1.26 s ± 20 % | 1.25 s ± 20 % | 1.25 s ± 20 % | 12
 kill:leader | ZooKeeper | 1.00 s | 1.01 s | 1.00 s | 1.00 s ± 0 % | 12`)
@@ -57,7 +58,7 @@ func TestMaintenanceOperationsShowDuration(t *testing.T) {
 			f.Action, f.Target, f.Undone = "replace-member", "follower", f.Injected+4*time.Second
 		}
 	}
-	checkColumns(t, Faults(comparisontest.Workload(t, records)), "done after\n4.00 s ± 0 %")
+	checkColumns(t, faultImpactTable(comparisontest.Workload(t, records)), "done after\n4.00 s ± 0 %")
 }
 
 func TestFaultsOfARun(t *testing.T) {
@@ -106,7 +107,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 	l := comparisontest.Workload(t, records)
 	m := comparisontest.Measured(t, records[1:2])
 	var b strings.Builder
-	for _, table := range []Table{Faults(l), faults(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
+	for _, table := range []Table{faultImpactTable(l), faults(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
 		if err := table.Write(&b); err != nil {
 			t.Fatal(err)
 		}
@@ -172,7 +173,7 @@ func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
 			f.Recovery.Recovered = new(30 * time.Millisecond)
 		}
 		tables := map[string]Table{
-			"series": Faults(comparisontest.Workload(t, []comparisontest.Record{one})),
+			"series": faultImpactTable(comparisontest.Workload(t, []comparisontest.Record{one})),
 			"run":    faults(record.Account{Faults: one.Faults}),
 		}
 		for name, want := range map[string]string{"series": c.ofSeries, "run": c.ofRun} {
@@ -182,4 +183,9 @@ func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
 			}
 		}
 	}
+}
+
+func faultImpactTable(l *comparison.Workload) Table {
+	g := detailedGrid(subject{Workload: l})
+	return g.named(g.faultMetrics()).Table
 }

@@ -1,17 +1,11 @@
 package report
 
 import (
-	"io"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
-
-// MarkdownThresholds prints the results of threshold checks, if any, as Markdown.
-func MarkdownThresholds(w io.Writer, checked []comparison.Checked) error {
-	return document.Document{thresholdsTable(checked), document.Margin{}}.Write(w, document.Markdown)
-}
 
 // thresholdsTable returns a row for each threshold, or nil if there is none.
 func thresholdsTable(checked []comparison.Checked) document.Block {

@@ -22,11 +22,6 @@ type History struct {
 // NewHistory returns the document of a history.
 func NewHistory(h *comparison.History) History { return History{DocumentVersion, h} }
 
-// WriteText prints the history for a terminal.
-func (h History) WriteText(w io.Writer) error {
-	return h.renamer().Document(h.document(shortList, Terminal{})).Write(w, document.Text)
-}
-
 // PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
 // without a height gets every item of each list. If More is set, only the first change gets a table.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
@@ -36,9 +31,6 @@ func (t Terminal) PrintHistory(w io.Writer, h History) error {
 	}
 	return writeText(w, h.renamer().Document(h.document(limit, t)), t.shortenedNotice())
 }
-
-// WriteMarkdown prints the history as Markdown.
-func (h History) WriteMarkdown(w io.Writer) error { return Terminal{}.MarkdownHistory(w, h) }
 
 // MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
 func (t Terminal) MarkdownHistory(w io.Writer, h History) error {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/workload"
 )
 
 func TestPageShowsOneFactorForOneResult(t *testing.T) {
@@ -22,26 +23,26 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			}
 		}
 		c := comparisontest.Compare(t, records)
-		all, err := c.Contrasts("")
+		all, err := comparison.Criteria{}.Split(c, nil, "")
 		if err != nil {
 			t.Fatal(err)
 		}
 		c.Summarize(nil, nil)
 		conclusion := SummarySection(c).Conclusion
-		details := Verdict(all[0], all[0].Tables[0])
+		details := differenceTable(all[0], all[0].Tables[0])
 		if !strings.Contains(conclusion.Findings[0].Text, "2.40×") || (conclusion.Findings[0].Topic == "Stores") != (len(threads) > 1) ||
 			!strings.Contains(fmt.Sprint(conclusion.Ranking.Rows), " 2.40× ") || !strings.Contains(fmt.Sprint(details.Rows[0]), "fast 2.40×") {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)
 		}
 		for baseline, gate := range map[string]*comparison.Gate{"fast": nil, "slow": nil, "": {}} {
-			if all, err = c.Contrasts(baseline); err != nil {
+			if all, err = (comparison.Criteria{}).Split(c, nil, baseline); err != nil {
 				t.Fatal(err)
 			}
 			if c.Verdict = nil; gate != nil {
 				c.Verdict = &comparison.FinalVerdict{Gate: gate}
 			}
 			var out strings.Builder
-			if err := PrintDifferences(&out, all, c); err != nil {
+			if err := (Terminal{}).PrintDifferences(&out, all, c); err != nil {
 				t.Fatal(err)
 			}
 			text := out.String()
@@ -58,7 +59,15 @@ func TestTerminalPrintsTheBasisOnce(t *testing.T) {
 	c.Summarize(nil, nil)
 	c.Workloads[0].Summary.Basis = basis
 	var out strings.Builder
-	if err := Print(&out, c); err != nil || strings.Count(out.String(), basis) != 1 {
+	if err := (Terminal{}).Print(&out, c); err != nil || strings.Count(out.String(), basis) != 1 {
 		t.Errorf("%v:\n%s", err, &out)
 	}
+}
+
+func differenceTable(d *comparison.Differences, t comparison.Table) Table {
+	own := *d
+	own.Tables = []comparison.Table{t}
+	g := newGrid(subject{Workload: d.Workload, sides: &own}, false)
+	g.detailed = true
+	return g.named(g.only(workload.Figure(t.Name))).Table
 }

@@ -49,7 +49,7 @@ func measured(repeats int, sides ...side) []comparisontest.Record {
 func pageOf(t *testing.T, records []comparisontest.Record) string {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
-	differences, err := c.Contrasts("")
+	differences, err := comparison.Criteria{}.Split(c, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -14,6 +14,7 @@ import (
 	prettytable "github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
@@ -37,7 +38,7 @@ func TestThroughput(t *testing.T) {
 			}
 		}
 	}
-	checkColumns(t, Answers(comparisontest.Workload(t, records)), `
+	checkColumns(t, answersTable(comparisontest.Workload(t, records)), `
 op | nodes | ops/s | per thread | runs
 create | 1 | 10,050 ± 2 % | 1,005 ± 2 % | 6
 create | 3 | 3,350 ± 2 % | 335 ± 2 % | 6
@@ -81,7 +82,7 @@ func TestThroughputOfASweep(t *testing.T) {
 			}
 		}
 	}
-	checkColumns(t, Answers(comparisontest.Workload(t, records)), `
+	checkColumns(t, answersTable(comparisontest.Workload(t, records)), `
 choose | reads | op | ops/s | per thread
 latest | 0 | all | 4,000 ± 0 % | 400 ± 0 %
 latest | 0 | set | 4,000 ± 0 % | 400 ± 0 %
@@ -121,7 +122,7 @@ set                set  other    1,234   2.000 s  größer als erlaubt
 
 func TestPrintsExclusionsIfNothingIsCompared(t *testing.T) {
 	var b bytes.Buffer
-	err := Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
+	err := Terminal{}.Print(&b, comparisontest.Compare(t, []comparisontest.Record{{Run: 1, Store: "a", LostNodes: 1, Warnings: []string{"node-2 ended by itself"}, Op: "set", Ops: 1}}))
 	want := "! skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: runs-lost-nodes]\n! node-2 ended by itself [caution: unclassified]\n"
 	if err != nil || b.String() != want {
 		t.Errorf("%v:\n%s", err, b.String())
@@ -138,9 +139,9 @@ func TestPrintsSkippedWorkloadWithOtherTables(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, print := range map[string]func(io.Writer) error{
-		"report":   func(w io.Writer) error { return Print(w, c) },
-		"compare":  func(w io.Writer) error { return PrintDifferences(w, all, c) },
-		"markdown": func(w io.Writer) error { return MarkdownDifferences(w, all, c) },
+		"report":   func(w io.Writer) error { return Terminal{}.Print(w, c) },
+		"compare":  func(w io.Writer) error { return Terminal{}.PrintDifferences(w, all, c) },
+		"markdown": func(w io.Writer) error { return Terminal{}.MarkdownDifferences(w, all, c) },
 	} {
 		var b strings.Builder
 		if err := print(&b); err != nil || !strings.Contains(b.String(), " x@1 is not compared: skipped 1 run that lost a node") {
@@ -366,7 +367,7 @@ get | 1,000 ± 0 % | 5.00 ms ± 0 %`},
 				})
 			}
 		}
-		t.Run(name, func(t *testing.T) { checkColumns(t, Answers(comparisontest.Workload(t, records)), c.want) })
+		t.Run(name, func(t *testing.T) { checkColumns(t, answersTable(comparisontest.Workload(t, records)), c.want) })
 	}
 }
 
@@ -400,4 +401,8 @@ func pretty(t Table) prettytable.Writer {
 		w.AppendRow(row)
 	}
 	return w
+}
+
+func answersTable(l *comparison.Workload) Table {
+	return detailedGrid(subject{Workload: l}).resultsTable().Table
 }

@@ -54,32 +54,6 @@ func (g *grid) resultsTable() Named {
 	return g.named(choice)
 }
 
-// Answers returns the table of a workload's primary metrics by store and setup, as averages with
-// confidence intervals. Fault impact has its own table: see Faults.
-func Answers(l *comparison.Workload) Table {
-	return detailedGrid(subject{Workload: l}).resultsTable().Table
-}
-
-// Faults returns the fault impact table. It has a row for each kind of fault and series.
-func Faults(l *comparison.Workload) Table {
-	g := detailedGrid(subject{Workload: l})
-	return g.named(g.faultMetrics()).Table
-}
-
-// Difference returns the table of one metric, with each side's result and its difference
-// from the baseline. If there are two sides, they share a row. If there are more, each
-// side gets its own row, to limit the table's width.
-func Difference(d *comparison.Differences, t comparison.Table) Table {
-	own := *d
-	own.Tables = []comparison.Table{t}
-	g := newGrid(subject{Workload: d.Workload, sides: &own}, false)
-	g.detailed = true
-	return g.named(g.only(workload.Figure(t.Name))).Table
-}
-
-// Verdict is the same as [Difference].
-func Verdict(d *comparison.Differences, t comparison.Table) Table { return Difference(d, t) }
-
 // resultsBlock returns the tables of all series of a workload, without comparing them.
 func resultsBlock(l *comparison.Workload) (doc document.Document) {
 	for _, t := range detailedGrid(subject{Workload: l}).tables(nil) {

@@ -4,7 +4,6 @@ import (
 	_ "embed" // the scorecard's template and style
 	"fmt"
 	"html/template"
-	"io"
 	"slices"
 	"strings"
 
@@ -90,16 +89,6 @@ func (s Scorecard) address(r comparison.ScorecardRow, c comparison.ScorecardCell
 
 // starts reports whether row i is the first of its group.
 func (s Scorecard) starts(i int) bool { return i == 0 || s.Rows[i-1].Group != s.Rows[i].Group }
-
-// WriteText prints the scorecard for a terminal.
-func (s Scorecard) WriteText(w io.Writer) error {
-	return s.document().Write(w, document.Text)
-}
-
-// WriteMarkdown prints the scorecard as a table and its legend, without a heading.
-func (s Scorecard) WriteMarkdown(w io.Writer) error {
-	return s.document().Write(w, document.Markdown)
-}
 
 func (s Scorecard) document() document.Document {
 	table, sources := s.table()

@@ -63,7 +63,7 @@ func TestExplanations(t *testing.T) {
 		}
 		var text, markdown, document, html strings.Builder
 		for _, err := range []error{
-			Terminal{}.PrintDifferences(&text, all, compared), MarkdownDifferences(&markdown, all, compared),
+			Terminal{}.PrintDifferences(&text, all, compared), Terminal{}.MarkdownDifferences(&markdown, all, compared),
 			WriteJSON(&document, NewDifferences(all, compared)), page.WriteHTML(&html),
 		} {
 			if err != nil {

@@ -29,7 +29,7 @@ func TestGateListsResultsThatAreWorseButNearTheThreshold(t *testing.T) {
 			t.Fatal(err)
 		}
 		var text strings.Builder
-		gate := comparison.CheckGate(all, map[string][]comparison.Threshold{all[0].Ref: {threshold}})
+		gate := comparison.Criteria{ByWorkload: map[string][]comparison.Threshold{all[0].Ref: {threshold}}}.Gate(all)
 		if err := (report.OnePager{Gate: gate}).WriteText(&text); err != nil {
 			t.Fatal(err)
 		}

@@ -25,9 +25,6 @@ type Terminal struct {
 // scopeCarrier lets the commands choose what an answer shows: see [answer.SetScope].
 type scopeCarrier = answer.Carrier
 
-// Print is like [Terminal.Print], with all notes.
-func Print(w io.Writer, c *comparison.Comparison) error { return Terminal{}.Print(w, c) }
-
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
 func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
 	return t.document(c, nil, false).Write(w, document.Text)
@@ -48,19 +45,9 @@ func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisio
 	return d.Print(w)
 }
 
-// PrintDifferences is like [Terminal.PrintDifferences], with all notes.
-func PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return Terminal{}.PrintDifferences(w, all, c)
-}
-
 // PrintDifferences is like [Terminal.Print], for the sides of judged differences.
 func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
 	return t.document(c, all, false).Write(w, document.Text)
-}
-
-// MarkdownDifferences is like [Terminal.MarkdownDifferences], with all notes.
-func MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
-	return Terminal{}.MarkdownDifferences(w, all, c)
 }
 
 // MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown, for example for a pull request. Without

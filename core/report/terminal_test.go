@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
@@ -23,13 +24,13 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 			r.Warnings, r.WarningDetails = append(r.Warnings, w.Text), []record.Warning{w}
 		}
 	}))
-	all, err := c.Contrasts("")
+	all, err := comparison.Criteria{}.Split(c, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	var report, compare, full strings.Builder
 	short := Terminal{More: "MORE"}
-	for _, err := range []error{short.Print(&report, c), short.PrintDifferences(&compare, all, c), Print(&full, c)} {
+	for _, err := range []error{short.Print(&report, c), short.PrintDifferences(&compare, all, c), (Terminal{}).Print(&full, c)} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -71,7 +72,7 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 	} {
 		var b strings.Builder
 		records := changed(measured(6, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), change)
-		if err := Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.Contains(b.String(), "\n\n"+want) {
+		if err := (Terminal{}).Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.Contains(b.String(), "\n\n"+want) {
 			t.Errorf("%v:\n%s\nwant\n%s", err, &b, want)
 		}
 	}

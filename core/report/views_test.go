@@ -82,9 +82,9 @@ func viewsOf(t *testing.T, all []*comparison.Differences, c *comparison.Comparis
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare as text":     printed(t, func(w io.Writer) error { return PrintDifferences(w, all, c) }),
-		"compare as Markdown": visible(rendered(printed(t, func(w io.Writer) error { return MarkdownDifferences(w, all, c) }))),
-		"report as text":      printed(t, func(w io.Writer) error { return Print(w, c) }),
+		"compare as text":     printed(t, func(w io.Writer) error { return Terminal{}.PrintDifferences(w, all, c) }),
+		"compare as Markdown": visible(rendered(printed(t, func(w io.Writer) error { return Terminal{}.MarkdownDifferences(w, all, c) }))),
+		"report as text":      printed(t, func(w io.Writer) error { return Terminal{}.Print(w, c) }),
 		"report as Markdown":  visible(rendered(printed(t, page.WriteMarkdown))),
 		"report as HTML":      visible(printed(t, page.WriteHTML)),
 	}

@@ -223,7 +223,7 @@ func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
 	lawtest.Check(t, lawInputs, func(r *rapid.T) {
 		c := drawContest(r, 2)
 		against := func(baseline string) *comparison.Differences {
-			all, err := c.compare(t).Contrasts(baseline)
+			all, err := comparison.Criteria{}.Split(c.compare(t), nil, baseline)
 			check(t, err)
 			return all[0]
 		}
@@ -263,7 +263,7 @@ func checkViews(c *comparison.Comparison) error {
 		return err
 	}
 	var text, markdown, web, document strings.Builder
-	if err := errors.Join(report.Print(&text, c), page.WriteMarkdown(&markdown), page.WriteHTML(&web), report.WriteJSON(&document, c)); err != nil {
+	if err := errors.Join((report.Terminal{}).Print(&text, c), page.WriteMarkdown(&markdown), page.WriteHTML(&web), report.WriteJSON(&document, c)); err != nil {
 		return err
 	}
 	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")

@@ -65,7 +65,7 @@ func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
 		}
 	}
 	var out strings.Builder
-	_ = report.Print(&out, c) // a Builder never fails
+	_ = report.Terminal{}.Print(&out, c) // a Builder never fails
 	text = out.String()
 	for _, sentence := range s.Sentences {
 		text = strings.ReplaceAll(text, sentence, "")

@@ -4,19 +4,14 @@ import (
 	"context"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
-// SizingRuns returns those of the pending runs that can still change the answer of a sizing
+// sizingRuns returns those of the pending runs that can still change the answer of a sizing
 // experiment, each with only the steps that it needs. `from` is not read if `id` is 0, which stands
 // for a new experiment.
-func SizingRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, pending []experiment.Run) (needed []experiment.Run, err error) {
-	return (&Scheduler{from: from, plan: plan}).sizingRuns(ctx, id, pending)
-}
-
 func (s *Scheduler) sizingRuns(ctx context.Context, id int64, pending []experiment.Run) (needed []experiment.Run, err error) {
 	r, err := s.readSizing(ctx, id)
 	if err != nil {

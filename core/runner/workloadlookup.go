@@ -2,7 +2,6 @@ package runner
 
 import (
 	"github.com/benchctl/benchctl/core/experiment"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/commands/catalog"
 )
 
@@ -17,12 +16,4 @@ func Load(ref string) (spec experiment.Spec, fromFile bool, err error) { return 
 // Load is like the function [Load], with these versions.
 func (v Versions) Load(ref string) (spec experiment.Spec, fromFile bool, err error) {
 	return catalog.Catalog{Versions: v}.Load(ref)
-}
-
-// FindWorkload reads a workload from a file or finds a built-in one.
-func FindWorkload(ref string) (*workload.Definition, error) { return Versions{}.FindWorkload(ref) }
-
-// FindWorkload is like the function [FindWorkload], with these versions.
-func (v Versions) FindWorkload(ref string) (*workload.Definition, error) {
-	return catalog.Catalog{Versions: v}.FindWorkload(ref)
 }

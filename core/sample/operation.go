@@ -184,11 +184,6 @@ var operations = [...]operation{
 // OpLimit is the length of an array indexed by Op. It grows with every new operation.
 const OpLimit = len(operations)
 
-// OpCount is the length of an array indexed by the operations up to OpBarrierLeave.
-//
-// Deprecated: Use OpLimit, which covers all operations.
-const OpCount = int(OpBarrierLeave) + 1
-
 // row returns an operation's properties, or an empty row if it is unknown.
 func (o Op) row() *operation {
 	if int(o) < len(operations) {

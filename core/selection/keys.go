@@ -134,9 +134,6 @@ const Disk = "disk"
 // without that emulation, so such a run never shares a series with an emulated one.
 const Fsync = "fsync"
 
-// NodeCores is the key for the number of cores that each node is pinned to.
-const NodeCores = "node-cores"
-
 // Paired is the key for whether a run was paired. A paired run executes in time slices,
 // which lowers throughput, so paired and unpaired runs never share a series.
 const Paired = "paired"

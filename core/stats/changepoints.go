@@ -41,20 +41,6 @@ const (
 	sureChange    = 0.01 // maximum corrected p-value of a change point
 )
 
-// Changes returns the change points of a series, in order.
-//
-// It splits the series recursively where the energy distance between the leading values
-// and a following segment is largest (E-divisive; Matteson and James 2014). Each candidate
-// is tested with a t-test between the adjacent segments (Fleming et al. 2023). Unlike a
-// permutation test, the t-test is deterministic and works on short segments. As in that
-// paper, weak splits are kept at first and merged at the end, weakest first.
-//
-// In addition, the test uses logarithms, outliers are winsorized, p-values are multiplied
-// by the number of candidate positions (Bonferroni), and the effective sample size is
-// reduced for autocorrelation. The significance level is 0.01. NaN and infinite values are
-// ignored. E-divisive takes quadratic time, so long ranges are scanned instead.
-func Changes(series []float64) []Change { return newLevels(series).find(sureChange) }
-
 // levels is a series divided into segments at candidate change points.
 type levels struct {
 	scale      scale
@@ -135,7 +121,18 @@ func (l *levels) steps(over int) []float64 {
 	return steps
 }
 
-// find returns the change points whose p-value is at most `sure`.
+// find returns the change points whose p-value is at most `sure`, in order.
+//
+// It splits the series recursively where the energy distance between the leading values
+// and a following segment is largest (E-divisive; Matteson and James 2014). Each candidate
+// is tested with a t-test between the adjacent segments (Fleming et al. 2023). Unlike a
+// permutation test, the t-test is deterministic and works on short segments. As in that
+// paper, weak splits are kept at first and merged at the end, weakest first.
+//
+// In addition, the test uses logarithms, outliers are winsorized, p-values are multiplied
+// by the number of candidate positions (Bonferroni), and the effective sample size is
+// reduced for autocorrelation. NaN and infinite values are
+// ignored. E-divisive takes quadratic time, so long ranges are scanned instead.
 func (l *levels) find(sure float64) []Change {
 	l.divide(sure)
 	return l.changes()

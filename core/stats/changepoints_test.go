@@ -18,7 +18,7 @@ var nile = []float64{
 }
 
 func TestFindsChangePointInNileData(t *testing.T) {
-	changes := Changes(nile)
+	changes := sureChanges(nile)
 	if len(changes) != 1 || changes[0].At != 1899-1871 {
 		t.Fatalf("%+v", changes)
 	}
@@ -103,17 +103,17 @@ func TestChanges(t *testing.T) {
 	}
 	for name, c := range cases {
 		var at []int
-		for _, change := range Changes(c.series) {
+		for _, change := range sureChanges(c.series) {
 			at = append(at, change.At)
 		}
 		if !slices.Equal(at, c.at) {
 			t.Errorf("%s: %v, want %v", name, at, c.at)
 		}
 	}
-	if c := Changes(repeat(10, 8, 12, 8))[0]; !near(c.Before, 10, 1e-9) || !near(c.After, 12, 1e-9) || !near(c.Effect, 0.2, 1e-9) {
+	if c := sureChanges(repeat(10, 8, 12, 8))[0]; !near(c.Before, 10, 1e-9) || !near(c.After, 12, 1e-9) || !near(c.Effect, 0.2, 1e-9) {
 		t.Errorf("a step: %+v", c)
 	}
-	c := Changes(repeat(0, 8, 12, 8))[0]
+	c := sureChanges(repeat(0, 8, 12, 8))[0]
 	if c.Before != 0 || c.After != 12 || !math.IsInf(c.Effect, 1) {
 		t.Errorf("from zero: %+v", c)
 	}
@@ -143,7 +143,7 @@ func TestKnownShiftsAreFound(t *testing.T) {
 			}
 			series = append(series, n.values(10+n.IntN(40), level)...)
 		}
-		changes := Changes(series)
+		changes := sureChanges(series)
 		shifts, others = shifts+len(at), others+len(changes)
 		for i, want := range at {
 			for _, c := range changes {
@@ -173,7 +173,7 @@ func TestFlatSeriesRarelyHaveChangePoints(t *testing.T) {
 			n, changed := newNoise(53), 0
 			change(n)
 			for range trials {
-				if len(Changes(n.values(length, 1))) > 0 {
+				if len(sureChanges(n.values(length, 1))) > 0 {
 					changed++
 				}
 			}
@@ -284,7 +284,7 @@ func TestAShiftIsFoundInAShortHistory(t *testing.T) {
 			for i := c.runs / 2; i < c.runs; i++ {
 				series[i] *= 1.1
 			}
-			if changes := Changes(series); len(changes) == 1 && changes[0].At == c.runs/2 {
+			if changes := sureChanges(series); len(changes) == 1 && changes[0].At == c.runs/2 {
 				found++
 			}
 		}
@@ -307,7 +307,7 @@ func TestFindsTemporaryShift(t *testing.T) {
 			for i := start; i < start+distance; i++ {
 				series[i] *= 1.2
 			}
-			changes := Changes(series)
+			changes := sureChanges(series)
 			near := func(at int) bool {
 				return slices.ContainsFunc(changes, func(c Change) bool { return c.At >= at-2 && c.At <= at+2 })
 			}
@@ -321,3 +321,5 @@ func TestFindsTemporaryShift(t *testing.T) {
 		}
 	}
 }
+
+func sureChanges(series []float64) []Change { return newLevels(series).find(sureChange) }

@@ -26,7 +26,7 @@ type Segments struct {
 // real noise is neither normal nor independent.
 const familyLevel = 0.02
 
-// SegmentTogether finds the change points of several sequences as [Changes] does, but as one family
+// SegmentTogether finds the change points of several sequences by E-divisive, as one family
 // of tests (Bonferroni): if all sequences are constant, fewer than 5 % of calls find any. It also
 // returns the significance level for one further test of each sequence, at a given position.
 func SegmentTogether(all []Sequence) (found []Segments, level float64) {

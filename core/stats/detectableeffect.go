@@ -19,12 +19,6 @@ func DetectableInBlocks(spread float64, blocks int) float64 {
 	return math.Expm1(spread * pairedModel(blocks, alpha).shift)
 }
 
-// DetectableApart is like DetectableInBlocks for two independent groups of the given size,
-// whose logarithms have the given spread.
-func DetectableApart(spread float64, each int) float64 {
-	return math.Expm1(spread * sidesModel(each, each, alpha).shift)
-}
-
 // DetectableIn is like DetectableInBlocks, but takes the spread of each group. A log-ratio
 // combines the noise of both groups.
 func DetectableIn(spread float64, repeats int) float64 {

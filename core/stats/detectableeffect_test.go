@@ -30,7 +30,7 @@ func TestDetectableEffectHas80PercentPower(t *testing.T) {
 		ratios, sides := Compare(a, b).Spread, Compare(unblocked(a), unblocked(b)).Spread
 		for _, repeats := range []int{6, 8, 12, 20, 21} {
 			paired := n.foundInBlocks(trials, repeats, 1+DetectableInBlocks(ratios, repeats))
-			apart := n.foundApart(trials, repeats, 1+DetectableApart(sides, repeats))
+			apart := n.foundApart(trials, repeats, math.Exp(sides*sidesModel(repeats, repeats, alpha).shift))
 			t.Logf("%d repeats, %s: in blocks %.1f %%, apart %.1f %%", repeats, name, 100*paired, 100*apart)
 			least, most := 0.76, 0.84
 			if odd > 0 {
@@ -87,25 +87,25 @@ func TestSpreadEstimatesNoise(t *testing.T) {
 func TestMoreRepeatsDetectSmallerEffects(t *testing.T) {
 	a, b := newNoise(23).sides(6, 1)
 	for name, d := range map[string]Difference{"in blocks": Compare(a, b), "apart": Compare(unblocked(a), unblocked(b))} {
-		if d.DetectableWith(6) != d.Detectable {
-			t.Errorf("%s: with as many it is %v, not %v", name, d.DetectableWith(6), d.Detectable)
+		if d.detectable(d.model(6, 6)) != d.Detectable {
+			t.Errorf("%s: with as many it is %v, not %v", name, d.detectable(d.model(6, 6)), d.Detectable)
 		}
 		least := math.Inf(1)
 		for _, repeats := range []int{6, 8, 12, 20, 21, 100, 1000} {
-			got := d.DetectableWith(repeats)
+			got := d.detectable(d.model(repeats, repeats))
 			if got >= least {
 				t.Errorf("%s: %d repeats show %v, fewer %v", name, repeats, got, least)
 			}
 			least = got
 		}
 		for _, repeats := range []int{-1, 0, 1, 3} {
-			if got := d.DetectableWith(repeats); !math.IsNaN(got) {
+			if got := d.detectable(d.model(repeats, repeats)); !math.IsNaN(got) {
 				t.Errorf("%s: %d repeats show %v", name, repeats, got)
 			}
 		}
 	}
 	counts := Compare(inBlocks(0, 0, 4, 5, 6, 5, 7, 3), inBlocks(0, 1, 4, 6, 5, 5, 8, 3))
-	if got := counts.DetectableWith(7); !(got > 0 && got < 1) || got != counts.Detectable {
+	if got := counts.detectable(counts.model(7, 7)); !(got > 0 && got < 1) || got != counts.Detectable {
 		t.Errorf("plain differences: %v", got)
 	}
 }

@@ -124,12 +124,6 @@ func (d Difference) leastP(n int) float64 {
 	return leastRankSum(n, n)
 }
 
-// DetectableWith returns the minimum detectable effect at 80% power with n blocks, or n
-// values per group, assuming the observed spread. A non-significant result may hide a real
-// effect up to about this size. DetectableWith returns NaN if n is too small for a verdict
-// or the spread is unknown.
-func (d Difference) DetectableWith(n int) float64 { return d.detectable(d.model(n, n)) }
-
 // Known reports whether the confidence interval is finite.
 func (d Difference) Known() bool { return finite(d.Low) && finite(d.High) }
 

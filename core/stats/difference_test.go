@@ -177,30 +177,6 @@ func TestAdjust(t *testing.T) {
 	}
 }
 
-// A level is the largest p-value that Adjust maps to at most 0.05.
-func TestLevelsMatchAdjust(t *testing.T) {
-	noise := newNoise(10)
-	for trial := range 200 {
-		p := make([]float64, 1+trial%12)
-		for i := range p {
-			p[i] = 2 / math.Exp2(float64(noise.IntN(12))) * noise.Float64()
-			if i > 0 && noise.IntN(3) == 0 {
-				p[i] = p[i-1]
-			}
-		}
-		levels := Levels(append(p, math.NaN()))
-		for i := range p {
-			for factor, shown := range map[float64]bool{0.999: true, 1.001: false} {
-				other := slices.Clone(p)
-				other[i] = levels[i] * factor
-				if (Adjust(other)[i] <= alpha) != shown {
-					t.Fatalf("%v: number %d is shown at %v: %v", p, i, other[i], !shown)
-				}
-			}
-		}
-	}
-}
-
 // With multiple comparisons, significance needs more repeats or a larger difference.
 func TestMultipleComparisonsUseAdjustedLevels(t *testing.T) {
 	noise := newNoise(11)
@@ -213,7 +189,7 @@ func TestMultipleComparisonsUseAdjustedLevels(t *testing.T) {
 			t.Errorf("%s, %d repeats: %+v, one of 18: %+v", name, c.n, few, one)
 		}
 		more := byBlocks(c.blocks(0, noise.values(14, 1)...), c.blocks(0, noise.values(14, 1)...))
-		if one := more.At(alpha / 18); !one.Enough || one.Detectable <= more.Detectable || one.DetectableWith(28) >= one.Detectable || one.At(alpha) != more {
+		if one := more.At(alpha / 18); !one.Enough || one.Detectable <= more.Detectable || one.detectable(one.model(28, 28)) >= one.Detectable || one.At(alpha) != more {
 			t.Errorf("%s: %+v, one of 18: %+v", name, more, one)
 		}
 	}

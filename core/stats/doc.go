@@ -11,11 +11,11 @@
 //   - [Summarize] estimates a median, and [Compare] a difference.
 //   - [Adjust] and [FamilyLevel] correct for many comparisons. A workload has one family of tests
 //     for its primary metric, and one for all other metrics.
-//   - [Looks] and [LevelPerLook] correct for stopping early, and [LevelAfter] for adding repeats.
+//   - [Looks] and [LevelPerLookFrom] correct for stopping early, and [LevelAfter] for adding repeats.
 //     Medians are never corrected for either, so their intervals can be too narrow.
 //   - [DetectableInBlocks] gives the minimum detectable effect. It assumes normal noise, so outliers
 //     lower the actual power. A [Spread] from six repeats may be off by a third.
-//   - [Changes] and [SegmentTogether] find change points, and [Settle] the end of a warm-up.
+//   - [SegmentTogether] finds change points, and [Settle] the end of a warm-up.
 //   - [FalseAlarms] is an A/A test.
 //
 // STATS_TEST_LONG=1 enables the long simulations of the error rates. docs/guides/trust.md says how

@@ -27,18 +27,6 @@ func CompareLogRatios(logs []float64, level float64) Difference {
 	return d
 }
 
-// LogRatiosLevelAfter is like [LevelAfter], for [CompareLogRatios]. It takes the number of blocks
-// at each earlier look.
-func LogRatiosLevelAfter(looks []int, level float64) float64 {
-	for i, n := range looks {
-		if n >= fewestPaired {
-			spent, k := studentP(student(float64(pairedFreedom(n)), 1-level/2), n-1), float64(len(looks)-i)
-			return max(level-spent, leastLeft*level) / (k * (k + 1))
-		}
-	}
-	return level
-}
-
 // GeometricMean estimates the geometric mean of repeats, with Student's interval of their
 // logarithms. There is no estimate unless all values are positive.
 func GeometricMean(values []float64) Estimate {

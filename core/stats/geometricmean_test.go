@@ -19,11 +19,11 @@ func TestGeometricMean(t *testing.T) {
 	}
 }
 
-func TestLogRatiosLevelAfter(t *testing.T) {
-	if got := LogRatiosLevelAfter([]int{1, 3}, 0.02); got != 0.02 {
-		t.Errorf("looks without an interval leave %v", got)
-	}
-	if got, want := LogRatiosLevelAfter([]int{2, 6, 9}, 0.02), LevelAfter([]Sizes{{2, 2}, {6, 6}, {9, 9}}, true, 0.02); math.Abs(got-want) > 1e-12 || got >= 0.02/6 {
-		t.Errorf("got %v, want %v", got, want)
+// Expected values are from scipy 1.10.1's stats.t.ppf.
+func TestStudent(t *testing.T) {
+	for freedom, want := range map[float64]float64{1: 12.70620474, 3: 3.18244631, 4.2: 2.72507272, 5: 2.57058184, 98: 1.98446745} {
+		if got := student(freedom, 0.975); !near(got, want, 1e-7) {
+			t.Errorf("%v degrees of freedom: %v, want %v", freedom, got, want)
+		}
 	}
 }

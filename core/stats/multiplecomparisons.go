@@ -21,27 +21,6 @@ func Adjust(p []float64) []float64 {
 	return adjusted
 }
 
-// Levels returns, for each p-value, the threshold at or below which Adjust would find it
-// significant, with the other p-values held fixed. The threshold rises with the number of
-// other small p-values.
-func Levels(p []float64) []float64 {
-	levels, order := slices.Clone(p), ascending(p)
-	level := func(rank int) float64 { return alpha * float64(rank) / float64(len(order)) }
-	rank := 1 // rank of the largest significant p-value
-	for place, i := range order {
-		if p[i] <= level(place+1) {
-			rank = place + 1
-		}
-	}
-	for place, i := range order {
-		if place > 0 && p[order[place-1]] <= level(place+1) {
-			rank = max(rank, place+1)
-		}
-		levels[i] = level(rank)
-	}
-	return levels
-}
-
 // ascending returns the indexes of the values that are not NaN, sorted by value.
 func ascending(p []float64) []int {
 	var order []int

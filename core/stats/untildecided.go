@@ -42,7 +42,7 @@ const (
 const (
 	// MostLooks is the maximum number of blocks. Simulation time is quadratic in it.
 	MostLooks = 200
-	// FirstLookEach is the number of blocks from which [LevelPerLook] allows a look.
+	// FirstLookEach is the number of blocks from which a comparison is usually tested after every block.
 	FirstLookEach = 6
 )
 
@@ -68,16 +68,10 @@ func PlanLooksFor(most, tests int) (Looks, error) {
 	return Looks{at, level}, nil
 }
 
-// LevelPerLook returns the significance level at which [CompareAt] may be applied after every
-// block from [FirstLookEach] to `most`, so that all looks together keep the given level. Such a
+// LevelPerLookFrom returns the significance level at which [CompareAt] may be applied after every
+// block from `first` to `most`, so that all looks together keep the given level. Such a
 // comparison can end after any block without discarding one. The t-test of the early looks
-// assumes normal noise.
-func LevelPerLook(most int, level float64) float64 {
-	return LevelPerLookFrom(FirstLookEach, most, level)
-}
-
-// LevelPerLookFrom is like [LevelPerLook], with a first look after `first` blocks, which must be
-// at least [FewestPaired].
+// assumes normal noise. `first` must be at least [FewestPaired].
 func LevelPerLookFrom(first, most int, level float64) float64 {
 	if most <= first {
 		return level

@@ -54,17 +54,11 @@ func (f Figure) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
 // OfFaults reports whether the metric measures the impact of faults.
 func (f Figure) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
 
-// OfTime reports whether the metric is a duration.
-func (f Figure) OfTime() bool { return metric.Of(f).Unit == metric.Nanoseconds }
-
 // OfPhase reports whether the metric covers all operations of a phase together.
 func (f Figure) OfPhase() bool {
 	m := metric.Of(f)
 	return m.Scope == metric.Phase || m.Additive
 }
-
-// Better returns "higher" or "lower", or "" if neither direction is better.
-func (f Figure) Better() string { return metric.Of(f).Better }
 
 // Has reports whether f is one of the primary metrics.
 func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }

@@ -6,8 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
@@ -343,22 +341,4 @@ func NeedsOf(some ...Kind) comparison.Needs {
 		needs.Costs = needs.Costs || slices.Contains(k.Needs, Costs)
 	}
 	return needs
-}
-
-// Duplicates returns the name of another kind that shows everything that this kind would show
-// with default options, or "".
-//
-// Deprecated: benchctl draws every kind that applies, and no longer calls this method.
-func (k Kind) Duplicates(l *comparison.Workload) string {
-	switch {
-	case k.Name == "answers" && onlyPerThread(l), k.Name == "threads" && !selection.Differs(l.Runs, "threads"):
-		return "throughput"
-	case k.Name == "answers" && !slices.ContainsFunc(l.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() }):
-		return "outage"
-	case k.Name == "sweep" && onlyPerThread(l) && !l.Mixed():
-		if key, err := swept(l.Runs, ""); err == nil && key == "nodes" {
-			return "replication"
-		}
-	}
-	return ""
 }

@@ -198,9 +198,6 @@ func shownBy(f chart.Figure) string {
 		for _, m := range p.Marks {
 			estimates, flags := shownIn(m)
 			fmt.Fprintf(&b, "%T\n%s", m, markedWith(m))
-			if ideal, ok := m.(chart.Proportions); ok {
-				fmt.Fprintf(&b, "  %.4g\n", []float64(ideal))
-			}
 			b.WriteString(saidOf(m))
 			for i, values := range estimates {
 				for j, e := range values {

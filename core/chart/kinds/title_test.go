@@ -66,20 +66,6 @@ func TestSubtitleStatesTheConditions(t *testing.T) {
 	}
 }
 
-func TestDuplicateKinds(t *testing.T) {
-	ten := only(records(), func(r record) bool { return r.Threads == 10 })
-	for _, c := range []struct {
-		kind    string
-		records []record
-		want    string
-	}{{"answers", ten, "throughput"}, {"answers", searched(), ""}, {"sweep", costed(), "replication"}, {"threads", ten, "throughput"}, {"threads", records(), ""}, {"sweep", records(), ""}, {"throughput", ten, ""}} {
-		kind, _ := Find(c.kind)
-		if got := kind.Duplicates(comparisontest.Workload(t, c.records)); got != c.want {
-			t.Errorf("%s duplicates %q; want %q", c.kind, got, c.want)
-		}
-	}
-}
-
 func TestCostNamesUnmeasuredSeries(t *testing.T) {
 	all := costed()
 	for i, r := range all {

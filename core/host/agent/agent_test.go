@@ -182,7 +182,8 @@ func TestHostProcesses(t *testing.T) {
 		if used, err := h.Usage(ctx, []int{p.ID()}, nil); err != nil || used.Processes[p.ID()].RSSBytes <= 0 {
 			t.Errorf("it uses %+v, %v", used, err)
 		}
-		host.Stop(p, time.Minute)
+		p.Signal(syscall.SIGTERM)
+		<-p.Ended()
 		if p.How() != "signal: terminated" || !ended(p.ID()) {
 			t.Errorf("it has ended: %s", p.How())
 		}

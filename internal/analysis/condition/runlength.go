@@ -19,12 +19,6 @@ func describeTime(l *comparison.Workload) string {
 	return "measured " + length + " per run" + phrase.If(len(l.Phases) > 1, " and phase")
 }
 
-// RunLength returns the words that follow a number of runs, such as " of 2 s per phase", or "" if their length is unknown.
-func RunLength(l *comparison.Workload) string {
-	length := phaseLength(l)
-	return phrase.If(length != "", " of "+length+phrase.If(len(l.Phases) > 1, " per phase"))
-}
-
 // phaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
 func phaseLength(l *comparison.Workload) string {
 	var seconds []float64

@@ -15,32 +15,6 @@ type MainLatency struct {
 	Setup  Setup // a result without a case may lack its estimates
 }
 
-// OfLatency returns the summary that claims only [Setups.Latency], or nil.
-func (s *Summary) OfLatency() *Summary {
-	claim, _ := s.Claim.(Setups)
-	if claim.Latency == nil {
-		return nil
-	}
-	own := *s
-	own.Metric = claim.Latency.Metric
-	own.Claim = Setups{Stores: claim.Stores, StoreNames: claim.StoreNames, All: []Setup{claim.Latency.Setup}}
-	own.Concerns = Concerns{}
-	return &own
-}
-
-// LatencyTitle states the claim of a summary from [Summary.OfLatency]. It names a winner, or says that there is none.
-func (s *Summary) LatencyTitle() string {
-	claim, _ := s.Claim.(Setups)
-	title := claim.MainSetup().Title(s)
-	for _, r := range claim.MainSetup().Results {
-		if r.Case != nil && r.Case.Incomplete {
-			title += "; some stores have no value"
-			break
-		}
-	}
-	return s.Title(s.noteMemory(title))
-}
-
 // HasInterval reports whether the ratio has a confidence interval that is worth showing.
 func (r Ratio) HasInterval() bool { return r.Known() && r.Bounded() && !r.TooWide() }
 

@@ -128,16 +128,3 @@ func StateRatio(m metric.Metric, r Ratio, side, versus string) (string, Ratio) {
 	}
 	return versus + verb + atLeast(r) + r.Factor() + " " + m.Phrasing().Ahead, r
 }
-
-// StateGap describes a ratio in the metric's terms, such as "1.38× slower". It also returns the
-// ratio in the direction of those words, which is at least 1.
-func StateGap(m metric.Metric, r Ratio) (string, Ratio) {
-	word := m.Phrasing().Worse
-	if r.Value < 1 {
-		r, word = r.Inverse(), m.Phrasing().Better
-	}
-	if !r.Known() {
-		return word, r
-	}
-	return atLeast(r) + r.Factor() + " " + word, r
-}

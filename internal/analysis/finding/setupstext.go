@@ -52,25 +52,6 @@ func (s *Summary) ListedHeadline() string {
 	return s.noteMemory(w.qualifyHeadline(w.forHeadline().title(main) + m.stateAbsent()))
 }
 
-// TitleOf states the finding about a key of [MatrixKeys], or about "hardware", without confidence
-// intervals or a full stop. It returns "" if there is no such finding.
-func (s *Summary) TitleOf(key string) string {
-	m, _ := s.Claim.(Setups)
-	w := s.writer().withoutIntervals()
-	for _, scaling := range m.Scalings {
-		if MatrixKeys[scaling.Dimension] == key {
-			return s.noteMemory(scaling.Title(s))
-		}
-	}
-	switch {
-	case key == MatrixKeys[Stores] && len(m.Stores) > 1:
-		return s.noteMemory(m.title(w))
-	case key == "hardware" && m.Hardware != nil:
-		return s.noteMemory(m.Hardware.state(w))
-	}
-	return ""
-}
-
 func (m Setups) title(w writer) string {
 	text := w.title(m.scopedMain())
 	if m.Sharing.compares() {
@@ -191,14 +172,4 @@ func joinClauses(clauses []string) (text string) {
 		text = join("; ", text, clause)
 	}
 	return text
-}
-
-// StateMeasured states one ratio without its outcome and confidence interval.
-func (s *Summary) StateMeasured(dim Dimension, p Pair) string {
-	w := s.writer().withoutIntervals()
-	verb := w.words.Verb
-	if dim != Stores && p.Ahead != "1" {
-		verb = w.words.PluralVerb
-	}
-	return s.StoreNames.Series(dim.Name(p.Ahead)) + " " + verb + " " + w.compareWith(s.StoreNames.Series(dim.Name(p.Behind)), p.Ratio)
 }

@@ -29,8 +29,6 @@ type SizedCandidate struct {
 	Status         gate.Status
 	Headroom       float64 // the largest multiple of the load that passed, or 0
 	MachineLimited bool    // the next multiple was not judged because of this machine
-	// PassedAbove is a multiple that passed although the lower multiple CloseAt is too close to call, or 0.
-	PassedAbove, CloseAt float64
 }
 
 // StateMultiple returns a multiple of the load in words, such as "twice this load".
@@ -106,21 +104,6 @@ func (s Sizing) Limited() []string {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
 	testbed := phrase.Capitalize(NameTestbed(s.Remote))
 	return nonEmpty(phrase.If(n > 0, testbed+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
-}
-
-// passesAboveHeadroom returns a sentence on the passes that do not count as headroom.
-func (s Sizing) passesAboveHeadroom() []string {
-	var clauses []string
-	for _, c := range s.Candidates {
-		if c.PassedAbove > 0 {
-			clauses = append(clauses, fmt.Sprintf("%s passed at %s× the load, which does not count while %s× is too close to call",
-				c.Name, format.Exact(c.PassedAbove), format.Exact(c.CloseAt)))
-		}
-	}
-	if clauses == nil {
-		return nil
-	}
-	return []string{joinFewClauses(clauses) + "."}
 }
 
 // NameTestbed names the machines of an experiment.

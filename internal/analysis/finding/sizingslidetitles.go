@@ -1,44 +1,8 @@
 package finding
 
 import (
-	"cmp"
-	"slices"
-	"strings"
-
 	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/values/phrase"
 )
-
-// Headrooms says up to which load the candidates passed, starting with the largest.
-func (s Sizing) Headrooms() (sentences []string) {
-	var multiples []float64
-	for _, c := range s.Candidates {
-		multiples = append(multiples, c.Headroom)
-	}
-	slices.SortFunc(multiples, func(a, b float64) int { return cmp.Compare(b, a) })
-	var clauses, without []string
-	multiples = slices.Compact(multiples)
-	for i, multiple := range multiples {
-		who, n := s.name(func(c SizedCandidate) bool { return c.Headroom == multiple && (multiple > 0 || c.PassedAbove == 0) })
-		if i > 0 && i == len(multiples)-1 && n > 2 && multiple > 0 {
-			who = "the others"
-		}
-		switch {
-		case n == 0:
-		case multiple > 0:
-			candidates := strings.Replace(who, allCandidates, "all candidates", 1)
-			clauses = append(clauses, format.Exact(multiple)+"×"+phrase.If(i == 0, " the required one")+" for "+candidates)
-		case n == len(s.Candidates):
-			without = append(without, "No candidate is known to pass at any load.")
-		default:
-			without = append(without, "No load is known to pass for "+who+".")
-		}
-	}
-	if clauses != nil {
-		sentences = append(sentences, "The highest load known to pass is "+strings.Join(clauses, ", and ")+".")
-	}
-	return slices.Concat(sentences, without, s.passesAboveHeadroom())
-}
 
 // StateUnsteady says that some candidates were measured before their performance had settled.
 func StateUnsteady(names []string) string {

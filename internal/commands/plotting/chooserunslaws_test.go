@@ -61,7 +61,12 @@ func grow(t *testing.T, commands []command) *archive.Archive {
 		}
 		none := func(string) (record.Workload, bool) { return record.Workload{}, false }
 		origin := record.Origin{Kind: record.External, Source: "a.csv"}
-		runs, _, err := exchange.Read("a.csv", strings.NewReader(strings.Join(rows, "\n")), exchange.CSV, origin, none)
+		importer := exchange.NewImporter(none)
+		err := importer.Add("a.csv", strings.NewReader(strings.Join(rows, "\n")), exchange.CSV, origin)
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs, _, err := importer.Runs()
 		if err != nil {
 			t.Fatal(err)
 		}

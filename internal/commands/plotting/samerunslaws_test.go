@@ -69,7 +69,12 @@ func notebook(t *testing.T, entries []entry) *archive.Archive {
 		var text strings.Builder
 		orFatal(t, csv.NewWriter(&text).WriteAll(append([][]string{header}, e.rows(day)...)))
 		none := func(string) (record.Workload, bool) { return record.Workload{}, false }
-		runs, _, err := exchange.Read("a.csv", strings.NewReader(text.String()), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"}, none)
+		importer := exchange.NewImporter(none)
+		err := importer.Add("a.csv", strings.NewReader(text.String()), exchange.CSV, record.Origin{Kind: record.External, Source: "a.csv"})
+		if err != nil {
+			t.Fatal(err)
+		}
+		runs, _, err := importer.Runs()
 		orFatal(t, err)
 		_, err = into.Import(t.Context(), "benchctl import a.csv", runs)
 		orFatal(t, err)

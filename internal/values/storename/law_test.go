@@ -112,7 +112,7 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
 	add("screen", func(b *strings.Builder) error { return report.Terminal{More: "--all"}.Print(b, c) })
-	add("text", func(b *strings.Builder) error { return report.Print(b, c) })
+	add("text", func(b *strings.Builder) error { return report.Terminal{}.Print(b, c) })
 	noCharts := func(*comparison.Workload, string) ([]report.Figure, error) { return nil, nil }
 	page, err := report.NewPage(report.Review{Comparison: c, Draw: noCharts})
 	if err != nil {
@@ -126,8 +126,8 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 		if err != nil {
 			t.Fatal(err)
 		}
-		comparison.Judge(sides)
-		add("sides", func(b *strings.Builder) error { return report.PrintDifferences(b, sides, c) })
+		comparison.Criteria{}.Judge(sides)
+		add("sides", func(b *strings.Builder) error { return report.Terminal{}.PrintDifferences(b, sides, c) })
 	}
 	for i, name := range []string{"throughput", "answers", "grid", "history", "latency", "sweep", "threads", "tradeoff", "verdict"} {
 		kind, _ := kinds.Find(name)

@@ -58,7 +58,6 @@ const (
 	Height     = 720
 	Margin     = 48
 	lineHeight = 24
-	mostPanels = 3
 )
 
 // A body draws the part of one page between the conditions and the footer.
