@@ -173,6 +173,7 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 			return err
 		}
 		e.reportLayout(laid)
+		e.warnOfPruned(laid.Pruned)
 		return nil
 	}
 	return e.put(func(to io.Writer) error {
@@ -181,11 +182,18 @@ func (e *export) write(ctx context.Context, from *archive.Archive, expression *s
 		if err != nil {
 			return err
 		}
+		e.warnOfPruned(written.Pruned)
 		if written.Rows == 0 && written.Omitted == 0 {
 			return fmt.Errorf("there are no %s of the selected runs in %s: none were recorded, or they were pruned", e.of, e.format)
 		}
 		return e.reportOmitted(written.Omitted, written.Rows > 0)
 	})
+}
+
+func (e *export) warnOfPruned(runs int) {
+	if runs > 0 {
+		e.printWarning(fmt.Sprintf("skipped %s whose samples were pruned", format.Count(runs, "run")))
+	}
 }
 
 // reportOmitted says how many invalid results the export omits. It is an error if nothing remains.

@@ -54,6 +54,7 @@ type Include struct {
 type Written struct {
 	Rows    int64 // or lines or intervals
 	Omitted int   // invalid results
+	Pruned  int   // runs skipped because the export needs their samples
 }
 
 // Write exports the runs with the given ids. For benchfmt and perfdash, which need a
@@ -66,6 +67,24 @@ func Write(ctx context.Context, from *archive.Archive, ids []int64, of Of, forma
 	if err != nil {
 		return Written{}, err
 	}
+	if !format.readsSamples(of) {
+		return writeRuns(ctx, from, ids, of, format, include, to, progress)
+	}
+	unpruned, err := omitPruned(ctx, from, ids)
+	if err != nil {
+		return Written{}, err
+	}
+	var written Written
+	if len(unpruned) > 0 {
+		written, err = writeRuns(ctx, from, unpruned, of, format, include, to, progress)
+	}
+	written.Pruned = len(ids) - len(unpruned)
+	return written, err
+}
+
+func writeRuns(
+	ctx context.Context, from *archive.Archive, ids []int64, of Of, format Format, include Include, to io.Writer, progress Progress,
+) (Written, error) {
 	runs, err := newSource(ctx, from, ids)
 	if err != nil {
 		return Written{}, err

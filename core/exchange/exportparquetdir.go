@@ -26,6 +26,7 @@ type Laid struct {
 	Kept    int   // files that already existed
 	Running int   // runs skipped because they have not ended
 	Nothing int   // runs without the requested data
+	Pruned  int   // runs skipped because the export needs their samples
 	Unnamed int   // runs skipped because their old schema has no UID
 	Rows    int64 // rows written
 }
@@ -67,6 +68,9 @@ func Lay(ctx context.Context, from *archive.Archive, ids []int64, of Of, dir str
 			return nil
 		case missing == nil:
 			laid.Kept++
+			return nil
+		case Parquet.readsSamples(of) && !r.PrunedAt.IsZero():
+			laid.Pruned++
 			return nil
 		}
 		beginning := filepath.Join(begun.Path, string(of)+".parquet")

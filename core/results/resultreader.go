@@ -30,10 +30,15 @@ type resultReader struct {
 
 // newResultReader returns a reader of the operations that an expression selects, or of all if it is nil.
 func newResultReader(from *archive.Archive, e *selection.Expression) *resultReader {
+	return &resultReader{Archive: from, selection: orAll(e)}
+}
+
+// orAll returns the expression or, if it is nil, the one that selects everything.
+func orAll(e *selection.Expression) *selection.Expression {
 	if e == nil {
 		e, _ = selection.Parse("") // an empty selection is valid
 	}
-	return &resultReader{Archive: from, selection: e}
+	return e
 }
 
 // Environments implements [comparison.Source].

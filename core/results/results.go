@@ -94,7 +94,7 @@ const onlyExperiment = " (experiment %d only)"
 
 // Query selects runs, and says how to compare and judge them.
 type Query struct {
-	Selection *selection.Expression
+	Selection *selection.Expression // nil selects all runs
 	// IDs, if set, are the runs that [comparison.Find] has already found for the selection.
 	IDs []int64
 	// showSearches keeps the steps of searches among other runs.
@@ -129,6 +129,7 @@ type Query struct {
 // them. Otherwise it is the verdict of the newest experiment that is selected whole and has a
 // gate or targets, if the conclusions are about that experiment. Other verdicts are in the summaries.
 func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
+	q.Selection = orAll(q.Selection)
 	r := &Result{}
 	var err error
 	q.Criteria.Targets = q.Require
