@@ -126,6 +126,22 @@ func TestLawAGatePassesIdenticalStores(t *testing.T) {
 	}
 }
 
+// With `share_connections: true`, a store gets shared connections even if no other store can be compared with it.
+func TestLawAGateDoesNotFailIfOneStoreShares(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	j := newGatedJob(t)
+	alpha := j.stores["alpha"]
+	alpha.shared = 1
+	j.stores["alpha"] = alpha
+	j.mustExecute("run testdata/shareconnections.yaml --threads 4 --repeat 5 --store alpha,beta --seed 1 --data-dir " + j.dir)
+	for baseline := range j.stores {
+		if v := j.expectGate("--vs "+baseline, exitDone); v.Status != comparison.StatusInconclusive {
+			t.Errorf("against %s: %s %q, want an inconclusive verdict", baseline, v.Headline, v.Notes)
+		}
+	}
+}
+
 func TestLawAGatePassesAScorecardOfIdenticalStores(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
