@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"os"
 	"strings"
+
+	"github.com/benchctl/benchctl/internal/values/input"
 )
 
 // The names of the options that ExternalOptions declares.
@@ -143,9 +145,9 @@ func readFile(path string) ([]byte, error) {
 	if name, remedy := unsupportedFormat(content); name != "" {
 		return nil, fmt.Errorf("%s is %s, an %w: %s", path, name, errKeyFormat, strings.ReplaceAll(remedy, "FILE", path))
 	}
-	text, ok := decodeText(content)
-	if !ok {
-		return nil, fmt.Errorf("%s is not a text file: save it as UTF-8", path)
+	text, err := input.Decode(content)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", path, err)
 	}
 	return text, nil
 }

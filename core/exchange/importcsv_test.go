@@ -12,7 +12,7 @@ import (
 
 func TestQuotesInCells(t *testing.T) {
 	for cell, want := range map[string]string{
-		`3.5" hdd`: `3.5" hdd`, `3.5"`: `3.5"`, `the "fast" one`: `the "fast" one`, `a""b`: `a""b`, ` "3.5"" hdd" `: `3.5" hdd`,
+		`"3.5"" hdd"`: `3.5" hdd`, `" a "`: `a`, `""`: ``, ``: ``,
 	} {
 		for _, separator := range []string{",", ";", "\t"} {
 			text := "store,label.a,op,throughput,label.b\ns,CELL,\"set\",1,CELL\nt,CELL,set,2,CELL"

@@ -194,9 +194,8 @@ func (t *csvTable) orderDate(c *csvColumn, cell string) string {
 		return cell
 	}
 	_, _, asWritten := input.Date(cell)
-	_, _, ordered := input.Date(yearLast.ReplaceAllString(cell, "$3-$2-$1"))
-	if asWritten != nil && ordered == nil {
-		problem := fmt.Sprintf("the date %s in line %d is ambiguous: give its order, dmy or mdy", input.Quote(cell), t.line)
+	if asWritten != nil {
+		problem := fmt.Sprintf("the date %s in line %d needs the order of day and month, dmy or mdy", input.Quote(cell), t.line)
 		t.missing.Add(problem, heading.Answer{Heading: c.title, Text: "started_at:ORDER"})
 		return "" // the row is only tried
 	}

@@ -127,10 +127,9 @@ func TestContradictionsAndOtherFilesAreRejected(t *testing.T) {
 		{"store,rps,clients\ns,5,1\ns,,2\n", "", "the operation is missing"},
 		{"SQLite format 3\x00", "", "archive"},
 		{"PK\x03\x04\x00", "", "spreadsheet"},
-		{`{"rps": 5}`, "", "JSON"},
-		{"SET: 5.5 requests per second\n", "", "--csv"},
-		{"UNIX-SECOND,AVG-LATENCY-MS,AVG-THROUGHPUT\n1,2,3\n", "", "time series"},
-		{",etcd,zk\nthroughput,1,2\np99,1 ms,2 ms\n", "", "transpose"},
+		{`{"rps": 5}`, "", "one result in each row"},
+		{"SET: 5.5 requests per second\n", "", "one result in each row"},
+		{",etcd,zk\nthroughput,1,2\np99,1 ms,2 ms\n", "", "a.csv"},
 	} {
 		_, _, err := readTable(exchange.NewImporter(shipped), c[0], strings.Fields(c[1])...)
 		if err == nil || !strings.Contains(err.Error(), c[2]) {

@@ -37,9 +37,9 @@ func headerKey(cell string) string {
 // csvHeader is the header row of a file.
 type csvHeader struct {
 	cells []string
-	known int        // number of cells that name a known column
-	above int        // number of non-empty lines above the header
-	body  csvScanner // positioned after the header
+	known int       // number of cells that name a known column
+	above int       // number of non-empty lines above the header
+	body  csvCursor // positioned after the header
 }
 
 var separatorLine = regexp.MustCompile(`(?i)^"?sep=([,;\t|])"?[,; \t]*\n`)
@@ -54,8 +54,8 @@ func findHeader(text []byte, isKnown func(title string) bool) (best csvHeader) {
 	for above := 0; len(text) > 0 && skipped < headerSearch; skipped++ {
 		line, rest, _ := bytes.Cut(text, []byte("\n"))
 		for _, separator := range separators {
-			h := csvHeader{above: above, body: csvScanner{rest: rest, separator: separator, line: skipped + 1}}
-			h.cells, _ = (&csvScanner{rest: line, separator: separator}).next() // a line that is not CSV is not the header
+			h := csvHeader{above: above, body: csvCursor{rest: rest, separator: separator, line: skipped + 1}}
+			h.cells, _ = (&csvCursor{rest: line, separator: separator}).next() // a line that is not CSV is not the header
 			for _, cell := range h.cells {
 				if isKnown(cell) {
 					h.known++
@@ -121,7 +121,7 @@ func (h csvHeader) withUnitsRow() csvHeader {
 // firstRow returns the first row of a file, split at its most frequent separator.
 func firstRow(text []byte) (cells []string) {
 	for _, separator := range ",;\t" {
-		row, _ := (&csvScanner{rest: text, separator: separator}).next() // a line that is not CSV has no cells
+		row, _ := (&csvCursor{rest: text, separator: separator}).next() // a line that is not CSV has no cells
 		if len(row) > len(cells) {
 			cells = row
 		}

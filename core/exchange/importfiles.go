@@ -98,15 +98,15 @@ func (im *Importer) Add(name string, from io.Reader, format Format, origin recor
 		}
 		return inFile(name, limits.ImportSize.Exceeded())
 	}
-	text, guessed, err := input.DecodeLegacy(data)
+	text, err := input.Decode(data)
 	if bad, ok := errors.AsType[*input.EncodingError](err); ok {
 		return at(name, bad.Line, errors.New(bad.Cause))
 	}
-	if guessed {
-		im.warn("files that are not UTF-8", "%s is not UTF-8 and was read as Windows-1252; if names look wrong, save it as UTF-8", name)
+	if err != nil {
+		return inFile(name, err)
 	}
 	if line := firstLongLine(text); line > 0 {
-		return cmp.Or(identifyText(name, text), at(name, line, limits.ImportLineLength.Exceeded()))
+		return at(name, line, limits.ImportLineLength.Exceeded())
 	}
 	for line := range bytes.Lines(text) {
 		if len(bytes.TrimLeft(line, ",; \t\n")) > 0 {
@@ -181,7 +181,7 @@ func (im *Importer) SharedRuns() (runs []archive.External, warnings []string, er
 			err = errkind.Errorf(ErrGiven, "%s has no results in %s format: %s", f.name, f.format, convertToCSV)
 		}
 		if err != nil {
-			return nil, nil, cmp.Or(identifyText(f.name, f.text), err)
+			return nil, nil, err
 		}
 		err = cmp.Or(c.readOtherSpellings(), c.readAsBefore(), c.identifyFailed())
 		if err != nil {

@@ -60,7 +60,6 @@ func savedVariants(file, clean string) []variant {
 		{"byte-order-mark", file, "\uFEFF" + replaced(clean, "\n", "\r\n"), ""},
 		{"cr", file, replaced(clean, "\n", "\r"), ""},
 		{"utf-16", file, utf16LE(clean), ""},
-		{"windows-1252", file, replaced(clean, "é", "\xe9"), "was read as Windows-1252"},
 		{"nfd-once", file, strings.Replace(clean, "é", "e\u0301", 1), ""},
 		{"trailing-spaces", file, replaced(clean, "\n", " \u00a0\n"), ""},
 		{"spaces-only-line", file, replaced(clean, "\n", "\n   \n"), ""},
@@ -161,7 +160,6 @@ func TestNamesAndValuesAreKept(t *testing.T) {
 		"sub-benchmarks": {"store: a\nBenchmarkKV/get/small" + result + "BenchmarkKV/put/small" + result + "BenchmarkKV/small/get" + result,
 			"a map[] kV/get/small:kV/get/small=1e+06 kV/put/small:kV/put/small=1e+06 kV/small:get=1e+06;"},
 		"major-version":    {"pkg: example.com/kv/v2\nBenchmarkGet-8" + result, "kv map[pkg:example.com/kv/v2] get:get=1e+06;"},
-		"latin-1":          {"store: s\nBenchmarkGet_caf\xe9/\xff" + result, "s map[] get_café/ÿ:get_café/ÿ=1e+06;"},
 		"exported-name":    {"store: s\nBenchmarkGet/phase=Get/op=multi%20get" + result, "s map[] Get:multi get=1e+06;"},
 		"formula":          {"store,op,throughput\n'=1+2,get,5\n", "=1+2 map[] get:get=5;"},
 		"plain-fraction":   {"store,op,throughput\ns,get,1.234\n", "s map[] get:get=1.234;"},
@@ -210,14 +208,16 @@ var rejected = [][3]string{
 	{"short-row", basic + "\n\ns,get\n", "a.csv:3: the header has 3 columns, but this row has 2"},
 	{"unquoted-comma", basic + ",\ns,get,1,5\n", "a.csv:2: the header has 3 columns, but this row has 4"},
 	{"open-quote", basic + ",remark\ns,get,1,\"a\nb\"\ns,\"set,1,", "a.csv:4: misplaced or unclosed quote"},
-	{"mixed-encodings", basic + "\ncafé,get,1\ncaf\xe9,get,1\n", "a.csv:3: byte 0xE9 is not valid UTF-8"},
+	{"mixed-encodings", basic + "\ncafé,get,1\ncaf\xe9,get,1\n", "a.csv:3: this is not UTF-8"},
+	{"windows-1252", basic + "\ncaf\xe9,get,1\n", "a.csv:2: this is not UTF-8"},
+	{"bare-quote", basic + ",label.disk\ns,get,1,3.5\" hdd\n", "a.csv:2: misplaced or unclosed quote"},
 	{"control-character", basic + "\n\"a\nb\",get,1\n", `a.csv:2: store "a\nb" contains the control character U+000A`},
 	{"long-name", basic + "\n" + strings.Repeat("x", 5000) + ",get,1\n", `a.csv:2: store "xxx`},
 	{"negative", basic + "\ns,set,-1\n", `a.csv:2: throughput "-1" is negative`},
 	{"fractional-count", basic + ",threads\ns,set,1,1.5\n", `a.csv:2: threads "1.5" is not a whole number`},
 	{"ambiguous-number", "store;op;throughput\ns;set;1.234\n", `a.csv:1: throughput "1.234" in line 2 is ambiguous`},
 	{"ambiguous-count", basic + ",ops\ns,set,1,100.000\n", `a.csv:1: ops "100.000" in line 2 is ambiguous`},
-	{"ambiguous-date", basic + ",started_at\ns,set,1,01/02/2024\n", `a.csv:1: the date "01/02/2024" in line 2 is ambiguous`},
+	{"ambiguous-date", basic + ",started_at\ns,set,1,01/02/2024\n", `a.csv:1: the date "01/02/2024" in line 2 needs`},
 	{"year-10000", basic + ",started_at\ns,get,5,9999-12-31T23:59:59-05:00\n", `a.csv:2: started_at "9999-12-31T23:59:59-05:00" is out of range`},
 	{"infinite-throughput", "store,op,throughput_per_thread,threads\ns,get,1e308,10\n", `a.csv:2: throughput_per_thread "1e308" is out of range`},
 	{"endless-run", basic + ",ops\ns,get,1e-9,1000\n", "a.csv:2: a throughput of 1e-09 per second over"},
@@ -295,7 +295,7 @@ func TestManyBenchmarksAreOneRun(t *testing.T) {
 }
 
 func FuzzImportCSV(f *testing.F) {
-	for _, v := range csvVariants()[8:12] {
+	for _, v := range csvVariants()[7:11] {
 		f.Add(v.text)
 	}
 	f.Add(basic + ",ops,errors,labels,setup,date\n" + `s,get,1e18,1e12,1e12,"{""k"":""v""}","{""nodes"":1}",31 Dec 2199 11:59 PM`)

@@ -2,9 +2,7 @@ package input
 
 import (
 	"errors"
-	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 	"time"
 )
@@ -14,7 +12,6 @@ var (
 	// the zone name that Go prints after the offset.
 	timeOfDay = regexp.MustCompile(`(?:T|,? )(\d\d?:\d\d)(:\d\d(?:[.,]\d+)?)? ?([AP]M)? ?` +
 		`(?:(?:UTC|GMT)?([+-]\d\d)(?::?(\d\d))?(?: [A-Z]{3,5}\b)?|(Z|UTC|GMT))?`)
-	yearLast = regexp.MustCompile(`^(\d\d?)([/-])(\d\d?)[/-](\d{4})$`)
 
 	dayLayouts = []string{
 		"2006-1-2", "2006/1/2", "2006.1.2", "20060102", "2.1.2006",
@@ -60,17 +57,6 @@ func Date(text string) (t time.Time, assumedUTC bool, err error) {
 }
 
 func parseDay(text string) (time.Time, error) {
-	if m := yearLast.FindStringSubmatch(text); m != nil {
-		day, _ := strconv.Atoi(m[1]) // the pattern admits only digits
-		month, _ := strconv.Atoi(m[3])
-		switch {
-		case month > 12:
-			day, month = month, day
-		case day <= 12 && day != month:
-			return time.Time{}, fmt.Errorf("is ambiguous: write %[1]s-%02[2]d-%02[3]d or %[1]s-%02[3]d-%02[2]d", m[4], day, month)
-		}
-		text = fmt.Sprintf("%s-%d-%d", m[4], month, day)
-	}
 	for _, layout := range dayLayouts {
 		if day, err := time.Parse(layout, text); err == nil {
 			return day, nil

@@ -16,7 +16,6 @@ func TestDecode(t *testing.T) {
 		"CR":              "a\ré😀\r",
 		"UTF-16LE":        "\xff\xfea\x00\r\x00\n\x00\xe9\x00\x3d\xd8\x00\xde\n\x00",
 		"UTF-16BE":        "\xfe\xff\x00a\x00\n\x00\xe9\xd8\x3d\xde\x00\x00\n",
-		"UTF-16, no mark": "a\x00\n\x00\xe9\x00\x3d\xd8\x00\xde\n\x00",
 	} {
 		if text, err := input.Decode([]byte(data)); err != nil || string(text) != "a\né😀\n" {
 			t.Errorf("%s: got %q, %v", name, text, err)
@@ -24,6 +23,8 @@ func TestDecode(t *testing.T) {
 	}
 	for data, line := range map[string]int{
 		"a\r\nb\rcaf\xe9":               3,
+		"a\x00\n\x00":                   1,
+		"\uFEFFa\n\xe9":                 2,
 		"a\nPK\x00":                     2,
 		"\xff\xfea\x00\n\x00b":          2,
 		"\xff\xfe\x3d\xd8a\x00":         1,
@@ -36,17 +37,10 @@ func TestDecode(t *testing.T) {
 	}
 }
 
-func TestDecodeLegacy(t *testing.T) {
-	if text, guessed, err := input.DecodeLegacy([]byte("caf\xe9 \x80\r\n")); string(text) != "café €\n" || !guessed || err != nil {
-		t.Errorf("Windows-1252: got %q, %v, %v", text, guessed, err)
-	}
-	if text, guessed, err := input.DecodeLegacy([]byte("café")); string(text) != "café" || guessed || err != nil {
-		t.Errorf("UTF-8: got %q, %v, %v", text, guessed, err)
-	}
-	for _, data := range []string{"café caf\xe9", "a\x81"} {
-		if text, _, err := input.DecodeLegacy([]byte(data)); err == nil {
-			t.Errorf("%q was read as %q", data, text)
-		}
+func TestDecodeKeepsAWrittenReplacementCharacter(t *testing.T) {
+	text, err := input.Decode([]byte("a\uFFFD"))
+	if err != nil || string(text) != "a\uFFFD" {
+		t.Errorf("got %q, %v", text, err)
 	}
 }
 

@@ -30,7 +30,7 @@ func IsFile(path string, source []byte) bool {
 	case ".properties":
 		return true
 	}
-	text, _, _ := input.DecodeLegacy(source) // a file that is not text has no properties
+	text, _ := input.Decode(source) // a file that is not text has no properties
 	parsed, err := loader.LoadBytes(text)
 	if err != nil {
 		return false
@@ -51,7 +51,7 @@ func Parse(path string, source []byte) (definition *workload.Definition, threads
 	if len(source) > workload.MaxSource {
 		return nil, 0, fmt.Errorf("%s is larger than the limit of %d bytes", path, workload.MaxSource)
 	}
-	text, _, err := input.DecodeLegacy(source) // Java reads properties as Latin-1
+	text, err := input.Decode(source)
 	if err != nil {
 		return nil, 0, fmt.Errorf("%s: %w", path, err)
 	}

@@ -24,7 +24,7 @@ func TestCredentialsFileEncodings(t *testing.T) {
 		"UTF-8 with a mark":     {"\ufeff" + line, true},
 		"UTF-16LE":              {utf16In(binary.LittleEndian, "\ufeff"+line), true},
 		"UTF-16BE":              {utf16In(binary.BigEndian, "\ufeff"+line), true},
-		"UTF-16 without a mark": {utf16In(binary.LittleEndian, line), true},
+		"UTF-16 without a mark": {utf16In(binary.LittleEndian, line), false},
 		"truncated UTF-16":      {utf16In(binary.LittleEndian, line)[:9], false},
 		"UTF-32":                {"\xff\xfe\x00\x00a\x00\x00\x00:\x00\x00\x00", false},
 		"two lines":             {line + line, false},
