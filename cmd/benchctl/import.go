@@ -62,6 +62,10 @@ gives the commands that replace the earlier import.`,
 			if err != nil {
 				return err
 			}
+			err = a.recognizeStored(cmd.Context(), args, runs)
+			if err != nil {
+				return err
+			}
 			if dryRun {
 				return a.previewImport(cmd.Context(), args, runs, asJSON)
 			}
@@ -73,10 +77,6 @@ gives the commands that replace the earlier import.`,
 			}
 			defer into.Close()
 			holders, err := into.ExperimentsHolding(cmd.Context(), runs)
-			if err != nil {
-				return err
-			}
-			err = a.warnSkippedLatencies(cmd.Context(), into.Archive, runs, holders)
 			if err != nil {
 				return err
 			}

@@ -7,17 +7,39 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/commands/reimport"
+	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
+
+// recognizeStored marks the runs that the archive has with fewer values, so that the import skips them.
+func (a *app) recognizeStored(ctx context.Context, files []string, runs []archive.External) error {
+	from, err := a.readArchive(ctx)
+	if errors.Is(err, archive.ErrMissing) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	lacking, err := reimport.Import{Command: a.command(), Files: files, Runs: runs}.Recognize(ctx, from)
+	if errors.Is(err, archive.ErrDamaged) { // findOverlap warns about it
+		return nil
+	}
+	if len(lacking) > 0 {
+		report.Notes(a.stderr, "!", []string{"some values were not stored, because their rows are already in " + nameNumbers("experiment", lacking) +
+			" without them: to store them, remove those rows from the archive and import again; " +
+			"to continue a series that lacks a setting, add " + nextcommand.ColumnFlag("HEADING", "ignore")})
+	}
+	return err
+}
 
 // findOverlap must be called before the runs are stored.
 func (a *app) findOverlap(ctx context.Context, from *archive.Archive, files []string, runs []archive.External) (reimport.Overlap, error) {
-	overlap, err := reimport.Import{Command: a.command(), Files: files, Runs: runs, Time: time.Now()}.Overlap(ctx, from)
+	overlap, err := reimport.Import{Command: a.command(), Files: files, Runs: runs}.Overlap(ctx, from)
 	if errors.Is(err, archive.ErrDamaged) {
 		report.Notes(a.stderr, "!", []string{"cannot tell whether these results were imported before: " + err.Error()})
 		return reimport.Overlap{}, nil

@@ -25,11 +25,15 @@ type External struct {
 	record.Account
 	Load   record.Workload
 	Copied string // UID of the original run, if benchctl measured it and it was exported from an archive
-	// Aliases lists the UIDs that earlier releases gave to the same input. It is not encoded,
+	// Aliases lists other UIDs under which an archive may have the run. Like the fields below, it is not encoded,
 	// because the encoding determines the UID.
 	Aliases []string `json:"-"`
 	// Spellings holds a parameter's number as the file wrote it and in its plain form, such as 0.50 and 0.5, if they differ.
 	Spellings map[string][2]string `json:"-"`
+	// Undated is set if the file states no time, so that the run has the time of the import.
+	Undated bool `json:"-"`
+	// RunsAbove is the number of runs of the file that begin above the row of a failed run.
+	RunsAbove int `json:"-"`
 }
 
 // importPlan is the plan of every imported experiment.
@@ -256,7 +260,6 @@ func (s sharedRows) add(ctx context.Context, a *Archive, tx *sql.Tx, r External)
 //   - "label" or "param" for the key of a label or parameter
 //   - "label.KEY" or "param.KEY" for a value of that key
 //   - "unset" for a name such as param.KEY whose value "none" earlier imports may have omitted
-//   - "restored" for such a name if later imports have "none", so that comparisons read the empty values as "none"
 func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error {
 	const doing = "read names"
 	rows, err := a.reader.QueryContext(ctx, `
@@ -283,7 +286,7 @@ func (a *Archive) Names(ctx context.Context, take func(kind, name string)) error
 		}
 		take(kind, name)
 	}
-	return explain(a.path, doing, errors.Join(rows.Err(), a.unsetNames(ctx, take), a.restoredNames(ctx, take)))
+	return explain(a.path, doing, errors.Join(rows.Err(), a.unsetNames(ctx, take)))
 }
 
 // insertImported adds and seals at least one run, and returns the ids.

@@ -86,18 +86,3 @@ func (a *Archive) restoreNones(ctx context.Context, runs []record.Run) error {
 	omitted.Restore(runs)
 	return err
 }
-
-// restoredNames reports the parameters and labels whose empty values are read as "none".
-func (a *Archive) restoredNames(ctx context.Context, take func(kind, name string)) error {
-	omitted, err := a.readNones(ctx)
-	seen := map[string]bool{}
-	for _, values := range omitted {
-		for name := range values {
-			if !seen[name] {
-				seen[name] = true
-				take("restored", name)
-			}
-		}
-	}
-	return err
-}

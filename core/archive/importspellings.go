@@ -10,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/importspelling"
-	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // spelledOrigin holds the members that runs.origin has in addition to those of record.Origin, if the file of a run
@@ -24,7 +23,7 @@ const hasSpellings = `origin is not null and instr(origin, '"spellings":')`
 
 // recordSpellings must be called before the run is sealed.
 func (r External) recordSpellings(ctx context.Context, tx *sql.Tx, id int64) error {
-	if len(r.Spellings) == 0 && (len(r.Aliases) == 0 || !warning.IsSkipped(&r.Run)) {
+	if len(r.Spellings) == 0 {
 		return nil
 	}
 	origin := spelledOrigin{Spellings: map[string]importspelling.Number{}, Aliases: r.Aliases}

@@ -10,10 +10,11 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/execution/importnone"
+	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-// A release may read more of a table than an earlier one did, such as a latency or the setting "none". The runs then have
-// other UIDs, and neither archive knows both. So a merge also matches imported runs by their content.
+// A release may read more of a table than an earlier one did, such as a latency, the clients or the setting "none". The runs
+// then have other UIDs, and neither archive knows both. So a merge also matches imported runs by their content.
 
 // reading is an imported run, as one release read its rows.
 type reading struct {
@@ -102,9 +103,10 @@ func countOptional(all []*reading) map[int64]int {
 // readReadings returns the imported runs that have results, in the order of their ids.
 func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 	const longestImport = 5 * time.Minute // a run without a time has that of the import's start
-	const query = `select r.id, r.uid, coalesce(iif(json_valid(r.origin), r.origin ->> '$.source', null), ''),
+	query := `select r.id, r.uid, coalesce(iif(json_valid(r.origin), r.origin ->> '$.source', null), ''),
 			r.started_at, x.created_at, r.params, r.labels,
-			json_array(r.store, r.store_version, r.nodes, r.threads, r.workload, r.setup, r.guarantees, r.fsync_ns, r.lost_nodes,
+			coalesce(r.store_version, ''), r.nodes, iif(instr(r.warning_details, '"` + warning.ThreadsAssumed.Code + `"'), 0, r.threads),
+			json_array(r.store, r.workload, iif(json_valid(r.setup), json_remove(r.setup, '$.nodes'), r.setup), r.guarantees, r.fsync_ns, r.lost_nodes,
 				r.watchers, r.plugin_version,
 				(select json_group_array(value -> '$.code' || coalesce(value -> '$.phase', '') || coalesce(value -> '$.ops', ''))
 					from json_each(iif(json_valid(r.warning_details), r.warning_details, '[]')) where value ->> '$.severity' = 'invalid'),
@@ -116,12 +118,12 @@ func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 		from runs r cross join experiments x on x.id = r.experiment cross join environments e on e.id = r.environment
 			cross join summaries s on s.run_id = r.id
 		where r.origin is not null order by r.id, s.phase, s.op`
-	var id int64
-	var uid, file, setup, result string
+	var id, nodes, threads int64
+	var uid, file, version, setup, result string
 	var started, imported time.Time
 	var params, labels map[string]string
 	var latencies [7]int64
-	fields := []any{&id, &uid, &file, moment{&started}, moment{&imported}, sharedIn(&params), sharedIn(&labels), &setup, &result}
+	fields := []any{&id, &uid, &file, moment{&started}, moment{&imported}, sharedIn(&params), sharedIn(&labels), &version, &nodes, &threads, &setup, &result}
 	for i := range latencies {
 		fields = append(fields, &latencies[i])
 	}
@@ -144,6 +146,9 @@ func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 				r.times = append(r.times, 0)
 			}
 			r.require(setup)
+			r.addOptional("version="+version, version != "")
+			r.addOptional(fmt.Sprint("nodes=", nodes), nodes > 0)
+			r.addOptional(fmt.Sprint("threads=", threads), threads > 0)
 			r.addSettings("param.", params)
 			r.addSettings("label.", labels)
 			all = append(all, r)
@@ -167,6 +172,12 @@ func readReadings(ctx context.Context, from queryer) ([]*reading, error) {
 }
 
 func (r *reading) require(value string) { r.required = sha256.Sum256(append(r.required[:], value...)) }
+
+func (r *reading) addOptional(value string, stated bool) {
+	if stated {
+		r.optional = append(r.optional, value)
+	}
+}
 
 func (r *reading) addSettings(prefix string, pairs map[string]string) {
 	for _, name := range slices.Sorted(maps.Keys(pairs)) {

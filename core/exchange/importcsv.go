@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -15,66 +14,16 @@ import (
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
-// csvReading says how much of a table is interpreted. Each reading includes those before it.
-type csvReading int
-
-const (
-	asReleased  csvReading = iota // as up to 0.11.0: exact headings, plain numbers, and parameters as text
-	exactOnly                     // also units, marks for missing values, and numbers in parameters
-	sameSeries                    // also the common headings of results
-	allHeadings                   // also the common headings that describe a run
-)
-
-// readCSV reads a table with one result in each row. If earlier releases could import the file, its runs stay in
-// the series that they had there, and are recognized by the UIDs that they had there.
+// readCSV reads a table with one result in each row.
 func (c *collector) readCSV(text []byte) error {
-	header := c.headerOf(text)
 	if len(bytes.TrimSpace(text)) == 0 {
 		return nil
 	}
+	header := c.headerOf(text)
 	if header.known == 0 {
 		return inFile(c.file, c.withoutHeader(text))
 	}
-	if !header.isSufficient() || c.options.isEmpty() && !slices.ContainsFunc(header.cells, isReadAnew) {
-		return c.readTable(header, allHeadings)
-	}
-	released := c.trial()
-	if released.readTable(header, asReleased) != nil {
-		return c.readTable(header, allHeadings)
-	}
-	if err := c.addReading(released); err != nil {
-		return err
-	}
-	if !c.options.isEmpty() {
-		return c.readTable(header, allHeadings)
-	}
-	common := c.trial()
-	if err := common.readTable(header, sameSeries); err != nil {
-		c.warn("ignored columns", "%v; so only the columns with exact headings were read", err)
-		return c.readTable(header, exactOnly)
-	}
-	if common.once[roundedLatencies] { // up to 0.13.0, that was such an error
-		exact := c.trial()
-		if err := cmp.Or(exact.readTable(header, exactOnly), c.addReading(exact)); err != nil {
-			return err
-		}
-	}
-	return c.readTable(header, sameSeries)
-}
-
-// isReadAnew reports whether a column may be read differently than in 0.11.0.
-func isReadAnew(title string) bool {
-	c := columnOf(title)
-	return c.name != "" && c.source != exactly || c.name == "params" && c.key != ""
-}
-
-// trial returns a collector for the same file whose warnings and names go nowhere.
-func (c *collector) trial() *collector {
-	im := NewImporter(c.loads)
-	im.now, im.archived = c.now, c.archived
-	other := im.newCollector(c.file)
-	other.isTrial = true
-	return other
+	return c.readTable(header)
 }
 
 func (c *collector) withoutHeader(text []byte) error {
@@ -98,8 +47,8 @@ func (c *collector) withoutHeader(text []byte) error {
 }
 
 // readTable reads the rows below a header.
-func (c *collector) readTable(header csvHeader, reading csvReading) error {
-	t := &csvTable{collector: c, header: header, reading: reading}
+func (c *collector) readTable(header csvHeader) error {
+	t := &csvTable{collector: c, header: header}
 	c.table, c.commaSeparated = t, header.body.separator == ','
 	if err := t.survey(); err != nil {
 		return err
@@ -114,17 +63,7 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 		return err
 	}
 	t.watchUnknownColumns()
-	err := c.eachRow(header, t.width, func(values []string) error {
-		mark := t.decimal
-		err := t.takeRow(values)
-		if t.decimal != mark { // see askAboutDecimalMark
-			err = t.takeRow(values)
-		}
-		if len(t.missing.Answers) > 0 { // the row may fail for that reason, and later rows may need other answers
-			return nil
-		}
-		return err
-	})
+	err := t.takeRows()
 	if err == nil {
 		t.keepSetupsApart()
 	}
@@ -138,6 +77,23 @@ func (c *collector) readTable(header csvHeader, reading csvReading) error {
 	}
 	t.detectMix()
 	return t.reportSkipped()
+}
+
+// takeRows adds the rows of the file, up to the first invalid one.
+func (t *csvTable) takeRows() error {
+	for _, row := range t.rows {
+		t.line = row.line
+		values := t.unpack(row)
+		mark := t.decimal
+		err := t.takeRow(values)
+		if t.decimal != mark { // see askAboutDecimalMark
+			err = t.takeRow(values)
+		}
+		if err != nil && len(t.missing.Answers) == 0 { // the row may fail for lack of an answer, and later rows may need other answers
+			return at(t.file, row.line, err)
+		}
+	}
+	return nil
 }
 
 // eachRow calls `take` for each data row. Every row has at least `width` cells.

@@ -18,10 +18,9 @@ import (
 // cellReader calls accept nil, which stands for another format.
 type csvTable struct {
 	*collector
-	header  csvHeader
-	reading csvReading
-	width   int // the number of columns, up to the last one that has a heading
-	rows    []packedRow
+	header csvHeader
+	width  int // the number of columns, up to the last one that has a heading
+	rows   []packedRow
 
 	columns  []csvColumn // those of the file, followed by those that the user gave a value
 	byName   map[string]*csvColumn
@@ -88,7 +87,7 @@ func (t *csvTable) takeRow(written []string) error {
 		}
 	}
 	for i := range t.columns {
-		if t.columns[i].name == "" || t.reading == asReleased {
+		if t.columns[i].name == "" {
 			continue
 		}
 		cell, err := t.readCell(&t.columns[i], values[i])

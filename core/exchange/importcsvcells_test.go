@@ -79,9 +79,9 @@ func TestOrdinaryTables(t *testing.T) {
 		"kept as text": {basic + ",param.r\ns,get,5,3.10\n", "param.r>text", "s 1 map[r:3.10] get 0+0 5 0 0", ""},
 		"not numbers": {basic + ",param.a,param.b,param.c,param.d\ns,get,5,3.10,\"1,2\",1.000,12345678901234567891\ns,set,5,3.9.1,1,1,1\n", "",
 			"s 1 map[a:3.10 b:1,2 c:1.000 d:12345678901234567891] get 0+0 5 0 0; s 1 map[a:3.9.1 b:1 c:1 d:1] set 0+0 5 0 0", ""},
-		"earlier series": {basic + ",clients,p99_latency_ms\ns,get,5,8,2\n", "", "s 1 map[] get 0+0 5 0 2000000", "--column clients=threads"},
-		"earlier file":   {basic + ",p99\ns,get,5,2\n", "", "s 1 map[] get 0+0 5 0 0", `ignored "p99"`},
-		"new series":     {basic + ",clients\ns,get,5,8\ns,get,6,9\n", "", "s 8 map[] get 0+0 5 0 0; s 9 map[] get 0+0 6 0 0", ""},
+		"common beside exact": {basic + ",clients,p99_latency_ms\ns,get,5,8,2\n", "", "s 8 map[] get 0+0 5 0 2000000", `"clients" as threads`},
+		"continued series":    {basic + ",clients\ns,get,5,8\n", "clients>ignore", "s 1 map[] get 0+0 5 0 0", ""},
+		"new series":          {basic + ",clients\ns,get,5,8\ns,get,6,9\n", "", "s 8 map[] get 0+0 5 0 0; s 9 map[] get 0+0 6 0 0", ""},
 	} {
 		runs, said, err := readTable(exchange.NewImporter(shipped), c.text, strings.Fields(c.options)...)
 		if got := describeResults(runs); err != nil || got != c.want || !strings.Contains(said, c.said) {
@@ -93,6 +93,8 @@ func TestOrdinaryTables(t *testing.T) {
 func TestOneErrorNamesEveryAnswer(t *testing.T) {
 	for text, want := range map[string]string{
 		"Kind,rps,Slowest,99%\nget,5,0.2,0.1\n":                       "[{ store=NAME} { latency_unit=UNIT}]",
+		basic + ",p99\ns,get,5,2\n":                                   "[{ latency_unit=UNIT}]",
+		"store,op,rps,Date\ns,get,5,3/14/2026\n":                      "[{Date started_at:ORDER}]",
 		"store,op,rps,qps\ns,get,5,6\n":                               "[{rps ignore}]",
 		"store,op,rps,Size\ns,get,\"1,234\",1\ns,get,\"2,234\",2\n":   "[{ decimal=MARK} {Size param.size}]",
 		"store,op,rps,Date\ns,get,5,01/02/2026\n":                     "[{Date started_at:ORDER}]",
@@ -157,7 +159,7 @@ func TestUnitsAgree(t *testing.T) {
 }
 
 func TestEarlierImportsAreRecognizedAndContinued(t *testing.T) {
-	const text = basic + ",param.n,p99_latency_ms\ns,get,5,1024.0,2\n"
+	const text = basic + ",param.n\ns,get,5,1024.0\n"
 	earlier := given(t, basic+`,params`+"\n"+`s,get,5,"{""n"":""1024.0""}"`, exchange.CSV) // as 0.11.0 read the text
 	a := opened(t)
 	imported(t, a, earlier)

@@ -156,27 +156,14 @@ func (t *csvTable) ignoreOwnInvalid() {
 	}
 }
 
-// columnFor returns what a heading means in the table's reading.
+// columnFor returns what a heading means, unless the user has named its column.
 func (t *csvTable) columnFor(title string) csvColumn {
 	c, named := t.options.named[input.Fold(title)]
 	if named {
 		c.title = title
 		return c
 	}
-	c = columnOf(title)
-	switch {
-	case c.name == "" && t.reading == asReleased:
-		return csvColumn{title: title}
-	case c.source == exactly, c.name == "started_at" && slices.Contains([]string{"date", "timestamp"}, headerKey(title)):
-	case t.reading == asReleased:
-		return csvColumn{title: title}
-	case t.reading == exactOnly, t.reading == sameSeries && !c.isResult():
-		if c.source == vaguely || slices.ContainsFunc(t.header.cells, func(other string) bool { return isExact(other) && columnOf(other).sameAs(c) }) {
-			return csvColumn{title: title}
-		}
-		c.skip("the exact headings are enough for an import; to read it too, add " + nextcommand.ColumnFlag(title, c.meaning()))
-	}
-	return c
+	return columnOf(title)
 }
 
 // settleRivals decides between a column and an earlier one with the same meaning.
@@ -199,7 +186,7 @@ func (t *csvTable) settleRivals(i int) error {
 	case outranked, isGiven, !c.hasSuitableUnit():
 	case c.source == exactly, c.title == earlier.title && !t.haveSameCells(i, j) && c.name != "started_at":
 		return fmt.Errorf("column %s appears twice", input.Quote(c.title))
-	case c.name == "started_at" && t.header.isSufficient(): // as in 0.11.0, the first one counts
+	case c.name == "started_at" && t.header.isSufficient(): // the first one counts
 	case c.source == byUser:
 		return fmt.Errorf("columns %s and %s cannot both be %s", input.Quote(earlier.title), input.Quote(c.title), c.meaning())
 	case c.unit != earlier.unit || !t.haveSameCells(i, j):
@@ -250,7 +237,7 @@ func (t *csvTable) askAboutMisspellings() {
 		own := columnOf(c.title)
 		isWord := own.name != "" || own.omitted || slices.Contains([]string{"note", "notes", "status"}, headerKey(c.title))
 		meant := spelling.Nearest(strings.ToLower(c.title), absent)
-		if meant != "" && (t.reading == asReleased || !isWord && !t.has(meant)) {
+		if meant != "" && !isWord && !t.has(meant) {
 			// Without its unit, the suggested name cannot turn milliseconds into nanoseconds.
 			problem := fmt.Sprintf("unknown column %s (did you mean %s?): give its meaning, or ignore", input.Quote(c.title), heading.Name(meant))
 			t.missing.Add(problem, heading.Answer{Heading: c.title, Text: "MEANING"})

@@ -49,15 +49,6 @@ func (t *csvTable) askAboutDecimalMark(column, cell string) {
 	}
 }
 
-// respelling says which numbers in parameters get their plain spelling.
-type respelling int
-
-const (
-	respellSafely respelling = iota // unless that would join two values or end a history
-	respellNone
-	respellAll
-)
-
 // findNumericParams gives each number one spelling, in the parameters whose cells are all numbers.
 func (t *csvTable) findNumericParams() error {
 	var values int64
@@ -83,10 +74,7 @@ func (t *csvTable) findNumericParams() error {
 		areNames := len(numbers) < len(spellings) // such as the releases 3.1 and 3.10
 		maps.DeleteFunc(spellings, func(cell, plain string) bool { return cell == plain })
 		c.plain = maps.Collect(maps.All(spellings)) // a map keeps the memory of deleted entries
-		switch {
-		case t.respelling == respellAll:
-			c.spellings = c.plain
-		case t.respelling == respellSafely && !areNames:
+		if !areNames {
 			// A spelling that the archive has must stay, or its history would end.
 			c.spellings = maps.Clone(c.plain)
 			maps.DeleteFunc(c.spellings, func(cell, _ string) bool { return t.archived[[2]string{"param." + c.key, cell}] })

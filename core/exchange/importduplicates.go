@@ -4,37 +4,73 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/google/uuid"
 )
 
 // identify passes each run to `take` with its UID, and forgets the run. The UID is derived from the run's content and
-// from the number of identical runs before it.
+// from the number of identical runs before it. An archive may have the run with the numbers in its parameters as written
+// or in their plain spelling, so the UIDs of these forms become aliases.
 func (c *collector) identify(take func(*pendingRun, *importedRun)) error {
 	c.forgetRows()
-	seen := map[[sha256.Size]byte]int{}
+	own := repeatCounts{}
+	var respelled []repeatCounts // by the index in External.Spellings
+	if slices.ContainsFunc(c.runs, func(r *pendingRun) bool { return len(r.Spellings) > 0 }) {
+		respelled = []repeatCounts{{}, {}}
+	}
 	for i, p := range c.runs {
 		c.runs[i] = nil
 		r := p.expand()
-		content, err := json.Marshal(r)
+		if r.keepsUID {
+			take(p, r)
+			continue
+		}
+		uids, err := c.uidsOf(*r, own)
 		if err != nil {
 			return err
 		}
-		digest := sha256.Sum256(content)
-		seen[digest]++
-		if !r.keepsUID {
-			r.Aliases, err = c.earlierUIDs(*r, seen[digest])
+		for spelling, counts := range respelled {
+			others, err := c.uidsOf(r.withSpelling(spelling), counts)
 			if err != nil {
 				return err
 			}
-			r.Aliases = append(r.Aliases, c.otherUIDs(p)...)
-			r.Copied = r.UID
-			r.UID = uidOf(content, seen[digest])
+			uids = append(uids, others...)
 		}
+		r.Copied = r.UID
+		r.UID = uids[0]
+		slices.Sort(uids)
+		r.Aliases = slices.Clone(slices.DeleteFunc(slices.Compact(uids), func(uid string) bool { return uid == r.UID }))
 		take(p, r)
 	}
 	return nil
+}
+
+// repeatCounts counts identical runs by a digest of their content.
+type repeatCounts map[[sha256.Size]byte]int
+
+// uidsOf counts a run, and returns its UID followed by those with earlier versions of its workload.
+func (c *collector) uidsOf(r importedRun, counts repeatCounts) ([]string, error) {
+	content, err := json.Marshal(&r)
+	if err != nil {
+		return nil, err
+	}
+	digest := sha256.Sum256(content)
+	counts[digest]++
+	earlier, err := c.earlierUIDs(r, counts[digest])
+	return append([]string{uidOf(content, counts[digest])}, earlier...), err
+}
+
+// withSpelling returns the run with one of the two spellings of its parameters' numbers.
+func (r importedRun) withSpelling(index int) importedRun {
+	r.Params = maps.Clone(r.Params)
+	for name, spellings := range r.Spellings {
+		if r.Params[name] != "" {
+			r.Params[name] = spellings[index]
+		}
+	}
+	return r
 }
 
 // forgetRows frees the memory that only reading needs.
@@ -43,19 +79,6 @@ func (c *collector) forgetRows() {
 	if c.table != nil {
 		c.table.rows = nil
 	}
-}
-
-// addReading records the UIDs that another reading of the file gives to its rows.
-func (c *collector) addReading(other *collector) error {
-	return other.identify(func(p *pendingRun, r *importedRun) {
-		for _, uid := range append(r.Aliases, r.UID) {
-			for _, line := range p.lines {
-				if !slices.Contains(c.otherReadings[line], uid) {
-					c.otherReadings[line] = append(c.otherReadings[line], uid)
-				}
-			}
-		}
-	})
 }
 
 // uidOf returns the UID of the nth run with the given JSON encoding.
@@ -89,32 +112,4 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 		uids = append(uids, uidOf(content, nth))
 	}
 	return uids, nil
-}
-
-// readOtherSpellings reads a table again with its numbers as written and in their plain spelling. An archive may
-// have its runs in either form.
-func (c *collector) readOtherSpellings() error {
-	if !slices.ContainsFunc(c.runs, func(r *pendingRun) bool { return len(r.Spellings) > 0 }) {
-		return nil
-	}
-	for _, rule := range []respelling{respellNone, respellAll} {
-		other := c.trial()
-		other.options = c.options
-		other.respelling = rule
-		err := c.readAgain(other)
-		if err != nil {
-			return err
-		}
-	}
-	return nil
-}
-
-// otherUIDs returns the UIDs of the runs that hold a run's rows in the other readings of the file.
-func (c *collector) otherUIDs(r *pendingRun) (uids []string) {
-	for _, line := range r.lines {
-		uids = append(uids, c.otherReadings[line]...)
-		delete(c.otherReadings, line)
-	}
-	slices.Sort(uids)
-	return slices.Compact(uids)
 }

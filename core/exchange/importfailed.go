@@ -208,13 +208,7 @@ func identifyUndated(missing []missingResult, rows []resultRowAt) error {
 }
 
 // appendFailed appends a run for each missing result.
-func (c *collector) appendFailed(runs, results []archive.External, origin record.Origin) []archive.External {
-	// 0.13.0 derived the UID of an undated row from all runs of the file, which may have ended with that row at the time.
-	whole, above := sha256.New(), sha256.New()
-	for i := range results {
-		whole.Write([]byte(results[i].UID))
-	}
-	next := 0
+func (c *collector) appendFailed(runs []archive.External, origin record.Origin) []archive.External {
 	source := map[string]string{"source": c.file}
 	missing := c.table.missingResults()
 	for i, m := range missing {
@@ -244,16 +238,11 @@ func (c *collector) appendFailed(runs, results []archive.External, origin record
 		r.Error = w.Message
 		r.Labels = c.masker.Labels(r.Labels)
 		if r.StartedAt.IsZero() {
-			for ; next < m.runsAbove; next++ {
-				above.Write([]byte(results[next].UID))
-			}
-			r.Aliases = []string{uidOf(whole.Sum([]byte(r.UID)), 1)}
-			if next > 0 && next < len(results) {
-				r.Aliases = append(r.Aliases, uidOf(above.Sum([]byte(r.UID)), 1))
-			}
+			r.Undated = true
 			r.StartedAt = c.now
 		}
 		r.UID = m.uid
+		r.RunsAbove = m.runsAbove
 		r.StartedAt = distinctFromDate(r.StartedAt)
 		r.EndedAt = r.StartedAt
 		r.Origin = cmp.Or(r.Origin, &origin)

@@ -1,7 +1,6 @@
 package exchange_test
 
 import (
-	"slices"
 	"strings"
 	"testing"
 
@@ -55,16 +54,6 @@ func TestOnlyNewFailuresAreStored(t *testing.T) {
 	}
 }
 
-func TestUndatedFailureOfTheLastReleaseIsRecognized(t *testing.T) {
-	const released = "b1423694-60b5-8bfb-bafc-5b054b01a11a" // the UID that 0.13.0 gave to the failure in the first table
-	for _, table := range []string{"op,rps a,5 a,0", "op,rps a,5 a,0 a,6"} {
-		runs := readRows(t, table)
-		if aliases := runs[len(runs)-1].Aliases; !slices.Contains(aliases, released) {
-			t.Errorf("%s: the aliases are %q", table, aliases)
-		}
-	}
-}
-
 func TestMergeRecognizesAnotherReading(t *testing.T) {
 	const header = "op,ops,rps,p99_ms,zip,date "
 	// Each operation is one case. They have different dates or none, so that they are different runs.
@@ -111,6 +100,17 @@ func TestMergeKeepsTheValuesOfAnotherTable(t *testing.T) {
 		if err != nil || m[0].Runs != c.want || m[0].Present != 1-c.want {
 			t.Errorf("%s: %+v, %v; want %d runs", name, m, err, c.want)
 		}
+	}
+}
+
+func TestMergeRecognizesRowsWhoseSettingsWereIgnored(t *testing.T) {
+	const table = "op,rps,clients,version,members,date get,5,8,1.0,3,2026-03-01"
+	ignoring, reading := opened(t), opened(t)
+	imported(t, ignoring, readRows(t, table, "clients>ignore", "version>ignore", "members>ignore"))
+	imported(t, reading, readRows(t, table))
+	m, err := archive.Lacking(t.Context(), ignoring, reading)
+	if err != nil || m[0].Runs != 0 || len(m[0].LeftOut) != 1 {
+		t.Errorf("got %+v, %v; want one run that is left out", m, err)
 	}
 }
 

@@ -2,7 +2,6 @@ package exchange
 
 import (
 	"bytes"
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -183,7 +182,7 @@ func (im *Importer) SharedRuns() (runs []archive.External, warnings []string, er
 		if err != nil {
 			return nil, nil, err
 		}
-		err = cmp.Or(c.readOtherSpellings(), c.readAsBefore(), c.identifyFailed())
+		err = c.identifyFailed()
 		if err != nil {
 			return nil, nil, err
 		}
@@ -191,12 +190,11 @@ func (im *Importer) SharedRuns() (runs []archive.External, warnings []string, er
 			c.forgetRows()
 			runs = make([]archive.External, 0, len(c.runs)+len(c.table.missingResults())+int(im.lines-f.linesSoFar))
 		}
-		first := len(runs)
 		runs, err = c.appendRuns(runs, f.origin)
 		if err != nil {
 			return nil, nil, err
 		}
-		runs = c.appendFailed(runs, runs[first:], f.origin)
+		runs = c.appendFailed(runs, f.origin)
 	}
 	for _, kind := range slices.Sorted(maps.Keys(im.warned)) {
 		if more := im.warned[kind] - maxWarnings; more > 0 {

@@ -13,9 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/values/input"
 )
 
-// roundedLatencies is the kind of warning about percentiles that rounding has put out of order.
-const roundedLatencies = "rounded latencies"
-
 // percentile is a latency of a row. The maximum is the highest percentile.
 type percentile struct {
 	column string
@@ -40,10 +37,8 @@ func (in *cellReader) checkLatencies(s *record.Summary, mayLackCount bool) error
 	if slices.IsSortedFunc(all, func(a, b percentile) int { return cmp.Compare(*a.ns, *b.ns) }) {
 		return nil
 	}
-	if in.table == nil || in.table.reading != asReleased {
-		for i, p := range all {
-			all[i].margin = roundingMargin(in.row[p.column], *p.ns)
-		}
+	for i, p := range all {
+		all[i].margin = roundingMargin(in.row[p.column], *p.ns)
 	}
 	for i, lower := range all {
 		for _, higher := range all[i+1:] {
@@ -54,7 +49,7 @@ func (in *cellReader) checkLatencies(s *record.Summary, mayLackCount bool) error
 			if excess >= lower.margin+higher.margin {
 				return fmt.Errorf("a higher latency percentile is smaller than a lower one: %s is below %s", in.describe(higher), in.describe(lower))
 			}
-			in.warnOnce(roundedLatencies, "%s is below %s, which rounding explains; in such rows, both get the more precise value",
+			in.warnOnce("rounded latencies", "%s is below %s, which rounding explains; in such rows, both get the more precise value",
 				in.describe(higher), in.describe(lower))
 		}
 	}

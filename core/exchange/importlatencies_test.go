@@ -36,11 +36,3 @@ func TestRoundingMayPutPercentilesOutOfOrder(t *testing.T) {
 		}
 	}
 }
-
-func TestATableWhoseRoundedLatenciesWereIgnoredIsRecognized(t *testing.T) {
-	a := opened(t)
-	imported(t, a, given(t, basic+",param.n\ns,get,5,0.50\n", exchange.CSV)) // as 0.13.0 read the table
-	if n := imported(t, a, given(t, basic+",param.n,p50_latency_ms,max_latency_ms\ns,get,5,0.50,3,2.6\n", exchange.CSV)); n != 0 {
-		t.Errorf("%d runs were imported again", n)
-	}
-}

@@ -40,7 +40,7 @@ func (in *cellReader) summary(threads int) (record.Summary, error) {
 	}
 	mayLackCount := s.Errors == 0 // benchfmt writes an unknown count as 0
 	if in.table != nil {
-		mayLackCount = mayLackCount && in.table.reading != asReleased && in.row["ops"] == ""
+		mayLackCount = mayLackCount && in.row["ops"] == ""
 	}
 	err := cmp.Or(deriveThroughput(&s, threads), in.checkLatencies(&s, mayLackCount))
 	return s, err
@@ -75,7 +75,8 @@ func deriveThroughput(s *record.Summary, threads int) error {
 func (in *cellReader) countFailures(s *record.Summary) error {
 	t, rate := in.table, in.float(heading.ErrorRate)
 	choice := in.options.settings[failures]
-	asExported := rate == 0 && choice == "" && t.isExact("errors") && (t.isExact("ops") || !t.has("ops") && t.reading != allHeadings || t.allExact)
+	hasExactRate := !t.has("ops") && t.isExact("throughput") && t.header.isSufficient()
+	asExported := rate == 0 && choice == "" && t.isExact("errors") && (t.isExact("ops") || hasExactRate || t.allExact)
 	switch {
 	case in.err != nil, s.Errors == 0 && rate == 0, asExported:
 		return in.err

@@ -23,12 +23,7 @@ type collector struct {
 	commaSeparated bool
 	once           map[string]bool // kinds of warnings given for this file
 
-	table         *csvTable        // nil unless the file is CSV
-	otherReadings map[int][]string // by line, the UIDs of a row's run as earlier releases or imports into other archives read the file
-	respelling    respelling
-	isTrial       bool // the file is read only to find those UIDs
-	omitsNone     bool // the setting "none" is read as missing, as in 0.12.0
-	keptNone      bool // the file has such a setting, and it was kept
+	table *csvTable // nil unless the file is CSV
 
 	masker    secret.Cache
 	workloads map[string]record.Workload // keyed by the workload reference as written in the rows
@@ -82,7 +77,6 @@ type importedRun struct {
 func (im *Importer) newCollector(file string) *collector {
 	return &collector{
 		Importer: im, file: file, once: map[string]bool{}, workloads: map[string]record.Workload{},
-		otherReadings: map[int][]string{},
 		grouping: grouping{
 			groups: map[groupKey]*repeats{}, uids: map[string]groupKey{}, rows: map[rowKey]int{}, warmup: map[phaseKey]bool{},
 			byLine: map[int]*pendingRun{},

@@ -61,6 +61,7 @@ func (c *collector) appendRuns(all []archive.External, origin record.Origin) ([]
 		}
 		if r.StartedAt.IsZero() {
 			r.StartedAt = cmp.Or(r.date, c.now)
+			r.Undated = r.date.IsZero()
 		}
 		r.StartedAt = distinctFromDate(r.StartedAt)
 		r.EndedAt = r.StartedAt

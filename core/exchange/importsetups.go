@@ -222,9 +222,6 @@ func (o importOptions) ignoresOthers() bool { return o.named[heading.Others].omi
 func (t *csvTable) keepSetupsApart() {
 	splitsRuns := func(c *unknownCells) bool { return c.splits(t.guard.runs) }
 	asksAboutAll := len(t.missing.Answers) > 0 || !t.options.ignoresOthers() && slices.ContainsFunc(t.guard.unknown, splitsRuns)
-	if !asksAboutAll && t.isTrial { // an archive may hold pooled setups, and must recognize their rows
-		return
-	}
 	settings, others := t.chooseSettings()
 	if !asksAboutAll && len(settings) == 0 {
 		return

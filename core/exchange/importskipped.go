@@ -24,23 +24,15 @@ const (
 
 // skippedRows holds the rows of a table that have no result.
 type skippedRows struct {
-	meanings []string // by column; see csvTable.hasResult
-	lines    map[rowKind][]int
-	missing  []missingResult
+	lines   map[rowKind][]int
+	missing []missingResult
 }
 
-// hasResult reports whether a row has a rate or failed requests. That must not depend on the reading, because the
-// readings that succeed decide the identity of the other rows.
+// hasResult reports whether a row has a rate or failed requests.
 func (t *csvTable) hasResult(row []string) bool {
-	for _, c := range t.columns[len(t.skipped.meanings):] {
-		if c.name == "" && t.reading != allHeadings {
-			c = columnOf(c.title)
-		}
-		t.skipped.meanings = append(t.skipped.meanings, c.name)
-	}
 	has := func(column string) bool {
-		for i, name := range t.skipped.meanings {
-			if name == column && heading.IsNonzero(t.cellOf(row, i)) {
+		for i := range t.columns {
+			if t.columns[i].name == column && heading.IsNonzero(t.cellOf(row, i)) {
 				return true
 			}
 		}

@@ -25,7 +25,6 @@ type Import struct {
 	Command string
 	Files   []string
 	Runs    []archive.External
-	Time    time.Time
 }
 
 // Overlap describes the earlier imports whose results an import doubles.
@@ -50,10 +49,7 @@ type digest [sha256.Size]byte
 // Overlap looks for results with the same file, store, setup, operation and rate. A setting that only one of two imports
 // has read from the file does not tell results apart.
 func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, error) {
-	var names []string
-	for _, file := range im.Files {
-		names = append(names, filepath.Base(file))
-	}
+	names := im.fileNames()
 	imports := map[int64]*earlier{}
 	archived := map[string]bool{}
 	err := from.EachImportedResult(ctx, names, func(e *record.Experiment, r *record.Run, _ *record.Summary) {
@@ -61,7 +57,7 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 		if imports[e.ID] == nil {
 			imports[e.ID] = &earlier{settings: map[string]bool{}, sameValues: slices.Equal(givenValues(e.Command), givenValues(im.Command))}
 		}
-		for name := range settingsOf(r, e.CreatedAt) {
+		for name := range settingsOfStored(r, e) {
 			imports[e.ID].settings[name] = true
 		}
 	})
@@ -76,7 +72,7 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 	sameFile := map[record.Origin]bool{}
 	err = from.EachImportedResult(ctx, names, func(e *record.Experiment, r *record.Run, s *record.Summary) {
 		old := imports[e.ID]
-		if old == nil || r.Origin == nil { // it was added since the first query
+		if old == nil || r.Origin == nil || r.State == record.Failed { // it was added since the first query, or has no result
 			return
 		}
 		if _, known := sameFile[*r.Origin]; !known {
@@ -85,7 +81,7 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 		switch {
 		case skipped[r.UID]:
 			old.skipped++
-		case old.sameValues && sameFile[*r.Origin] && old.added[digestOf(settingsOf(r, e.CreatedAt), old.shared, s)]:
+		case old.sameValues && sameFile[*r.Origin] && old.added[digestOf(settingsOfStored(r, e), old.shared, s)]:
 			old.doubled++
 		default:
 			old.others++
@@ -104,12 +100,19 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 	return o, err
 }
 
+func (im Import) fileNames() (names []string) {
+	for _, file := range im.Files {
+		names = append(names, filepath.Base(file))
+	}
+	return names
+}
+
 // split returns the runs that the import adds, and the archived UIDs of those that it skips.
 func (im Import) split(archived map[string]bool) (added []*archive.External, skipped map[string]bool) {
 	skipped = map[string]bool{}
 	for i := range im.Runs {
 		r := &im.Runs[i]
-		held := slices.DeleteFunc(append([]string{r.UID, r.Copied}, r.Aliases...), func(uid string) bool { return !archived[uid] })
+		held := slices.DeleteFunc(uidsOf(r), func(uid string) bool { return !archived[uid] })
 		for _, uid := range held {
 			skipped[uid] = true
 		}
@@ -124,7 +127,7 @@ func (im Import) split(archived map[string]bool) (added []*archive.External, ski
 func (im Import) index(added []*archive.External, imports map[int64]*earlier) {
 	stated := map[string]string{}
 	for _, r := range added {
-		maps.Copy(stated, settingsOf(&r.Run, im.Time))
+		maps.Copy(stated, settingsOfNew(r))
 	}
 	indexes := map[string]map[digest]bool{}
 	for _, old := range imports {
@@ -133,7 +136,7 @@ func (im Import) index(added []*archive.External, imports map[int64]*earlier) {
 		if indexes[key] == nil {
 			indexes[key] = map[digest]bool{}
 			for _, r := range added {
-				settings := settingsOf(&r.Run, im.Time)
+				settings := settingsOfNew(r)
 				for i := range r.Summaries {
 					indexes[key][digestOf(settings, old.shared, &r.Summaries[i])] = true
 				}
@@ -151,9 +154,15 @@ func digestOf(settings map[string]string, names []string, s *record.Summary) dig
 	return sha256.Sum256(text)
 }
 
-// settingsOf returns the settings and the time of a run, without the defaults of an import.
-func settingsOf(r *record.Run, imported time.Time) map[string]string {
+func settingsOfNew(r *archive.External) map[string]string { return settingsOf(&r.Run, !r.Undated) }
+
+func settingsOfStored(r *record.Run, e *record.Experiment) map[string]string {
 	const longestImport = 5 * time.Minute // a run without a time has that of the import's start
+	return settingsOf(r, e.CreatedAt.Sub(r.StartedAt).Abs() > longestImport)
+}
+
+// settingsOf returns the settings and the time of a run, without the defaults of an import.
+func settingsOf(r *record.Run, isDated bool) map[string]string {
 	settings := map[string]string{"store": r.Store}
 	set := func(name, value string, stated bool) {
 		if stated {
@@ -164,7 +173,7 @@ func settingsOf(r *record.Run, imported time.Time) map[string]string {
 	set("nodes", strconv.Itoa(r.Nodes), r.Nodes > 0)
 	set("version", r.StoreVersion, r.StoreVersion != "")
 	set("workload", r.Workload, r.Workload != "external")
-	set("started", strconv.FormatInt(r.StartedAt.Unix(), 10), imported.Sub(r.StartedAt).Abs() > longestImport)
+	set("started", strconv.FormatInt(r.StartedAt.Unix(), 10), isDated)
 	for name, value := range r.Params {
 		settings["param."+name] = value
 	}

@@ -17,14 +17,26 @@ func SetFlag(name, value string) string {
 	return "--set " + escape.Shell(name+"="+value)
 }
 
-var setFlag = regexp.MustCompile(`'--set=([^']*)|--set '([^']*)|--set[ =](\S+)`)
+var (
+	setFlag    = flagPattern("--set")
+	columnFlag = flagPattern("--column")
+)
+
+func flagPattern(name string) *regexp.Regexp {
+	return regexp.MustCompile(`'` + name + `=([^']*)|` + name + ` '([^']*)|` + name + `[ =](\S+)`)
+}
 
 // SetValues returns the pairs NAME=VALUE that the command of an import sets.
-func SetValues(command string) (pairs []string) {
-	for _, match := range setFlag.FindAllStringSubmatch(command, -1) {
-		pairs = append(pairs, strings.Join(match[1:], ""))
+func SetValues(command string) []string { return flagValues(setFlag, command) }
+
+// ColumnMeanings returns the pairs HEADING=MEANING in the command of an import.
+func ColumnMeanings(command string) []string { return flagValues(columnFlag, command) }
+
+func flagValues(flag *regexp.Regexp, command string) (values []string) {
+	for _, match := range flag.FindAllStringSubmatch(command, -1) {
+		values = append(values, strings.Join(match[1:], ""))
 	}
-	return pairs
+	return values
 }
 
 var settingColumn = regexp.MustCompile(`=((?:param|label)\.[^\s':]+)(?:[\s']|$)`)
