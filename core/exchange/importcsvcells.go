@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/heading"
 	"github.com/benchctl/benchctl/internal/values/input"
+	"github.com/benchctl/benchctl/internal/values/limits"
 )
 
 // csvTable converts the cells of one CSV file to those of exported summaries. The methods that a
@@ -55,6 +56,10 @@ func (t *csvTable) survey() error {
 	}
 	t.scales, t.assumedUnit = map[string]float64{}, map[string]bool{}
 	return t.eachRow(t.header, t.width, func(values []string) error {
+		t.cellCount += int64(len(values))
+		if t.cellCount > limits.ImportCells.Max {
+			return fmt.Errorf("%w; import fewer rows at a time, or delete the columns that you ignore", limits.ImportCells.Exceeded())
+		}
 		t.rows = append(t.rows, packRow(t.line, values))
 		return nil
 	})

@@ -1,6 +1,7 @@
 package exchange
 
 import (
+	"bufio"
 	"bytes"
 	"encoding/csv"
 	"errors"
@@ -18,6 +19,20 @@ type csvCursor struct {
 	separator rune
 	line      int // line number of the last row returned
 	spanned   int // number of additional lines that the last row spans
+
+	// Copies share the parser, which keeps only its buffers from one row to the next.
+	source *bufio.Reader
+	parser *csv.Reader
+}
+
+// newCursor returns the position at the start of a text, which has a number of lines above it.
+func newCursor(text []byte, separator rune, above int) csvCursor {
+	source := bufio.NewReader(nil)
+	parser := csv.NewReader(source)
+	parser.Comma = separator
+	parser.FieldsPerRecord = -1
+	parser.TrimLeadingSpace = separator != '\t' // it would remove the tabs between empty cells too
+	return csvCursor{rest: text, separator: separator, line: above, source: source, parser: parser}
 }
 
 var errQuote = errors.New(`misplaced or unclosed quote: put the whole cell in quotes, and write a quote inside it as ""`)
@@ -46,14 +61,13 @@ func (c *csvCursor) next() ([]string, error) {
 	return nil, io.EOF
 }
 
-// readRow gives each row its own reader, because a csv.Reader has no limit on the length of a row.
+// readRow limits the parser's input, because a csv.Reader has no limit on the length of a row.
 func (c *csvCursor) readRow() ([]string, error) {
 	longest := limits.ImportLineLength.Int() + 1
-	reader := csv.NewReader(io.LimitReader(bytes.NewReader(c.rest), int64(longest+1)))
-	reader.Comma = c.separator
-	reader.TrimLeadingSpace = c.separator != '\t' // it would remove the tabs between empty cells too
-	row, err := reader.Read()
-	end := int(reader.InputOffset())
+	c.source.Reset(bytes.NewReader(c.rest[:min(len(c.rest), longest+1)]))
+	start := c.parser.InputOffset()
+	row, err := c.parser.Read()
+	end := int(c.parser.InputOffset() - start)
 	if end > longest {
 		return nil, fmt.Errorf("%w; check for an unclosed quote", limits.ImportLineLength.Exceeded())
 	}

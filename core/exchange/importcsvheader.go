@@ -54,8 +54,9 @@ func findHeader(text []byte, isKnown func(title string) bool) (best csvHeader) {
 	for above := 0; len(text) > 0 && skipped < headerSearch; skipped++ {
 		line, rest, _ := bytes.Cut(text, []byte("\n"))
 		for _, separator := range separators {
-			h := csvHeader{above: above, body: csvCursor{rest: rest, separator: separator, line: skipped + 1}}
-			h.cells, _ = (&csvCursor{rest: line, separator: separator}).next() // a line that is not CSV is not the header
+			h := csvHeader{above: above, body: newCursor(rest, separator, skipped+1)}
+			alone := newCursor(line, separator, skipped)
+			h.cells, _ = alone.next() // a line that is not CSV is not the header
 			for _, cell := range h.cells {
 				if isKnown(cell) {
 					h.known++
@@ -121,7 +122,8 @@ func (h csvHeader) withUnitsRow() csvHeader {
 // firstRow returns the first row of a file, split at its most frequent separator.
 func firstRow(text []byte) (cells []string) {
 	for _, separator := range ",;\t" {
-		row, _ := (&csvCursor{rest: text, separator: separator}).next() // a line that is not CSV has no cells
+		top := newCursor(text, separator, 0)
+		row, _ := top.next() // a line that is not CSV has no cells
 		if len(row) > len(cells) {
 			cells = row
 		}

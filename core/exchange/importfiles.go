@@ -35,6 +35,7 @@ type Importer struct {
 	files       []importFile
 	size, lines int64
 	pairCount   int64 // the labels and parameters of all rows
+	cellCount   int64
 	options     importOptions
 	readings    []string
 

@@ -74,6 +74,10 @@ case $1 in
 "chart width or height") archive && benchctl plot throughput --size "${n}x500" -o d.svg ;;
 "import size") yes s,get,5 | head -c "$n" >in.csv && benchctl import in.csv ;;
 "number of imported lines") { echo store,op,throughput && repeat "$n" 's,get,%d\n'; } >in.csv && benchctl import in.csv ;;
+"number of imported cells")
+	{ echo "store,op,throughput$(repeat 997 ',c%d')" && repeat $((n / 1000 + 1)) '%d\n' | sed "s/.*/s,get,5$(repeat 997 ,)/"; } >in.csv &&
+		benchctl import in.csv
+	;;
 "length of an imported line") { echo 'store: s' && repeat "$n" x && echo; } >in.txt && benchctl import in.txt ;;
 "number of imported labels and parameters")
 	{ echo "store,op,throughput$(repeat 20 ',param.p%d')" && repeat $((n / 20 + 1)) '%d\n' | sed "s/.*/s,get,5$(repeat 20 ',x&')/"; } >in.csv &&
