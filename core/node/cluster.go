@@ -73,8 +73,13 @@ type Controller interface {
 	KillNode(ctx context.Context, node string) error  // stops abruptly, like SIGKILL
 }
 
-// newCluster returns a cluster that is not yet started. The controller `inside` runs the nodes that
-// have no command. The callback `report` is called for every event, from any goroutine.
+// NewCluster returns a local cluster that is not yet started. The nodes' directories are
+// in dir. The controller `inside` runs the nodes that have no command. The callback
+// `report` is called for every event, from any goroutine.
+func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(Event)) (*Cluster, error) {
+	return newCluster(here(dir, places), nodes, inside, report)
+}
+
 func newCluster(g *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
 	if len(nodes) != len(g.places) {
 		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(g.places))

@@ -102,7 +102,7 @@ func (e *events) wait(t *testing.T, want string) {
 func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 	t.Helper()
 	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := localPlaces(dir, 1, 1)
+	places, err := Places(dir, 1, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -119,7 +119,7 @@ func one(t *testing.T, command ...string) (*Cluster, *events, string) {
 		spec.Command, spec.Env = []string{self}, []string{"NODE_TEST_ADDRESS=" + address}
 	}
 	seen := &events{}
-	c, err := newCluster(here(dir, places), []driver.Node{spec}, nil, seen.report)
+	c, err := NewCluster(dir, []driver.Node{spec}, places, nil, seen.report)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -37,7 +37,7 @@ type Deployment struct {
 	// FindLeader is [driver.LeaderFinder.Leader], or nil. [Cluster.Leader] needs it unless every node has
 	// a leader probe.
 	FindLeader func(context.Context, driver.Setup) (int, error)
-	Inside     Controller // runs the nodes that have no command
+	Inside     Controller // see NewCluster
 	Report     func(Event)
 	Within     time.Duration // timeout for all nodes to become ready; 0 means ReadyWithin
 	Keep       bool          // never remove the directories

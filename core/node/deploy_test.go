@@ -241,7 +241,7 @@ func TestRejectsInvalidNodeDescriptions(t *testing.T) {
 		"node a has no command, and the plugin cannot run it in-process":      {{Name: "a"}},
 	}
 	for want, nodes := range cases {
-		_, err := newCluster(here(t.TempDir(), make([]driver.Place, len(nodes))), nodes, nil, nil)
+		_, err := NewCluster(t.TempDir(), nodes, make([]driver.Place, len(nodes)), nil, nil)
 		if err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%v\nwant %s", err, want)
 		}

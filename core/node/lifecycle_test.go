@@ -137,16 +137,16 @@ func (n *insider) KillNode(_ context.Context, node string) error  { return n.not
 
 func TestNodesInPluginProcess(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := localPlaces(dir, 2, 1)
+	places, err := Places(dir, 2, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
 	inside, seen := &insider{dir: dir}, &events{}
 	nodes := []driver.Node{{Name: "a"}, {Name: "b"}}
-	if _, err := newCluster(here(dir, places), nodes, nil, seen.report); err == nil || !strings.Contains(err.Error(), "node a has no command") {
-		t.Errorf("newCluster: %v", err)
+	if _, err := NewCluster(dir, nodes, places, nil, seen.report); err == nil || !strings.Contains(err.Error(), "node a has no command") {
+		t.Errorf("NewCluster: %v", err)
 	}
-	c, err := newCluster(here(dir, places), nodes, inside, seen.report)
+	c, err := NewCluster(dir, nodes, places, inside, seen.report)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -46,11 +46,11 @@ func TestDetectsLostNode(t *testing.T) {
 
 func TestInPluginNodeIsLostAfterKill(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "cluster")
-	places, err := localPlaces(dir, 2, 1)
+	places, err := Places(dir, 2, 1)
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := newCluster(here(dir, places), []driver.Node{{Name: "a"}, {Name: "b"}}, &insider{dir: dir}, func(Event) {})
+	c, err := NewCluster(dir, []driver.Node{{Name: "a"}, {Name: "b"}}, places, &insider{dir: dir}, func(Event) {})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -26,7 +26,7 @@ var (
 		Remedy: "Lengthen the warm-up.",
 	})
 	FixedWarmUp = define(Kind{
-		Code: "fixed-warmup", Scope: run, Severity: note,
+		Code: "fixed-warmup", Scope: run, Severity: note, Retired: true,
 		Template: "plugin {plugin} cannot detect steady state, so it warmed up for a fixed {duration_ns}",
 		Meaning:  "The plugin was built with an SDK that has no automatic warm-up.",
 		Effect:   "A store that needs a longer warm-up looks slower than it is.",
