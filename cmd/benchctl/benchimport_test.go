@@ -16,7 +16,7 @@ func BenchmarkImport(b *testing.B) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	for _, rows := range []int{65_000, limits.ImportLines.Int() - 1} {
+	for _, rows := range []int{10_000, limits.ImportLines.Int() - 1} {
 		b.Run(fmt.Sprint(rows), func(b *testing.B) {
 			table := []byte("Date,Database,Nodes,Clients,Operation,Requests,rps,p99 (ms)\n")
 			for i := range rows {

@@ -15,16 +15,16 @@ func TestAWideTableIsReadInAGigabyte(t *testing.T) {
 	t.Parallel()
 	// Each row has its own values of the parameters, which are not in their plain spelling.
 	const script = `{
-	echo "store,threads,op,ops,throughput$(seq -f ,param.p%%.0f %[1]d | tr -d '\n')$(printf ',c%%s' $(seq 94))"
-	seq 99999 | sed "s/.*/a,8,put,1000,&$(seq %[1]d | sed 's/.*/,\&.0/' | tr -d '\n')$(printf ',1%%.0s' $(seq 94))/"
+	echo "store,threads,op,ops,throughput$(seq -f ,param.p%%.0f %[1]d | tr -d '\n')$(printf ',c%%s' $(seq 190))"
+	seq 49999 | sed "s/.*/a,8,put,1000,&$(seq %[1]d | sed 's/.*/,\&.0/' | tr -d '\n')$(printf ',1%%.0s' $(seq 190))/"
 } >t.csv && ulimit -d 1000000 && benchctl import t.csv --column '*=ignore' --dry-run`
 	s := shell{t.TempDir(), append(os.Environ(), "BENCHCTL_ARCHIVE=a.db")}
 	for _, c := range []struct {
 		params, code int
 		mention      string
 	}{
-		{0, exitDone, "99,999"},
-		{1, exitDone, "99,999"},
+		{0, exitDone, "49,999"},
+		{2, exitDone, "49,999"},
 		{5, exitFailed, limits.ImportPairs.Name},
 	} {
 		stdout, stderr, code, err := s.run(fmt.Sprintf(script, c.params))
