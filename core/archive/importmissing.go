@@ -86,3 +86,15 @@ func (a *Archive) restoreNones(ctx context.Context, runs []record.Run) error {
 	omitted.Restore(runs)
 	return err
 }
+
+// RestoredSettings returns the parameters and labels, such as param.KEY, whose empty values are read as "none".
+func (a *Archive) RestoredSettings(ctx context.Context) (map[string]bool, error) {
+	omitted, err := a.readNones(ctx)
+	names := map[string]bool{}
+	for _, values := range omitted {
+		for name := range values {
+			names[name] = true
+		}
+	}
+	return names, explain(a.path, "read the settings of imported runs", err)
+}

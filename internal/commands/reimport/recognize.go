@@ -20,8 +20,9 @@ import (
 // the same rows have with that column. Such runs are recognized by their content, row by row, because the column may also
 // split one run into several.
 
-// Recognize gives an alias to each run whose rows an import of the same file, with the same flags, has stored with fewer
-// values. The archive then skips that run. It returns the experiments that lack the values, in ascending order.
+// Recognize gives an alias to each run whose rows an import with the same flags has stored with fewer values, from a file of
+// the same name or with the same time. The archive then skips that run.
+// It returns the experiments that lack the values, in ascending order.
 func (im Import) Recognize(ctx context.Context, from *archive.Archive) ([]int64, error) {
 	stored, err := im.readStored(ctx, from)
 	if err != nil || len(stored.shapes) == 0 {
@@ -71,12 +72,16 @@ type row struct {
 	optional map[string]string // the other values that it states, by name
 }
 
-func rowOf(r *record.Run, settings map[string]string, s *record.Summary) row {
-	optional := map[string]string{}
-	required := []string{filepath.Base(r.Origin.Source), s.Op, strconv.FormatFloat(s.Throughput, 'g', -1, 64), strconv.FormatBool(r.State == record.Failed)}
+// fileName is an optional value, because a row with a time is the same in any file.
+const fileName = "file"
+
+func (x *storedRows) rowOf(r *record.Run, settings map[string]string, s *record.Summary) row {
+	optional := map[string]string{fileName: filepath.Base(r.Origin.Source)}
+	required := []string{s.Op, strconv.FormatFloat(s.Throughput, 'g', -1, 64), strconv.FormatBool(r.State == record.Failed)}
 	for _, name := range slices.Sorted(maps.Keys(settings)) {
 		isPair := strings.Contains(name, ".") // a label or a parameter
-		if isPair && !importnone.Is(settings[name]) || name == "workload" {
+		mayBeOmitted := x.restored[name] && importnone.Is(settings[name])
+		if isPair && !mayBeOmitted || name == "workload" {
 			required = append(required, name, settings[name])
 		} else {
 			optional[name] = settings[name]
@@ -118,19 +123,24 @@ type storedRow struct {
 
 // storedRows indexes the earlier imports of the files.
 type storedRows struct {
-	holders map[string]int64        // the experiments, by the UIDs of their runs
-	shapes  [][]string              // the distinct sets of names that rows have for their optional values
-	runs    map[digest][]*storedRun // by row, in the order of the archive
-	left    map[storedRow]int       // the number of such rows that no run of the import has matched
+	restored map[string]bool         // the settings whose value "none" an import has omitted
+	holders  map[string]int64        // the experiments, by the UIDs of their runs
+	shapes   [][]string              // the distinct sets of names that rows have for their optional values
+	runs     map[digest][]*storedRun // by row, in the order of the archive
+	left     map[storedRow]int       // the number of such rows that no run of the import has matched
 }
 
 func (im Import) readStored(ctx context.Context, from *archive.Archive) (*storedRows, error) {
-	stored := &storedRows{holders: map[string]int64{}, runs: map[digest][]*storedRun{}, left: map[storedRow]int{}}
+	restored, err := from.RestoredSettings(ctx)
+	if err != nil {
+		return nil, err
+	}
+	stored := &storedRows{restored: restored, holders: map[string]int64{}, runs: map[digest][]*storedRun{}, left: map[storedRow]int{}}
 	var known map[string]bool
 	shapes := map[string][]string{}
 	byUID := map[string]*storedRun{}
 	sameFlags := map[int64]bool{}
-	err := from.EachImportedResult(ctx, im.fileNames(), func(e *record.Experiment, r *record.Run, s *record.Summary) {
+	err = from.EachImportedResult(ctx, im.fileNames(), im.times(), func(e *record.Experiment, r *record.Run, s *record.Summary) {
 		if known == nil {
 			known = im.uids()
 		}
@@ -148,7 +158,10 @@ func (im Import) readStored(ctx context.Context, from *archive.Archive) (*stored
 			byUID[r.UID] = &storedRun{uid: r.UID, experiment: e.ID, started: r.StartedAt, imported: e.CreatedAt}
 		}
 		run := byUID[r.UID]
-		content := rowOf(r, settingsOfStored(r, e), s)
+		content := stored.rowOf(r, settingsOfStored(r, e), s)
+		if content.optional["started"] != "" {
+			delete(content.optional, fileName)
+		}
 		names := slices.Sorted(maps.Keys(content.optional))
 		shapes[strings.Join(names, "\x00")] = names
 		key := content.digest(names)
@@ -159,6 +172,15 @@ func (im Import) readStored(ctx context.Context, from *archive.Archive) (*stored
 		stored.shapes = append(stored.shapes, shapes[key])
 	}
 	return stored, err
+}
+
+func (im Import) times() (times []time.Time) {
+	for i := range im.Runs {
+		if !im.Runs[i].Undated {
+			times = append(times, im.Runs[i].StartedAt)
+		}
+	}
+	return times
 }
 
 func (im Import) uids() map[string]bool {
@@ -210,8 +232,12 @@ func (x *storedRows) formsOf(content row) (forms []form) {
 			continue
 		}
 		key := content.digest(names)
+		omitted := len(content.optional) - len(names)
+		if !slices.Contains(names, fileName) {
+			omitted--
+		}
 		if len(x.runs[key]) > 0 {
-			forms = append(forms, form{key, len(names) < len(content.optional)})
+			forms = append(forms, form{key, omitted > 0})
 		}
 	}
 	return forms
@@ -246,7 +272,7 @@ func (x *storedRows) takeResults(r *archive.External) *storedRun {
 	settings := settingsOfNew(r)
 	var rows [][]form
 	for i := range r.Summaries {
-		forms := x.formsOf(rowOf(&r.Run, settings, &r.Summaries[i]))
+		forms := x.formsOf(x.rowOf(&r.Run, settings, &r.Summaries[i]))
 		if len(forms) == 0 {
 			return nil
 		}
@@ -296,7 +322,7 @@ func (x *storedRows) takeFailure(r *archive.External, newest []int64) *storedRun
 		isRecent = func(run *storedRun) bool { return run.experiment >= newest[last] }
 	}
 	failure := record.Summary{Op: r.WarningDetails[0].Ops[0]}
-	for _, f := range x.formsOf(rowOf(&r.Run, settingsOfNew(r), &failure)) {
+	for _, f := range x.formsOf(x.rowOf(&r.Run, settingsOfNew(r), &failure)) {
 		run := x.first(f.digest, isRecent)
 		if run != nil {
 			x.left[storedRow{run, f.digest}]--

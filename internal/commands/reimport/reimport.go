@@ -52,7 +52,7 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 	names := im.fileNames()
 	imports := map[int64]*earlier{}
 	archived := map[string]bool{}
-	err := from.EachImportedResult(ctx, names, func(e *record.Experiment, r *record.Run, _ *record.Summary) {
+	err := from.EachImportedResult(ctx, names, nil, func(e *record.Experiment, r *record.Run, _ *record.Summary) {
 		archived[r.UID] = true
 		if imports[e.ID] == nil {
 			imports[e.ID] = &earlier{settings: map[string]bool{}, sameValues: slices.Equal(givenValues(e.Command), givenValues(im.Command))}
@@ -70,7 +70,7 @@ func (im Import) Overlap(ctx context.Context, from *archive.Archive) (Overlap, e
 	}
 	im.index(added, imports)
 	sameFile := map[record.Origin]bool{}
-	err = from.EachImportedResult(ctx, names, func(e *record.Experiment, r *record.Run, s *record.Summary) {
+	err = from.EachImportedResult(ctx, names, nil, func(e *record.Experiment, r *record.Run, s *record.Summary) {
 		old := imports[e.ID]
 		if old == nil || r.Origin == nil || r.State == record.Failed { // it was added since the first query, or has no result
 			return
