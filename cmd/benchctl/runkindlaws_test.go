@@ -28,7 +28,7 @@ const (
 	exampleStores = "name: example, threads: 1, stores: [memory, planted], setups: [{nodes: 1, options: {memory.delay: 3ms}}], "
 	exampleGate   = "name: example, threads: 1, stores: memory, setups: [{name: slow, nodes: 1, options: {memory.delay: 3ms}}, {name: fast, nodes: 1}], " +
 		"workloads: [{workload: creates.yaml, fail_on: ['p50>+10%']}], "
-	exampleTarget = "max<1m"
+	exampleTarget = "max<1min"
 )
 
 // kindExamples holds the fields of a small experiment of each kind.
@@ -329,7 +329,7 @@ func (m measuredExample) checkOtherTargets() {
 		m.t.Errorf("its own target changes the answer (%s):\n%s", own.cmd.ProcessState, &own.stdout)
 	}
 	before := m.reported("report", "1").Verdict
-	for target, passes := range map[string]bool{"max<2m": before.Status == comparison.StatusPass, "max<1ns": false} {
+	for target, passes := range map[string]bool{"max<2min": before.Status == comparison.StatusPass, "max<1ns": false} {
 		v := m.reported("report", "1", "--require", target).Verdict
 		if v.Experiment != 1 || len(v.Obstacles) > 0 || passes != (v.Status == comparison.StatusPass) {
 			m.t.Errorf("the verdict on %s is %+v", target, v)

@@ -111,7 +111,7 @@ func TestSizingFindsPlantedLimits(t *testing.T) {
 }
 
 // briefSizing has the flags of a light and short sizing experiment.
-const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1m"
+const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1min"
 
 func TestSizingOmitsWhatLacksConsent(t *testing.T) {
 	t.Parallel()
