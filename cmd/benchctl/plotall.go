@@ -14,8 +14,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
@@ -84,7 +84,7 @@ func (a *app) drawAll(
 	write func(kind string, figure chart.Figure) (file string, err error),
 ) error {
 	var warnings, omissions []string
-	var load *comparison.Workload
+	var load *conclusion.Workload
 	omitting := map[string][]string{} // the kinds that each omission applies to
 	drawn := map[string]string{}      // the file of each kind
 	for _, kind := range kinds.All {
@@ -129,7 +129,7 @@ func (a *app) drawAll(
 
 // firstToShow returns the few files that summarize a workload: its default chart, and then the
 // first charts of its report.
-func firstToShow(load *comparison.Workload, drawn map[string]string) (files []string) {
+func firstToShow(load *conclusion.Workload, drawn map[string]string) (files []string) {
 	const most = 4
 	fitting, _ := kinds.Fitting(load)
 	for _, chosen := range append([]kinds.Chosen{{Kind: fitting}}, kinds.ForPage(load)...) {

@@ -20,12 +20,12 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -84,7 +84,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 	made, err := report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Archive: "a.db", Command: "benchctl report -o " + strings.Repeat("folder/", 30),
 		Experiments: []record.Experiment{{ID: 7, Seed: 42, Command: "benchctl run --store etcd"}},
-		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
+		Draw: func(l *conclusion.Workload, suffix string) ([]report.Figure, error) {
 			return drawn.Workload(t.Context(), l, suffix)
 		},
 	})

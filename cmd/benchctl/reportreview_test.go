@@ -13,12 +13,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func reviewOf(t *testing.T, archive string, selected ...string) *comparison.Review {
+func reviewOf(t *testing.T, archive string, selected ...string) *conclusion.Review {
 	t.Helper()
-	var document struct{ Review *comparison.Review }
+	var document struct{ Review *conclusion.Review }
 	orFatal(t, json.Unmarshal(archiveOutput(t, archive, slices.Concat([]string{"report", "--json"}, selected)...), &document))
 	if document.Review == nil {
 		t.Fatalf("the report of %q has no review", selected)
@@ -27,7 +28,7 @@ func reviewOf(t *testing.T, archive string, selected ...string) *comparison.Revi
 }
 
 // cellsOf returns the texts of a review's rows, by their group and name.
-func cellsOf(r *comparison.Review) map[string]string {
+func cellsOf(r *conclusion.Review) map[string]string {
 	rows := map[string]string{}
 	for _, row := range r.Rows {
 		var texts []string
@@ -65,7 +66,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		t.Errorf("the commands are %q, %q and %q, and the columns %v", compared.Command, sized.Command, whole.Command, whole.Columns)
 	}
 	cells := cellsOf(whole)
-	for id, part := range map[string]*comparison.Review{"1": compared, "2": sized} {
+	for id, part := range map[string]*conclusion.Review{"1": compared, "2": sized} {
 		for name, texts := range cellsOf(part) {
 			if cells[name] != texts {
 				t.Errorf("%s is %q, and %q in the review of experiment %s", name, cells[name], texts, id)

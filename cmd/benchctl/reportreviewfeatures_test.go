@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/consul"
@@ -61,7 +61,7 @@ func TestTheReviewDescribesTheStoresOfAnOldArchive(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	archive := unpackArchive(t, "archives/both-suites-4-repeated.db.gz")
-	expect := func(r *comparison.Review, rows map[string]string) {
+	expect := func(r *conclusion.Review, rows map[string]string) {
 		t.Helper()
 		for name, want := range rows {
 			var texts []string

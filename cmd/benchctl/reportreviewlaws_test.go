@@ -19,6 +19,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -77,7 +78,7 @@ func drawGrowth(seed uint64) (order, chosen []int64) {
 }
 
 // readerSees returns everything that a review prints about its own experiments.
-func readerSees(r *comparison.Review) string {
+func readerSees(r *conclusion.Review) string {
 	lines := slices.Concat([]string{r.Title, r.Finding, r.Caveat}, r.Doubts, r.Notes)
 	for _, row := range r.Rows {
 		line := fmt.Sprint(row.Group, ": ", row.Name, " ", row.Omitted)

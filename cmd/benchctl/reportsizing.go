@@ -4,11 +4,11 @@ import (
 	"fmt"
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // noteMissingSlides says why the review's sizing lacks a slide.
-func (a *app) noteMissingSlides(c *comparison.Comparison) {
+func (a *app) noteMissingSlides(c *conclusion.Comparison) {
 	if c.Review == nil {
 		return
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
@@ -45,7 +46,7 @@ func (a *app) drawCapacities(ctx context.Context, from *archive.Archive, r *resu
 	sweep, _ := kinds.Find("sweep")
 	needs := kinds.NeedsOf(sweep)
 	needs.Lost = true
-	c, err := comparison.Experiment(ctx, from, r.Experiment, needs)
+	c, err := conclusion.OfRead(comparison.Experiment(ctx, from, r.Experiment, needs))
 	if err != nil {
 		return err
 	}

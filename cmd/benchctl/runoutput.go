@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/answerscope"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -98,7 +99,7 @@ func (a *app) plotAdvice(q results.Query, r *results.Result) string {
 }
 
 // writeExperiment prints all runs of an experiment as JSON.
-func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int64, c *comparison.Comparison, decisions *report.Decisions) error {
+func (a *app) writeExperiment(ctx context.Context, from *archive.Archive, id int64, c *conclusion.Comparison, decisions *report.Decisions) error {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil || len(runs) == 0 {
 		return err
@@ -142,7 +143,7 @@ func (a *app) plotExperiment(ctx context.Context, from *archive.Archive, id int6
 	}
 	needs := kinds.NeedsOf(kinds.All...)
 	needs.Lost = true
-	c, err := comparison.Experiment(ctx, from, id, needs)
+	c, err := conclusion.OfRead(comparison.Experiment(ctx, from, id, needs))
 	if err != nil {
 		return err
 	}

@@ -167,7 +167,7 @@ func (w *world) compare(_ context.Context, runs []int64, _ comparison.Needs) (*c
 			}
 		}
 	}
-	return comparisontest.Compare(w.t, records), nil
+	return comparisontest.Compare(w.t, records).Comparison, nil
 }
 
 func (w *world) bisect(t *testing.T, request Request) (*Result, error) {

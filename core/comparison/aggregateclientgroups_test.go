@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 const withGroups = `name: w
@@ -40,7 +41,7 @@ type groupedSide struct {
 	leases, pods, lists float64
 }
 
-func groupedRuns(t *testing.T, sides ...groupedSide) *comparison.Comparison {
+func groupedRuns(t *testing.T, sides ...groupedSide) *conclusion.Comparison {
 	var records []comparisontest.Record
 	for repeat := range 6 {
 		for i, s := range sides {

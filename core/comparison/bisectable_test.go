@@ -59,7 +59,7 @@ func TestWorstBuildRegression(t *testing.T) {
 				t.Fatal(err)
 			}
 			criteria := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}
-			all, err := criteria.Split(comparisontest.Compare(t, records), []string{"label.side"}, "a")
+			all, err := criteria.Split(comparisontest.Compare(t, records).Comparison, []string{"label.side"}, "a")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -8,7 +8,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // Comparison holds the aggregated results of the selected runs.
@@ -32,22 +31,11 @@ type Comparison struct {
 	// warnings in Absent, in [Workload.Warnings], and in the untruncated RunWarnings.
 	// Those about the differences between sides are stored with the differences instead.
 	Caveats []Caveat `json:"caveats,omitempty"`
-	// OmittedSearches lists the selected capacity searches and sizing experiments whose runs were
-	// left out. It is set by package results.
-	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
 	// Targets is set by [Comparison.JudgeTargets].
 	Targets []TargetResult `json:"targets,omitempty"`
-	// Verdict is set by package results if thresholds or targets apply to the runs.
-	Verdict *FinalVerdict `json:"verdict,omitempty"`
-	// Review is set by package results for a report, if the runs include the comparison suite or a sizing.
-	Review *Review `json:"review,omitempty"`
-	// OverTime says what changed between experiments. It is set by package results.
-	OverTime overtime.Answer `json:"over_time,omitzero"`
-	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number. It is set by package results.
-	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
 
 	selected    []*Run   // complete or not
-	rejected    []*Run   // by targets; see Comparison.restoreSeverities
+	rejected    []*Run   // by targets; see Comparison.RestoreSeverities
 	corrupt     []Caveat // about the selected runs that could not be read
 	definitions map[string]*workload.Definition
 	required    *requirements

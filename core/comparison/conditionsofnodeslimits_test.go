@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -18,7 +19,7 @@ import (
 )
 
 // compareLimited compares records after `limit` has changed each run and its setup.
-func compareLimited(t *testing.T, records []comparisontest.Record, limit func(*record.Run, *driver.Setup)) *comparison.Comparison {
+func compareLimited(t *testing.T, records []comparisontest.Record, limit func(*record.Run, *driver.Setup)) *conclusion.Comparison {
 	t.Helper()
 	m := comparisontest.Measured(t, records)
 	for i := range m.Runs {
@@ -33,7 +34,7 @@ func compareLimited(t *testing.T, records []comparisontest.Record, limit func(*r
 			t.Fatal(err)
 		}
 	}
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // lenient is a fake archive that reports some of its runs as corrupt.
@@ -41,7 +42,7 @@ func release(change func(*made) bool) []made {
 
 func unchanged(*made) bool { return true }
 
-func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparison.Differences, *comparison.Comparison) {
+func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparison.Differences, *conclusion.Comparison) {
 	t.Helper()
 	archive := func(name string, records []made, corrupt []int64) comparison.Archived {
 		return comparison.Archived{Name: name, Source: lenient{&source{measured: comparisontest.Measured(t, records)}, corrupt}}
@@ -55,7 +56,7 @@ func against(t *testing.T, baseline, next []made, corrupt ...int64) ([]*comparis
 		t.Fatal(err)
 	}
 	comparison.Criteria{}.Judge(all)
-	return all, c
+	return all, conclusion.Of(c)
 }
 
 // unjudged returns the reason why a threshold check fails even though the threshold is not

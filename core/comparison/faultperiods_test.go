@@ -62,7 +62,7 @@ func TestRestartCatchUpAndStall(t *testing.T) {
 			}
 			l := compared.Workloads[0]
 			restart, _ := comparison.FindMetric("restart")
-			if parts := restart.Parts(l); len(parts) != 1 || l.Series[0].Answer("restart", parts[0]).Value != float64(c.restart) {
+			if parts := restart.Parts(l.Workload); len(parts) != 1 || l.Series[0].Answer("restart", parts[0]).Value != float64(c.restart) {
 				t.Errorf("parts %v, faults %+v", parts, l.Series[0].Faults)
 			}
 			if i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool {

@@ -9,21 +9,22 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
-func verdictByStore(t *testing.T, c *comparison.Comparison) *comparison.FinalVerdict {
+func verdictByStore(t *testing.T, c *conclusion.Comparison) *comparison.FinalVerdict {
 	t.Helper()
 	threshold, err := comparison.ParseThreshold("throughput<-10%")
 	if err != nil {
 		t.Fatal(err)
 	}
 	k := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}
-	all, err := k.Split(c, []string{"store"}, "")
+	all, err := k.Split(c.Comparison, []string{"store"}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
-	return comparison.Judgement{Comparison: c, Differences: all, Gate: k.Gate(all)}.Verdict()
+	return comparison.Judgement{Comparison: c.Comparison, Differences: all, Gate: k.Gate(all)}.Verdict()
 }
 
 func TestAGateExcusesOnlyWhatAStoreCannotRun(t *testing.T) {
@@ -54,7 +55,7 @@ func TestAGateExcusesOnlyWhatAStoreCannotRun(t *testing.T) {
 			}
 			m := comparisontest.Measured(t, slices.Concat(both, extra))
 			m.Skip(c.workload, c.skippedOn)
-			compared, err := comparison.Of(m)
+			compared, err := conclusion.OfRead(comparison.Of(m))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -80,7 +81,7 @@ func TestLawAGateOnThreeRounds(t *testing.T) {
 					}
 				}
 			}
-			c := &comparison.Comparison{Workloads: []*comparison.Workload{suiteWorkload(t, suiteRecords(logs), 9)}}
+			c := conclusion.Empty().With([]*conclusion.Workload{suiteWorkload(t, suiteRecords(logs), 9)})
 			statuses[verdictByStore(t, c).Status]++
 		}
 		return statuses

@@ -113,7 +113,7 @@ func TestAGateHasTheNoiseOfTheReport(t *testing.T) {
 	for _, rounds := range []int{3, 4, 6} {
 		records := gatedSuite{rounds: rounds}.draw(rand.New(rand.NewPCG(1, 2)))
 		spreads := func(k comparison.Criteria) (all []float64) {
-			differences, err := k.Split(focusedComparison(t, records, 9), []string{"store"}, "")
+			differences, err := k.Split(focusedComparison(t, records, 9).Comparison, []string{"store"}, "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -72,7 +72,7 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 	}
 	seen := map[subject]bool{}
 	for _, l := range slices.Backward(loads) {
-		l = l.withOwnMetrics() // a chart must show the changes that the history lists
+		l = l.WithOwnMetrics() // a chart must show the changes that the history lists
 		of := l.Metrics()
 		if m, _ := FindMetric(errorRate); failing {
 			of = append(of, m)

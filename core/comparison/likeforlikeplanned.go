@@ -102,7 +102,7 @@ func ForeseePremises(planned []PlannedRun) (obstacles []string, options map[stri
 
 // premise returns the premise of all measured operations. `r` is the run that [plannedWorkload] has made of p.
 func (p PlannedRun) premise(r *Run) (own premise) {
-	if r.ofSizing() {
+	if r.OfSizing() {
 		return premise{}
 	}
 	own.driver = storename.Driver(r.Store)

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
@@ -65,7 +66,7 @@ func TestPlanWarnsExactlyWhenTheResultIsNotLikeForLike(t *testing.T) {
 				}
 			}
 		}
-		c, err := comparison.Of(comparisontest.Measured(t, records))
+		c, err := conclusion.OfRead(comparison.Of(comparisontest.Measured(t, records)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -65,7 +65,7 @@ func (r *Run) premise(m Metric, parts ...Part) (p premise) {
 	if expires {
 		p.timeout = r.Setup.Duration(driver.OptionSessionTimeout)
 	}
-	if p == (premise{}) || r.ofSizing() {
+	if p == (premise{}) || r.OfSizing() {
 		return premise{}
 	}
 	p.driver = storename.Driver(r.Store)

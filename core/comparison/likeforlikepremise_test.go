@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -13,7 +14,7 @@ import (
 type premisedSide struct{ store, timeout, note, declares string }
 
 // compareTwo compares a side with one that is twice as fast.
-func compareTwo(t *testing.T, op string, a, b premisedSide) (*comparison.Workload, []*comparison.Differences) {
+func compareTwo(t *testing.T, op string, a, b premisedSide) (*conclusion.Workload, []*comparison.Differences) {
 	t.Helper()
 	var runs scoredRuns
 	sides := []premisedSide{a, b}
@@ -32,7 +33,7 @@ func compareTwo(t *testing.T, op string, a, b premisedSide) (*comparison.Workloa
 			run.Guarantees = append([]byte("{"+side.declares+","), run.Guarantees[1:]...)
 		}
 	}
-	c, err := comparison.Of(measured)
+	c, err := conclusion.OfRead(comparison.Of(measured))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	archived "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -149,7 +150,7 @@ func TestLimitsQualifyTheConclusion(t *testing.T) {
 	for i := range m.Runs {
 		m.Runs[i].Fsync = 100 * time.Microsecond
 	}
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -170,7 +171,7 @@ func TestLimitOfASeriesIgnoresIdleCores(t *testing.T) {
 			values := map[string]float64{metric.CPUBusy: 1.1 / float64(cores), metric.DiskBusy: syncing}
 			m := comparisontest.Measured(t, []comparisontest.Record{{Run: 1, Store: "a", Nodes: 1, Threads: 1, Phase: "p", Op: "set", Ops: 1000, Throughput: 1000, Values: values}})
 			m.Environments[m.Runs[0].Environment] = archived.Environment{Cores: cores}
-			c, err := comparison.Of(m)
+			c, err := conclusion.OfRead(comparison.Of(m))
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -196,7 +197,7 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 	if w := s.Waits[1]; w.Key != "disk" || math.Abs(w.Count-2.12) > 0.1 {
 		t.Errorf("%+v, want 2.12 device writes", w)
 	}
-	both, err := comparison.Of(comparisontest.Measured(t, slices.Concat(fixed, modelled)))
+	both, err := conclusion.OfRead(comparison.Of(comparisontest.Measured(t, slices.Concat(fixed, modelled))))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -225,7 +226,7 @@ func TestSuggestedDisks(t *testing.T) {
 		for i := range m.Runs {
 			m.Runs[i].Fsync = c.fsync
 		}
-		compared, err := comparison.Of(m)
+		compared, err := conclusion.OfRead(comparison.Of(m))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	archived "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // fasterButLarger returns runs of two setups. The second is twice as fast, and takes eight times the memory.
@@ -41,7 +42,7 @@ func TestReservedMemoryIsNotRankedAgainstAnotherStore(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			ranked := c.reservedBy == ""
-			compared, err := comparison.Of(comparisontest.Measured(t, fasterButLarger(c.stores, c.heaps)))
+			compared, err := conclusion.OfRead(comparison.Of(comparisontest.Measured(t, fasterButLarger(c.stores, c.heaps))))
 			if err != nil {
 				t.Fatal(err)
 			}

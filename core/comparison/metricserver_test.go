@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -92,13 +93,13 @@ func criteriaFor(t *testing.T, text string) comparison.Criteria {
 	return comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}
 }
 
-func selectScraped(t *testing.T, s *scrapedSource, text string, needs comparison.Needs) (*comparison.Comparison, error) {
+func selectScraped(t *testing.T, s *scrapedSource, text string, needs comparison.Needs) (*conclusion.Comparison, error) {
 	t.Helper()
 	e, err := selection.Parse(text)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return comparison.Select(t.Context(), s, e, needs)
+	return conclusion.OfRead(comparison.Select(t.Context(), s, e, needs))
 }
 
 func TestThresholdsOnServerMetrics(t *testing.T) {
@@ -133,7 +134,7 @@ func TestThresholdsOnServerMetrics(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			all, err := k.Split(c, []string{"store"}, "a")
+			all, err := k.Split(c.Comparison, []string{"store"}, "a")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -44,7 +44,7 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 				})
 			}
 			compared := comparisontest.Compare(t, runs)
-			all, err := comparison.Criteria{}.Split(compared, []string{"store"}, "a")
+			all, err := comparison.Criteria{}.Split(compared.Comparison, []string{"store"}, "a")
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -66,7 +66,7 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 				t.Errorf("warned: %v", warned)
 			}
 			deciding := comparison.Deciding{Sides: []int{0, 1}, Pairs: []comparison.Pair{{A: 0, B: 1}}, Looks: stats.Looks{At: []int{6}, Level: 0.05}, Margin: 0.05}
-			if decided := deciding.Of(&comparison.Comparison{Workloads: compared.Workloads[1:]})[0]; decided.Decided == (c.outcome == comparison.Inconclusive) {
+			if decided := deciding.Of(compared.With(compared.Workloads[1:]).Comparison)[0]; decided.Decided == (c.outcome == comparison.Inconclusive) {
 				t.Errorf("the sequential test gives %+v", decided)
 			}
 			for i, metric := range []string{"rate", "throughput"} {

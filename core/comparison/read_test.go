@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -84,13 +85,13 @@ func names(parts []comparison.Part) (names []string) {
 	return names
 }
 
-func selectFrom(t *testing.T, s *source, text string, needs comparison.Needs) (*comparison.Comparison, error) {
+func selectFrom(t *testing.T, s *source, text string, needs comparison.Needs) (*conclusion.Comparison, error) {
 	t.Helper()
 	e, err := selection.Parse(text)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return comparison.Select(t.Context(), s, e, needs)
+	return conclusion.OfRead(comparison.Select(t.Context(), s, e, needs))
 }
 
 func TestSelectionFiltersRunsAndOperations(t *testing.T) {
@@ -162,7 +163,7 @@ func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
 	for i, position := range []int{0, 0, 1, 1} {
 		s.measured.Runs[i].Position = position
 	}
-	c, err := comparison.Experiment(t.Context(), s, 1, comparison.Needs{})
+	c, err := conclusion.OfRead(comparison.Experiment(t.Context(), s, 1, comparison.Needs{}))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -181,7 +182,7 @@ func TestResumeKeepsAttemptsKilledForMemory(t *testing.T) {
 			warning.Add(run, warning.NodeOutOfMemory.New(warning.String("limit", "4MiB")))
 		}
 	}
-	c, err := comparison.Experiment(t.Context(), s, 1, comparison.Needs{})
+	c, err := conclusion.OfRead(comparison.Experiment(t.Context(), s, 1, comparison.Needs{}))
 	if err != nil {
 		t.Fatal(err)
 	}

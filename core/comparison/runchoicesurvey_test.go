@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	archived "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
@@ -77,8 +78,8 @@ func inOrder(plans ...plan) (records []comparisontest.Record) {
 	return records
 }
 
-func experimentsIn(l *comparison.Workload) []int64 {
-	return (&comparison.Comparison{Workloads: []*comparison.Workload{l}}).Experiments()
+func experimentsIn(l *conclusion.Workload) []int64 {
+	return comparison.ExperimentsOf(l.Runs)
 }
 
 func invalidate(r *comparisontest.Record) {
@@ -154,12 +155,12 @@ func TestBasisNamesWhatItLeavesOut(t *testing.T) {
 
 func TestNamedBaselineIsPartOfTheBasis(t *testing.T) {
 	c := comparisontest.Compare(t, inOrder(matrixPlan("abc"), matrixPlan("abd")))
-	all, err := comparison.Criteria{}.Split(c, []string{"store"}, "c")
+	all, err := comparison.Criteria{}.Split(c.Comparison, []string{"store"}, "c")
 	if err != nil {
 		t.Fatal(err)
 	}
-	if d := all[0].Summarize().Differences; d.Sides[0].Name != "c" || !slices.Equal(experimentsIn(d.Workload), []int64{1}) {
-		t.Errorf("the baseline is %s, in the experiments %v", d.Sides[0].Name, experimentsIn(d.Workload))
+	if d := all[0].Summarize().Differences; d.Sides[0].Name != "c" || !slices.Equal(comparison.ExperimentsOf(d.Workload.Runs), []int64{1}) {
+		t.Errorf("the baseline is %s, in the experiments %v", d.Sides[0].Name, comparison.ExperimentsOf(d.Workload.Runs))
 	}
 }
 
@@ -169,7 +170,7 @@ func TestGateConcludesFromAllRuns(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(c, []string{"store"}, "")
+	all, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(c.Comparison, []string{"store"}, "")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -231,7 +232,7 @@ func TestLawSmallerExperimentsNeverChangeFindings(t *testing.T) {
 		if diff := cmp.Diff(want, findings(c.Workloads[0].Summarize())); diff != "" {
 			r.Fatalf("the default summary changed: %s", diff)
 		}
-		byStore, err := comparison.Criteria{}.Split(c, []string{"store"}, "")
+		byStore, err := comparison.Criteria{}.Split(c.Comparison, []string{"store"}, "")
 		if err != nil {
 			r.Fatal(err)
 		}
@@ -250,7 +251,7 @@ func TestRebootIsNoOtherMachine(t *testing.T) {
 		m := comparisontest.Measured(t, inOrder(simplePlan("a", 5), simplePlan("a", 5).with(func(r *comparisontest.Record) { r.Machine = "Baker" })))
 		m.Environments[1] = archived.Environment{ID: 1, CPU: "Able", Cores: 2, MemoryBytes: halfway}
 		m.Environments[2] = archived.Environment{ID: 2, CPU: "Able", Cores: 2, MemoryBytes: c.memory}
-		compared, err := comparison.Of(m)
+		compared, err := conclusion.OfRead(comparison.Of(m))
 		if err != nil {
 			t.Fatal(err)
 		}

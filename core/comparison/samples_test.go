@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // detailed returns two runs with two threads, a warm-up and a two-second phase. The second run
@@ -51,7 +52,7 @@ func detailed() (*comparisontest.Detailed, []comparisontest.Record) {
 	return &d, records
 }
 
-func detail(t *testing.T, d *comparisontest.Detailed, l *comparison.Workload, of comparison.Wanted) comparison.Details {
+func detail(t *testing.T, d *comparisontest.Detailed, l *conclusion.Workload, of comparison.Wanted) comparison.Details {
 	t.Helper()
 	if err := l.Detail(t.Context(), d, of); err != nil {
 		t.Fatal(err)

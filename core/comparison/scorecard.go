@@ -37,6 +37,7 @@ type ScorecardRow struct {
 	Group      string          `json:"group"`
 	Name       string          `json:"name"`
 	Workload   *Workload       `json:"-"` // nil if the row covers all workloads
+	Summary    *Summary        `json:"-"` // of the Workload
 	Ref        string          `json:"workload,omitempty"`
 	Conditions string          `json:"conditions,omitempty"` // in addition to those of the scorecard
 	Metric     string          `json:"metric,omitempty"`     // empty if the cells are not numbers
@@ -99,15 +100,11 @@ const (
 	ScorecardNotSupported ScorecardState = "not supported"
 )
 
-// Scorecard computes the scorecard. It returns nil unless there are several workloads and
+// ScorecardOf computes the scorecard. It returns nil unless there are
 // several stores or setups. The comparison should be read with [Sided], or else rows for
-// latency and resource usage are missing. Call it after [Comparison.Summarize], whose
-// rankings and margin it uses.
-func (c *Comparison) Scorecard() *Scorecard {
-	if len(c.Workloads) < 2 {
-		return nil
-	}
-	b := newScoring(c)
+// latency and resource usage are missing. It uses the rankings and the margin of each workload's summary.
+func (c *Comparison) ScorecardOf(summaries map[*Workload]*Summary) *Scorecard {
+	b := newScoring(c, summaries)
 	if len(b.card.Columns) < 2 {
 		return nil
 	}
@@ -151,7 +148,7 @@ type scoredLoad struct {
 	caveats    []seriesCaveat     // Workload.Caveats, indexed
 }
 
-func newScoring(c *Comparison) *scoring {
+func newScoring(c *Comparison, summaries map[*Workload]*Summary) *scoring {
 	b := &scoring{card: &Scorecard{}, runs: make(map[*Run]*scorecard.Run, c.Selected), ownReadMode: map[string]bool{}, invalid: map[string]bool{}}
 	runs := make([]*Run, 0, c.Selected)
 	var seriesKeys []string
@@ -164,7 +161,7 @@ func newScoring(c *Comparison) *scoring {
 		b.card.Columns = append(b.card.Columns, ScorecardColumn(column))
 	}
 	for _, l := range c.Workloads {
-		load := b.newLoad(l)
+		load := b.newLoad(l, summaries[l])
 		b.loads = append(b.loads, load)
 		b.card.Swept = b.card.Swept || load.setting.Swept
 	}
@@ -175,9 +172,9 @@ func newScoring(c *Comparison) *scoring {
 }
 
 // newLoad finds a workload's series at the setting that is shown.
-func (b *scoring) newLoad(l *Workload) *scoredLoad {
+func (b *scoring) newLoad(l *Workload, summary *Summary) *scoredLoad {
 	chosen := &scoredLoad{
-		Workload: l, summarized: l.Summarize(), series: make([]*Series, len(b.card.Columns)), caveats: bySeries(l.Caveats),
+		Workload: l, summarized: summary, series: make([]*Series, len(b.card.Columns)), caveats: bySeries(l.Caveats),
 		setting: b.columns.ChooseSetting(b.convertRuns(onePerConfiguration(l.Runs)), l.Keys), attempts: b.columns.Split(b.convertRuns(l.selected)),
 	}
 	for _, s := range l.Series {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // scoredRuns collects the runs of a scorecard.
@@ -151,7 +152,7 @@ func TestScorecardAgreesWithTheRanking(t *testing.T) {
 		c := comparisontest.Compare(t, runs)
 		card := c.Scorecard()
 		_, row := scoredRow(t, card, "Throughput, set")
-		for _, e := range row.Workload.Summarize().Setups[1].Entries {
+		for _, e := range row.Summary.Setups[1].Entries {
 			cell := row.Cells[slices.IndexFunc(card.Columns, func(c comparison.ScorecardColumn) bool { return c.Name == e.Side })]
 			if first := e.Rank == 1; cell.Best != first || cell.Tied != (first && e.Tied) || cell.Estimate != e.Estimate {
 				t.Fatalf("the cell is %+v, but the ranking has %+v", cell, e)
@@ -171,7 +172,7 @@ func TestScorecardNotSupported(t *testing.T) {
 			m.Runs[i].Guarantees = []byte(`{"durability":"fsync","held_by":"majority","reads":"linearizable","connections":1,"lacks":["transaction"]}`)
 		}
 	}
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

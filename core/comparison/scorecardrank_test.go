@@ -33,7 +33,7 @@ func TestAStarNeedsAWinOverEveryRival(t *testing.T) {
 		t.Errorf("got %q, want %q", cells, want)
 	}
 	ranks := map[string]int{"a": 1, "c": 1, "b": 3, "d": 4}
-	for _, e := range row.Workload.Summarize().Ranking[0].Entries {
+	for _, e := range row.Summary.Ranking[0].Entries {
 		if e.Rank != ranks[e.Side] {
 			t.Errorf("%s has rank %d, want %d", e.Side, e.Rank, ranks[e.Side])
 		}
@@ -85,7 +85,7 @@ func TestTheTotalOfAMixedLoadIsRankedAsInTheSummary(t *testing.T) {
 		}
 	}
 	cells, row := scoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, mixed")
-	if headline := row.Workload.Summarize().Headline; cells != "best | number" || !strings.Contains(headline, "a is 1.10×") {
+	if headline := row.Summary.Headline; cells != "best | number" || !strings.Contains(headline, "a is 1.10×") {
 		t.Errorf("got %q below %q", cells, headline)
 	}
 }

@@ -233,7 +233,7 @@ func scoreRows(s *Series, m Metric, part Part) []*Row {
 
 // addResult adds a row of numbers, unless nothing is known about any column.
 func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Part, conditions ...string) {
-	row := ScorecardRow{Group: group, Name: name, Workload: l.Workload, Ref: l.Ref(), Conditions: b.conditions(l, conditions...),
+	row := ScorecardRow{Group: group, Name: name, Workload: l.Workload, Summary: l.summarized, Ref: l.Ref(), Conditions: b.conditions(l, conditions...),
 		Metric: m.Name, Unit: m.Unit, Better: m.Better, Cells: make([]ScorecardCell, len(l.series))}
 	rows := make([][]*Row, len(l.series))
 	for i, s := range l.series {
@@ -313,6 +313,6 @@ func (b *scoring) addDataLoss(l *scoredLoad) {
 	if slices.ContainsFunc(l.Parts, func(p Part) bool { return usageOf(p.Op) != usesWrites || watched(p.Op) }) {
 		return
 	}
-	row := ScorecardRow{Group: scoreFaults, Workload: l.Workload, Ref: l.Ref(), Conditions: "all runs"}
+	row := ScorecardRow{Group: scoreFaults, Workload: l.Workload, Summary: l.summarized, Ref: l.Ref(), Conditions: "all runs"}
 	b.addProperties(row, b.columns.DataLoss(b.convertRuns(l.selected))...)
 }

@@ -121,16 +121,10 @@ type Extension struct {
 	CouldBePaired bool
 }
 
-// AdviseExtension makes the workload's summary advise more repeats of its experiment instead of a
+// AdviseExtension makes the summary of a workload advise more repeats of its experiment instead of a
 // new experiment. That advice stays if the phases must be lengthened, or the sides need fresh clusters.
-func (l *Workload) AdviseExtension(e Extension) {
-	l.extension = &e
-	l.adviseExtension()
-}
-
-func (l *Workload) adviseExtension() {
-	s, e := l.Summary, l.extension
-	if s == nil || e == nil || s.Command == "" || finding.Of(s).MakesFair || s.usesSuite || s.comparesReusedClusters() {
+func (s *Summary) AdviseExtension(l *Workload, e Extension) {
+	if s.Command == "" || finding.Of(s).MakesFair || s.usesSuite || s.comparesReusedClusters() {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none

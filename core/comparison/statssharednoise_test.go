@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -55,7 +56,7 @@ func suiteRecords(logs [][suiteRows]float64) (records []comparisontest.Record) {
 }
 
 // suiteWorkload compares the runs of an experiment whose budget holds some rounds.
-func suiteWorkload(t *testing.T, records []comparisontest.Record, rounds int) *comparison.Workload {
+func suiteWorkload(t *testing.T, records []comparisontest.Record, rounds int) *conclusion.Workload {
 	t.Helper()
 	m := comparisontest.Measured(t, records)
 	m.Latency = false
@@ -63,7 +64,7 @@ func suiteWorkload(t *testing.T, records []comparisontest.Record, rounds int) *c
 		m.Runs[i].EndedAt = m.Runs[i].StartedAt.Add(roundTakes)
 	}
 	m.RepeatUntilHeadline(time.Duration(rounds)*roundTakes, 10)
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

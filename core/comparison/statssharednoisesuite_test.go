@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -59,7 +60,7 @@ func focusedSummary(t *testing.T, records []comparisontest.Record, rounds int) *
 	return focusedComparison(t, records, rounds).Workloads[0].Summarize()
 }
 
-func focusedComparison(t *testing.T, records []comparisontest.Record, rounds int) *comparison.Comparison {
+func focusedComparison(t *testing.T, records []comparisontest.Record, rounds int) *conclusion.Comparison {
 	t.Helper()
 	m := comparisontest.Measured(t, records)
 	m.Latency = false
@@ -77,7 +78,7 @@ func focusedComparison(t *testing.T, records []comparisontest.Record, rounds int
 			m.Summaries[i].Seconds = longPhase
 		}
 	}
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -123,9 +123,6 @@ func (k Criteria) Judge(all []*Differences) (tests int) {
 		if d.gated || len(k.ByWorkload[d.Ref]) > 0 {
 			d.ignorePremises()
 		}
-		if l := d.Workload; l != nil && l.Summary != nil && l.Summary.asked == d {
-			l.Summary.asked = nil // it is outdated
-		}
 		shareNoiseInTables(d.Compared())
 	}
 	thresholds, gated := k.tests(all), map[*Cell]bool{}

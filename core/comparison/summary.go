@@ -91,45 +91,45 @@ func (s *Summary) LikeForLike() bool {
 	return !s.unlike
 }
 
-// Summarize sets the Summary of every workload. If `judged` has the workload's
-// differences, the summary is computed from them. Otherwise it comes from
-// [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil. Call it again
-// after setting a Verdict that is not a pass, which can make a warning more severe.
-func (c *Comparison) Summarize(judged []*Differences, experiments []record.Experiment) {
-	c.restoreSeverities(judged)
+// Circumstances holds what the advice of a summary depends on, besides the results.
+type Circumstances struct {
+	Experiments []record.Experiment // with their commands; may be nil
+	Unfinished  *Unfinished         // nil unless the experiment behind the summary has runs left
+	Extension   *Extension          // nil unless that experiment is known to be extendable
+	Previous    *Summary            // an earlier summary of the workload, or nil
+}
+
+// Advise adds the findings of single experiments to the summary of a workload, and says what to run next.
+func (s *Summary) Advise(l *Workload, given Circumstances) {
 	commands := map[int64]string{}
-	for _, e := range experiments {
+	for _, e := range given.Experiments {
 		commands[e.ID] = nextcommand.WithShippedSuite(e.Command)
 	}
-	for _, l := range c.Workloads {
-		previous := l.Summary
-		if i := slices.IndexFunc(judged, func(d *Differences) bool { return d.Workload == l }); i >= 0 {
-			l.Summary = nil
-			l.Summary = judged[i].Summarize()
-		} else {
-			l.Summary = l.Summarize()
-		}
-		l.Summary.addExperiments(previous)
-		l.Summary.keepGoal(previous)
-		used := cmp.Or(l.Summary.of, l)
-		command := commands[used.Runs[0].Experiment]
-		other := func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil }
-		l.Summary.suggest(used, phrase.If(!slices.ContainsFunc(used.Runs, other), command))
-		if l.Unfinished != nil {
-			l.Summary.unfinished = l.Unfinished
-			l.Summary.Command = l.Unfinished.Command
-			continue
-		}
-		if !slices.ContainsFunc(used.Runs, other) {
-			l.Summary.adviseFairSettings(used, experiments)
-		}
-		if l.Summary.needsRerun() && !slices.ContainsFunc(used.Runs, other) {
-			l.Summary.adviseRerun(used, command)
-			l.adviseExtension()
-		}
-		l.Summary.Command = cmp.Or(l.Summary.Command, finding.Of(l.Summary).SharpeningCommand())
+	s.addExperiments(given.Previous)
+	s.keepGoal(given.Previous)
+	used := cmp.Or(s.of, l)
+	command := commands[used.Runs[0].Experiment]
+	oneCommand := !slices.ContainsFunc(used.Runs, func(r *Run) bool { return commands[r.Experiment] != command || r.Origin != nil })
+	s.suggest(used, phrase.If(oneCommand, command))
+	if given.Unfinished != nil {
+		s.unfinished = given.Unfinished
+		s.Command = given.Unfinished.Command
+		return
 	}
+	if oneCommand {
+		s.adviseFairSettings(used, given.Experiments)
+	}
+	if oneCommand && s.needsRerun() {
+		s.adviseRerun(used, command)
+		if given.Extension != nil {
+			s.AdviseExtension(l, *given.Extension)
+		}
+	}
+	s.Command = cmp.Or(s.Command, finding.Of(s).SharpeningCommand())
 }
+
+// Asked returns the differences that the summary was computed from, over all selected runs. It is nil if nothing is compared.
+func (s *Summary) Asked() *Differences { return s.asked }
 
 // tooShort names the parameters that the workload's warnings say to lengthen.
 func (l *Workload) tooShort() (params []string) {
@@ -165,14 +165,10 @@ func (c *Comparison) Experiments() []int64 {
 	return slices.Compact(ids)
 }
 
-// Summarize returns the workload's Summary if it is set. Otherwise it computes the summary
-// of the sides that [Criteria.Split] would compare by default.
-func (l *Workload) Summarize() *Summary {
-	if l.Summary != nil {
-		return l.Summary
-	}
+// DefaultSummary computes the summary of the sides that [Criteria.Split] would compare by default.
+func (l *Workload) DefaultSummary() *Summary {
 	if part := l.Basis(); part != l {
-		return part.Summarize()
+		return part.DefaultSummary()
 	}
 	key := l.Contrast()
 	if key == "" {
@@ -197,9 +193,6 @@ func (l *Workload) judgePrimary(sides []*Side, by []string, margin float64) *Dif
 
 // Summarize computes the summary of judged differences, from the runs of their [Workload.Basis].
 func (d *Differences) Summarize() *Summary {
-	if s := d.Workload.Summary; s != nil && s.asked == d {
-		return s // it has the advice that Comparison.Summarize added
-	}
 	s := d.judgedOnBasis().summarize()
 	s.asked = d
 	s.nameSidesAsAsked()

@@ -95,7 +95,7 @@ func TestGateOnAnomalies(t *testing.T) {
 			t.Fatal(err)
 		}
 		criteria := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}
-		all, err := criteria.Split(comparisontest.Compare(t, anomalyRuns(metric, metric, c.baseline, c.candidate)), []string{"store"}, "s0")
+		all, err := criteria.Split(comparisontest.Compare(t, anomalyRuns(metric, metric, c.baseline, c.candidate)).Comparison, []string{"store"}, "s0")
 		if err != nil {
 			t.Fatal(err)
 		}

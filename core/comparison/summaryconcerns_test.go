@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // twoVersions returns the summary of the versions v1 and v2, as `compare` computes it.
@@ -23,11 +24,11 @@ func twoVersions(t *testing.T, requested []string, change func(*comparisontest.R
 	}
 	m := comparisontest.Measured(t, runs)
 	m.Metrics = requested
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := comparison.Criteria{}.Split(c, []string{"store-version"}, "v1")
+	all, err := comparison.Criteria{}.Split(c.Comparison, []string{"store-version"}, "v1")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -96,7 +96,7 @@ func (s *Summary) addExperiments(previous *Summary) {
 
 // experimentFinding summarizes a workload whose runs belong to one experiment.
 func (l *Workload) experimentFinding() ExperimentFinding {
-	s := l.Summarize()
+	s := l.DefaultSummary()
 	return ExperimentFinding{
 		Experiment: l.Runs[0].Experiment,
 		Started:    l.From,
@@ -125,7 +125,7 @@ func (l *Workload) contradictions() (all []Contradiction) {
 
 // describeBasis says which of the selected runs the workload consists of.
 func (l *Workload) describeBasis() finding.Basis {
-	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: experimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
+	b := finding.Basis{Used: finding.ExperimentRuns{Experiments: ExperimentsOf(l.Runs), Runs: len(l.Runs)}, From: l.From, Until: l.Until}
 	for _, store := range selection.GroupBy(onePerConfiguration(l.Runs), "store") {
 		wasRebuilt := func(series selection.Group[*Run]) bool { return selection.Varies(series.Rows, pluginKey) }
 		if slices.ContainsFunc(selection.GroupBy(store.Rows, l.Keys...), wasRebuilt) {
@@ -148,14 +148,15 @@ func (l *Workload) describeBasis() finding.Basis {
 	}
 	all := l.source.all
 	omitted := slices.DeleteFunc(slices.Clone(all.Runs), func(r *Run) bool { return used[r.ID] })
-	b.Omitted = finding.ExperimentRuns{Experiments: experimentsOf(omitted), Runs: len(omitted)}
+	b.Omitted = finding.ExperimentRuns{Experiments: ExperimentsOf(omitted), Runs: len(omitted)}
 	b.EarlierSessions = !slices.ContainsFunc(omitted, func(r *Run) bool {
 		return r.Origin == nil || !r.StartedAt.Before(l.From) || !slices.Contains(b.Used.Experiments, r.Experiment)
 	})
 	b.HasHistory = l.source.survey().changed
-	stores := l.stores()
-	b.Stores = slices.DeleteFunc(all.stores(), func(store string) bool { return slices.Contains(stores, store) })
+	stores := l.Stores()
+	b.Stores = slices.DeleteFunc(all.Stores(), func(store string) bool { return slices.Contains(stores, store) })
 	return b
 }
 
-func (l *Workload) stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }
+// Stores returns the sorted names of the stores that have results.
+func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }

@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // withFasterA makes store a four times as fast, which puts it ahead of b.
@@ -41,7 +42,7 @@ func TestContradictingExperimentsAreNotPooled(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			records := inOrder(c.plans...)
-			compared := comparisontest.Compare(t, records).Reconciled()
+			compared := conclusion.Of(comparisontest.Compare(t, records).Reconciled())
 			compared.Summarize(nil, nil)
 			l := compared.Workloads[0]
 			var own []int64

@@ -84,7 +84,7 @@ func TestTargetsThatAreMetWhileOperationsFail(t *testing.T) {
 			if !slices.Equal(got, c.want) {
 				t.Errorf("got %q, want %q: %+v", got, c.want, compared.Targets)
 			}
-			v := comparison.Judgement{Comparison: compared, Targets: compared.Targets}.Verdict()
+			v := comparison.Judgement{Comparison: compared.Comparison, Targets: compared.Targets}.Verdict()
 			if met := !slices.Contains(c.want, fail) && !slices.Contains(c.want, notJudged); met != (v.Status == comparison.StatusPass) {
 				t.Errorf("verdict: %+v", v)
 			}

@@ -47,7 +47,7 @@ func (c *Comparison) JudgeRequired(ctx context.Context, from TargetSource) error
 	for _, l := range c.Workloads {
 		for _, r := range l.Basis().requiredResults() {
 			listed := func(other TargetResult) bool {
-				return other.Target == r.Target && slices.Contains(other.runs(), r.runs()[0])
+				return other.Target == r.Target && slices.Contains(other.JudgedRuns(), r.JudgedRuns()[0])
 			}
 			if !slices.ContainsFunc(c.Targets, listed) {
 				c.Targets = append(c.Targets, r)
@@ -84,7 +84,7 @@ func (l *Workload) requiredResults() []TargetResult {
 		counted[r.ID] = true
 	}
 	return slices.DeleteFunc(slices.Clone(l.lead.results), func(r TargetResult) bool {
-		return r.required == "" || !slices.ContainsFunc(r.runs(), func(run *Run) bool { return counted[run.ID] })
+		return r.required == "" || !slices.ContainsFunc(r.JudgedRuns(), func(run *Run) bool { return counted[run.ID] })
 	})
 }
 
@@ -101,7 +101,7 @@ func (l *Workload) TargetFindings() []string {
 // such as failed runs.
 func (l *Workload) UncomparedForTargets() (runs []*Run) {
 	for _, result := range l.requiredResults() {
-		for _, r := range result.runs() {
+		for _, r := range result.JudgedRuns() {
 			if r.workload == nil && !slices.Contains(runs, r) {
 				runs = append(runs, r)
 			}
@@ -123,7 +123,8 @@ func (r *TargetResult) noteRuns(runs []*targetRun, t target.Target, required []t
 }
 
 // runs returns the runs that the result rests on.
-func (r TargetResult) runs() []*Run {
+// JudgedRuns returns the runs on which the target was judged.
+func (r TargetResult) JudgedRuns() []*Run {
 	if r.judged == nil {
 		return nil
 	}
@@ -174,8 +175,8 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 		if !slices.Contains(found.Names, r.required) {
 			found.Names = append(found.Names, r.required)
 		}
-		if !slices.Contains(runs, r.runs()[0]) {
-			runs = append(runs, r.runs()[0])
+		if !slices.Contains(runs, r.JudgedRuns()[0]) {
+			runs = append(runs, r.JudgedRuns()[0])
 		}
 	}
 	if len(runs) == 0 {
@@ -192,7 +193,7 @@ func targetsFinding(results []TargetResult) (found finding.Targets) {
 			c.Settings = cmp.Or(selection.Name(settings, values), "the default settings")
 		}
 		for _, r := range results {
-			if r.runs()[0] == run {
+			if r.JudgedRuns()[0] == run {
 				c.Statuses[r.required] = targetStatus(r.Result)
 			}
 		}

@@ -201,21 +201,14 @@ func (l *Workload) rankedParts() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.ranks(p) })
 }
 
-// WithoutTargets returns the [Workload.Basis] as it would be if no target were required.
-func (l *Workload) WithoutTargets() *Workload {
-	plain := *l.Basis().withOwnMetrics()
-	plain.mixture = nil
-	return &plain
-}
-
-func (l *Workload) withOwnMetrics() *Workload {
+// WithOwnMetrics returns the workload as it would be if no target were required. That is `l` itself if none is.
+func (l *Workload) WithOwnMetrics() *Workload {
 	if l.lead.targets == nil {
 		return l
 	}
 	plain := *l
 	plain.Answers = l.lead.answers
 	plain.lead = targetLead{}
-	plain.Summary = nil
 	return &plain
 }
 

@@ -150,7 +150,7 @@ const fastestDiskSync = 10 * time.Microsecond
 // not if its own syncs took under a quarter of the excess.
 func (r *targetRun) realDiskLimit() gate.Obstacle {
 	inMemory := r.Fsync > 0 && r.Fsync < fastestDiskSync // its syncs can still wait for a core
-	if inMemory || !r.ofSizing() {
+	if inMemory || !r.OfSizing() {
 		return gate.Obstacle{}
 	}
 	slower := r.warned(warning.FsyncSlower.Code)

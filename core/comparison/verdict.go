@@ -70,13 +70,24 @@ type FinalVerdict struct {
 
 	Gate *Gate `json:"-"` // nil if there are only targets
 
-	rejected []*Run // by targets; see Comparison.restoreSeverities
+	rejected []*Run // by targets; see Comparison.RestoreSeverities
 
 	passages
 }
 
 // passages gives the views the sentences of a verdict's findings: see [finding.SentencesOf].
 type passages = finding.Passages
+
+// Rejected returns the runs that were not judged because they are invalid. The verdict may be nil.
+func (v *FinalVerdict) Rejected() []*Run {
+	switch {
+	case v == nil:
+		return nil
+	case v.Gate == nil:
+		return v.rejected
+	}
+	return slices.Concat(v.rejected, v.Gate.rejected)
+}
 
 // String returns the headline.
 func (v *FinalVerdict) String() string { return v.Headline }

@@ -108,11 +108,11 @@ func TestFailuresAreNotPooledOverSides(t *testing.T) {
 		r.Store = "etcd"
 	})
 	criteria, compared := comparison.Criteria{Thresholds: thresholds(t, "throughput<-10%")}, comparisontest.Compare(t, records)
-	all, err := criteria.Split(compared, []string{"experiment"}, "1")
+	all, err := criteria.Split(compared.Comparison, []string{"experiment"}, "1")
 	if err != nil {
 		t.Fatal(err)
 	}
-	v := comparison.Judgement{Comparison: compared, Differences: all, Gate: criteria.Gate(all)}.Verdict()
+	v := comparison.Judgement{Comparison: compared.Comparison, Differences: all, Gate: criteria.Gate(all)}.Verdict()
 	for _, headline := range []string{v.Headline, all[0].Summarize().Headline} {
 		if !strings.Contains(headline, "27.0 %") {
 			t.Errorf("the headline %q lacks the candidate's error rate", headline)

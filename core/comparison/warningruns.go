@@ -196,24 +196,30 @@ func (r *Run) asListed(w record.Warning) record.Warning {
 	return r.inComparison(w)
 }
 
-// restoreSeverities lists warnings as invalid if a gate or a target rejected runs because of them.
-// Interference in paired runs is otherwise a caution, which would contradict the verdict.
-func (c *Comparison) restoreSeverities(judged []*Differences) {
-	rejected, changed := c.rejectedIDs(), false
-	if len(rejected) == 0 {
-		return
+// RestoreSeverities lists warnings as invalid if the comparison's targets or a verdict have rejected runs because of them.
+// Interference in paired runs is otherwise a caution, which would contradict the verdict. The rejected runs may
+// come from another reading of the archive. It returns the workloads whose summaries are outdated.
+func (c *Comparison) RestoreSeverities(byVerdict []*Run, judged []*Differences) map[*Workload]bool {
+	rejected := map[int64]bool{}
+	for _, r := range slices.Concat(c.rejected, byVerdict) {
+		rejected[r.ID] = true
 	}
+	if len(rejected) == 0 {
+		return nil
+	}
+	changed := map[*Workload]bool{}
 	var compared []*Run
 	for _, l := range c.Workloads {
 		compared = append(compared, l.Runs...)
 		for _, r := range l.Runs {
 			if rejected[r.ID] && r.Setup.Paired && !r.rejected {
-				r.rejected, changed, l.Summary = true, true, nil
+				r.rejected = true
+				changed[l] = true
 			}
 		}
 	}
-	if !changed {
-		return
+	if len(changed) == 0 {
+		return nil
 	}
 	for _, l := range c.Workloads {
 		own := runCaveats(l.Runs, l)
@@ -226,23 +232,7 @@ func (c *Comparison) restoreSeverities(judged []*Differences) {
 	}
 	all := runCaveats(compared, c.Workloads...)
 	c.Caveats, c.RunWarnings = withRunCaveats(c.Caveats, all), slices.Concat(lines(c.corrupt), runWarningLines(all))
-}
-
-// rejectedIDs returns the runs that were not judged because they are invalid. It returns IDs,
-// because the verdict of an experiment comes from another reading of its runs.
-func (c *Comparison) rejectedIDs() map[int64]bool {
-	runs := c.rejected
-	if v := c.Verdict; v != nil {
-		runs = slices.Concat(runs, v.rejected)
-		if v.Gate != nil {
-			runs = append(runs, v.Gate.rejected...)
-		}
-	}
-	ids := map[int64]bool{}
-	for _, r := range runs {
-		ids[r.ID] = true
-	}
-	return ids
+	return changed
 }
 
 // withRunCaveats replaces the groups of run warnings in a list of caveats.

@@ -9,12 +9,13 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // warned compares one run for each list of warnings. The runs differ in the option
 // `delay`.
-func warned(t *testing.T, lists ...[]record.Warning) *comparison.Comparison {
+func warned(t *testing.T, lists ...[]record.Warning) *conclusion.Comparison {
 	t.Helper()
 	var records []made
 	for i := range lists {
@@ -32,7 +33,7 @@ func warned(t *testing.T, lists ...[]record.Warning) *comparison.Comparison {
 			warning.Add(&m.Runs[i], warning.Named("the run's own name", w))
 		}
 	}
-	c, err := comparison.Of(m)
+	c, err := conclusion.OfRead(comparison.Of(m))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -40,11 +40,7 @@ type Workload struct {
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
 	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`
-	Verdict     *FinalVerdict    `json:"-"` // of the gate that all runs belong to, if package results has set it
-	// Unfinished is set by package results if the conclusion rests on an experiment that has runs left.
-	Unfinished *Unfinished      `json:"unfinished,omitempty"`
-	Params     map[string]Param `json:"params,omitempty"`  // set only on request: see Needs.Params
-	Summary    *Summary         `json:"summary,omitempty"` // set by Comparison.Summarize
+	Params      map[string]Param `json:"params,omitempty"` // set only on request: see Needs.Params
 
 	// Pipelining describes the requests in flight per session, if threads shared sessions.
 	Pipelining string `json:"pipelining,omitempty"`
@@ -70,13 +66,9 @@ type Workload struct {
 
 	lead targetLead // empty unless targets are required
 
-	extension    *Extension      // see AdviseExtension
-	totals       []*Row          // see Workload.phaseTotals
-	sizings      []*FinalVerdict // see JudgeSizings
-	capacity     *FinalVerdict   // of the newest capacity search in the basis
-	wantedStores []string        // the stores that a chart of a sizing experiment should have
-	named        []string        // the keys whose values the selection names
-	userOrder    userOrder
+	totals    []*Row   // see Workload.phaseTotals
+	named     []string // the keys whose values the selection names
+	userOrder userOrder
 }
 
 // Part identifies one operation in one measured phase, or in one client group of that phase.

@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 const loadParams = `name: w
@@ -26,7 +26,7 @@ phases:
 `
 
 // sweepOf returns a workload with one run for each store and each value of a parameter.
-func sweepOf(t *testing.T, stores []string, param string, values ...string) *comparison.Workload {
+func sweepOf(t *testing.T, stores []string, param string, values ...string) *conclusion.Workload {
 	var records []comparisontest.Record
 	for _, store := range stores {
 		for _, value := range values {

@@ -92,7 +92,7 @@ func TestBenchfmtKeepsOperationsApart(t *testing.T) {
 				rows = append(rows, comparisontest.Record{Run: 1, Store: "s", Nodes: 1, Threads: 1, Phase: p[0], Op: p[1], Ops: 100, Throughput: 50})
 			}
 			var out bytes.Buffer
-			if _, err := exchange.WriteBenchfmt(&out, comparisontest.Compare(t, rows)); err != nil {
+			if _, err := exchange.WriteBenchfmt(&out, comparisontest.Compare(t, rows).Comparison); err != nil {
 				t.Fatal(err)
 			}
 			names := map[string]bool{}

@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
@@ -159,7 +160,7 @@ const mostPictures = 12
 // sectionsOf builds a section for each picture of a chart. The last one has the warnings. `err` is
 // the error from building the figure; a *badRequest becomes the text of a section.
 func sectionsOf(
-	d *review.Drawing, figure chart.Figure, err error, l *comparison.Workload, kind string, o kinds.Options, selected string,
+	d *review.Drawing, figure chart.Figure, err error, l *conclusion.Workload, kind string, o kinds.Options, selected string,
 ) ([]report.Section, error) {
 	var wrong *badRequest
 	if errors.As(err, &wrong) {

@@ -16,11 +16,12 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // compared is a comparison together with the request parameters that produced it.
 type compared struct {
-	*comparison.Comparison
+	*conclusion.Comparison
 	differences        []*comparison.Differences
 	selected, by, base string
 	margin, metric     string   // as the request gave them
@@ -157,7 +158,7 @@ func (s *Server) review(ctx context.Context, c compared, inline bool) (report.Pa
 	}
 	if inline {
 		d.LinkSlide = linksOfSlide
-		d.Link = func(k kinds.Chosen, l *comparison.Workload) []report.Link {
+		d.Link = func(k kinds.Chosen, l *conclusion.Workload) []report.Link {
 			k.Options.By, k.Options.Versus = "", ""
 			if k.Name == "verdict" {
 				k.Options.By, k.Options.Versus, k.Options.Margin, k.Options.Metric = c.by, c.base, c.margin, c.metric
@@ -197,7 +198,7 @@ func (s *Server) withCriteria(command, margin, metrics string) string {
 }
 
 // ofWorkload narrows the selection to one workload.
-func (c compared) ofWorkload(l *comparison.Workload) string {
+func (c compared) ofWorkload(l *conclusion.Workload) string {
 	if len(c.Workloads) == 1 {
 		return c.selected
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/exchange"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 )
 
@@ -165,7 +166,7 @@ func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64)
 	if !slices.Contains(kinds.Names(), chosen.Name) {
 		return chart.Figure{}, badRequestf("The table %s cannot show a single run.", chosen.Name)
 	}
-	c, err := comparison.Alone(ctx, s.Archive, run, needs)
+	c, err := conclusion.OfRead(comparison.Alone(ctx, s.Archive, run, needs))
 	if err == nil {
 		err = results.JudgeGates(ctx, s.Archive, c)
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 func experimentAddress(id int64) string { return fmt.Sprintf("/experiments/%d", id) }
@@ -73,7 +74,7 @@ func (c compared) summary() report.Section {
 	if sentence := report.SincePrevious(c.Comparison); sentence != "" {
 		section.Conclusion.Others = append(section.Conclusion.Others, sentence)
 	}
-	results := func(l *comparison.Workload) string {
+	results := func(l *conclusion.Workload) string {
 		one := c
 		one.selected = c.ofWorkload(l)
 		return one.address("/compare", c.by, c.base)
@@ -87,7 +88,7 @@ func (c compared) summary() report.Section {
 		card.Link = func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string {
 			switch {
 			case row.Metric != "" && cell.State != comparison.ScorecardFailed:
-				return results(row.Workload)
+				return results(c.About(row.Workload))
 			case len(cell.Runs) > 0:
 				return runList(cell.Runs)
 			}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 const historyPath = "/charts/history"
@@ -115,7 +116,7 @@ func historyOptions(r *http.Request) (o kinds.Options, err error) {
 }
 
 // readHistory computes the history of the selected runs.
-func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids []int64, o kinds.Options) (*comparison.Comparison, *comparison.History, error) {
+func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids []int64, o kinds.Options) (*conclusion.Comparison, *comparison.History, error) {
 	criteria, err := requestedCriteria(o.Margin, o.Metric)
 	if err != nil {
 		return nil, nil, err
@@ -135,11 +136,11 @@ func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids [
 			return nil, nil, err
 		}
 	}
-	return c, criteria.HistoryIn(c), nil
+	return c, c.MarkedHistory(criteria), nil
 }
 
 // historyFigure draws a history. If the options do not suit it, the error is a *badRequest.
-func historyFigure(c *comparison.Comparison, h *comparison.History, o kinds.Options) (chart.Figure, error) {
+func historyFigure(c *conclusion.Comparison, h *comparison.History, o kinds.Options) (chart.Figure, error) {
 	figure, err := kinds.History(c, h, o)
 	if errors.Is(err, kinds.ErrHistory) {
 		return figure, &badRequest{err.Error()}
@@ -183,7 +184,7 @@ func listOf(h *comparison.History, selected string, o kinds.Options) historyList
 }
 
 // workloadChoice returns a link to the history of each workload.
-func workloadChoice(c *comparison.Comparison, selected string, o kinds.Options) choice {
+func workloadChoice(c *conclusion.Comparison, selected string, o kinds.Options) choice {
 	o.Change = 0
 	links := choice{Name: "Workloads"}
 	for _, l := range c.Workloads {

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -159,12 +160,12 @@ func (s *Server) drawRunChart(r *http.Request, a record.Account, name string) (d
 		if err != nil {
 			return drawing{}, err
 		}
-		c, err := comparison.Alone(r.Context(), s.Archive, a.ID, kinds.NeedsOf(kind))
+		c, err := conclusion.OfRead(comparison.Alone(r.Context(), s.Archive, a.ID, kinds.NeedsOf(kind)))
 		if err != nil || len(c.Workloads) == 0 {
 			return drawing{}, err
 		}
 		l := c.Workloads[0]
-		d := &review.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k kinds.Chosen, _ *comparison.Workload) []report.Link {
+		d := &review.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k kinds.Chosen, _ *conclusion.Workload) []report.Link {
 			return files(k.Name, url.Values{"run": {strconv.FormatInt(a.ID, 10)}})
 		}}
 		figures, err := d.Kinds(r.Context(), l, "", kinds.Chosen{Kind: kind})

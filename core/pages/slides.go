@@ -11,12 +11,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 const deckPath = "/files/slides.pdf"
@@ -109,7 +109,7 @@ func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, 
 }
 
 // invalidating returns the violations and invalid results with which a report opens.
-func invalidating(page report.Page, r *comparison.Review) (alerts []report.Alert) {
+func invalidating(page report.Page, r *conclusion.Review) (alerts []report.Alert) {
 	if r != nil {
 		for _, source := range r.Sources {
 			for _, text := range source.Distrust {

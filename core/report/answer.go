@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -20,34 +21,33 @@ import (
 // builder makes the one answer of `run`, `report`, `compare` and every gate. It judges nothing.
 type builder struct {
 	Terminal
-	*comparison.Comparison // has the workloads that get a section
+	*conclusion.Comparison // has the workloads that get a section
 
-	selected *comparison.Comparison    // has all workloads
+	selected *conclusion.Comparison    // has all workloads
 	asked    []*comparison.Differences // nil unless the user chose the sides
 	scope    answer.Scope
 	targets  bool // the targets get their table
 	rename   document.Renamer
 }
 
-func (t Terminal) builderOf(c *comparison.Comparison, asked []*comparison.Differences) *builder {
+func (t Terminal) builderOf(c *conclusion.Comparison, asked []*comparison.Differences) *builder {
 	b := &builder{Terminal: t, selected: c, asked: asked, scope: answer.ScopeOf(&t.scopeCarrier), rename: renamerOf(c)}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
-	shown := *c
-	shown.Workloads = without(c.Workloads, func(l *comparison.Workload) bool {
+	shown := without(c.Workloads, func(l *conclusion.Workload) bool {
 		return slices.Contains(b.scope.Hidden, l.Ref()) || asked != nil && b.askedOf(l) == nil && l.SearchVerdict() == nil
 	})
-	b.Comparison = &shown
+	b.Comparison = c.With(shown)
 	return b
 }
 
 // detailed reports whether the answer has every workload, metric and warning.
 func (t Terminal) detailed() bool { return t.More == "" }
 
-func (b *builder) askedOf(l *comparison.Workload) *comparison.Differences {
+func (b *builder) askedOf(l *conclusion.Workload) *comparison.Differences {
 	for _, d := range b.asked {
-		if d.Workload == l {
+		if d.Workload == l.Workload {
 			return d
 		}
 	}
@@ -141,7 +141,7 @@ func (b *builder) section(g *grid) (s answer.Section) {
 	s.Footer = g.footer(s.Tables, shown)
 	ofTables := *g // the appendix adds to g.shown
 	s.FooterOf = func(tables []answer.Table) string { return b.rename.Note(ofTables.footer(tables, shown)) }
-	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.summary.Targets+" "+withoutContest(g.summary).Brief)
+	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.summary.Targets+" "+withoutContest(g.Workload, g.summary).Brief)
 	s.Appendix = b.rename.Document(b.otherTables(g))
 	overTime := b.tablesOverTime(g.selected)
 	if len(overTime) > 0 {
@@ -224,7 +224,7 @@ func (b *builder) finding(g *grid) (sentences []string) {
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
 // control store or number more than two.
-func (b *builder) tablesOverTime(l *comparison.Workload) []*overtime.Table {
+func (b *builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -79,5 +80,5 @@ func (b *builder) warningsOfNoSection() []string {
 }
 
 func (b *builder) hasResults(ref string) bool {
-	return slices.ContainsFunc(b.selected.Workloads, func(l *comparison.Workload) bool { return l.Ref() == ref })
+	return slices.ContainsFunc(b.selected.Workloads, func(l *conclusion.Workload) bool { return l.Ref() == ref })
 }

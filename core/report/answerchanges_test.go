@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
@@ -19,7 +20,7 @@ import (
 // laterBuild describes a build by its factors, relative to an earlier one.
 type laterBuild struct{ throughput, p50, p99 float64 }
 
-func (b laterBuild) compare(t *testing.T, threshold string) ([]*comparison.Differences, *comparison.Comparison) {
+func (b laterBuild) compare(t *testing.T, threshold string) ([]*comparison.Differences, *conclusion.Comparison) {
 	var records []comparisontest.Record
 	for i, of := range []laterBuild{{1, 1, 1}, b} {
 		for repeat := range 8 {
@@ -40,12 +41,12 @@ func (b laterBuild) compare(t *testing.T, threshold string) ([]*comparison.Diffe
 		}
 		criteria.Thresholds = []comparison.Threshold{parsed}
 	}
-	all, err := criteria.Split(c, []string{"label.build"}, "old")
+	all, err := criteria.Split(c.Comparison, []string{"label.build"}, "old")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if threshold != "" {
-		c.Verdict = comparison.Judgement{Title: "gate", Comparison: c, Differences: all, Gate: criteria.Gate(all)}.Verdict()
+		c.Verdict = comparison.Judgement{Title: "gate", Comparison: c.Comparison, Differences: all, Gate: criteria.Gate(all)}.Verdict()
 	}
 	c.Summarize(all, nil)
 	return all, c
@@ -73,7 +74,7 @@ func TestTableOfChanges(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			all, compared := c.build.compare(t, c.threshold)
 			short := Terminal{More: "--notes", Metrics: c.metric}
-			for _, write := range []func(io.Writer, []*comparison.Differences, *comparison.Comparison) error{short.PrintDifferences, short.MarkdownDifferences} {
+			for _, write := range []func(io.Writer, []*comparison.Differences, *conclusion.Comparison) error{short.PrintDifferences, short.MarkdownDifferences} {
 				text := printed(t, func(w io.Writer) error { return write(w, all, compared) })
 				for _, want := range c.want {
 					if !regexp.MustCompile(want).MatchString(text) {

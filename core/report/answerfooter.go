@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
@@ -48,7 +49,7 @@ func (s *shownValues) addChange(c answer.Change, level float64) {
 }
 
 // footer returns the paragraph below the tables of a section.
-func (g *grid) footer(tables []answer.Table, shown *comparison.Workload) string {
+func (g *grid) footer(tables []answer.Table, shown *conclusion.Workload) string {
 	found := finding.Of(g.summary)
 	var limits []hardware.Limit
 	for _, s := range shown.Series {
@@ -213,16 +214,16 @@ func (g *grid) describeChecks() string {
 }
 
 // describeSource names the experiments, unless the heading does or they are in two archives.
-func describeSource(l *comparison.Workload) string {
+func describeSource(l *conclusion.Workload) string {
 	ids := experimentsOf(l.Runs)
 	return phrase.If(!condition.NamesExperiments(l) && slices.Max(ids) < runchoice.BaselineOffset, "archived as "+finding.NameExperiments(ids))
 }
 
 func experimentsOf(runs []*comparison.Run) []int64 {
-	return (&comparison.Comparison{Workloads: []*comparison.Workload{{Runs: runs}}}).Experiments()
+	return comparison.ExperimentsOf(runs)
 }
 
 // describePipelining explains the thread count of a workload whose threads share sessions, or returns "".
-func describePipelining(l *comparison.Workload) string {
+func describePipelining(l *conclusion.Workload) string {
 	return phrase.If(l.Pipelining != "", "Requests are pipelined: "+l.Pipelining+". Threads count requests in flight, not sessions.")
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -111,7 +112,7 @@ func (g *grid) addJudged() {
 	g.gated = map[*comparison.Cells][]comparison.GateResult{}
 	for i := 0; g.gate != nil && i < len(g.gate.Gate.Results); i++ {
 		r := g.gate.Gate.Results[i]
-		if r.Of.Workload == g.Workload {
+		if r.Of.Workload == g.Workload.Workload {
 			g.gated[r.Row] = append(g.gated[r.Row], r)
 			rows = append(rows, r.Compared)
 		}
@@ -207,7 +208,7 @@ func (g *grid) unsharedSetups() (setups []*gridSetup) {
 
 // linesOf returns the operations of a workload. A mixed phase or client group begins with its total. Locks and
 // their unlocks are no mix, but a gate judges their total.
-func linesOf(l *comparison.Workload, gated bool) (lines []comparison.Part) {
+func linesOf(l *conclusion.Workload, gated bool) (lines []comparison.Part) {
 	summed := l.Counted()
 	if gated {
 		summed = l.Executed()
@@ -240,13 +241,13 @@ func totalOf(p comparison.Part) comparison.Part {
 }
 
 // shownRuns returns a copy of the workload that has only the series with a row, and the conditions that were read.
-func (g *grid) shownRuns() *comparison.Workload {
-	shown := *g.Workload
+func (g *grid) shownRuns() *conclusion.Workload {
+	shown := g.Workload.Copy()
 	if g.selected != nil && shown.Details.Environments == nil {
 		shown.Details = g.selected.Details
 	}
 	if g.unshared == 0 {
-		return &shown
+		return shown
 	}
 	hasRow := map[*comparison.Run]bool{}
 	for _, setup := range g.setups {
@@ -258,5 +259,5 @@ func (g *grid) shownRuns() *comparison.Workload {
 	}
 	shown.Runs = without(shown.Runs, func(r *comparison.Run) bool { return !hasRow[r] })
 	shown.Series = without(shown.Series, func(s *comparison.Series) bool { return !hasRow[s.Rows[0].Run] })
-	return &shown
+	return shown
 }

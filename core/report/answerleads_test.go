@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/shippedruns"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -16,7 +17,7 @@ import (
 )
 
 // twoStores returns six repeats of a workload in which etcd is twice as good as ZooKeeper, after a change to each record.
-func twoStores(t *testing.T, d *workload.Definition, change func(*comparisontest.Record)) *comparison.Comparison {
+func twoStores(t *testing.T, d *workload.Definition, change func(*comparisontest.Record)) *conclusion.Comparison {
 	records := shippedruns.Records(t, d, shippedruns.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 6}, 1)
 	for i := range records {
 		change(&records[i])
@@ -99,7 +100,7 @@ func TestAGateStillJudgesAnOutageThatIsATimeout(t *testing.T) {
 	})
 	threshold, err := comparison.ParseThreshold("outage>+20%")
 	check(t, err)
-	sides, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(compared, []string{"store"}, "etcd")
+	sides, err := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}.Split(compared.Comparison, []string{"store"}, "etcd")
 	check(t, err)
 	var verdicts []comparison.Verdict
 	for _, c := range sides[0].Compared() {

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -237,14 +238,14 @@ func (g *grid) faultMetrics() metricChoice {
 }
 
 // periodsShown returns those of restart, catch-up and stall that are compared, or that lead the result.
-func periodsShown(l *comparison.Workload) []metric.Metric {
+func periodsShown(l *conclusion.Workload) []metric.Metric {
 	return slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
 		leads := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) })
-		return !leads && !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l)) > 0 })
+		return !leads && !slices.ContainsFunc(l.Metrics(), func(c comparison.Metric) bool { return c.Name == m.Name && len(c.Parts(l.Workload)) > 0 })
 	})
 }
 
-func hasMaintenance(l *comparison.Workload) bool {
+func hasMaintenance(l *conclusion.Workload) bool {
 	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Done.N > 0 })
 	})

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
@@ -121,7 +122,7 @@ func (d doubts) String() string {
 }
 
 // add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
-func (d doubts) add(l *comparison.Workload, omitted []*comparison.Run, shown []int64) {
+func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []int64) {
 	isOmitted := sync.OnceValue(func() map[*comparison.Run]bool {
 		all := make(map[*comparison.Run]bool, len(omitted))
 		for _, r := range omitted {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/shippedruns"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -34,7 +35,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 }
 
 // tablesAt80 returns the tables of the first section, as a terminal of 80 columns prints them.
-func tablesAt80(t *testing.T, terminal Terminal, c *comparison.Comparison) string {
+func tablesAt80(t *testing.T, terminal Terminal, c *conclusion.Comparison) string {
 	out := &fixedWidth{columns: 80}
 	for _, table := range terminal.builderOf(c, nil).build().Sections[0].Tables {
 		check(t, document.Document{table.Block()}.Write(out, document.Text))
@@ -44,7 +45,7 @@ func tablesAt80(t *testing.T, terminal Terminal, c *comparison.Comparison) strin
 
 var perSecond = regexp.MustCompile(`/s\s`)
 
-func checkAskedFigures(t *testing.T, l *comparison.Workload, shape shippedruns.Shape, tables string) {
+func checkAskedFigures(t *testing.T, l *conclusion.Workload, shape shippedruns.Shape, tables string) {
 	t.Helper()
 	keptRates := !shape.Behind && !slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return !l.Series[0].KeptRate(p) })
 	figures := without(l.Answers.Figures, func(f workload.Figure) bool {

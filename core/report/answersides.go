@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
@@ -23,8 +24,8 @@ const setupKey = selection.LabelPrefix + selection.SetupLabel
 
 // subject holds the runs of one workload that a section shows, and everything that was judged about them.
 type subject struct {
-	*comparison.Workload
-	selected *comparison.Workload     // has the runs that are not shown, too
+	*conclusion.Workload
+	selected *conclusion.Workload     // has the runs that are not shown, too
 	summary  *comparison.Summary      // of the selected runs
 	sides    *comparison.Differences  // nil if there is one side
 	asked    *comparison.Differences  // nil unless the user or a gate chose the sides
@@ -32,13 +33,13 @@ type subject struct {
 }
 
 // subjectOf returns the runs behind a workload's conclusion, divided into the `asked` sides or else the default ones.
-func (b *builder) subjectOf(l *comparison.Workload, asked *comparison.Differences) subject {
+func (b *builder) subjectOf(l *conclusion.Workload, asked *comparison.Differences) subject {
 	s := subject{selected: l, asked: asked}
 	if asked == nil {
 		s.summary = l.Summarize()
 		s.asked = gatedSides(b.Verdict, l.Ref())
 	} else {
-		s.summary = summaryOf(asked)
+		s.summary = l.SummaryOf(asked)
 	}
 	used := s.summary.Differences
 	whole := slices.Contains(b.scope.Whole, l.Ref())
@@ -54,7 +55,7 @@ func (b *builder) subjectOf(l *comparison.Workload, asked *comparison.Difference
 		s.Workload = l
 		s.sides = splitBy(l, defaultSides(l), s.summary.Margin)
 	case bySettings:
-		s.Workload = used.Workload
+		s.Workload = l.Part(used.Workload)
 		s.sides = splitBy(s.Workload, used.By, used.Margin)
 	case asked != nil && len(used.Workload.Runs) == len(l.Runs):
 		s.sides = asked
@@ -65,24 +66,16 @@ func (b *builder) subjectOf(l *comparison.Workload, asked *comparison.Difference
 		s.sides = splitBy(s.Workload, defaultSides(s.Workload), s.summary.Margin)
 	}
 	if s.sides != nil {
-		s.Workload = s.sides.Workload
+		s.Workload = l.Part(s.sides.Workload)
 	}
 	return s
 }
 
-func basisOf(l *comparison.Workload, s *comparison.Summary) *comparison.Workload {
+func basisOf(l *conclusion.Workload, s *comparison.Summary) *conclusion.Workload {
 	if s.Differences != nil {
-		return s.Differences.Workload
+		return l.Part(s.Differences.Workload)
 	}
 	return l.Basis()
-}
-
-// summaryOf returns the summary of judged differences. It reuses the workload's summary if possible.
-func summaryOf(d *comparison.Differences) *comparison.Summary {
-	if s := d.Workload.Summary; s != nil && s.Differences == d {
-		return s
-	}
-	return d.Summarize()
 }
 
 // gatedSides returns the sides of a workload that a gate has judged, or nil. The verdict may be nil.
@@ -106,7 +99,7 @@ func gatedSides(v *comparison.FinalVerdict, ref string) *comparison.Differences 
 
 // defaultSides returns the store, or else the settings that were varied at most points of the axes. Runs
 // that lost a node are never compared.
-func defaultSides(l *comparison.Workload) []string {
+func defaultSides(l *conclusion.Workload) []string {
 	var runs []*comparison.Run
 	for _, s := range l.Series {
 		runs = append(runs, s.Rows[0].Run)
@@ -138,11 +131,11 @@ func defaultSides(l *comparison.Workload) []string {
 }
 
 // splitBy judges the sides that some keys define. It returns nil if there is only one.
-func splitBy(l *comparison.Workload, keys []string, margin float64) *comparison.Differences {
+func splitBy(l *conclusion.Workload, keys []string, margin float64) *comparison.Differences {
 	if len(keys) == 0 {
 		return nil
 	}
-	all, err := comparison.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, "")
+	all, err := comparison.Criteria{Margin: margin}.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, "")
 	if err != nil {
 		return nil
 	}

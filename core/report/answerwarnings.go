@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -109,7 +110,7 @@ func (g *grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 
 // addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
 // warnings, which the option `more` shows, and returns those on sides that are not like for like.
-func (g *grid) addWarnings(s *answer.Section, shown *comparison.Workload, more string) (unlike []comparison.Caveat) {
+func (g *grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more string) (unlike []comparison.Caveat) {
 	notes := merged(g.caveats(shown.Series))
 	main := g.mainCaveat(notes)
 	isAlert := func(n note) bool {

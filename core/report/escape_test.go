@@ -12,10 +12,10 @@ import (
 
 	"github.com/russross/blackfriday/v2"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
 
@@ -51,7 +51,7 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 	}
 	page, err := NewPage(Review{
 		Comparison: c, Differences: differences, Title: name, Command: "benchctl report", Experiments: []record.Experiment{{Command: command}},
-		Draw: func(*comparison.Workload, string) ([]Figure, error) { return nil, nil },
+		Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil },
 	})
 	if err != nil {
 		t.Fatal(err)

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -16,7 +16,7 @@ import (
 const leadingNotes = 3
 
 // notedExperiments returns the newest experiments with a note that an answer uses, and the number of earlier ones.
-func notedExperiments(c *comparison.Comparison) (newest []int64, earlier int) {
+func notedExperiments(c *conclusion.Comparison) (newest []int64, earlier int) {
 	if len(c.ExperimentNotes) == 0 {
 		return nil, 0
 	}
@@ -31,7 +31,7 @@ func notedExperiments(c *comparison.Comparison) (newest []int64, earlier int) {
 	return noted[earlier:], earlier
 }
 
-func noteLines(c *comparison.Comparison, experiments []int64) (lines []string) {
+func noteLines(c *conclusion.Comparison, experiments []int64) (lines []string) {
 	for _, id := range experiments {
 		lines = append(lines, fmt.Sprintf("Note on experiment %d: %s", id, c.ExperimentNotes[id]))
 	}
@@ -46,7 +46,7 @@ func literalLines(lines []string) (block document.Compact) {
 }
 
 // experimentNotes returns the leading notes, or all notes in the full output.
-func (t Terminal) experimentNotes(c *comparison.Comparison) document.Block {
+func (t Terminal) experimentNotes(c *conclusion.Comparison) document.Block {
 	if t.More == "" {
 		return literalLines(noteLines(c, slices.Sorted(maps.Keys(c.ExperimentNotes))))
 	}
@@ -59,7 +59,7 @@ func (t Terminal) experimentNotes(c *comparison.Comparison) document.Block {
 }
 
 // addExperimentNotes puts the leading notes below the title, and any others into a last section.
-func (p *Page) addExperimentNotes(c *comparison.Comparison) {
+func (p *Page) addExperimentNotes(c *conclusion.Comparison) {
 	newest, _ := notedExperiments(c)
 	p.notes = noteLines(c, newest)
 	others := Table{Columns: []Column{{Name: "experiment", Right: true}, {Name: "note"}}}

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -53,13 +54,13 @@ func formatWait(w comparison.Wait) string {
 }
 
 // usedFormerHardware reports whether repeating an experiment's command would emulate another disk.
-func usedFormerHardware(c *comparison.Comparison, experiments []record.Experiment) bool {
+func usedFormerHardware(c *conclusion.Comparison, experiments []record.Experiment) bool {
 	named := map[int64]bool{}
 	for _, e := range experiments {
 		named[e.ID] = nextcommand.NamesHardware(e.Command)
 	}
 	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
-	return slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
+	return slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
 }
 
 func tablesDocument(tables []Named) (doc document.Document) {

@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 func TestFormerNamedHardwareIsRecognized(t *testing.T) {
@@ -23,7 +24,7 @@ func TestFormerNamedHardwareIsRecognized(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := usedFormerHardware(compared, []record.Experiment{{ID: 1, Command: c.command}}); got != c.want {
+		if got := usedFormerHardware(conclusion.Of(compared), []record.Experiment{{ID: 1, Command: c.command}}); got != c.want {
 			t.Errorf("%+v: got %t", c, got)
 		}
 	}

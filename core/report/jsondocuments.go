@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
@@ -43,18 +44,18 @@ type Differences struct {
 	Version     int                       `json:"version"`
 	Selection   string                    `json:"selection,omitempty"`
 	Differences []*comparison.Differences `json:"differences"`
-	Compared    *comparison.Comparison    `json:"compared"` // all runs of all sides
+	Compared    *conclusion.Comparison    `json:"compared"` // all runs of all sides
 	Verdict     *comparison.FinalVerdict  `json:"verdict,omitempty"`
 }
 
 // NewDifferences builds the JSON document of a comparison.
-func NewDifferences(all []*comparison.Differences, c *comparison.Comparison) Differences {
+func NewDifferences(all []*comparison.Differences, c *conclusion.Comparison) Differences {
 	return Differences{DocumentVersion, c.Selection, all, c, c.Verdict}
 }
 
 // Results is the JSON document of a report.
 type Results struct {
-	*comparison.Comparison
+	*conclusion.Comparison
 	Scorecard *comparison.Scorecard `json:"scorecard,omitempty"`
 }
 

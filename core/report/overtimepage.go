@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -83,7 +84,7 @@ func (h History) Tables() (_ overtime.Answer, replaceList bool) {
 }
 
 // SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".
-func SincePrevious(c *comparison.Comparison) string {
+func SincePrevious(c *conclusion.Comparison) string {
 	sentence, _ := sincePrevious(c).(document.Paragraph)
 	return string(sentence)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
@@ -20,7 +21,7 @@ import (
 // This file prints the tables that say what changed between experiments.
 
 // changesDocument returns the list of changes for some tables of a comparison.
-func changesDocument(c *comparison.Comparison, tables []*overtime.Table) (doc document.Document) {
+func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc document.Document) {
 	measured := without(tables, (*overtime.Table).OfSizings)
 	if len(measured) > 0 {
 		list := changesIn(c.OverTime, measured...)
@@ -43,7 +44,7 @@ func sizingsDocument(tables []*overtime.Table) (doc document.Document) {
 }
 
 // openingTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
-func openingTables(c *comparison.Comparison) []*overtime.Table {
+func openingTables(c *conclusion.Comparison) []*overtime.Table {
 	return slices.DeleteFunc(overtime.TablesOf(c.OverTime), func(t *overtime.Table) bool {
 		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
 		return overtime.IsOfSuite(c.OverTime) || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
@@ -52,7 +53,7 @@ func openingTables(c *comparison.Comparison) []*overtime.Table {
 
 // sincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
 // workloads, it is about the worst change of a newest result, if there is one.
-func sincePrevious(c *comparison.Comparison) document.Block {
+func sincePrevious(c *conclusion.Comparison) document.Block {
 	if c == nil || len(overtime.TablesOf(c.OverTime)) == 0 || !overtime.IsOfSuite(c.OverTime) {
 		return nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/kind"
@@ -54,7 +55,7 @@ func (r Review) method() []string {
 }
 
 // repeated describes how often each series was run.
-func repeated(l *comparison.Workload) string {
+func repeated(l *conclusion.Workload) string {
 	least, most := l.Series[0].Runs, l.Series[0].Runs
 	for _, s := range l.Series {
 		least, most = min(least, s.Runs), max(most, s.Runs)
@@ -73,7 +74,7 @@ func times(n int) string {
 }
 
 // describeDurations describes the actual and requested durations of the phases that benchctl measured, or returns "".
-func describeDurations(l *comparison.Workload) string {
+func describeDurations(l *conclusion.Workload) string {
 	var phases []string
 	seconds := map[string][]float64{}
 	for _, row := range l.Rows {
@@ -158,7 +159,7 @@ func (r Review) where() string {
 		}
 	}
 	text := "The load generator ran in the store's plugin process"
-	if !slices.ContainsFunc(r.Workloads, func(l *comparison.Workload) bool { return l.Pipelining != "" }) {
+	if !slices.ContainsFunc(r.Workloads, func(l *conclusion.Workload) bool { return l.Pipelining != "" }) {
 		text += ", with one session per thread unless a store's note says otherwise"
 	}
 	if deployed {

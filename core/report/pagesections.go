@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -23,7 +24,7 @@ import (
 
 // Review is the input of a design review page.
 type Review struct {
-	*comparison.Comparison
+	*conclusion.Comparison
 	Differences []*comparison.Differences // already judged; at most one per workload
 	Versus      string                    // the requested baseline
 	Experiments []record.Experiment       // the experiments that the runs belong to
@@ -32,12 +33,12 @@ type Review struct {
 	Command     string // the command that generates the page
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
-	Draw func(l *comparison.Workload, suffix string) ([]Figure, error)
+	Draw func(l *conclusion.Workload, suffix string) ([]Figure, error)
 	// Slides renders a workload's slides in the same way. It may be nil.
-	Slides func(l *comparison.Workload, suffix string) ([]Slide, error)
+	Slides func(l *conclusion.Workload, suffix string) ([]Slide, error)
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
-	// FirstSlides follow the table, if the comparison has a [comparison.Review]. The slides of
+	// FirstSlides follow the table, if the comparison has a [conclusion.Review]. The slides of
 	// other workloads are then in the appendix.
 	FirstSlides []Slide
 }
@@ -87,7 +88,7 @@ func (r Review) page() (Page, error) {
 			if row.Workload == nil && row.Ref != "" { // every run of the workload failed
 				return failures
 			}
-			return cmp.Or(evidence[evidenceOf{row.Workload, metric.Of(row.Metric).Group}], evidence[evidenceOf{row.Workload, ""}])
+			return cmp.Or(evidence[evidenceOf{r.About(row.Workload), metric.Of(row.Metric).Group}], evidence[evidenceOf{r.About(row.Workload), ""}])
 		}
 	}
 	page.add(Section{Title: "Method", Groups: []Group{{Notes: r.method()}}})
@@ -108,7 +109,7 @@ func (r Review) environmentSection() Section {
 // is unset, it identifies the workload's conclusion. If `workload` is nil, it identifies
 // the section on guarantees.
 type evidenceOf struct {
-	workload *comparison.Workload
+	workload *conclusion.Workload
 	group    metric.Group
 }
 
@@ -131,7 +132,7 @@ func (r Review) title() string {
 
 // isMix reports whether a parameter of the workload sets the fraction of an operation, so that its name
 // may suggest operations that were not measured.
-func isMix(l *comparison.Workload) bool {
+func isMix(l *conclusion.Workload) bool {
 	for _, p := range l.Params {
 		if p.Unit == workload.UnitPercent || p.Unit == workload.UnitWeight {
 			return true
@@ -151,7 +152,7 @@ func (r Review) lead() string {
 
 // FileSuffix returns the suffix that makes a workload's chart file names unique in a comparison.
 // It is empty if there is only one workload.
-func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
+func FileSuffix(c *conclusion.Comparison, l *conclusion.Workload) string {
 	if len(c.Workloads) == 1 {
 		return ""
 	}
@@ -161,7 +162,7 @@ func FileSuffix(c *comparison.Comparison, l *comparison.Workload) string {
 // results adds the sections that support a workload's conclusion. The conclusion must be
 // the last section of the page so far. The addresses of the sections are recorded in
 // `evidence`.
-func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenceOf]string) error {
+func (r Review) results(page *Page, l *conclusion.Workload, evidence map[evidenceOf]string) error {
 	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {
 		return err
@@ -210,7 +211,7 @@ func (r Review) results(page *Page, l *comparison.Workload, evidence map[evidenc
 		"Resource usage of the servers over the whole seconds of the phase: "+
 			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
-		s := statistics(d)
+		s := statistics(l, d)
 		s.Under = several
 		if len(verdicts) > 0 {
 			s.Figure, verdicts = verdicts[0], verdicts[1:]
@@ -262,15 +263,15 @@ func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool,
 }
 
 // differences returns the differences of a workload, or nil.
-func (r Review) differences(l *comparison.Workload) *comparison.Differences {
-	if i := slices.IndexFunc(r.Differences, func(d *comparison.Differences) bool { return d.Workload == l }); i >= 0 {
+func (r Review) differences(l *conclusion.Workload) *comparison.Differences {
+	if i := slices.IndexFunc(r.Differences, func(d *comparison.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
 		return r.Differences[i]
 	}
 	return nil
 }
 
 // tableTitle returns the section title for a workload's result table.
-func tableTitle(l *comparison.Workload) string {
+func tableTitle(l *conclusion.Workload) string {
 	if slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread}) {
 		return "Throughput"
 	}
@@ -286,7 +287,7 @@ func sentence(text string) string {
 }
 
 // days formats the range of dates on which the runs started.
-func days(c *comparison.Comparison) string {
+func days(c *conclusion.Comparison) string {
 	when := calendar.Local(c.From).Format(time.DateOnly)
 	if until := calendar.Local(c.Until).Format(time.DateOnly); until != when {
 		when += " to " + until

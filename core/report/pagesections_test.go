@@ -10,10 +10,10 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -55,7 +55,7 @@ func pageOf(t *testing.T, records []comparisontest.Record) string {
 	}
 	page, err := NewPage(Review{Comparison: c, Differences: differences, Archive: "/tmp/a.db", Command: "benchctl report -o review",
 		Experiments: []record.Experiment{{ID: 3, Seed: 42, Command: "benchctl run --store a,b"}},
-		Draw:        func(*comparison.Workload, string) ([]Figure, error) { return nil, nil }})
+		Draw:        func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -8,13 +8,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // statistics builds the section with the tests behind a workload's conclusion. The primary
 // metric's table comes first.
-func statistics(d *comparison.Differences) Section {
-	summary := summaryOf(d)
-	g := detailedGrid(subject{Workload: d.Workload, sides: d, asked: d, summary: summary})
+func statistics(l *conclusion.Workload, d *comparison.Differences) Section {
+	summary := l.SummaryOf(d)
+	g := detailedGrid(subject{Workload: l.Part(d.Workload), sides: d, asked: d, summary: summary})
 	s := Section{Title: "Statistical details", Under: true, Collapsed: "Differences and p-values"}
 	s.Text = []string{fmt.Sprintf("Each %s against %s.", sideKeys(d), g.names[0])}
 	if slices.ContainsFunc(summary.Setups, func(r comparison.Ranking) bool { return !r.Main }) {
@@ -27,7 +28,7 @@ func statistics(d *comparison.Differences) Section {
 // DifferenceSections returns the tables and notes of a comparison of two selections, for a web
 // page. It calls the sides "before" and "after", because selections are too long for names. The
 // table of the metric `first` comes first.
-func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison, first string) (sections []Section) {
+func DifferenceSections(all []*comparison.Differences, c *conclusion.Comparison, first string) (sections []Section) {
 	if len(all) == 0 {
 		return nil
 	}
@@ -39,7 +40,8 @@ func DifferenceSections(all []*comparison.Differences, c *comparison.Comparison,
 	b := Terminal{}.builderOf(c, all)
 	notes := slices.Clone(c.Absent)
 	for i, d := range all {
-		g := b.gridOf(subject{Workload: d.Workload, selected: d.Workload, sides: d, asked: d, summary: summaryOf(d)})
+		l := c.About(d.Workload)
+		g := b.gridOf(subject{Workload: l, selected: l, sides: d, asked: d, summary: l.SummaryOf(d)})
 		g.names = slices.Replace(g.names, 0, 2, "before", "after")
 		g.namedBy = nil
 		own := b.section(g)

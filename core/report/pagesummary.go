@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -58,11 +59,11 @@ func (a Alert) Label() string {
 
 // SummarySection returns a section with the conclusion about a comparison. For one
 // workload, the section has the ranking. For several workloads, it has one line per
-// workload and the scorecard. Call SummarySection after [comparison.Comparison.Summarize],
+// workload and the scorecard. Call SummarySection after [conclusion.Comparison.Summarize],
 // and render the section with the "sections" template.
-func SummarySection(c *comparison.Comparison) Section { return summarySection(c).renamed(renamerOf(c)) }
+func SummarySection(c *conclusion.Comparison) Section { return summarySection(c).renamed(renamerOf(c)) }
 
-func summarySection(c *comparison.Comparison) Section {
+func summarySection(c *conclusion.Comparison) Section {
 	s := Section{ID: "summary", Title: "Summary"}
 	if len(c.Workloads) == 1 {
 		return s.withAnswer(c, c.Workloads[0], targetsInVerdict(c))
@@ -77,7 +78,7 @@ func summarySection(c *comparison.Comparison) Section {
 			summary.Invalid = nil
 			summary.Caveat = nil
 		} else {
-			summary = withoutContest(summary)
+			summary = withoutContest(l, summary)
 		}
 		if l.Unfinished != nil {
 			s.Conclusion.Advice = l.Unfinished.Advice()
@@ -202,14 +203,14 @@ func (c *Conclusion) document() document.Document {
 
 // withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does
 // not rank the steps of a search.
-func (s Section) withAnswer(c *comparison.Comparison, l *comparison.Workload, said []string) Section {
+func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, said []string) Section {
 	summary := l.Conclusion()
 	if l.SearchVerdict() != nil {
 		main := Finding{Text: withFailover(summary.Brief, summary), Aside: summary.Guarantees}
 		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
 		return s
 	}
-	s.Conclusion = conclusionOf(withoutContest(summary), said)
+	s.Conclusion = conclusionOf(withoutContest(l, summary), said)
 	b := Terminal{More: "the appendix"}.builderOf(c, nil)
 	g := b.gridOf(b.subjectOf(l, l.Summarize().AskedSides()))
 	own := b.section(g)
@@ -258,7 +259,7 @@ func ranksAxis(s *comparison.Summary) bool {
 }
 
 // withoutContest returns a summary that names a sweep, instead of ranking its steps.
-func withoutContest(s *comparison.Summary) *comparison.Summary {
+func withoutContest(l *conclusion.Workload, s *comparison.Summary) *comparison.Summary {
 	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || setupsOf(s).All != nil && finding.Of(s).Decided() {
 		return s
 	}
@@ -268,7 +269,7 @@ func withoutContest(s *comparison.Summary) *comparison.Summary {
 	stated.Sentences = without([]string{"A sweep over " + sideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, is(""))
 	stated.Brief = strings.Join(stated.Sentences, " ")
 	stated.Ranking = nil
-	if s.Differences.Workload.Unfinished == nil && s.LikeForLike() {
+	if l.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {
 		stated.RepeatsNeeded = 0
 		stated.Command = ""
 	}

@@ -2,6 +2,7 @@ package report
 
 import (
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -14,14 +15,14 @@ func newRenamer(names storename.Names) document.Renamer {
 }
 
 // guaranteesOf returns a line on the guarantees of each store.
-func guaranteesOf(c *comparison.Comparison) []string {
+func guaranteesOf(c *conclusion.Comparison) []string {
 	return document.Map(c.Guarantees, namesOf(c).Series)
 }
 
-func renamerOf(c *comparison.Comparison) document.Renamer { return newRenamer(namesOf(c)) }
+func renamerOf(c *conclusion.Comparison) document.Renamer { return newRenamer(namesOf(c)) }
 
 // namesOf names the stores of a comparison, which may be nil.
-func namesOf(c *comparison.Comparison) storename.Names {
+func namesOf(c *conclusion.Comparison) storename.Names {
 	var runs []*comparison.Run
 	for i := 0; c != nil && i < len(c.Workloads); i++ {
 		runs = append(runs, c.Workloads[i].Selected().Runs...)
@@ -30,7 +31,7 @@ func namesOf(c *comparison.Comparison) storename.Names {
 }
 
 // renamerOfReview disregards the experiments that a review leaves out.
-func renamerOfReview(r *comparison.Review) document.Renamer { return newRenamer(reviewfacts.Names(r)) }
+func renamerOfReview(r *conclusion.Review) document.Renamer { return newRenamer(reviewfacts.Names(r)) }
 
 func (h History) renamer() document.Renamer {
 	var runs []*comparison.Run
@@ -56,7 +57,7 @@ func (s Scorecard) names() storename.Names {
 }
 
 // renameStores names the stores in each section. A review's own sections precede the appendix.
-func (p *Page) renameStores(c *comparison.Comparison) {
+func (p *Page) renameStores(c *conclusion.Comparison) {
 	rename := renamerOf(c)
 	for i, s := range p.Sections {
 		if c.Review != nil && s.opens {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -55,7 +56,7 @@ func (g *grid) resultsTable() Named {
 }
 
 // resultsBlock returns the tables of all series of a workload, without comparing them.
-func resultsBlock(l *comparison.Workload) (doc document.Document) {
+func resultsBlock(l *conclusion.Workload) (doc document.Document) {
 	for _, t := range detailedGrid(subject{Workload: l}).tables(nil) {
 		doc.Add(t.Block())
 	}
@@ -87,7 +88,7 @@ func gatedResults(v *comparison.FinalVerdict) (sections []answer.Section) {
 			continue
 		}
 		seen[r.Of.Workload] = true
-		g = newGrid(subject{Workload: r.Of.Workload, sides: r.Of, gate: v}, false)
+		g = newGrid(subject{Workload: conclusion.OfWorkload(r.Of.Workload), sides: r.Of, gate: v}, false)
 		g.shown = shown
 		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
 		for _, ofFaults := range []bool{true, false} {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -25,7 +26,7 @@ import (
 const toAddRows = "To add the other rows, run:"
 
 // reviewTable prints a review as the scorecard that it is.
-func reviewTable(r *comparison.Review) *Scorecard {
+func reviewTable(r *conclusion.Review) *Scorecard {
 	printed := r.Scorecard
 	printed.Rows = reviewfacts.Rows(r)
 	return &Scorecard{Scorecard: &printed, review: r}
@@ -33,7 +34,7 @@ func reviewTable(r *comparison.Review) *Scorecard {
 
 // ReviewCells returns the lines of a review's table as a terminal shows them. The first has the names
 // of the columns. A line with one cell names the group of the next lines.
-func ReviewCells(r *comparison.Review) (lines [][]string) {
+func ReviewCells(r *conclusion.Review) (lines [][]string) {
 	s := reviewTable(r)
 	names := []string{""}
 	for _, c := range s.Columns {
@@ -91,7 +92,7 @@ func (s Scorecard) reviewDocument() document.Document {
 }
 
 // nextAfter returns the commands that would sharpen or complete a review.
-func nextAfter(r *comparison.Review) (steps []comparison.Suggestion) {
+func nextAfter(r *conclusion.Review) (steps []comparison.Suggestion) {
 	for _, source := range r.Sources {
 		if source.Sizing || source.Workload == nil || source.Workload.Summary == nil {
 			continue
@@ -118,7 +119,7 @@ func (s Scorecard) reviewNotes() (conditions, sentences []string) {
 }
 
 // stateLeftOut names the selected experiments that a review does not show, or returns "".
-func stateLeftOut(r *comparison.Review) string {
+func stateLeftOut(r *conclusion.Review) string {
 	const most = 4
 	var commands []string
 	for _, id := range r.LeftOut[:min(len(r.LeftOut), most)] {
@@ -132,17 +133,17 @@ func stateLeftOut(r *comparison.Review) string {
 }
 
 // leadsReview reports whether a verdict precedes the review, because no row has it.
-func leadsReview(v *comparison.FinalVerdict, r *comparison.Review) bool {
+func leadsReview(v *comparison.FinalVerdict, r *conclusion.Review) bool {
 	return v != nil && v.Sizing == nil && (r.Listed || !slices.Contains(r.LeftOut, v.Experiment))
 }
 
 // endsInReview reports whether the newest result of a table over time is one of a review's.
-func endsInReview(t *overtime.Table, r *comparison.Review) bool {
+func endsInReview(t *overtime.Table, r *conclusion.Review) bool {
 	return slices.Contains(r.Experiments, t.Newest().Experiment)
 }
 
 // reviewConclusion returns what precedes the table.
-func reviewConclusion(r *comparison.Review) *Conclusion {
+func reviewConclusion(r *conclusion.Review) *Conclusion {
 	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: stateLeftOut(r)}
 	for _, doubt := range shortList(reviewfacts.Doubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
@@ -158,7 +159,7 @@ func reviewConclusion(r *comparison.Review) *Conclusion {
 }
 
 // review returns the review, which replaces the experiments' own answers, or precedes them in the full output.
-func (t Terminal) review(c *comparison.Comparison) document.Block {
+func (t Terminal) review(c *conclusion.Comparison) document.Block {
 	r := c.Review
 	doubts := shortList(reviewfacts.Doubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))

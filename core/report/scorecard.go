@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -23,7 +24,7 @@ type Scorecard struct {
 	Link func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string
 
 	cautions bool               // mark the cells' cautions, because no workload's section follows
-	review   *comparison.Review // set if the scorecard is that of a review
+	review   *conclusion.Review // set if the scorecard is that of a review
 }
 
 // lead states the conditions that all rows share.
@@ -53,7 +54,7 @@ func (s Scorecard) warnings() (lines []string) {
 	for _, c := range s.Caveats {
 		same := func(shown comparison.Caveat) bool { return shown.Code == c.Code && shown.Message == c.Message }
 		if slices.ContainsFunc(s.Rows, func(r comparison.ScorecardRow) bool {
-			return r.Workload != nil && r.Workload.Summary != nil && slices.ContainsFunc(r.Workload.Summary.Invalid, same)
+			return r.Summary != nil && slices.ContainsFunc(r.Summary.Invalid, same)
 		}) {
 			continue
 		}

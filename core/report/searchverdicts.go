@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -13,22 +14,22 @@ import (
 // A division separates a comparison's searches, which have their own verdicts, from the workloads whose
 // series are ranked.
 type division struct {
-	searched []*comparison.Workload // their conclusion is the verdict of a search
-	ranked   *comparison.Comparison // all other workloads
+	searched []*conclusion.Workload // their conclusion is the verdict of a search
+	ranked   *conclusion.Comparison // all other workloads
 
 	// A report opens with the sizing experiments, even if it also compares two of them.
 	sized   []sizedWorkload
-	unsized *comparison.Comparison // all other workloads, including those of capacity searches
+	unsized *conclusion.Comparison // all other workloads, including those of capacity searches
 }
 
 // sizedWorkload is a workload with the verdict of the sizing experiment that it is about.
 type sizedWorkload struct {
-	*comparison.Workload
+	*conclusion.Workload
 	verdict *comparison.FinalVerdict
 }
 
 // divide is the one place where this package finds the searches in a comparison.
-func divide(c *comparison.Comparison) (d division) {
+func divide(c *conclusion.Comparison) (d division) {
 	d.searched, d.ranked = c.SplitSearches()
 	sized, unsized := c.SplitSizing()
 	for _, l := range sized {
@@ -65,7 +66,7 @@ func (b *builder) setSearchesAside() (doc document.Document) {
 
 // searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
 // verdict, which precedes them. The full output adds the results of the steps, without ranking them.
-func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Workload) (doc document.Document) {
+func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Workload) (doc document.Document) {
 	shown := map[int64]bool{}
 	for _, l := range searched {
 		v := l.SearchVerdict()
@@ -90,7 +91,7 @@ func (t Terminal) searches(c *comparison.Comparison, searched []*comparison.Work
 }
 
 // searchSection lets the verdict of a search shrink if there are other workloads. The title may be empty.
-func searchSection(c *comparison.Comparison, title string, v *comparison.FinalVerdict) document.Block {
+func searchSection(c *conclusion.Comparison, title string, v *comparison.FinalVerdict) document.Block {
 	var heading document.Block
 	if title != "" {
 		heading = document.Heading(2, title)

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // commits holds the backend commits of each run.
@@ -57,7 +58,7 @@ func TestExplanations(t *testing.T) {
 		if err := comparison.Explain(t.Context(), all, source, nil); err != nil {
 			t.Fatal(err)
 		}
-		page, err := NewPage(Review{Comparison: compared, Differences: all, Draw: func(*comparison.Workload, string) ([]Figure, error) { return nil, nil }})
+		page, err := NewPage(Review{Comparison: compared, Differences: all, Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
 		if err != nil {
 			t.Fatal(err)
 		}

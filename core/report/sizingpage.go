@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -33,7 +34,7 @@ var sizingTopics = map[string]string{
 
 // otherExperiments returns a line for each selected experiment of a workload, apart from its newest
 // sizing experiment.
-func otherExperiments(l *comparison.Workload) (lines []string) {
+func otherExperiments(l *conclusion.Workload) (lines []string) {
 	covered := map[int64]bool{}
 	if v := l.SearchVerdict(); v != nil {
 		covered[v.Experiment] = true
@@ -64,7 +65,7 @@ func otherExperiments(l *comparison.Workload) (lines []string) {
 }
 
 // sizingHeading names a sizing experiment, unless nothing else is selected.
-func sizingHeading(c *comparison.Comparison, l sizedWorkload) string {
+func sizingHeading(c *conclusion.Comparison, l sizedWorkload) string {
 	if len(c.SelectedOf()) == 1 {
 		return ""
 	}
@@ -72,7 +73,7 @@ func sizingHeading(c *comparison.Comparison, l sizedWorkload) string {
 }
 
 // sizings returns the verdicts of sizing experiments, and the heading of any other workloads.
-func (t Terminal) sizings(c *comparison.Comparison, sized []sizedWorkload, rest *comparison.Comparison) document.Block {
+func (t Terminal) sizings(c *conclusion.Comparison, sized []sizedWorkload, rest *conclusion.Comparison) document.Block {
 	var doc document.Document
 	for _, l := range sized {
 		v := l.verdict
@@ -97,7 +98,7 @@ func (t Terminal) sizings(c *comparison.Comparison, sized []sizedWorkload, rest 
 }
 
 // pageWithSizing builds a page that opens with the answers of sizing experiments.
-func (r Review) pageWithSizing(sized []sizedWorkload, rest *comparison.Comparison) (Page, error) {
+func (r Review) pageWithSizing(sized []sizedWorkload, rest *conclusion.Comparison) (Page, error) {
 	page := Page{Title: r.title(), Lead: r.lead()}
 	var steps []Section
 	for _, l := range sized {
@@ -120,7 +121,7 @@ func (r Review) pageWithSizing(sized []sizedWorkload, rest *comparison.Compariso
 	if len(rest.Workloads) > 0 {
 		others := r
 		others.Comparison = rest
-		others.Draw = func(l *comparison.Workload, _ string) ([]Figure, error) {
+		others.Draw = func(l *conclusion.Workload, _ string) ([]Figure, error) {
 			return r.Draw(l, FileSuffix(r.Comparison, l))
 		}
 		following, err := others.page()

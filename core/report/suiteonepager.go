@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -16,7 +17,7 @@ import (
 // a capacity search.
 type OnePager struct {
 	Title      string
-	Comparison *comparison.Comparison // nil if no run is complete
+	Comparison *conclusion.Comparison // nil if no run is complete
 	Scorecard  *comparison.Scorecard
 	Gate       *comparison.Gate
 	Evidence   []string // for the causes of the gate's regressions and suspect results
@@ -35,7 +36,7 @@ func (p OnePager) verdict() *comparison.FinalVerdict {
 	case p.Gate == nil:
 		return nil
 	}
-	v := comparison.Judgement{Title: p.Title, Comparison: p.Comparison, Gate: p.Gate, Attempts: p.attempts()}.Verdict()
+	v := comparison.Judgement{Title: p.Title, Comparison: p.Comparison.Comparison, Gate: p.Gate, Attempts: p.attempts()}.Verdict()
 	v.Evidence = p.Evidence
 	return v
 }

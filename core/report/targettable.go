@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -65,19 +66,19 @@ func targetsBlock(results []comparison.TargetResult) document.Block {
 }
 
 // withOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
-func withOneVerdict(c *comparison.Comparison) *comparison.Comparison {
+func withOneVerdict(c *conclusion.Comparison) *conclusion.Comparison {
 	v := c.Verdict
 	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == comparison.StatusViolated ||
 		!reviewfacts.Judges(c.Review, v.Required) {
 		return c
 	}
-	shown := *c
+	shown := c.Copy()
 	shown.Verdict = nil
-	return &shown
+	return shown
 }
 
 // targetsInReview returns the summaries' findings about targets that the review judges instead.
-func targetsInReview(c *comparison.Comparison) (said []string) {
+func targetsInReview(c *conclusion.Comparison) (said []string) {
 	for _, l := range c.Workloads {
 		if reviewfacts.Judges(c.Review, l.RequiredTargets()) {
 			said = append(said, l.Summarize().Targets)
@@ -88,7 +89,7 @@ func targetsInReview(c *comparison.Comparison) (said []string) {
 
 // targetsInVerdict returns the summaries' findings about targets that the verdict or the review covers. The
 // verdict of a query covers all selected runs, and therefore all summaries.
-func targetsInVerdict(c *comparison.Comparison) (said []string) {
+func targetsInVerdict(c *conclusion.Comparison) (said []string) {
 	said = targetsInReview(c)
 	v := c.Verdict
 	if v == nil || len(v.Findings) == 0 {
@@ -105,7 +106,7 @@ func targetsInVerdict(c *comparison.Comparison) (said []string) {
 }
 
 // addTargets adds the results of absolute targets to a page, if there are any.
-func (p *Page) addTargets(c *comparison.Comparison) {
+func (p *Page) addTargets(c *conclusion.Comparison) {
 	if len(c.Targets) == 0 {
 		return
 	}

@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
@@ -26,18 +27,18 @@ type Terminal struct {
 type scopeCarrier = answer.Carrier
 
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
-func (t Terminal) Print(w io.Writer, c *comparison.Comparison) error {
+func (t Terminal) Print(w io.Writer, c *conclusion.Comparison) error {
 	return t.document(c, nil, false).Write(w, document.Text)
 }
 
 // PrintWithTargets is like [Terminal.Print], and adds the table of [PrintTargets].
-func (t Terminal) PrintWithTargets(w io.Writer, c *comparison.Comparison) error {
+func (t Terminal) PrintWithTargets(w io.Writer, c *conclusion.Comparison) error {
 	return t.document(c, nil, true).Write(w, document.Text)
 }
 
 // PrintDecided prints the results of an experiment that ran until it was decided, followed by
 // its interim analyses.
-func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisions) error {
+func (t Terminal) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisions) error {
 	err := t.Print(w, c)
 	if err != nil {
 		return err
@@ -46,18 +47,18 @@ func (t Terminal) PrintDecided(w io.Writer, c *comparison.Comparison, d *Decisio
 }
 
 // PrintDifferences is like [Terminal.Print], for the sides of judged differences.
-func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
+func (t Terminal) PrintDifferences(w io.Writer, all []*comparison.Differences, c *conclusion.Comparison) error {
 	return t.document(c, all, false).Write(w, document.Text)
 }
 
 // MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown, for example for a pull request. Without
 // differences, it has the sides and the targets of [Terminal.PrintWithTargets].
-func (t Terminal) MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *comparison.Comparison) error {
+func (t Terminal) MarkdownDifferences(w io.Writer, all []*comparison.Differences, c *conclusion.Comparison) error {
 	return t.document(c, all, all == nil).Write(w, document.Markdown)
 }
 
 // document returns the answer, or the review that takes its place, and the user's notes on the experiments.
-func (t Terminal) document(c *comparison.Comparison, asked []*comparison.Differences, withTargets bool) (doc document.Document) {
+func (t Terminal) document(c *conclusion.Comparison, asked []*comparison.Differences, withTargets bool) (doc document.Document) {
 	c = withOneVerdict(c)
 	reviewed := c.Review != nil && asked == nil
 	if reviewed {

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -32,7 +33,7 @@ type gatedRuns struct {
 	Paired, Pipelined, Confounded bool
 }
 
-func (g gatedRuns) judge(t *testing.T) ([]*comparison.Differences, *comparison.Comparison) {
+func (g gatedRuns) judge(t *testing.T) ([]*comparison.Differences, *conclusion.Comparison) {
 	one := []int{1}
 	records := measured(g.Repeats, side{"a", 1, driver.DurableFsync, one}, side{"b", g.Speed, driver.DurableFsync, one})
 	c := comparisontest.Compare(t, changed(records, func(r *comparisontest.Record) {
@@ -56,11 +57,11 @@ func (g gatedRuns) judge(t *testing.T) ([]*comparison.Differences, *comparison.C
 		t.Fatal(err)
 	}
 	criteria := comparison.Criteria{Thresholds: []comparison.Threshold{threshold}}
-	all, err := criteria.Split(c, []string{"store"}, "a")
+	all, err := criteria.Split(c.Comparison, []string{"store"}, "a")
 	if err != nil {
 		t.Fatal(err)
 	}
-	c.Verdict = comparison.Judgement{Title: "gate", Comparison: c, Differences: all, Gate: criteria.Gate(all), Attempts: c.Attempts(0)}.Verdict()
+	c.Verdict = comparison.Judgement{Title: "gate", Comparison: c.Comparison, Differences: all, Gate: criteria.Gate(all), Attempts: c.Attempts(0)}.Verdict()
 	c.Summarize(all, nil)
 	return all, c
 }
@@ -72,12 +73,12 @@ var (
 )
 
 // viewsOf returns the text that a reader sees in each view.
-func viewsOf(t *testing.T, all []*comparison.Differences, c *comparison.Comparison) map[string]string {
+func viewsOf(t *testing.T, all []*comparison.Differences, c *conclusion.Comparison) map[string]string {
 	visible := func(page string) string {
 		page = strings.NewReplacer(Style, "", Script, "").Replace(page)
 		return html.UnescapeString(htmlTag.ReplaceAllString(page, ""))
 	}
-	page, err := NewPage(Review{Comparison: c, Differences: all, Draw: func(*comparison.Workload, string) ([]Figure, error) { return nil, nil }})
+	page, err := NewPage(Review{Comparison: c, Differences: all, Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
 	if err != nil {
 		t.Fatal(err)
 	}

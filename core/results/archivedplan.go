@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
@@ -75,7 +75,7 @@ func archivedWorkload(w record.Workload, ref string) (*workload.Definition, erro
 
 // newestJudged returns the newest experiment that has a gate or targets, and whose runs are
 // all selected. The id is 0 if there is none.
-func newestJudged(ctx context.Context, from *archive.Archive, c *comparison.Comparison, experiments []record.Experiment) (int64, *experiment.Plan, error) {
+func newestJudged(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, experiments []record.Experiment) (int64, *experiment.Plan, error) {
 	selected := c.SelectedOf()
 	for _, e := range slices.Backward(experiments) {
 		// The targets of a workload are not in the plan, so they count only in a selection of

@@ -9,25 +9,26 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // Capacities judges the searches of a plan on the runs that its experiment has so far.
 func Capacities(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan) ([]*comparison.Capacity, error) {
-	c, err := comparison.Experiment(ctx, stepAttempts{from}, id, comparison.Needs{Latency: true, Lost: true})
+	c, err := conclusion.OfRead(comparison.Experiment(ctx, stepAttempts{from}, id, comparison.Needs{Latency: true, Lost: true}))
 	if _, none := errors.AsType[*comparison.NoRuns](err); none {
-		c = &comparison.Comparison{}
+		c = conclusion.Empty()
 	} else if err != nil {
 		return nil, err
 	}
 	return capacitiesOf(ctx, from, c, plan, nil)
 }
 
-func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
-	return comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
+func (r *Result) readCapacity(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+	return conclusion.OfRead(comparison.Experiment(ctx, stepAttempts{from}, r.Experiment, comparison.Needs{Latency: true, Lost: true}))
 }
 
 func capacitiesOf(
-	ctx context.Context, from *archive.Archive, c *comparison.Comparison, plan *experiment.Plan, again *rejudging,
+	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, plan *experiment.Plan, again *rejudging,
 ) (all []*comparison.Capacity, err error) {
 	for _, search := range plan.Searches() {
 		if !slices.ContainsFunc(search.Steps, func(step experiment.Step) bool { return again.selects(step.Runs) }) {

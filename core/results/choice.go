@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
@@ -45,8 +46,8 @@ type Candidate struct {
 	Reviewed   bool    // the review of the selection shows this experiment
 	Invalid    bool    // a run violated a guarantee, or has a warning that invalidates it
 
-	Workload *comparison.Workload // with all selected runs
-	Basis    *comparison.Workload // the runs to show; its summary has their sides
+	Workload *conclusion.Workload // with all selected runs
+	Basis    *conclusion.Workload // the runs to show; its summary has their sides
 	LeftOut  []*comparison.Run    // the runs of the workload that must not even stand in for those
 	Shown    bool                 // an answer shows it: it is the first, or the question asks for it too
 
@@ -131,9 +132,9 @@ func (r *Result) Lead(ctx context.Context, from *archive.Archive, q Query) (Choi
 		return r.Lead(ctx, from, q)
 	}
 	place := func(l *comparison.Workload) int {
-		return slices.IndexFunc(choice.Candidates, func(c Candidate) bool { return c.Workload == l })
+		return slices.IndexFunc(choice.Candidates, func(c Candidate) bool { return c.Workload.Workload == l })
 	}
-	r.Workloads = slices.SortedFunc(slices.Values(r.Workloads), func(a, b *comparison.Workload) int { return place(a) - place(b) })
+	r.SetWorkloads(slices.SortedFunc(slices.Values(r.Workloads), func(a, b *conclusion.Workload) int { return place(a.Workload) - place(b.Workload) }))
 	slices.SortStableFunc(r.Differences, func(a, b *comparison.Differences) int { return place(a.Workload) - place(b.Workload) })
 	return choice, nil
 }
@@ -165,7 +166,7 @@ func (q Query) judges() bool {
 func (q Query) hasSides() bool { return q.Other != nil || q.Baseline != nil || len(q.By) > 0 }
 
 // keyIn returns the full name of the key that should vary, or "" if it varies in no workload.
-func (q Question) keyIn(workloads []*comparison.Workload) string {
+func (q Question) keyIn(workloads []*conclusion.Workload) string {
 	name := q.Along
 	if len(q.By) == 1 {
 		name = cmp.Or(name, q.By[0])
@@ -175,7 +176,7 @@ func (q Question) keyIn(workloads []*comparison.Workload) string {
 	}
 	for _, key := range []string{name, selection.ParamPrefix + name, selection.OptionPrefix + name} {
 		isKey := key == comparison.Occasion || runchoice.IsSetting(key) || len(q.By) > 0
-		if isKey && slices.ContainsFunc(workloads, func(l *comparison.Workload) bool { return selection.Varies(l.Selected().Runs, key) }) {
+		if isKey && slices.ContainsFunc(workloads, func(l *conclusion.Workload) bool { return selection.Varies(l.Selected().Runs, key) }) {
 			return key
 		}
 	}
@@ -230,7 +231,7 @@ func (c *chooser) partsInOrder(ctx context.Context) (parts []Candidate, err erro
 }
 
 // candidateOf chooses among some runs of a workload, as if nothing else were selected.
-func (c *chooser) candidateOf(ctx context.Context, l *comparison.Workload, runs []*comparison.Run) (Candidate, error) {
+func (c *chooser) candidateOf(ctx context.Context, l *conclusion.Workload, runs []*comparison.Run) (Candidate, error) {
 	part := Candidate{Workload: l, named: c.named}
 	if len(runs) < len(l.Selected().Runs) {
 		ids := map[int64]bool{}
@@ -246,7 +247,7 @@ func (c *chooser) candidateOf(ctx context.Context, l *comparison.Workload, runs 
 	}
 	switch {
 	case l.Summary != nil && l.Summary.Differences != nil:
-		part.Basis = l.Summary.Differences.Workload
+		part.Basis = l.Part(l.Summary.Differences.Workload)
 	case c.Along != "" && selection.Varies(l.Runs, c.Along):
 		part.Basis = l.Basis(c.Along)
 	default:
@@ -266,7 +267,7 @@ func (c *chooser) candidateOf(ctx context.Context, l *comparison.Workload, runs 
 func (c *chooser) flawsOf(ctx context.Context, part Candidate) ([]bool, error) {
 	l := part.Basis
 	unfinished, err := c.isUnfinished(ctx, part)
-	isCompared := func(d *comparison.Differences) bool { return d.Workload == part.Workload }
+	isCompared := func(d *comparison.Differences) bool { return d.Workload == part.Workload.Workload }
 	return []bool{
 		c.hasSides() && !slices.ContainsFunc(c.Differences, isCompared) || c.Sizing && !part.Sizing,
 		!c.named.haveCommonSetup(l),
@@ -295,7 +296,7 @@ func (c *chooser) isUnfinished(ctx context.Context, part Candidate) (bool, error
 }
 
 // hasSweep reports whether some runs of a workload differ only in a key.
-func hasSweep(l *comparison.Workload, axis string) bool {
+func hasSweep(l *conclusion.Workload, axis string) bool {
 	keys := slices.DeleteFunc(selection.KeysOf(l.Runs), func(key string) bool { return !runchoice.SplitsSweep(key, axis) })
 	return slices.ContainsFunc(selection.GroupBy(l.Runs, keys...), func(g selection.Group[*comparison.Run]) bool { return selection.Differs(g.Rows, axis) })
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -32,7 +33,7 @@ type namedSides struct {
 }
 
 // sidesNamedBy returns the selected values of the named keys, without those of some stores.
-func sidesNamedBy(request runchoice.Request, workloads []*comparison.Workload, except []string) namedSides {
+func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, except []string) namedSides {
 	n := namedSides{Request: request, values: map[string][]string{}}
 	for _, key := range slices.Compact(slices.Sorted(slices.Values(request.Named))) {
 		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
@@ -79,7 +80,7 @@ func listSome(names []string) string {
 }
 
 // haveCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
-func (n namedSides) haveCommonSetup(l *comparison.Workload) bool {
+func (n namedSides) haveCommonSetup(l *conclusion.Workload) bool {
 	settings := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
 		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
 		return runchoice.Follows(key, "store") || runchoice.IsCondition(key) || isLabel || slices.Contains(n.Named, key)
@@ -92,13 +93,13 @@ func (n namedSides) haveCommonSetup(l *comparison.Workload) bool {
 }
 
 // missingFrom returns a sentence if no workload has all named values in a common setup.
-func (n namedSides) missingFrom(workloads []*comparison.Workload) []string {
+func (n namedSides) missingFrom(workloads []*conclusion.Workload) []string {
 	if len(n.keys) == 0 || len(workloads) == 0 || n.Listed {
 		return nil
 	}
-	lacking := func(l *comparison.Workload) []string { return n.lacking(l.Selected().Runs) }
+	lacking := func(l *conclusion.Workload) []string { return n.lacking(l.Selected().Runs) }
 	var complete, gaps []string
-	for _, l := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *comparison.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
+	for _, l := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *conclusion.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
 		switch {
 		case len(lacking(l)) > 0:
 			gaps = append(gaps, l.Ref()+" lacks "+listSome(lacking(l)))
@@ -117,7 +118,7 @@ func (n namedSides) missingFrom(workloads []*comparison.Workload) []string {
 }
 
 // storesWithout returns the stores that never have a setting, if the others have several values of it.
-func storesWithout(key string, workloads []*comparison.Workload) []string {
+func storesWithout(key string, workloads []*conclusion.Workload) []string {
 	if !runchoice.IsSetting(key) {
 		return nil
 	}

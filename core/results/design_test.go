@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -80,7 +81,7 @@ func (s *simulation) execute(throughput func(experiment.Run) float64) (decided [
 		if s.deciding == nil || !blockEnds || !slices.Contains(s.deciding.Looks.At, run.Repeat+1) {
 			continue
 		}
-		decided = s.deciding.Of(s.compare())
+		decided = s.deciding.Of(s.compare().Comparison)
 		var open []experiment.Pair
 		for i, pair := range decided {
 			if !pair.Decided {
@@ -93,7 +94,7 @@ func (s *simulation) execute(throughput func(experiment.Run) float64) (decided [
 }
 
 // compare compares the runs that satisfy all conditions.
-func (s *simulation) compare(conditions ...func(record.Run) bool) *comparison.Comparison {
+func (s *simulation) compare(conditions ...func(record.Run) bool) *conclusion.Comparison {
 	s.t.Helper()
 	var ids []int64
 	for _, r := range s.measured.Runs {
@@ -105,7 +106,7 @@ func (s *simulation) compare(conditions ...func(record.Run) bool) *comparison.Co
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	c, err := comparison.Again(s.t.Context(), s, ids, all, comparison.Needs{Latency: true})
+	c, err := conclusion.OfRead(comparison.Again(s.t.Context(), s, ids, all, comparison.Needs{Latency: true}))
 	if err != nil {
 		s.t.Fatal(err)
 	}
@@ -113,9 +114,9 @@ func (s *simulation) compare(conditions ...func(record.Run) bool) *comparison.Co
 }
 
 // split judges the sides of a key as `compare` does, and returns the primary results.
-func (s *simulation) split(c *comparison.Comparison, key, baseline string) (*comparison.Differences, []comparison.Compared) {
+func (s *simulation) split(c *conclusion.Comparison, key, baseline string) (*comparison.Differences, []comparison.Compared) {
 	s.t.Helper()
-	all, err := comparison.Criteria{}.Split(c, []string{key}, baseline)
+	all, err := comparison.Criteria{}.Split(c.Comparison, []string{key}, baseline)
 	if err != nil {
 		s.t.Fatal(err)
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // SetupKey is the selection key that tells the two sides of a gate apart.
@@ -41,7 +42,7 @@ func ofPlan(ctx context.Context, from *archive.Archive, id int64, plan *experime
 
 // ofRuns judges an experiment whose plan and runs have been read.
 func ofRuns(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, runs []record.Run) (*Result, error) {
-	r := &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: plan, runs: runs}
+	r := &Result{Comparison: conclusion.Empty(), Experiment: id, Plan: plan, runs: runs}
 	err := r.read(ctx, from)
 	if err == nil {
 		r.Remaining, err = r.countRemaining(ctx, from)
@@ -77,7 +78,7 @@ func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (er
 		return err
 	}
 	if r.Deciding != nil {
-		r.Decided = r.Deciding.Of(r.Comparison)
+		r.Decided = r.Deciding.Of(r.Comparison.Comparison)
 	}
 	return r.conclude(ctx, from, nil)
 }
@@ -93,7 +94,7 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *comp
 	if err != nil || gate == nil && len(r.Targets)+len(r.Plan.Require) == 0 {
 		return err
 	}
-	j := comparison.Judgement{Title: Title(r.Plan), Comparison: r.Comparison, Differences: r.Differences, Gate: gate, Targets: r.Targets, Attempts: r.Attempts}
+	j := comparison.Judgement{Title: Title(r.Plan), Comparison: r.Comparison.Comparison, Differences: r.Differences, Gate: gate, Targets: r.Targets, Attempts: r.Attempts}
 	if gate == nil && r.Plan.StopsEarly() { // a gate has counted its remaining runs itself
 		j.Attempts.Missing += r.Remaining
 	}
@@ -136,7 +137,7 @@ func (r *Result) hasEveryAttempt() bool {
 }
 
 // readAttempts includes the attempts that were repeated, so that no data loss is hidden.
-func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs comparison.Needs) (*comparison.Comparison, error) {
+func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs comparison.Needs) (*conclusion.Comparison, error) {
 	own, err := selection.Parse(fmt.Sprintf("experiment:%d", r.Experiment))
 	if err != nil {
 		return nil, err
@@ -145,11 +146,11 @@ func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs 
 	for i, run := range r.runs {
 		ids[i] = run.ID
 	}
-	return comparison.Again(ctx, from, ids, own, needs)
+	return conclusion.OfRead(comparison.Again(ctx, from, ids, own, needs))
 }
 
-func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
-	return comparison.Experiment(ctx, withRuns{from, r}, r.Experiment, comparison.Needs{Latency: true, Lost: true})
+func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+	return conclusion.OfRead(comparison.Experiment(ctx, withRuns{from, r}, r.Experiment, comparison.Needs{Latency: true, Lost: true}))
 }
 
 // withRuns is an archive that does not read the runs of a result again.
@@ -166,7 +167,7 @@ func (w withRuns) RunsOf(ctx context.Context, experiment int64) ([]record.Run, e
 	return w.Archive.RunsOf(ctx, experiment)
 }
 
-func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+func (r *Result) readScorecard(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
 	return r.readAttempts(ctx, from, comparison.Needs{Latency: true, Costs: true})
 }
 

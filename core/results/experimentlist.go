@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/memo"
@@ -194,7 +195,7 @@ func (e *Listed) read(ctx context.Context, from *archive.Archive, plans *planCac
 	}
 	e.describePlan(plan)
 	e.addGivenSettings(plan)
-	r := &Result{Comparison: &comparison.Comparison{}, Plan: plan}
+	r := &Result{Comparison: conclusion.Empty(), Plan: plan}
 	if e.Runs <= mostJudgedRuns {
 		judged, err := ofRuns(ctx, from, e.ID, plan, runs)
 		if _, none := errors.AsType[*comparison.NoRuns](err); err != nil && !none {

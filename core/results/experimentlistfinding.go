@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -17,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-func findingOf(l *comparison.Workload) ListedFinding {
+func findingOf(l *conclusion.Workload) ListedFinding {
 	s := l.Summarize()
 	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline, brief: briefFinding(l.Basis(), s)}
 	if len(s.Invalid) > 0 {
@@ -34,7 +35,7 @@ func findingOf(l *comparison.Workload) ListedFinding {
 
 // briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
 // axes, and single runs decide nothing, so their results are stated without a ranking.
-func briefFinding(l *comparison.Workload, s *comparison.Summary) string {
+func briefFinding(l *conclusion.Workload, s *comparison.Summary) string {
 	found := finding.Of(s)
 	key := l.Contrast()
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
@@ -65,7 +66,7 @@ const mostRates = 4
 var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
 
 // highestRates states the highest throughput of each operation in some series.
-func highestRates(l *comparison.Workload, series []*comparison.Series) string {
+func highestRates(l *conclusion.Workload, series []*comparison.Series) string {
 	var rates []string
 	for _, part := range opname.Counted(l.Answering(), func(p comparison.Part) string { return p.Op }) {
 		var values []float64
@@ -85,7 +86,7 @@ func highestRates(l *comparison.Workload, series []*comparison.Series) string {
 }
 
 // ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
-func ratesByStore(l *comparison.Workload) string {
+func ratesByStore(l *conclusion.Workload) string {
 	var texts, totals []string
 	names := storename.Of(l.Runs)
 	stores := selection.ValuesOf(l.Runs, "store")

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
@@ -43,7 +44,7 @@ func (e *Listed) readImport(ctx context.Context, from *archive.Archive, runs []r
 	}
 	if !hasSeveralSessions(runs) {
 		for _, l := range r.Workloads {
-			e.addImportedFindings(l.History(0), []*comparison.Workload{l})
+			e.addImportedFindings(l.History(0), []*conclusion.Workload{l})
 		}
 		return nil
 	}
@@ -71,7 +72,7 @@ func hasSeveralSessions(runs []record.Run) bool {
 }
 
 // addImportedFindings adds the changes of a history, and the summary of each workload that has none.
-func (e *Listed) addImportedFindings(h *comparison.History, workloads []*comparison.Workload) {
+func (e *Listed) addImportedFindings(h *comparison.History, workloads []*conclusion.Workload) {
 	searched := history.FindingsIn(h)
 	changed := map[string]bool{}
 	for _, c := range searched.Changes {

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -121,7 +122,7 @@ func (a *sampledArchive) addFailover(store failingStore, phase, action string, o
 }
 
 // sizeFailing executes a pooled experiment on fast stores, each failure `repeats` times.
-func sizeFailing(t *testing.T, stores []failingStore, repeats int, target string) *comparison.Comparison {
+func sizeFailing(t *testing.T, stores []failingStore, repeats int, target string) *conclusion.Comparison {
 	a := newSampledArchive(t, 1)
 	setTimeout(t, &a.template)
 	var names []string

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // libraryImpact returns clients of which a share is served until they are back.
@@ -29,7 +30,7 @@ func libraryImpact(name string, back time.Duration, share float64, lost int) *co
 
 // sizeWithLibraries returns a sizing in which etcd is back first, but its library's clients are not. Only the
 // first two stores have a library.
-func sizeWithLibraries(t *testing.T, count int, change func(etcd []comparison.Outage)) *comparison.Comparison {
+func sizeWithLibraries(t *testing.T, count int, change func(etcd []comparison.Outage)) *conclusion.Comparison {
 	const ms = time.Millisecond
 	stores := []failingStore{{crash: 1400 * ms, silence: 1000 * ms}, {crash: 800 * ms, silence: 10700 * ms}, {crash: 2700 * ms, silence: 3000 * ms}, {crash: 5000 * ms, silence: 7000 * ms}}
 	c := sizeFailing(t, stores[:count], 1, "outage<20s")

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // CriteriaOf parses the thresholds of a gate, which may be nil.
@@ -31,12 +32,12 @@ func CriteriaOf(gate *experiment.Gate) (k comparison.Criteria, err error) {
 	return k, comparison.CheckAccept(gate.Accept)
 }
 
-func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
 	criteria, err := CriteriaOf(r.Plan.Gate)
 	if err != nil {
 		return nil, err
 	}
-	return comparison.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey))
+	return conclusion.OfRead(comparison.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey)))
 }
 
 func (r *Result) judgeGate(ctx context.Context, from *archive.Archive) error {
@@ -48,7 +49,7 @@ func (r *Result) judgeGate(ctx context.Context, from *archive.Archive) error {
 		return err
 	}
 	// Without complete runs of both setups, every threshold is reported as not judged.
-	r.Differences, err = criteria.Split(r.Comparison, []string{SetupKey}, r.Plan.Gate.Baseline)
+	r.Differences, err = criteria.Split(r.Comparison.Comparison, []string{SetupKey}, r.Plan.Gate.Baseline)
 	if err != nil && !errors.Is(err, comparison.ErrSides) {
 		return err
 	}

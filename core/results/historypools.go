@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
@@ -29,11 +30,10 @@ func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 	if err != nil {
 		return nil, err
 	}
-	c.OverTime = overtime.NewAnswer(tables)
-	return comparison.Criteria{}.HistoryIn(c), nil
+	return comparison.Criteria{}.HistoryIn(c, overtime.NewAnswer(tables), nil), nil
 }
 
 // ForChart is like [comparison.Again], and pools the same runs as [Of].
-func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
-	return comparison.Again(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs)
+func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*conclusion.Comparison, error) {
+	return conclusion.OfRead(comparison.Again(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
 }

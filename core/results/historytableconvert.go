@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -26,14 +27,14 @@ import (
 // resultBuilder converts a workload whose runs belong to one experiment.
 type resultBuilder struct {
 	*overtime.Result
-	workload *comparison.Workload
+	workload *conclusion.Workload
 	summary  *comparison.Summary
 	figure   workload.Figure
 	sideKey  string
 	setups   map[string]overtime.Setup // by the name of a series
 }
 
-func resultOf(l *comparison.Workload, environments []record.Environment) *overtime.Result {
+func resultOf(l *conclusion.Workload, environments []record.Environment) *overtime.Result {
 	s := l.Summarize()
 	b := resultBuilder{Result: newResult(l), workload: l, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
 	b.Metric = metric.Of(s.Metric.Name)
@@ -85,7 +86,7 @@ func (b *resultBuilder) ignorePremises() {
 }
 
 // newResult returns a result with the settings that all runs of a workload share.
-func newResult(l *comparison.Workload) *overtime.Result {
+func newResult(l *conclusion.Workload) *overtime.Result {
 	r := &overtime.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
 	for _, run := range l.Runs {
 		r.Runs = append(r.Runs, run.ID)

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
@@ -173,13 +174,13 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	searches, err := from.CapacitySearches(ctx)
 	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
 		e = newResultReader(from, e).selection
-		c, err = comparison.Again(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, comparison.Needs{Latency: true})
+		c, err = conclusion.OfRead(comparison.Again(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, comparison.Needs{Latency: true}))
 	}
 	if err != nil {
 		return err
 	}
 	c.OverTime = r.OverTime
-	r.OverTime = k.HistoryIn(c).OverTime
+	r.OverTime = c.MarkedHistory(k).OverTime
 	return nil
 }
 

@@ -4,15 +4,15 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/kind"
 )
 
 // rules is what a kind of experiment makes of its archived runs.
 type rules struct {
 	// read returns the runs that count.
-	read func(*Result, context.Context, *archive.Archive) (*comparison.Comparison, error)
+	read func(*Result, context.Context, *archive.Archive) (*conclusion.Comparison, error)
 	// judge sets the conclusion of a result whose runs have been read.
 	judge func(*Result, context.Context, *archive.Archive) error
 	// remaining implements [Scheduler.Needed].

@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -70,7 +71,7 @@ func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, err
 	return all, err
 }
 
-func (c contest) compare(t *testing.T) *comparison.Comparison {
+func (c contest) compare(t *testing.T) *conclusion.Comparison {
 	const scale = 1000 // makes it unlikely that two rounded values are tied
 	a, random := newLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
 	for repeat := range c.Repeats {
@@ -105,7 +106,7 @@ func (c contest) compare(t *testing.T) *comparison.Comparison {
 	if c.Secondary {
 		from = a
 	}
-	compared, err := comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true})
+	compared, err := conclusion.OfRead(comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true}))
 	check(t, err)
 	compared.Summarize(nil, nil)
 	return compared
@@ -255,10 +256,10 @@ func TestLawEveryViewStatesTheFindings(t *testing.T) {
 }
 
 // checkViews returns an error unless every view has the sentences of the summary, or a title that agrees with it.
-func checkViews(c *comparison.Comparison) error {
+func checkViews(c *conclusion.Comparison) error {
 	l := c.Workloads[0]
 	s := l.Summary
-	page, err := report.NewPage(report.Review{Comparison: c, Draw: func(*comparison.Workload, string) ([]report.Figure, error) { return nil, nil }})
+	page, err := report.NewPage(report.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]report.Figure, error) { return nil, nil }})
 	if err != nil {
 		return err
 	}

@@ -12,6 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 )
@@ -34,7 +35,7 @@ type tableRatio struct {
 }
 
 // tableOf returns the ratios of a summary, and the text of the tables that a report shows for them.
-func tableOf(c *comparison.Comparison) (ratios []tableRatio, text string) {
+func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 	s := c.Workloads[0].Summary
 	add := func(ahead, behind string, r comparison.Ratio) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -96,7 +97,7 @@ func (s scenario) shuffle(a *lawArchive) {
 }
 
 // read adds the unselected runs to an archive, and compares the others.
-func (s scenario) read(t *testing.T, a *lawArchive, needs comparison.Needs) *comparison.Comparison {
+func (s scenario) read(t *testing.T, a *lawArchive, needs comparison.Needs) *conclusion.Comparison {
 	var ids []int64
 	for _, r := range a.accounts {
 		ids = append(ids, r.ID)
@@ -105,7 +106,7 @@ func (s scenario) read(t *testing.T, a *lawArchive, needs comparison.Needs) *com
 		a.add(3, i, i, "candidate", tr)
 	}
 	s.shuffle(a)
-	c, err := comparison.Again(t.Context(), a, ids, everything(t), needs)
+	c, err := conclusion.OfRead(comparison.Again(t.Context(), a, ids, everything(t), needs))
 	check(t, err)
 	return c
 }
@@ -141,8 +142,8 @@ func (s scenario) judgeSides(t *testing.T, experiment int64, plan []byte) *compa
 		a.add(experiment, 2*i+1, i, "candidate", s.Candidate[i])
 	}
 	c := s.read(t, a, k.Needs(key))
-	all, _ := k.Split(c, []string{key}, s.Prefix+"baseline") // the gate reports a side without runs
-	return comparison.Judgement{Comparison: c, Differences: all, Gate: k.Gate(all), Attempts: c.Attempts(0)}.Verdict()
+	all, _ := k.Split(c.Comparison, []string{key}, s.Prefix+"baseline") // the gate reports a side without runs
+	return comparison.Judgement{Comparison: c.Comparison, Differences: all, Gate: k.Gate(all), Attempts: c.Attempts(0)}.Verdict()
 }
 
 // judgeHistory gates eight nights of the candidate's runs, after eight of the baseline's.
@@ -164,7 +165,7 @@ func (s scenario) judgeNights(t *testing.T, nights [][]trial) *comparison.FinalV
 	return h.Verdict
 }
 
-func (s scenario) readCandidate(t *testing.T) (*lawArchive, *comparison.Comparison) {
+func (s scenario) readCandidate(t *testing.T) (*lawArchive, *conclusion.Comparison) {
 	a := s.newArchive(t)
 	for i, tr := range s.Candidate {
 		a.add(1, i, i, s.Prefix+"candidate", tr)
@@ -175,7 +176,7 @@ func (s scenario) readCandidate(t *testing.T) (*lawArchive, *comparison.Comparis
 func judgeTargets(t *testing.T, s scenario) *comparison.FinalVerdict {
 	a, c := s.readCandidate(t)
 	check(t, c.JudgeTargets(t.Context(), a, s.targets()))
-	return comparison.Judgement{Comparison: c, Targets: c.Targets}.Verdict()
+	return comparison.Judgement{Comparison: c.Comparison, Targets: c.Targets}.Verdict()
 }
 
 // judgeCapacity judges a search whose only step has the candidate's runs.

@@ -4,16 +4,16 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
 // headlineGoals holds the goal of each workload whose conclusion is that of one finished experiment.
-type headlineGoals map[*comparison.Workload]finding.Goal
+type headlineGoals map[*conclusion.Workload]finding.Goal
 
 // addToSummaries makes each summary say if its goal was missed.
 func (g headlineGoals) addToSummaries() {
@@ -27,7 +27,7 @@ func (g headlineGoals) addToSummaries() {
 
 // isBasisOf reports whether a conclusion rests on all results of the experiment, and on no others. Only
 // then is its headline the one for which the experiment had a goal.
-func (r *Result) isBasisOf(l *comparison.Workload) bool {
+func (r *Result) isBasisOf(l *conclusion.Workload) bool {
 	used := map[int]bool{}
 	for _, run := range l.Basis().Runs {
 		if run.Experiment != r.Experiment {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
@@ -20,7 +21,7 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 	if len(others.Workloads) > 0 { // the targets on the steps of searches have been removed
 		plain = others
 	}
-	own := comparison.Judgement{Title: plain.Refs(), Comparison: plain, Targets: r.Targets}.Verdict()
+	own := comparison.Judgement{Title: plain.Refs(), Comparison: plain.Comparison, Targets: r.Targets}.Verdict()
 	r.failure = missedTargets(r.Targets)
 	if r.failure == nil && len(own.Obstacles) > 0 {
 		r.failure = obstacles(own)
@@ -52,7 +53,7 @@ func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
 
 // searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
 // by those of the workload's other searches, unless a newer one had the same conditions.
-func (j judges) searchesOf(ctx context.Context, l *comparison.Workload) ([]*comparison.FinalVerdict, error) {
+func (j judges) searchesOf(ctx context.Context, l *conclusion.Workload) ([]*comparison.FinalVerdict, error) {
 	first := l.SearchVerdict()
 	if first == nil {
 		return nil, nil

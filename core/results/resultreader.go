@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/optiondefaults"
@@ -89,9 +90,9 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		return r.readSizing(ctx, o, ids, environments)
 	}
 	source := &attemptsSource{resultReader: r}
-	c, err := comparison.Again(ctx, source, ids, r.selection, comparison.Needs{Latency: true, NoScaling: true})
+	c, err := conclusion.OfRead(comparison.Again(ctx, source, ids, r.selection, comparison.Needs{Latency: true, NoScaling: true}))
 	if _, corrupt := errors.AsType[*comparison.NoRuns](err); corrupt {
-		c = &comparison.Comparison{}
+		c = conclusion.Empty()
 	} else if err != nil {
 		return nil, err
 	}

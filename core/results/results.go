@@ -30,13 +30,14 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // Result is what some runs show. The embedded comparison holds the summary of each workload,
 // the warnings, the targets and the verdict. The verdict is nil if no threshold or target
 // applies.
 type Result struct {
-	*comparison.Comparison
+	*conclusion.Comparison
 	// Differences compares sides with a baseline. It is empty unless a gate or a query asks
 	// for sides.
 	Differences []*comparison.Differences
@@ -67,27 +68,26 @@ type Result struct {
 
 // ForJSON returns the comparison for a JSON document. If it has no verdict of its own, it gets the
 // newest verdict of a selected experiment, because scripts read that member.
-func (r *Result) ForJSON() *comparison.Comparison {
-	c := *r.Comparison
+func (r *Result) ForJSON() *conclusion.Comparison {
+	c := r.With(slices.Clone(r.Workloads))
 	c.Verdict = cmp.Or(r.wholeVerdict, c.Verdict)
 	if r.allTargets != nil {
 		c.Targets = r.allTargets
 	}
-	c.Workloads = slices.Clone(c.Workloads)
 	for i, l := range c.Workloads {
 		if l.SearchVerdict() != nil {
-			concluded := *l
+			concluded := l.Copy()
 			concluded.Summary = l.Conclusion()
-			c.Workloads[i] = &concluded
+			c.Workloads[i] = concluded
 		}
 	}
 	if r.Verdict != nil || r.newest == nil {
-		return &c
+		return c
 	}
 	v := *r.newest
 	v.Headline += fmt.Sprintf(onlyExperiment, v.Experiment)
 	c.Verdict = &v
-	return &c
+	return c
 }
 
 const onlyExperiment = " (experiment %d only)"
@@ -370,7 +370,7 @@ func (r *Result) judgeThresholds(ctx context.Context, from *archive.Archive, cri
 		}
 	}
 	j := comparison.Judgement{
-		Title: r.Refs(), Comparison: r.Comparison, Differences: r.Differences, Gate: criteria.Gate(r.Differences), Attempts: attempts,
+		Title: r.Refs(), Comparison: r.Comparison.Comparison, Differences: r.Differences, Gate: criteria.Gate(r.Differences), Attempts: attempts,
 	}
 	r.Verdict = j.Verdict()
 	r.Verdict.Bisect = bisectCommand(ctx, from, j.Gate)

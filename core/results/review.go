@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
@@ -23,7 +24,7 @@ import (
 
 // reviewBuilder collects the rows of a review. All columns are known before the first row.
 type reviewBuilder struct {
-	*comparison.Review
+	*conclusion.Review
 	runs  [][]*comparison.Run // by column
 	parts []*reviewPart       // one for each source
 
@@ -33,7 +34,7 @@ type reviewBuilder struct {
 
 // reviewPart is a source with what the builder knows about it.
 type reviewPart struct {
-	*comparison.ReviewSource
+	*conclusion.ReviewSource
 	of      *reviewedExperiment
 	name    string               // in a sentence, such as "the sizing"
 	columns map[string]int       // by the name of a store with its settings
@@ -55,7 +56,7 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	if err != nil {
 		return err
 	}
-	b := reviewBuilder{Review: &comparison.Review{Listed: reviewfacts.ListsExperiments(q.Selection)}}
+	b := reviewBuilder{Review: &conclusion.Review{Listed: reviewfacts.ListsExperiments(q.Selection)}}
 	chosen, err := choice.choose(ctx, b.Listed)
 	if err != nil {
 		return err
@@ -114,11 +115,11 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 	case e.precedence() == 2 && (len(workloads) != 1 || workloads[0].SearchVerdict() != nil || len(setupsOf(workloads[0]).All) == 0):
 		return
 	case len(workloads) == 0:
-		workloads = []*comparison.Workload{nil}
+		workloads = []*conclusion.Workload{nil}
 	}
 	b.Experiments = append(b.Experiments, e.Experiment)
 	for _, l := range workloads {
-		source := &comparison.ReviewSource{Experiment: e.Experiment, Suite: e.Suite, Started: e.runs[0].StartedAt, Sizing: e.sizing, Workload: l}
+		source := &conclusion.ReviewSource{Experiment: e.Experiment, Suite: e.Suite, Started: e.runs[0].StartedAt, Sizing: e.sizing, Workload: l}
 		p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
 		b.Sources = append(b.Sources, source)
 		b.parts = append(b.parts, p)

@@ -132,10 +132,10 @@ func (b *reviewBuilder) addConditions(ctx context.Context, from *archive.Archive
 		if err != nil {
 			return err
 		}
-		shown := *p.Workload
+		shown := p.Workload.Copy()
 		shown.Runs = p.runs
 		shown.Series = p.series
-		p.Shown = &shown
+		p.Shown = shown
 	}
 	for _, source := range b.Sources {
 		if source.Shown != nil {

@@ -3,9 +3,9 @@ package results
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -22,9 +22,9 @@ func TestAnInvalidValueKeepsItsLeadButGetsNoStar(t *testing.T) {
 		}
 		c := comparisontest.Compare(t, records)
 		c.Summarize(nil, nil)
-		p := &reviewPart{ReviewSource: &comparison.ReviewSource{Workload: c.Workloads[0]}, columns: map[string]int{}}
+		p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: c.Workloads[0]}, columns: map[string]int{}}
 		p.of = &reviewedExperiment{own: &Result{Comparison: c}}
-		b := reviewBuilder{Review: &comparison.Review{}}
+		b := reviewBuilder{Review: &conclusion.Review{}}
 		b.addComparedColumns(p)
 		b.addRows(p)
 		cell := b.Rows[0].Cells[1]

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
@@ -16,7 +17,7 @@ func silentFor(name string, outage, timeout time.Duration) finding.FailingStore 
 }
 
 func failureRows(f finding.LeaderFailures, silence bool, columns int) []comparison.ScorecardRow {
-	b := reviewBuilder{Review: &comparison.Review{}}
+	b := reviewBuilder{Review: &conclusion.Review{}}
 	b.Columns = make([]comparison.ScorecardColumn, columns)
 	sized := map[string]int{}
 	for column, name := range []string{"alpha", "beta", "gamma"}[:columns] {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -49,7 +50,7 @@ const watchDelayRow = "watch delay, p99 of worst run"
 
 // watchDelay returns the highest p99 of the watch delay in a candidate's runs at the stated load. It
 // returns "" if they had no watchers.
-func watchDelay(l *comparison.Workload, c *comparison.Candidate) string {
+func watchDelay(l *conclusion.Workload, c *comparison.Candidate) string {
 	runs := c.Stated().Runs
 	measuredRuns := map[int64]bool{}
 	var rows []*comparison.Row
@@ -77,7 +78,7 @@ func watchDelay(l *comparison.Workload, c *comparison.Candidate) string {
 }
 
 // unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".
-func unlikeWatches(l *comparison.Workload, store string) (code string) {
+func unlikeWatches(l *conclusion.Workload, store string) (code string) {
 	for _, s := range l.Series {
 		if s.Store == store {
 			code = cmp.Or(code, unlikeWork(l, s.Name, comparison.Part{Op: sample.OpWatch.String()}))

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 func TestASourceHasTheShortestNameThatNoOtherHas(t *testing.T) {
@@ -12,7 +13,7 @@ func TestASourceHasTheShortestNameThatNoOtherHas(t *testing.T) {
 	for _, l := range []*comparison.Workload{
 		{Name: "watch", Version: 1}, {Name: "lock", Version: 1}, {Name: "lock", Version: 2}, {Name: "put", Version: 1}, {Name: "put", Version: 1},
 	} {
-		b.parts = append(b.parts, &reviewPart{ReviewSource: &comparison.ReviewSource{Workload: l}, name: "its experiment"})
+		b.parts = append(b.parts, &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: conclusion.OfWorkload(l)}, name: "its experiment"})
 	}
 	var got []string
 	for _, p := range b.parts {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -17,7 +18,7 @@ import (
 // This file adds the rows of a sizing to a review.
 
 // runsOfCandidate returns the selected runs of a candidate that are complete.
-func runsOfCandidate(l *comparison.Workload, c *comparison.Candidate) []*comparison.Run {
+func runsOfCandidate(l *conclusion.Workload, c *comparison.Candidate) []*comparison.Run {
 	return slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !slices.Contains(c.Positions, r.Position) })
 }
 
@@ -164,7 +165,7 @@ func compareCandidates(a, b *comparison.Candidate) int {
 
 // addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
 // those, unless a store lacks that size or has another result there.
-func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, candidates map[int][]*comparison.Candidate) {
+func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *comparison.Sizing, candidates map[int][]*comparison.Candidate) {
 	b.group = "Your load: " + phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
 	b.topic = topicTarget
 	b.note(phrase.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
@@ -223,7 +224,7 @@ func (b *reviewBuilder) addLoad(l *comparison.Workload, s *comparison.Sizing, ca
 }
 
 // nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
-func nodeMemory(l *comparison.Workload, c *comparison.Candidate) string {
+func nodeMemory(l *conclusion.Workload, c *comparison.Candidate) string {
 	setting := runsOfCandidate(l, c)[0].ReservedMemory()
 	return finding.FormatMemory(c.NodeMemory) + phrase.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
 }

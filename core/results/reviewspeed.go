@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
@@ -35,12 +36,12 @@ type speedRows struct {
 }
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
-func setupsOf(l *comparison.Workload) finding.Setups {
+func setupsOf(l *conclusion.Workload) finding.Setups {
 	claim, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
 	return claim
 }
 
-func variationOf(l *comparison.Workload) finding.Variation {
+func variationOf(l *conclusion.Workload) finding.Variation {
 	return *cmp.Or(finding.Of(l.Summarize()).Variation, &finding.Variation{})
 }
 
@@ -347,7 +348,7 @@ func (s speedRows) marked(cell comparison.ScorecardCell, setup finding.Setup, st
 const notLikeForLike = "not like for like"
 
 // unlikeWork returns the code of the warning that a series sends other requests for an operation than the others, or "".
-func unlikeWork(l *comparison.Workload, series string, part comparison.Part) string {
+func unlikeWork(l *conclusion.Workload, series string, part comparison.Part) string {
 	for _, c := range l.Caveats {
 		if warning.UnlikeWork(c.Code) && c.SeverityFor("", series, part) != "" {
 			return c.Code

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -44,14 +45,14 @@ func pairedRounds(seed uint64, setups []comparisontest.Record) (all []comparison
 }
 
 // speedViews returns a comparison with its printed rows, and its slides by topic.
-func speedViews(t *testing.T, records []comparisontest.Record) (*comparison.Workload, []comparison.ScorecardRow, map[string]chart.Figure) {
+func speedViews(t *testing.T, records []comparisontest.Record) (*conclusion.Workload, []comparison.ScorecardRow, map[string]chart.Figure) {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
 	l := c.Workloads[0]
-	p := &reviewPart{ReviewSource: &comparison.ReviewSource{Workload: l}, columns: map[string]int{}}
+	p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: l}, columns: map[string]int{}}
 	p.of = &reviewedExperiment{own: &Result{Comparison: c}}
-	b := reviewBuilder{Review: &comparison.Review{}}
+	b := reviewBuilder{Review: &conclusion.Review{}}
 	b.addComparedColumns(p)
 	b.addComparison(p)
 	slides := map[string]chart.Figure{}
@@ -124,7 +125,7 @@ func TestLawEveryValueOfAVariedSettingIsNamedWithItsResults(t *testing.T) {
 	}
 }
 
-func expectSeriesNamed(t *testing.T, l *comparison.Workload, s *comparison.Series, rows []comparison.ScorecardRow, slides map[string]chart.Figure) {
+func expectSeriesNamed(t *testing.T, l *conclusion.Workload, s *comparison.Series, rows []comparison.ScorecardRow, slides map[string]chart.Figure) {
 	t.Helper()
 	writes := s.Operation(l.Parts[0])
 	var places []string

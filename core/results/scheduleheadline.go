@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
@@ -84,9 +85,9 @@ func (s *Scheduler) runs(ctx context.Context, id int64) ([]record.Run, error) {
 }
 
 // compare returns the latest attempts, without those that lost a node.
-func (s *Scheduler) compare(ctx context.Context, id int64) (*comparison.Comparison, error) {
+func (s *Scheduler) compare(ctx context.Context, id int64) (*conclusion.Comparison, error) {
 	if s.read != nil && !slices.ContainsFunc(s.read.runs, func(run record.Run) bool { return run.LostNodes > 0 }) {
 		return s.read.Comparison, nil
 	}
-	return comparison.Experiment(ctx, s.from, id, comparison.Needs{Latency: true})
+	return conclusion.OfRead(comparison.Experiment(ctx, s.from, id, comparison.Needs{Latency: true}))
 }

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
@@ -49,7 +50,7 @@ func (s *Scheduler) readSizing(ctx context.Context, id int64) (r *Result, err er
 	if s.read != nil {
 		return s.read, nil
 	}
-	r = &Result{Comparison: &comparison.Comparison{}, Experiment: id, Plan: s.plan}
+	r = &Result{Comparison: conclusion.Empty(), Experiment: id, Plan: s.plan}
 	if id == 0 {
 		return r, nil
 	}

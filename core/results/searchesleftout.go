@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -72,7 +73,7 @@ func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.
 
 // compareOutsideSearches sets the comparison and its sides. It uses the steps of searches only if the other runs lack
 // a side. A query without sides keeps them, because it judges each search. A store that never has the key is no side.
-func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archive, q Query) (err error) {
+func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archive, q Query) error {
 	keys := q.Selection.Keys()
 	if q.Other != nil {
 		keys = slices.Concat(keys, q.Other.Keys())
@@ -80,25 +81,27 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 	hide := (q.hasSides() || q.hideSearches) && !q.showSearches
 	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.oneImport}
 	baseline := &withoutSearches{Archive: q.Baseline, hide: hide && !namesRuns(cmp.Or(q.BaselineSelection, q.Selection).Keys())}
-	r.Differences, r.Comparison, err = q.compare(ctx, own, baseline)
+	all, c, err := q.compare(ctx, own, baseline)
 	if errors.Is(err, comparison.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
 		own = &withoutSearches{Archive: from}
-		r.Differences, r.Comparison, err = q.compare(ctx, own, &withoutSearches{Archive: q.Baseline})
+		all, c, err = q.compare(ctx, own, &withoutSearches{Archive: q.Baseline})
 	}
 	if err != nil {
 		return err
 	}
+	r.Differences = all
+	r.Comparison = conclusion.Of(c)
 	if len(q.By) == 1 && !q.judges() {
 		own.stores = storesWithout(q.By[0], r.Workloads)
 	}
 	if len(own.stores) > 0 {
-		all, c, err := q.compare(ctx, own, baseline)
+		all, c, err = q.compare(ctx, own, baseline)
 		if err != nil && !errors.Is(err, comparison.ErrSides) {
 			return err
 		}
 		if err == nil { // otherwise only those stores have the baseline, or a second side
 			r.Differences = all
-			r.Comparison = c
+			r.Comparison = conclusion.Of(c)
 			for _, store := range own.stores {
 				r.omittedStores = append(r.omittedStores, storename.Label(store))
 			}
@@ -110,9 +113,9 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 
 // ForHistory is like [comparison.Again], without the steps of searches. If the selection has such steps
 // nevertheless, their workloads get the verdicts of the searches.
-func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*comparison.Comparison, error) {
+func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs comparison.Needs) (*conclusion.Comparison, error) {
 	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
-	c, err := comparison.Again(ctx, source, ids, e, needs)
+	c, err := conclusion.OfRead(comparison.Again(ctx, source, ids, e, needs))
 	if err != nil {
 		return c, err
 	}
@@ -123,7 +126,7 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	}
 	c.OverTime = overtime.NewAnswer(tables)
 	searches, err := from.CapacitySearches(ctx)
-	hasSteps := func(l *comparison.Workload) bool {
+	hasSteps := func(l *conclusion.Workload) bool {
 		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
 	}
 	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
@@ -151,11 +154,11 @@ func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query
 	}
 	compared := r.Workloads
 	isNew := func(l *comparison.Workload) bool {
-		return !slices.ContainsFunc(compared, func(other *comparison.Workload) bool { return other.Ref() == l.Ref() })
+		return !slices.ContainsFunc(compared, func(other *conclusion.Workload) bool { return other.Ref() == l.Ref() })
 	}
 	for _, l := range whole.Workloads {
-		if isNew(l) {
-			r.Workloads = append(r.Workloads, l)
+		if isNew(l.Workload) {
+			r.SetWorkloads(append(r.Workloads, l))
 		}
 	}
 	for _, d := range whole.Differences {

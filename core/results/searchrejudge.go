@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
@@ -19,7 +19,7 @@ type rejudging struct {
 }
 
 // rejudge judges the archived steps of a search by other targets, if any of them applies to its workloads.
-func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []string, selected *comparison.Comparison) error {
+func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []string, selected *conclusion.Comparison) error {
 	plan := *r.Plan
 	plan.Require = slices.DeleteFunc(slices.Clone(require), func(text string) bool { return !appliesTo(r.Plan, text) })
 	if len(plan.Require) == 0 {
@@ -50,7 +50,7 @@ func appliesTo(plan *experiment.Plan, text string) bool {
 	})
 }
 
-func selectedPositions(c *comparison.Comparison, id int64) map[int]bool {
+func selectedPositions(c *conclusion.Comparison, id int64) map[int]bool {
 	positions := map[int]bool{}
 	for _, l := range c.Workloads {
 		for _, run := range l.Selected().Runs {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -30,7 +31,7 @@ func noteRates(s *comparison.Sizing, run experiment.Run) error {
 }
 
 // readSizing reads every attempt, because a violation counts even if its run was repeated.
-func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*comparison.Comparison, error) {
+func (r *Result) readSizing(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
 	return r.readAttempts(ctx, from, comparison.Needs{Latency: true, Lost: true})
 }
 

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -123,16 +124,16 @@ func plannedSizing(stores []string, multiples []float64) *comparison.Sizing {
 }
 
 // judgePlanned judges a planned experiment by its runs so far.
-func judgePlanned(t *testing.T, from comparison.TargetSource, runs []record.Account, s *comparison.Sizing, targets []string) *comparison.Comparison {
+func judgePlanned(t *testing.T, from comparison.TargetSource, runs []record.Account, s *comparison.Sizing, targets []string) *conclusion.Comparison {
 	t.Helper()
 	var ids []int64
 	for _, r := range runs {
 		ids = append(ids, r.ID)
 	}
-	c := &comparison.Comparison{}
+	c := conclusion.Empty()
 	var err error
 	if len(ids) > 0 {
-		c, err = comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true, Lost: true})
+		c, err = conclusion.OfRead(comparison.Again(t.Context(), from, ids, everything(t), comparison.Needs{Latency: true, Lost: true}))
 	}
 	check(t, err)
 	check(t, c.JudgeSizing(t.Context(), from, s, targets))

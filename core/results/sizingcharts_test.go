@@ -14,13 +14,14 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // sizedComparison executes a sizing experiment on modelled stores, and returns its judged runs.
-func sizedComparison(t *testing.T, stores []modelledStore, target string) *comparison.Comparison {
+func sizedComparison(t *testing.T, stores []modelledStore, target string) *conclusion.Comparison {
 	t.Helper()
 	a := newSizingArchive(t)
 	v := size(t, a, unlimited, stores, target)
@@ -29,7 +30,7 @@ func sizedComparison(t *testing.T, stores []modelledStore, target string) *compa
 	for _, r := range a.accounts {
 		ids = append(ids, r.ID)
 	}
-	c, err := comparison.Again(t.Context(), a, ids, everything(t), comparison.Needs{Latency: true, Lost: true})
+	c, err := conclusion.OfRead(comparison.Again(t.Context(), a, ids, everything(t), comparison.Needs{Latency: true, Lost: true}))
 	check(t, err)
 	c.Verdict = v
 	check(t, c.Workloads[0].JudgeSizings(func(int64) (*comparison.FinalVerdict, error) { return v, nil }))
@@ -47,7 +48,7 @@ func namedStores(stores ...modelledStore) []modelledStore {
 
 // drawSlidesOf returns the figures of some slides, each of which must fit a slide. It keeps their
 // pictures in the directory CHART_PICTURES, if that is set.
-func drawSlidesOf(t *testing.T, l *comparison.Workload, slides []kinds.Chosen) (figures []chart.Figure) {
+func drawSlidesOf(t *testing.T, l *conclusion.Workload, slides []kinds.Chosen) (figures []chart.Figure) {
 	t.Helper()
 	for _, chosen := range slides {
 		check(t, chosen.Fits(l))

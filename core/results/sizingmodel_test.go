@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -120,7 +121,7 @@ func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, p
 }
 
 // size executes the runs that the experiment still needs, and returns them with their verdict.
-func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...string) *comparison.Comparison {
+func (a *sampledArchive) size(t *testing.T, stores []sampledStore, targets ...string) *conclusion.Comparison {
 	t.Helper()
 	var names []string
 	for _, store := range stores {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
@@ -58,7 +59,7 @@ func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *c
 // noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
 // experiments, only the newest counts. It returns the goals of the finished experiments.
 func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
-	workloads := map[int64][]*comparison.Workload{}
+	workloads := map[int64][]*conclusion.Workload{}
 	for _, l := range r.Workloads {
 		newest := slices.MaxFunc(l.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
 		workloads[newest.Experiment] = append(workloads[newest.Experiment], l)

@@ -6,18 +6,19 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // judges judges the experiments of some selected runs, each at most once.
 type judges struct {
 	from     *archive.Archive
-	selected *comparison.Comparison
+	selected *conclusion.Comparison
 	require  []string // replace the required targets of a search
 	known    map[int64]*Result
 }
 
-func newJudges(from *archive.Archive, selected *comparison.Comparison, require []string) judges {
+func newJudges(from *archive.Archive, selected *conclusion.Comparison, require []string) judges {
 	return judges{from, selected, require, map[int64]*Result{}}
 }
 
@@ -48,7 +49,7 @@ func (j judges) verdictOf(ctx context.Context, id int64) (*comparison.FinalVerdi
 
 // JudgeGates sets the verdict of each workload whose runs all belong to one gate or search, so that
 // its charts do not contradict that verdict. It also judges the required targets. [Of] does this too.
-func JudgeGates(ctx context.Context, from *archive.Archive, c *comparison.Comparison) error {
+func JudgeGates(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) error {
 	err := c.JudgeRequired(ctx, from)
 	if err != nil || len(c.Workloads) == 0 {
 		return err
@@ -69,7 +70,7 @@ func (j judges) judgeWorkloads(ctx context.Context) error {
 		return err
 	}
 	for _, whole := range j.selected.Workloads {
-		for _, l := range []*comparison.Workload{whole, whole.Basis()} {
+		for _, l := range []*conclusion.Workload{whole, whole.Basis()} {
 			id := l.Runs[0].Experiment
 			if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
 				continue

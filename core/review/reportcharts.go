@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
@@ -34,13 +35,13 @@ type Drawing struct {
 	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
-	Link func(kinds.Chosen, *comparison.Workload) []report.Link
+	Link func(kinds.Chosen, *conclusion.Workload) []report.Link
 	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
 	LinkSlide func(chart.Provenance) []report.Link
 
 	onlyDeck   bool                   // see [Drawing.Deck]
-	compared   *comparison.Comparison // of the page
-	review     *comparison.Review     // of the page, or nil
+	compared   *conclusion.Comparison // of the page
+	review     *conclusion.Review     // of the page, or nil
 	stores     []string               // of the page, so that each has one colour in all charts
 	values     []chart.Values         // of the previous chart
 	files      []*namedFile
@@ -60,11 +61,11 @@ func (d *Drawing) errorText(err error) string {
 
 // Workload draws a page's charts for one workload. suffix is appended to the base name of
 // each file.
-func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix string) ([]report.Figure, error) {
+func (d *Drawing) Workload(ctx context.Context, l *conclusion.Workload, suffix string) ([]report.Figure, error) {
 	const mostSeries = 24
 	figures, err := d.Kinds(ctx, l, suffix, kinds.ForPage(l)...)
 	ofLatency := func(f report.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
-	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Charted().Series) > mostSeries {
+	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Basis().Series) > mostSeries {
 		return figures, err
 	}
 	// Percentiles need no samples, and stay readable with more series than distributions do.
@@ -75,7 +76,7 @@ func (d *Drawing) Workload(ctx context.Context, l *comparison.Workload, suffix s
 
 // Kinds draws the given charts of a workload. It skips charts that do not apply to the
 // runs.
-func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
+func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix string, some ...kinds.Chosen) ([]report.Figure, error) {
 	var figures []report.Figure
 	for _, chosen := range some {
 		if d.onlyDeck || chosen.Fits(l) != nil {
@@ -124,9 +125,9 @@ func (d *Drawing) Kinds(ctx context.Context, l *comparison.Workload, suffix stri
 }
 
 // makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
-func (d *Drawing) makeChart(l *comparison.Workload, chosen kinds.Chosen) (chart.Figure, error) {
+func (d *Drawing) makeChart(l *conclusion.Workload, chosen kinds.Chosen) (chart.Figure, error) {
 	if chosen.Name == "history" && d.compared != nil {
-		return kinds.History(withWorkload(d.compared, l.Name), comparison.Criteria{}.HistoryIn(d.compared), chosen.Options)
+		return kinds.History(withWorkload(d.compared, l.Name), d.compared.MarkedHistory(comparison.Criteria{}), chosen.Options)
 	}
 	if l.SearchVerdict() == nil && reviewfacts.Judges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
 		l = l.WithoutTargets()
@@ -145,7 +146,7 @@ func (d *Drawing) stamp(figure *chart.Figure) {
 }
 
 // Draw renders a figure of a workload and the tables of its values.
-func (d *Drawing) Draw(figure chart.Figure, _ *comparison.Workload) (report.Figure, error) {
+func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (report.Figure, error) {
 	d.stamp(&figure)
 	return d.drawWhole(figure, chart.Slide)
 }

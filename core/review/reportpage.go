@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
@@ -20,21 +21,21 @@ import (
 // Asked holds the user's options for a report.
 type Asked struct {
 	Title   string // defaults to the names of the workloads and stores
-	Versus  string // the baseline group; see comparison.Comparison.Contrasts for the default
+	Versus  string // the baseline group; see conclusion.Comparison.Contrasts for the default
 	Archive string // the archive's name
 	Command string // the command line that produces the report
 }
 
 // Page builds the report for a comparison and the differences between its groups.
 func Page(
-	ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing,
+	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*comparison.Differences, asked Asked, d *Drawing,
 ) (report.Page, error) {
 	page, err := d.page(ctx, from, c, differences, asked)
 	return page, d.finish(err)
 }
 
 // Deck returns the slides of a report's PDF, and the report without its charts. It is much quicker than [Page].
-func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *comparison.Comparison,
+func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion.Comparison,
 	differences []*comparison.Differences) (report.Page, []chart.Figure, error) {
 	own := *d
 	own.WithSlides = true
@@ -44,7 +45,7 @@ func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *comparison
 }
 
 func (d *Drawing) page(
-	ctx context.Context, from *archive.Archive, c *comparison.Comparison, differences []*comparison.Differences, asked Asked,
+	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, differences []*comparison.Differences, asked Asked,
 ) (report.Page, error) {
 	experiments, err := from.Experiments(ctx, c.Experiments()...)
 	if err != nil {
@@ -75,7 +76,7 @@ func (d *Drawing) page(
 	page, err := report.NewPage(report.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
 		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first.slides,
-		Draw: func(l *comparison.Workload, suffix string) ([]report.Figure, error) {
+		Draw: func(l *conclusion.Workload, suffix string) ([]report.Figure, error) {
 			source := reviewfacts.Source(c.Review, l, true)
 			if l.AboutSizing() && source != nil {
 				return first.timeline[source], nil
@@ -88,7 +89,7 @@ func (d *Drawing) page(
 			}
 			return d.Workload(ctx, l, suffix)
 		},
-		Slides: func(l *comparison.Workload, suffix string) ([]report.Slide, error) {
+		Slides: func(l *conclusion.Workload, suffix string) ([]report.Slide, error) {
 			source := reviewfacts.Source(c.Review, l, false)
 			if source != nil {
 				return first.slidesOf[source], nil
@@ -113,7 +114,7 @@ func (d *Drawing) page(
 
 // filesOf returns the files needed to repeat the experiments: experiment files, and
 // workloads that are not built in.
-func filesOf(ctx context.Context, from *archive.Archive, c *comparison.Comparison, experiments []record.Experiment) ([]report.File, error) {
+func filesOf(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, experiments []record.Experiment) ([]report.File, error) {
 	var files []report.File
 	for _, e := range experiments {
 		plan, err := experimentplan.Decode(e.Plan)

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
@@ -40,7 +41,7 @@ func (c caution) addTo(f *chart.Figure) {
 }
 
 // cautionsOf skips the sources whose warnings are among the review's doubts.
-func cautionsOf(ctx context.Context, from comparison.Detailed, r *comparison.Review) (cautions, error) {
+func cautionsOf(ctx context.Context, from comparison.Detailed, r *conclusion.Review) (cautions, error) {
 	found := cautions{}
 	for _, source := range r.Sources {
 		if source.Sizing || len(source.Distrust) > 0 || source.Workload == nil {

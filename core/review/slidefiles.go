@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/views/leftout"
 )
 
@@ -134,7 +135,7 @@ func sizingSlides() (slides []kinds.Slide, numbers map[string]int) {
 
 // drawSlides draws the slides of a workload, and returns those that apply, or else the [resultsSlide].
 // Each has a file for every suffix. `distrust` precedes their warnings.
-func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distrust []string, suffixes ...string) (links []report.Slide, _ error) {
+func (d *Drawing) drawSlides(ctx context.Context, l *conclusion.Workload, distrust []string, suffixes ...string) (links []report.Slide, _ error) {
 	if !d.WithSlides {
 		return nil, nil
 	}
@@ -173,19 +174,19 @@ func (d *Drawing) drawSlides(ctx context.Context, l *comparison.Workload, distru
 	return links, nil
 }
 
-func (d *Drawing) drawSlide(ctx context.Context, l *comparison.Workload, slide kinds.Slide, distrust, stems []string) ([]report.Slide, error) {
+func (d *Drawing) drawSlide(ctx context.Context, l *conclusion.Workload, slide kinds.Slide, distrust, stems []string) ([]report.Slide, error) {
 	figure, err := makeSlide(ctx, d.From, l, slide)
 	if err != nil {
 		return nil, err
 	}
 	if d.compared != nil && !l.AboutSizing() {
-		leftout.Note(&figure, d.compared)
+		leftout.Note(&figure, d.compared.Comparison)
 	}
 	figure.Warnings = slices.Concat(distrust, figure.Warnings)
 	return d.publish(d.stampSlide(figure), slide.Topic, stems...)
 }
 
-func makeSlide(ctx context.Context, from comparison.Detailed, l *comparison.Workload, slide kinds.Slide) (chart.Figure, error) {
+func makeSlide(ctx context.Context, from comparison.Detailed, l *conclusion.Workload, slide kinds.Slide) (chart.Figure, error) {
 	if slide.Fits(l) != nil {
 		return chart.Figure{}, kinds.ErrBrief
 	}

@@ -8,23 +8,23 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 )
 
 // opening holds the slides of a review. Each is drawn from one of its sources, so that it agrees with the table.
 type opening struct {
 	slides   []report.Slide
-	slidesOf map[*comparison.ReviewSource][]report.Slide
-	timeline map[*comparison.ReviewSource][]report.Figure // of a sizing's failovers, for the appendix
+	slidesOf map[*conclusion.ReviewSource][]report.Slide
+	timeline map[*conclusion.ReviewSource][]report.Figure // of a sizing's failovers, for the appendix
 }
 
 // drawReview draws the slides in the order of the table's rows.
-func (d *Drawing) drawReview(ctx context.Context, from *archive.Archive, c *comparison.Comparison) (o opening, err error) {
+func (d *Drawing) drawReview(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (o opening, err error) {
 	r := c.Review
-	o.slidesOf = map[*comparison.ReviewSource][]report.Slide{}
-	o.timeline = map[*comparison.ReviewSource][]report.Figure{}
+	o.slidesOf = map[*conclusion.ReviewSource][]report.Slide{}
+	o.timeline = map[*conclusion.ReviewSource][]report.Figure{}
 	for _, sizing := range []bool{true, false} {
 		for i := 0; r != nil && i < len(r.Sources); i++ {
 			if r.Sources[i].Sizing != sizing || r.Sources[i].Workload == nil {
@@ -54,7 +54,7 @@ func (d *Drawing) drawReview(ctx context.Context, from *archive.Archive, c *comp
 
 // drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it
 // only links to the files.
-func (d *Drawing) drawTable(ctx context.Context, r *comparison.Review, topic, name string) ([]report.Slide, error) {
+func (d *Drawing) drawTable(ctx context.Context, r *conclusion.Review, topic, name string) ([]report.Slide, error) {
 	if !d.WithSlides {
 		return nil, nil
 	}
@@ -71,7 +71,7 @@ func (d *Drawing) drawTable(ctx context.Context, r *comparison.Review, topic, na
 
 // drawSource gives the newest source of a workload the file names that depend on the selected workloads. The first
 // comparison's slides also have plain names, which a later experiment with another workload does not change.
-func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, source *comparison.ReviewSource, o *opening) (err error) {
+func (d *Drawing) drawSource(ctx context.Context, c *conclusion.Comparison, source *conclusion.ReviewSource, o *opening) (err error) {
 	selected := d.Selection
 	defer func() { d.Selection = selected }()
 	if len(c.SelectedOf()) > 1 { // a slide's provenance must select its own runs
@@ -82,12 +82,12 @@ func (d *Drawing) drawSource(ctx context.Context, c *comparison.Comparison, sour
 		_, among = c.SplitSizing()
 	}
 	suffix := fmt.Sprintf("-%s-experiment-%d", source.Workload.FileName(), source.Experiment)
-	i := slices.IndexFunc(among.Workloads, func(l *comparison.Workload) bool { return reviewfacts.Source(c.Review, l, source.Sizing) == source })
+	i := slices.IndexFunc(among.Workloads, func(l *conclusion.Workload) bool { return reviewfacts.Source(c.Review, l, source.Sizing) == source })
 	if i >= 0 {
 		suffix = report.FileSuffix(among, among.Workloads[i])
 	}
 	names := []string{suffix}
-	first := c.Review.Sources[slices.IndexFunc(c.Review.Sources, func(s *comparison.ReviewSource) bool { return s.Sizing == source.Sizing })]
+	first := c.Review.Sources[slices.IndexFunc(c.Review.Sources, func(s *conclusion.ReviewSource) bool { return s.Sizing == source.Sizing })]
 	if i >= 0 && suffix != "" && source == first {
 		names = []string{"", suffix}
 	}

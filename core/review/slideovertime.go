@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -23,12 +24,12 @@ const mostOverTime = 4
 
 // OverTime returns the sections that say what changed between experiments, with their slides. `c` is the
 // comparison that gave the answer.
-func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, answer overtime.Answer) ([]report.Section, error) {
+func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, answer overtime.Answer) ([]report.Section, error) {
 	sections, err := d.drawOverTime(ctx, from, c, answer)
 	return sections, d.finish(err)
 }
 
-func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *comparison.Comparison, answer overtime.Answer) ([]report.Section, error) {
+func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, answer overtime.Answer) ([]report.Section, error) {
 	sections := report.OverTimeSections(answer)
 	ofSuite := overtime.IsOfSuite(answer)
 	h, _ := overtime.HistoryOf(answer).(*comparison.History)
@@ -60,7 +61,7 @@ func nameOverTime(n int) string { return "over-time" + phrase.If(n > 0, "-"+strc
 // figureOverTime builds the slide of a table from the history h. It reads the runs of the table's series again only
 // if they are not exactly one workload of `c`, as with the earlier executions of a suite.
 func (d *Drawing) figureOverTime(
-	ctx context.Context, from *archive.Archive, c *comparison.Comparison, h *comparison.History, t *overtime.Table,
+	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, h *comparison.History, t *overtime.Table,
 ) (figure chart.Figure, err error) {
 	ids, experiments := runsOf(t.List)
 	if len(ids) == 0 {
@@ -81,7 +82,7 @@ func (d *Drawing) figureOverTime(
 		selected = narrow(phrase.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
 		e, err := selection.Parse(selected)
 		if err == nil {
-			own, err = comparison.Again(ctx, from, ids, e, kinds.NeedsOf(kind))
+			own, err = conclusion.OfRead(comparison.Again(ctx, from, ids, e, kinds.NeedsOf(kind)))
 		}
 		if err != nil {
 			return figure, err
@@ -121,10 +122,8 @@ func runsOf(list *history.List) (ids []int64, experiments []string) {
 }
 
 // withWorkload narrows a comparison to the versions of one workload.
-func withWorkload(c *comparison.Comparison, name string) *comparison.Comparison {
-	own := *c
-	own.Workloads = slices.DeleteFunc(slices.Clone(c.Workloads), func(l *comparison.Workload) bool { return l.Name != name })
-	return &own
+func withWorkload(c *conclusion.Comparison, name string) *conclusion.Comparison {
+	return c.With(slices.DeleteFunc(slices.Clone(c.Workloads), func(l *conclusion.Workload) bool { return l.Name != name }))
 }
 
 // narrow adds a term to a selection. One that cannot be narrowed stays as it is.

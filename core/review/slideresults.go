@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
@@ -29,7 +30,7 @@ func resultsSlide() kinds.Slide {
 }
 
 // listedExperiments returns the experiments that must have a slide: those that the user has listed, or the only one.
-func listedExperiments(c *comparison.Comparison) []int64 {
+func listedExperiments(c *conclusion.Comparison) []int64 {
 	selected := slices.Sorted(maps.Keys(c.SelectedOf()))
 	e, err := selection.Parse(c.Selection)
 	if len(selected) == 1 || err == nil && reviewfacts.ListsExperiments(e) {
@@ -39,7 +40,7 @@ func listedExperiments(c *comparison.Comparison) []int64 {
 }
 
 // drawListed draws a slide for each listed experiment of a workload whose runs are on none of the `others`.
-func (d *Drawing) drawListed(ctx context.Context, from *archive.Archive, l *comparison.Workload, others []report.Slide) (slides []report.Slide, _ error) {
+func (d *Drawing) drawListed(ctx context.Context, from *archive.Archive, l *conclusion.Workload, others []report.Slide) (slides []report.Slide, _ error) {
 	if !d.WithSlides {
 		return nil, nil
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
@@ -14,23 +15,23 @@ import (
 )
 
 // describeLoad returns the size of the load behind a source's rows.
-func describeLoad(r *comparison.Review, source *comparison.ReviewSource) string {
+func describeLoad(r *conclusion.Review, source *conclusion.ReviewSource) string {
 	if source.Sizing {
 		s := source.Workload.NewestSizing().Verdict.Sizing
 		return phrase.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
 	}
-	main := *source.Shown
+	main := source.Shown.Copy()
 	main.Runs = nil
 	for _, s := range main.Series {
 		main.Runs = append(main.Runs, s.Rows[0].Run)
 	}
 	stated := condition.OfSource(r, source)
-	size := cmp.Or(condition.Of(&main).Phrase(condition.Nodes, condition.Threads), stated.Phrase(condition.Nodes, condition.Threads))
+	size := cmp.Or(condition.Of(main).Phrase(condition.Nodes, condition.Threads), stated.Phrase(condition.Nodes, condition.Threads))
 	return phrase.JoinNames(size, stated.Phrase(condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated))
 }
 
 // describeRaised says which load a sizing measured in place of the one that describeLoad names, or returns "".
-func describeRaised(source *comparison.ReviewSource) string {
+func describeRaised(source *conclusion.ReviewSource) string {
 	if !source.Sizing {
 		return ""
 	}
@@ -39,21 +40,21 @@ func describeRaised(source *comparison.ReviewSource) string {
 }
 
 // kindsOfLoad returns the conditions that describeLoad states.
-func kindsOfLoad(source *comparison.ReviewSource) []condition.Kind {
+func kindsOfLoad(source *conclusion.ReviewSource) []condition.Kind {
 	if source.Sizing {
 		return []condition.Kind{condition.Emulated}
 	}
 	return []condition.Kind{condition.Mix, condition.Values, condition.Emulated}
 }
 
-func failuresOf(source *comparison.ReviewSource) finding.LeaderFailures {
+func failuresOf(source *conclusion.ReviewSource) finding.LeaderFailures {
 	if !source.Sizing || source.Workload == nil || source.Shown == nil {
 		return finding.LeaderFailures{}
 	}
 	return finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples())
 }
 
-func countAdapters(sources []*comparison.ReviewSource) (count int) {
+func countAdapters(sources []*conclusion.ReviewSource) (count int) {
 	for _, source := range sources {
 		for _, line := range failuresOf(source).Lines(true) {
 			if line.Adapter != "" {
@@ -65,7 +66,7 @@ func countAdapters(sources []*comparison.ReviewSource) (count int) {
 }
 
 // describeRepeats says how often a sizing's failures were measured, or returns "".
-func describeRepeats(source *comparison.ReviewSource) string {
+func describeRepeats(source *conclusion.ReviewSource) string {
 	failures := failuresOf(source)
 	repeats := failures.Repeats()
 	return phrase.If(repeats != "", failures.WithLoopback(phrase.Capitalize(repeats)+failures.LibraryRate())+".")
@@ -73,11 +74,11 @@ func describeRepeats(source *comparison.ReviewSource) string {
 
 // footerOf states a condition for the whole slide only if every source has it, and otherwise for its own rows.
 // The subtitle has the load of one source.
-func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtitle *comparison.ReviewSource) (sentences []string) {
+func footerOf(r *conclusion.Review, sources []*conclusion.ReviewSource, inSubtitle *conclusion.ReviewSource) (sentences []string) {
 	if len(sources) == 0 {
 		return nil
 	}
-	conditionsOf := func(source *comparison.ReviewSource) condition.Statement {
+	conditionsOf := func(source *conclusion.ReviewSource) condition.Statement {
 		if countAdapters(sources) > 0 {
 			return condition.OfSource(r, source).WithAdapters()
 		}
@@ -104,7 +105,7 @@ func footerOf(r *comparison.Review, sources []*comparison.ReviewSource, inSubtit
 			condition.Placement, condition.Memory, condition.Clients, condition.Tuning)...)
 		text := strings.TrimPrefix(strings.Join(texts, "; "), "; ")
 		subject := reviewfacts.Subject(source)
-		if slices.ContainsFunc(r.Sources, func(other *comparison.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {
+		if slices.ContainsFunc(r.Sources, func(other *conclusion.ReviewSource) bool { return other != source && other.Sizing == source.Sizing }) {
 			subject = fmt.Sprintf("Experiment %d", source.Experiment)
 		}
 		if text != "" {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
@@ -22,7 +23,7 @@ import (
 // This file builds the slides of a review's table.
 
 // Table builds the slide "review", which has a review's results, or the slide "features".
-func Table(ctx context.Context, from comparison.Detailed, r *comparison.Review, name string) (f chart.Figure, _ error) {
+func Table(ctx context.Context, from comparison.Detailed, r *conclusion.Review, name string) (f chart.Figure, _ error) {
 	switch name {
 	case "features":
 		f = featuresFigure(r)
@@ -41,7 +42,7 @@ func Table(ctx context.Context, from comparison.Detailed, r *comparison.Review, 
 }
 
 // provenanceOf records a table's runs. A table without a complete run cannot be redrawn, and has no kind.
-func provenanceOf(r *comparison.Review, kind string) (p chart.Provenance) {
+func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 	var targets []string
 	for _, source := range r.Sources {
 		l := source.Workload
@@ -68,7 +69,7 @@ func provenanceOf(r *comparison.Review, kind string) (p chart.Provenance) {
 const mostRows = 12
 
 // decidingRows omits the details until the measured rows fit the first slide, and then the last topics.
-func (c cautions) decidingRows(r *comparison.Review) (rows []comparison.ScorecardRow, omitted int) {
+func (c cautions) decidingRows(r *conclusion.Review) (rows []comparison.ScorecardRow, omitted int) {
 	rows = slices.DeleteFunc(reviewfacts.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment == 0 })
 	all := len(rows)
 	most := mostRows + countAdapters(r.Sources) // the user asked for these rows in addition
@@ -96,13 +97,13 @@ func finestDetail(rows []comparison.ScorecardRow) (finest int) {
 	return finest
 }
 
-func (c cautions) resultsFigure(r *comparison.Review) chart.Figure {
+func (c cautions) resultsFigure(r *conclusion.Review) chart.Figure {
 	rows, omitted := c.decidingRows(r)
 	return c.describedTable(r, rows, omitted)
 }
 
 // describedTable returns the first slide with some rows.
-func (c cautions) describedTable(r *comparison.Review, rows []comparison.ScorecardRow, omitted int) chart.Figure {
+func (c cautions) describedTable(r *conclusion.Review, rows []comparison.ScorecardRow, omitted int) chart.Figure {
 	f := tableFigure(r, rows)
 	title, isFinding := titleOfResults(r, f.Table[0][1:])
 	f.Title = title
@@ -111,8 +112,8 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 	}
 	f.Warnings = slices.Clone(r.Doubts)
 	f.Wordings = map[string]string{}
-	var shown []*comparison.ReviewSource
-	var inSubtitle *comparison.ReviewSource
+	var shown []*conclusion.ReviewSource
+	var inSubtitle *conclusion.ReviewSource
 	for _, source := range r.Sources {
 		i := slices.IndexFunc(rows, func(row comparison.ScorecardRow) bool { return row.Experiment == source.Experiment })
 		if i < 0 || source.Workload == nil {
@@ -156,21 +157,21 @@ func (c cautions) describedTable(r *comparison.Review, rows []comparison.Scoreca
 }
 
 // titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
-func titleOfResults(r *comparison.Review, columns []string) (title string, isFinding bool) {
+func titleOfResults(r *conclusion.Review, columns []string) (title string, isFinding bool) {
 	claim := strings.TrimSuffix(r.Finding, ".")
 	if len(columns) > 1 {
 		last := len(columns) - 1
 		title = slide.Title(claim, strings.Join(columns[:last], ", ")+" or "+columns[last]+"?", "How do the stores compare?")
 		return title, title == claim
 	}
-	judged := slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool {
+	judged := slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool {
 		return s.Sizing || s.Status != "" || len(s.Distrust) > 0
 	})
 	title = slide.Title(slices.Insert(finding.AskOfOneStore(columns[0]), 0, phrase.If(judged, claim))...)
 	return title, title == claim
 }
 
-func featuresFigure(r *comparison.Review) chart.Figure {
+func featuresFigure(r *conclusion.Review) chart.Figure {
 	f := tableFigure(r, slices.DeleteFunc(reviewfacts.Rows(r), func(row comparison.ScorecardRow) bool { return row.Experiment != 0 }))
 	f.Title = "What does each store offer?"
 	f.Subtitle = "The drivers declare these features; they were not measured."
@@ -187,7 +188,7 @@ func featuresFigure(r *comparison.Review) chart.Figure {
 	return f
 }
 
-func tableFigure(r *comparison.Review, rows []comparison.ScorecardRow) chart.Figure {
+func tableFigure(r *conclusion.Review, rows []comparison.ScorecardRow) chart.Figure {
 	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
 	for _, c := range r.Columns {
 		name := reviewfacts.Names(r).Side(c.Name, c.Version)

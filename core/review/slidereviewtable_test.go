@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -22,7 +23,7 @@ func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 		"row|1|1|1 (not like for like)":       {plain, plain, unlike},
 		"row|1|1 (2×, built by the driver)|–": {plain, built, absent},
 	} {
-		f := tableFigure(&comparison.Review{}, []comparison.ScorecardRow{{Name: "row", Cells: cells}})
+		f := tableFigure(&conclusion.Review{}, []comparison.ScorecardRow{{Name: "row", Cells: cells}})
 		got := strings.Join(f.Table[1], "|")
 		if got != want {
 			t.Errorf("got %q, want %q", got, want)

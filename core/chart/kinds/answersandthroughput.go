@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -77,7 +78,7 @@ func answers(b *briefing, f *chart.Figure) error {
 }
 
 // askOfStores returns the title of a chart that claims nothing. It names the stores and the workload, as far as they fit.
-func askOfStores(l *comparison.Workload) string {
+func askOfStores(l *conclusion.Workload) string {
 	stores := storename.Of(l.Runs).Each(display.Of(l.Runs).Stores(selection.ValuesOf(l.Runs, "store")))
 	named := "How do " + finding.List(stores) + " compare"
 	counted := "How do " + format.Count(len(stores), "store") + " compare"
@@ -145,7 +146,7 @@ func decidedHeadline(s *comparison.Summary) string {
 }
 
 // noteWorstRun names the worst run that a bar of zero hides, if the metric's worst run counts.
-func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, parts []comparison.Part) {
+func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure, parts []comparison.Part) {
 	definition := metric.Of(of)
 	m, known := comparison.FindMetric(definition.Name)
 	if !known || definition.Aggregation != metric.Worst {
@@ -168,7 +169,7 @@ func noteWorstRun(f *chart.Figure, l *comparison.Workload, of workload.Figure, p
 
 // defaultThroughput returns the total, unless the workload itself lists the throughput per
 // thread. Published results are per thread.
-func defaultThroughput(l *comparison.Workload, o Options) workload.Figure {
+func defaultThroughput(l *conclusion.Workload, o Options) workload.Figure {
 	asked := l.Answers.Declared && l.Answers.Has(workload.FigurePerThread)
 	known := !slices.Contains(selection.ValuesOf(l.Runs, "threads"), "") // an import may lack the thread count
 	if known && (asked || o.Published) {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -48,7 +49,7 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	if err != nil {
 		return nil, err
 	}
-	c := &comparison.Comparison{Workloads: []*comparison.Workload{l}}
+	c := &comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}
 	all, err := criteria.Split(c, v.keys, "")
 	if err != nil {
 		return nil, err
@@ -70,7 +71,7 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 }
 
 // isAboutSpeed reports whether the throughput and the p99 can stand for all primary metrics and targets of a workload.
-func isAboutSpeed(l *comparison.Workload) bool {
+func isAboutSpeed(l *conclusion.Workload) bool {
 	other := func(of workload.Figure) bool {
 		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
 	}

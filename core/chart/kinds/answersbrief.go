@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -61,7 +62,7 @@ func isRecipe(p comparison.Part) bool {
 }
 
 // leadingPeriods returns the metrics that describe the workload's planned actions, such as the stall of a defragmentation.
-func leadingPeriods(l *comparison.Workload) (figures []workload.Figure) {
+func leadingPeriods(l *conclusion.Workload) (figures []workload.Figure) {
 	for _, m := range metric.Periods() {
 		if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
 			figures = append(figures, workload.Figure(m.Name))
@@ -82,7 +83,7 @@ func (b *briefing) leadingMetric() workload.Figure {
 }
 
 // buildOneSlide omits the last metrics, and then the last panels, until the figure has one part.
-func (k Kind) buildOneSlide(l *comparison.Workload, o Options) (f chart.Figure, err error) {
+func (k Kind) buildOneSlide(l *conclusion.Workload, o Options) (f chart.Figure, err error) {
 	l = summarized(l)
 	for o.fewerMetrics = range mostBriefMetrics {
 		f, err = k.buildComparison(l, o)

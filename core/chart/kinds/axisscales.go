@@ -8,10 +8,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -30,7 +30,7 @@ func scaleOf(unit metric.Unit) chart.Scale {
 }
 
 // onScale replaces the names of presets with their numbers, unless two values would coincide.
-func onScale(l *comparison.Workload, key string, values []string) []string {
+func onScale(l *conclusion.Workload, key string, values []string) []string {
 	numbers := slices.Clone(values)
 	for i, value := range values {
 		if x, ok := l.OnScale(key, value); ok {
@@ -47,7 +47,7 @@ func onScale(l *comparison.Workload, key string, values []string) []string {
 }
 
 // unitOf returns the unit of a key that is a parameter or a size.
-func unitOf(l *comparison.Workload, key string) (unit workload.Unit) {
+func unitOf(l *conclusion.Workload, key string) (unit workload.Unit) {
 	if key == dimension.NodeMemory.Key {
 		return workload.UnitBytes
 	}

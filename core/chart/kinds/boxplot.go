@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -15,7 +16,7 @@ import (
 
 // boxplot shows the spread of each series' repeats in the workload's primary metrics. If
 // the only primary metric is throughput per thread, it also shows p99 latency.
-func boxplot(l *comparison.Workload, o Options) (chart.Figure, error) {
+func boxplot(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	f := figure("", "each dot is one run, and the number is their median", l)
 	setups := setupRowsOf(l)
 	f.Series = setups.stores

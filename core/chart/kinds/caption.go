@@ -5,8 +5,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -15,7 +15,7 @@ import (
 
 // figure returns a figure with the caption that all kinds share. The title is a claim, or "" for the kind's
 // question. `shows` follows the conditions in the subtitle.
-func figure(title, shows string, l *comparison.Workload) chart.Figure {
+func figure(title, shows string, l *conclusion.Workload) chart.Figure {
 	data := l.Ref() + " · " + format.Count(l.Compared, "run")
 	dates := condition.Dates(l)
 	if dates != "" {
@@ -29,7 +29,7 @@ func figure(title, shows string, l *comparison.Workload) chart.Figure {
 }
 
 // sources lists the sources of imported results.
-func sources(l *comparison.Workload) []string {
+func sources(l *conclusion.Workload) []string {
 	var all []string
 	for _, r := range l.Runs {
 		if r.Origin == nil {

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // cdf shows the latency of successful operations by percentile. The tail is stretched, as in HdrHistogram's plots.
@@ -107,7 +108,7 @@ func arrangeInRows(above, below []chart.Panel) (panels []chart.Panel, columns in
 // distribution returns the average across runs of each latency percentile. It stops at the first
 // percentile for which any run has too few samples, because an average of the remaining runs could
 // make the curve go backwards.
-func distribution(l *comparison.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
+func distribution(l *conclusion.Workload, s *comparison.Series, of comparison.Part, labelled []workload.Figure) []chart.Point {
 	o := s.Operation(of)
 	if o == nil {
 		return nil

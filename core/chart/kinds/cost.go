@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
 // successful operation, and total peak memory.
-func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
+func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	requested, err := requestedMetrics(l, o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -29,7 +30,7 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	})
 	setups, unmeasured := setupRowsOf(l).filter(func(s *comparison.Series) bool {
 		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
-			return slices.ContainsFunc(m.Parts(l), func(p comparison.Part) bool { return m.Estimate(inPhase(s, p.Phase)).N > 0 })
+			return slices.ContainsFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return m.Estimate(inPhase(s, p.Phase)).N > 0 })
 		})
 	})
 	if unmeasured != nil && setups.names != nil {
@@ -39,7 +40,7 @@ func resourceUsage(l *comparison.Workload, o Options) (chart.Figure, error) {
 	f.Series = setups.stores
 	for _, m := range metrics {
 		of := metric.Of(m.Name)
-		rows := partRows{setups, m.Parts(l)}
+		rows := partRows{setups, m.Parts(l.Workload)}
 		var bars chart.Bars
 		troubles := inPartRows(rows, func(s *comparison.Series, p comparison.Part) trouble {
 			return troubleOf(s, comparison.Part{Phase: p.Phase})

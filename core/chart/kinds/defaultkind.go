@@ -4,9 +4,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -15,11 +15,11 @@ import (
 // of these that applies: the candidates of a sizing experiment, the steps of a capacity search, fault impact, the stores over emulated
 // latencies, a sweep of the only parameter that varies, scaling
 // with the thread count, or bars of the primary metrics.
-func Fitting(l *comparison.Workload) (Kind, Options) {
+func Fitting(l *conclusion.Workload) (Kind, Options) {
 	if l.AboutSizing() {
 		return OfSizing()[0].Kind, Options{}
 	}
-	l = l.Charted()
+	l = l.Basis()
 	var swept []string
 	for _, key := range l.Keys {
 		if strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key) {
@@ -51,6 +51,6 @@ func Fitting(l *comparison.Workload) (Kind, Options) {
 }
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.
-func onlyPerThread(l *comparison.Workload) bool {
+func onlyPerThread(l *conclusion.Workload) bool {
 	return slices.Equal(l.Answers.Figures, []workload.Figure{workload.FigurePerThread})
 }

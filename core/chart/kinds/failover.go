@@ -8,13 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 func hasOutages(c *comparison.Candidate) bool { return len(c.Outages) > 0 }
 
-func withFailover(l *comparison.Workload) error {
+func withFailover(l *conclusion.Workload) error {
 	err := withSizing(l)
 	if err != nil || slices.ContainsFunc(l.NewestSizing().Verdict.Sizing.Candidates, hasOutages) {
 		return err
@@ -23,7 +24,7 @@ func withFailover(l *comparison.Workload) error {
 }
 
 // failover draws what the clients went through. If that is unknown, it draws each candidate's longest outage.
-func failover(l *comparison.Workload, o Options) (chart.Figure, error) {
+func failover(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
 	if len(s.FailoverExamples()) > 0 {
 		return failoverOfClients(l, o.Brief), nil

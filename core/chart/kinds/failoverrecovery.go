@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -20,7 +21,7 @@ import (
 const failoverQuestion = "How long do clients wait when the leader fails?"
 
 // failoverOfClients shows when each group of clients had recovered. A brief chart has only these times.
-func failoverOfClients(l *comparison.Workload, brief bool) chart.Figure {
+func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
 	s := l.Verdict.Sizing
 	examples := s.FailoverExamples()
 	found := finding.FailuresOf(examples)

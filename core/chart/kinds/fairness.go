@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -20,7 +21,7 @@ import (
 
 // fairness shows two things for each operation: each thread's successful operations
 // relative to an equal share, and each thread's p99 latency.
-func fairness(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func fairness(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	l, alone := multiThreaded(l)
 	axis, starts := threadAxis(l)
 	var shares, slowest []chart.Panel
@@ -82,7 +83,7 @@ func stateShares(panels []chart.Panel) string {
 }
 
 // severalThreads rejects a workload whose runs all have one thread.
-func severalThreads(l *comparison.Workload) error {
+func severalThreads(l *conclusion.Workload) error {
 	if l, _ := multiThreaded(l); len(l.Series) == 0 {
 		return hint.With(hint.RunThreadCounts, errkind.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads"))
 	}
@@ -94,12 +95,12 @@ var ErrOneThread = errors.New("one thread")
 
 // multiThreaded returns the workload without its single-threaded series, and the number of series
 // removed.
-func multiThreaded(l *comparison.Workload) (some *comparison.Workload, alone int) {
-	of := *l
+func multiThreaded(l *conclusion.Workload) (some *conclusion.Workload, alone int) {
+	of := l.Copy()
 	of.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool {
 		return !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Threads > 1 })
 	})
-	return &of, len(l.Series) - len(of.Series)
+	return of, len(l.Series) - len(of.Series)
 }
 
 // hasThreadP99 reports whether any thread in a panel has a p99.
@@ -109,7 +110,7 @@ func hasThreadP99(p chart.Panel) bool {
 
 // threadAxis gives each series its own stretch of the axis with one label, so that no series hides another. It returns
 // the position of each series' first thread.
-func threadAxis(l *comparison.Workload) (axis *chart.Axis, starts []float64) {
+func threadAxis(l *conclusion.Workload) (axis *chart.Axis, starts []float64) {
 	lasts := make([]int, len(l.Series))
 	for i, s := range l.Series {
 		for _, r := range s.Rows {
@@ -133,7 +134,7 @@ func threadAxis(l *comparison.Workload) (axis *chart.Axis, starts []float64) {
 type byThread struct{ share, p99 []chart.Point }
 
 // threadsOf computes a series' per-thread points. The first thread is at `start`.
-func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
+func threadsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part, start float64) byThread {
 	var shares, p99s [][]float64 // by thread, and then by run
 	for _, totals := range totalsOf(l, s, of) {
 		ops := int64(0)
@@ -162,7 +163,7 @@ func threadsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part,
 }
 
 // totalsOf returns the per-thread totals of each run in which any operation succeeded.
-func totalsOf(l *comparison.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
+func totalsOf(l *conclusion.Workload, s *comparison.Series, of comparison.Part) [][]comparison.ThreadTotal {
 	o := s.Operation(of)
 	if o == nil {
 		return nil
@@ -188,7 +189,7 @@ func jain(totals []comparison.ThreadTotal) float64 {
 }
 
 // stateJain puts the lowest Jain fairness index into the subtitle, and that of each series into the caption.
-func stateJain(f *chart.Figure, l *comparison.Workload, parts []comparison.Part) {
+func stateJain(f *chart.Figure, l *conclusion.Workload, parts []comparison.Part) {
 	type index struct {
 		name  string
 		value float64

@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
-func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
+func useBriefFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
 	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
 	f.Findings = nil
 	f.Finding = nil
@@ -23,7 +24,7 @@ func useBriefFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condi
 }
 
 // writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
-func writeFooter(f *chart.Figure, drawn *comparison.Workload, stated ...condition.Kind) {
+func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
 	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
 		if text != "" { // it may begin with a store's name, which keeps its case
 			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
@@ -67,7 +68,7 @@ func setWording(f *chart.Figure, text, sentence string) {
 }
 
 // describeAverages says how the runs were combined.
-func (k Kind) describeAverages(f chart.Figure, drawn *comparison.Workload) string {
+func (k Kind) describeAverages(f chart.Figure, drawn *conclusion.Workload) string {
 	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
 		return "Each value is from one run."
 	}
@@ -75,7 +76,7 @@ func (k Kind) describeAverages(f chart.Figure, drawn *comparison.Workload) strin
 }
 
 // countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
-func countRuns(l *comparison.Workload) string {
+func countRuns(l *conclusion.Workload) string {
 	i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
 	if i < 0 {
 		return runsPerSeries(l)
@@ -84,13 +85,13 @@ func countRuns(l *comparison.Workload) string {
 	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
 		return runsPerSeries(l)
 	}
-	repeated := *l
+	repeated := l.Copy()
 	repeated.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Runs == 1 })
-	return runsPerSeries(&repeated) + "; on " + format.Count(nodes, "node") + ", one run"
+	return runsPerSeries(repeated) + "; on " + format.Count(nodes, "node") + ", one run"
 }
 
 // averagesIn returns the kinds of average that a figure shows.
-func (k Kind) averagesIn(f chart.Figure, l *comparison.Workload) average.Kinds {
+func (k Kind) averagesIn(f chart.Figure, l *conclusion.Workload) average.Kinds {
 	kinds := average.KindsOf(f.Estimates()...)
 	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
 		kinds = average.KindsOf()
@@ -104,7 +105,7 @@ func (k Kind) averagesIn(f chart.Figure, l *comparison.Workload) average.Kinds {
 }
 
 // runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
-func runsPerSeries(l *comparison.Workload) string {
+func runsPerSeries(l *conclusion.Workload) string {
 	least, most := l.Compared, 0
 	for _, s := range l.Series {
 		least, most = min(least, s.Runs), max(most, s.Runs)

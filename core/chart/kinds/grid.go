@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -24,7 +25,7 @@ import (
 // grid shows one metric against two swept keys. Any other keys that vary define the sides.
 // Each side has a panel of values. Each store except the baseline also has a panel of ratios for
 // each setup. For a per-operation metric, each operation gets a row of these panels.
-func grid(l *comparison.Workload, o Options) (chart.Figure, error) {
+func grid(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	x, y, err := gridAxes(l.Runs, o.Over)
 	if err != nil {
 		return chart.Figure{}, err
@@ -126,7 +127,7 @@ func gridAxes(runs []*comparison.Run, over string) (x, y string, err error) {
 }
 
 // gridSides compares the sides that the keys define. It returns nil if there is only one side.
-func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Differences, error) {
+func gridSides(l *conclusion.Workload, keys []string, o Options) (*comparison.Differences, error) {
 	criteria, err := comparison.WithMargin(o.Margin)
 	switch {
 	case err != nil:
@@ -143,7 +144,7 @@ func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Di
 	if len(keys) == 0 {
 		return nil, nil
 	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, keys, o.Versus)
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, keys, o.Versus)
 	if errors.Is(err, comparison.ErrSides) && o.Versus == "" {
 		return nil, nil // the stores have no setup in common
 	}
@@ -155,7 +156,7 @@ func gridSides(l *comparison.Workload, keys []string, o Options) (*comparison.Di
 
 // sideKeys returns the keys whose values are compared in otherwise equal setups: the store and the keys that only follow
 // it, or else the variants of the only store, or else all keys that leave the load unchanged.
-func sideKeys(l *comparison.Workload, keys []string) []string {
+func sideKeys(l *conclusion.Workload, keys []string) []string {
 	if slices.Contains(keys, "store") {
 		return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return variesInAStore(l.Runs, key) })
 	}
@@ -168,7 +169,7 @@ func sideKeys(l *comparison.Workload, keys []string) []string {
 
 // plane places the values of a metric on a grid.
 type plane struct {
-	l             *comparison.Workload
+	l             *conclusion.Workload
 	of            workload.Figure
 	x, y          string
 	columns, rows []string // the values of x and y

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -15,15 +16,15 @@ import (
 )
 
 // hardwareOf returns a workload's finding about the hardware, or nil.
-func hardwareOf(l *comparison.Workload) *finding.Hardware {
+func hardwareOf(l *conclusion.Workload) *finding.Hardware {
 	if !slices.Contains(l.Keys, selection.Disk) && !slices.Contains(l.Keys, selection.Fsync) && !slices.Contains(l.Keys, selection.Distance) {
 		return nil
 	}
 	return setupsOf(l.Summarize()).Hardware
 }
 
-func withHardware(l *comparison.Workload) error {
-	if hardwareOf(l.Charted()) == nil {
+func withHardware(l *conclusion.Workload) error {
+	if hardwareOf(l.Basis()) == nil {
 		return errors.New("this chart needs several stores that were each measured with the same emulated disks, fsync latencies or distances; " +
 			"plot a sweep for one store")
 	}
@@ -79,7 +80,7 @@ func overHardware(b *briefing, f *chart.Figure) error {
 	return nil
 }
 
-func hardwareAxis(l *comparison.Workload, h *finding.Hardware) (axis chart.Axis, name string) {
+func hardwareAxis(l *conclusion.Workload, h *finding.Hardware) (axis chart.Axis, name string) {
 	axis.Unit = chart.Time
 	for _, c := range h.Conditions {
 		at := c.Storage()
@@ -106,7 +107,7 @@ func conditionOf(h *finding.Hardware, s *comparison.Series) int {
 }
 
 // underLowest narrows a matrix that has a finding about the hardware to the lowest emulated latencies.
-func underLowest(l *comparison.Workload) *comparison.Workload {
+func underLowest(l *conclusion.Workload) *conclusion.Workload {
 	h := hardwareOf(l)
 	if h == nil {
 		return l

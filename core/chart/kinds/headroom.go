@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
 )
 
 // headroom draws each candidate's worst values over the multiples of the load that were measured.
-func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func headroom(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
 	var steps []comparison.CapacityStep
 	axis := &chart.Axis{Unit: chart.Count}
@@ -55,7 +56,7 @@ func headroom(l *comparison.Workload, _ Options) (chart.Figure, error) {
 }
 
 // headroomTitle states the load that all clusters are known to carry, if that is more than the required one.
-func headroomTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) string {
+func headroomTitle(l *conclusion.Workload, drawn []comparison.CapacityMeasure) string {
 	targets := nameDrawnTargets(l.Verdict.Sizing, drawn)
 	least := math.Inf(1)
 	for _, c := range l.Verdict.Sizing.Candidates {

@@ -8,12 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // heatmap shows latency over time. Each series, or each of its client groups, has one panel,
 // which counts the operations of all the series' runs by end time and latency.
-func heatmap(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", "", l)
 	axis := &chart.Axis{Unit: chart.Time}
 	edges := rowsOf(l)
@@ -72,7 +73,7 @@ type heat struct {
 }
 
 // heatsOf returns the timeline of each series, split by client group.
-func heatsOf(l *comparison.Workload) (all []heat) {
+func heatsOf(l *conclusion.Workload) (all []heat) {
 	titles := distinctNames(legend(l))
 	for i, s := range l.Series {
 		c := l.Details.Courses[s]
@@ -118,7 +119,7 @@ const (
 
 // rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
 // per doubling as fit. The edges are aligned to histogram bucket boundaries.
-func rowsOf(l *comparison.Workload) []float64 {
+func rowsOf(l *conclusion.Workload) []float64 {
 	low, high := int64(math.MaxInt64), int64(0)
 	for _, c := range l.Details.Courses {
 		for _, p := range c.Parts {
@@ -175,7 +176,7 @@ func cells(c *comparison.Course, edges []float64) chart.Cells {
 }
 
 // phaseMarkers returns a line at the start of each phase, if there are several.
-func phaseMarkers(l *comparison.Workload, c *comparison.Course) (rules chart.Rules) {
+func phaseMarkers(l *conclusion.Workload, c *comparison.Course) (rules chart.Rules) {
 	for _, p := range c.Phases {
 		if p.Begun && len(l.Phases) > 1 && slices.Contains(l.Phases, p.Name) {
 			rules.X = append(rules.X, chart.Rule{At: float64(p.Started), Label: p.Name})

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
@@ -19,34 +20,34 @@ const historyQuestion = "What changed over time?"
 // History draws those series of the history h that have runs in the comparison c. Unlike [Kind.Make], it continues
 // them across the versions of a workload. Of several workloads, it draws that of [Options.Change], of the first change,
 // or of the first table of experiments.
-func History(c *comparison.Comparison, h *comparison.History, o Options) (chart.Figure, error) {
+func History(c *conclusion.Comparison, h *comparison.History, o Options) (chart.Figure, error) {
 	if len(c.Workloads) == 0 {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "there is nothing to draw: %s", c.Nothing())
 	}
 	name := workloadToDraw(c, h, o.Change)
-	var all, versions []*comparison.Workload
+	var all, versions []*conclusion.Workload
 	for _, l := range c.Workloads {
-		whole := *l
+		whole := l.Copy()
 		if len(l.Selected().Runs) > len(l.Runs) {
-			whole = *l.Selected()
+			whole = l.Selected().Copy()
 			whole.Details = l.Details
 		}
-		all = append(all, &whole)
+		all = append(all, whole)
 		if name == "" || l.Name == name {
-			versions = append(versions, &whole)
+			versions = append(versions, whole)
 		}
 	}
-	if slices.ContainsFunc(versions, func(l *comparison.Workload) bool { return l.Name != versions[0].Name }) {
+	if slices.ContainsFunc(versions, func(l *conclusion.Workload) bool { return l.Name != versions[0].Name }) {
 		return chart.Figure{}, errkind.Errorf(ErrHistory, "the selected runs are of different workloads, %s: add workload:NAME to the selection", c.Refs())
 	}
 	l := joinVersions(versions)
-	f, err := buildOrdinary(l, l, func(l *comparison.Workload) (chart.Figure, error) { return drawGrid(l, h, o) })
+	f, err := buildOrdinary(l, l, func(l *conclusion.Workload) (chart.Figure, error) { return drawGrid(l, h, o) })
 	f.Provenance = provenance("history", l, o, all...) // the other workloads affect the significance level
 	return withNames(f, l.Runs), err
 }
 
 // historyOfWorkload draws a workload for a caller that has no history.
-func historyOfWorkload(l *comparison.Workload, o Options) (chart.Figure, error) {
+func historyOfWorkload(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	criteria, err := comparison.WithMargin(o.Margin)
 	if err != nil {
 		return chart.Figure{}, err
@@ -55,7 +56,7 @@ func historyOfWorkload(l *comparison.Workload, o Options) (chart.Figure, error) 
 }
 
 // workloadToDraw returns the name of one of a comparison's workloads, or "" if the history prefers none.
-func workloadToDraw(c *comparison.Comparison, h *comparison.History, number int) string {
+func workloadToDraw(c *conclusion.Comparison, h *comparison.History, number int) string {
 	var names []string
 	for i, change := range h.Changes {
 		if number == 0 || number == i+1 {
@@ -67,7 +68,7 @@ func workloadToDraw(c *comparison.Comparison, h *comparison.History, number int)
 		names = append(names, name)
 	}
 	for _, name := range names {
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return l.Name == name }) {
+		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return l.Name == name }) {
 			return name
 		}
 	}
@@ -75,8 +76,8 @@ func workloadToDraw(c *comparison.Comparison, h *comparison.History, number int)
 }
 
 // joinVersions returns the last version of a workload, with the runs and caveats of all versions.
-func joinVersions(versions []*comparison.Workload) *comparison.Workload {
-	l := *versions[len(versions)-1]
+func joinVersions(versions []*conclusion.Workload) *conclusion.Workload {
+	l := versions[len(versions)-1].Copy()
 	for _, v := range versions[:len(versions)-1] {
 		l.Runs, l.Compared = slices.Concat(l.Runs, v.Runs), l.Compared+v.Compared
 		l.Caveats = slices.Concat(l.Caveats, v.Caveats)
@@ -87,5 +88,5 @@ func joinVersions(versions []*comparison.Workload) *comparison.Workload {
 			l.Until = v.Until
 		}
 	}
-	return &l
+	return l
 }

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
@@ -70,8 +71,8 @@ func (b *historyChart) addDoubts(doubts []string, heading, short string) {
 }
 
 // caveatsOfLines narrows a workload to the setups of some lines, and to the caveats that apply to their history.
-func caveatsOfLines(whole *comparison.Workload, lines trend.Group) *comparison.Workload {
-	l := *whole
+func caveatsOfLines(whole *conclusion.Workload, lines trend.Group) *conclusion.Workload {
+	l := whole.Copy()
 	l.Series = nil
 	var kept claim
 	for _, s := range whole.Series {
@@ -91,7 +92,7 @@ func caveatsOfLines(whole *comparison.Workload, lines trend.Group) *comparison.W
 		}
 		return len(l.Series) < len(whole.Series) && kept.severityOf(c) == "" && c.Severity != measured.SeverityInvalid
 	})
-	return &l
+	return l
 }
 
 // omissions names the results that the chart lacks, and the history's own caveats.
@@ -123,7 +124,7 @@ func (b *historyChart) omissions(h *comparison.History, drawn trend.Group) (text
 }
 
 // stateNoHistory says that no series has a second result, and what to do.
-func stateNoHistory(l *comparison.Workload) (claim, advice string) {
+func stateNoHistory(l *conclusion.Workload) (claim, advice string) {
 	repeat := func(command string) string { return "To add a point, repeat " + command + " with the same flags." }
 	switch {
 	case selection.Varies(l.Runs, "experiment"):

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -30,7 +31,7 @@ func isByThreads(by string) bool {
 }
 
 // historyFilter checks the options, and returns the filter that they stand for.
-func historyFilter(l *comparison.Workload, h *comparison.History, o Options) (f trend.Filter, err error) {
+func historyFilter(l *conclusion.Workload, h *comparison.History, o Options) (f trend.Filter, err error) {
 	if o.Change < 0 || o.Change > len(h.Changes) {
 		return f, errkind.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
 			o.Change, format.Count(len(h.Changes), "change"))

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -25,7 +26,7 @@ const (
 // historyChart builds every chart over time. The options only choose its lines and their cells.
 type historyChart struct {
 	chart.Figure
-	load   *comparison.Workload
+	load   *conclusion.Workload
 	trends *trend.Trends
 	axis   *timeseries.Axis
 	names  storename.Names
@@ -43,12 +44,12 @@ type historyChart struct {
 }
 
 // drawGrid draws the history of the workload l.
-func drawGrid(l *comparison.Workload, h *comparison.History, o Options) (chart.Figure, error) {
+func drawGrid(l *conclusion.Workload, h *comparison.History, o Options) (chart.Figure, error) {
 	filter, err := historyFilter(l, h, o)
 	if err != nil {
 		return chart.Figure{}, err
 	}
-	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: trend.Of(l, h, filter)}
+	b := &historyChart{Figure: figure(historyQuestion, "", l), load: l, trends: trend.Of(l.Workload, h, filter)}
 	b.names = storename.Of(l.Runs)
 	rename := b.names.ProseRenamer()
 	b.rename = func(text string) string { return strings.ReplaceAll(rename(text), "…)", ")") } // a hash would look like a cut text

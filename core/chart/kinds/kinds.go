@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
@@ -19,8 +20,8 @@ type Kind struct {
 
 	question string                              // the title if the figure has no claim that fits one line
 	says     string                              // explains the values in the footer; empty for averages
-	omits    func(*comparison.Workload) []string // returns warnings that do not apply to this kind
-	fits     func(*comparison.Workload) error    // rejects unsuitable workloads; nil accepts all
+	omits    func(*conclusion.Workload) []string // returns warnings that do not apply to this kind
+	fits     func(*conclusion.Workload) error    // rejects unsuitable workloads; nil accepts all
 	make     maker
 
 	// compare replaces make in the kinds that share their code with the slides on a comparison.
@@ -33,11 +34,11 @@ type Kind struct {
 	noOutages bool // the kind shows no outage, unless Options.Metric names one
 }
 
-type maker func(*comparison.Workload, Options) (chart.Figure, error)
+type maker func(*conclusion.Workload, Options) (chart.Figure, error)
 
 // Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
 // needless reading.
-func (k Kind) Fits(l *comparison.Workload) error {
+func (k Kind) Fits(l *conclusion.Workload) error {
 	if k.fits == nil {
 		return nil
 	}
@@ -45,7 +46,7 @@ func (k Kind) Fits(l *comparison.Workload) error {
 }
 
 // Read reads the per-run data that the kind needs in addition to the comparison.
-func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
+func (k Kind) Read(ctx context.Context, from comparison.Detailed, l *conclusion.Workload) error {
 	if err := condition.Read(ctx, from, l); err != nil {
 		return err
 	}
@@ -309,7 +310,7 @@ func withBriefFlag(all []Kind) []Kind {
 
 // ofIntervals returns the warnings about too few repeats, which do not apply to charts without
 // confidence intervals of averages.
-func ofIntervals(l *comparison.Workload) []string { return l.FewRepeats }
+func ofIntervals(l *conclusion.Workload) []string { return l.FewRepeats }
 
 // Names returns the names of all kinds.
 func Names() []string {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
@@ -19,7 +20,7 @@ import (
 )
 
 // legend returns the legend entries for a workload's series.
-func legend(l *comparison.Workload) []chart.Series {
+func legend(l *conclusion.Workload) []chart.Series {
 	names := make([]chart.Series, len(l.Series))
 	v := variantsOf(l, l.Keys)
 	for i, s := range l.Series {
@@ -54,7 +55,7 @@ func keyPhrase(key string) string {
 }
 
 // keyLabel returns the axis label of a swept key.
-func keyLabel(l *comparison.Workload, key string) string {
+func keyLabel(l *conclusion.Workload, key string) string {
 	if key == "threads" || key == "nodes" {
 		return key
 	}

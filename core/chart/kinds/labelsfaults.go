@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	planned "github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -58,7 +59,7 @@ func describeFault(name string) string {
 
 // headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".
 // It names the phase only if that tells panels apart.
-func headingWithoutOperation(l *comparison.Workload, of workload.Figure, part comparison.Part) string {
+func headingWithoutOperation(l *conclusion.Workload, of workload.Figure, part comparison.Part) string {
 	m := metric.Of(of)
 	heading := phrase.Capitalize(label(l, of))
 	inPhase := " in phase " + part.Phase

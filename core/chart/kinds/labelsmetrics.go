@@ -3,8 +3,8 @@ package kinds
 import (
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -21,7 +21,7 @@ func legendOf(figures []workload.Figure) string {
 
 // label returns a metric's axis label. For a rate search, the label includes the latency
 // target. In an open loop, throughput is labelled "achieved".
-func label(l *comparison.Workload, of workload.Figure) string {
+func label(l *conclusion.Workload, of workload.Figure) string {
 	switch {
 	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
 		return "ops/s achieved in total"
@@ -34,7 +34,7 @@ func label(l *comparison.Workload, of workload.Figure) string {
 }
 
 // quantityOf names a metric in a title.
-func quantityOf(l *comparison.Workload, of workload.Figure) string {
+func quantityOf(l *conclusion.Workload, of workload.Figure) string {
 	if of == workload.FigurePerThread {
 		return "throughput per thread"
 	}

@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/views/document"
 	"github.com/benchctl/benchctl/internal/views/slide"
@@ -106,6 +107,6 @@ func renamePanel(p chart.Panel, rename renamer) chart.Panel {
 }
 
 // slideTitle is like [slide.Title], and measures the titles with the names that they will have.
-func slideTitle(l *comparison.Workload, titles ...string) string {
+func slideTitle(l *conclusion.Workload, titles ...string) string {
 	return slide.Title(document.Map(titles, storename.Of(l.Runs).ProseRenamer())...)
 }

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/values/display"
@@ -32,7 +33,7 @@ type variants struct {
 type runGroup = selection.Group[*comparison.Run]
 
 // variantsOf finds the variants among some keys. Each store's are in the typed order, or else in that of their measurement.
-func variantsOf(l *comparison.Workload, keys []string) (v variants) {
+func variantsOf(l *conclusion.Workload, keys []string) (v variants) {
 	count := func(keys ...string) int { return len(selection.GroupBy(l.Runs, append([]string{"store"}, keys...)...)) }
 	isLoad := func(key string) bool {
 		return condition.IsAxis(key) || key == transport.SharingKey || !slices.Contains(keys, key)
@@ -174,7 +175,7 @@ func (v variants) word(r *comparison.Run, key string) string {
 }
 
 // describeVariants names the only store of a chart of its variants, and the settings that their short names omit.
-func describeVariants(f chart.Figure, l *comparison.Workload) string {
+func describeVariants(f chart.Figure, l *conclusion.Workload) string {
 	v := variantsOf(l, l.Keys)
 	if len(v.all) == 0 {
 		return ""
@@ -191,7 +192,7 @@ func describeVariants(f chart.Figure, l *comparison.Workload) string {
 }
 
 // describeUnnamed returns a clause for each variant of a store that differs from the others in more than its name says.
-func (v variants) describeUnnamed(l *comparison.Workload, store string) (clauses []string) {
+func (v variants) describeUnnamed(l *conclusion.Workload, store string) (clauses []string) {
 	if len(v.all) > mostDescribed {
 		return nil
 	}

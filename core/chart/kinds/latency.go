@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -193,7 +194,7 @@ const fromRequest = "from request to reply"
 
 // measuredFrom describes when the latency measurement of the parts starts and ends. This
 // depends on the operation, and on whether the load is an open or a closed loop.
-func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
+func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 	const answered, due = fromRequest, "from intended start to reply"
 	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	type kind struct{ op, from string }
@@ -227,6 +228,6 @@ func measuredFrom(l *comparison.Workload, parts []comparison.Part) string {
 }
 
 // open reports whether a part's client group or phase was an open loop in any run.
-func open(l *comparison.Workload, of comparison.Part) bool {
+func open(l *conclusion.Workload, of comparison.Part) bool {
 	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return s.Load(of).Offered.N > 0 })
 }

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -20,7 +21,7 @@ import (
 // Make builds the figure for a workload. If the runs belong to several experiments, it draws the first
 // comparison among them that allows the chart. It fills in the provenance except for Program and
 // Selection.
-func (k Kind) Make(l *comparison.Workload, o Options) (chart.Figure, error) {
+func (k Kind) Make(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if k.needsRunData() {
 		return k.makeOf(l, k.charted(l), o)
 	}
@@ -48,7 +49,7 @@ func (k Kind) needsRunData() bool {
 }
 
 // charted returns the first candidate that the kind accepts, or else the last.
-func (k Kind) charted(l *comparison.Workload) (part *comparison.Workload) {
+func (k Kind) charted(l *conclusion.Workload) (part *conclusion.Workload) {
 	for part = range k.candidates(l, Options{}) {
 		if k.fits == nil || k.fits(part) == nil {
 			break
@@ -58,8 +59,8 @@ func (k Kind) charted(l *comparison.Workload) (part *comparison.Workload) {
 }
 
 // candidates yields the parts of a workload that a chart may show, in order of preference.
-func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison.Workload] {
-	return func(yield func(*comparison.Workload) bool) {
+func (k Kind) candidates(l *conclusion.Workload, o Options) iter.Seq[*conclusion.Workload] {
+	return func(yield func(*conclusion.Workload) bool) {
 		if k.ofSizing {
 			yield(l.NewestSizing())
 			return
@@ -77,7 +78,7 @@ func (k Kind) candidates(l *comparison.Workload, o Options) iter.Seq[*comparison
 
 // spansComparisons reports whether the chart prefers all current runs to one comparison. A grid may
 // be built from several commands, and published results are imported to be drawn with measured ones.
-func (k Kind) spansComparisons(l *comparison.Workload) bool {
+func (k Kind) spansComparisons(l *conclusion.Workload) bool {
 	switch k.Name {
 	case "grid":
 		return !slices.ContainsFunc(l.Keys, runchoice.IsCondition) && !slices.Contains(l.Current().Keys, versionKey)
@@ -94,7 +95,7 @@ func (k Kind) spansComparisons(l *comparison.Workload) bool {
 }
 
 // axes returns the keys that a chart compares by, or nil if any comparison will do.
-func (k Kind) axes(l *comparison.Workload, o Options) (keys []string) {
+func (k Kind) axes(l *conclusion.Workload, o Options) (keys []string) {
 	switch {
 	case o.By != "":
 		return strings.Split(o.By, ",")
@@ -114,7 +115,7 @@ func (k Kind) axes(l *comparison.Workload, o Options) (keys []string) {
 
 // noteBasis says which of the selected runs a figure omits, and warns of sides that were not
 // measured together. It returns the first of these texts.
-func noteBasis(f *chart.Figure, l *comparison.Workload, o Options) string {
+func noteBasis(f *chart.Figure, l *conclusion.Workload, o Options) string {
 	s := l.Summarize()
 	text := cmp.Or(o.Basis, s.Basis)
 	if s.Differences == nil || !selection.Varies(l.Runs, "experiment") {
@@ -130,13 +131,13 @@ func noteBasis(f *chart.Figure, l *comparison.Workload, o Options) string {
 
 // makeOf builds the figure of `l`, which is a part of the selected runs. Only a search's own charts state
 // its verdict. Any other chart of its steps says what it shows, and draws no conclusion.
-func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, error) {
+func (k Kind) makeOf(whole, l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if l.Details.Environments == nil && whole.Details.Environments != nil { // Read describes the testbed of all selected runs
-		narrowed := *l
+		narrowed := l.Copy()
 		narrowed.Details.Environments = whole.Details.Environments
 		narrowed.Details.GivenOptions = whole.Details.GivenOptions
 		narrowed.Details.Undated = whole.Details.Undated
-		l = &narrowed
+		l = narrowed
 	}
 	if searches := searchesOf(l, o.axis()); k.Name == "sweep" && o.Metric == "" && len(searches) > 0 {
 		if o.inDeck {
@@ -151,12 +152,12 @@ func (k Kind) makeOf(whole, l *comparison.Workload, o Options) (chart.Figure, er
 		f, err := k.build(l, o)
 		return withNames(f, l.Runs), err
 	}
-	f, err := buildOrdinary(whole, l, func(l *comparison.Workload) (chart.Figure, error) { return k.build(l, o) })
+	f, err := buildOrdinary(whole, l, func(l *conclusion.Workload) (chart.Figure, error) { return k.build(l, o) })
 	return withNames(f, l.Runs), err
 }
 
 // build builds the figure of all runs of a workload.
-func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
+func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	k.noOutages = k.noOutages && o.Metric == "" && !workload.Figure(l.Primary().Name).OfFaults()
 	if k.Name == "answers" && o.Brief && o.Metric == "" {
 		return k.buildOneSlide(l, o)
@@ -216,7 +217,7 @@ func (k Kind) build(l *comparison.Workload, o Options) (chart.Figure, error) {
 }
 
 // provenance describes a chart of the workload l that was computed from the runs of some workloads.
-func provenance(kind string, l *comparison.Workload, o Options, from ...*comparison.Workload) chart.Provenance {
+func provenance(kind string, l *conclusion.Workload, o Options, from ...*conclusion.Workload) chart.Provenance {
 	p := chart.Provenance{Kind: kind, Options: display.Of(l.Runs).Record(o.given()), Workload: l.Ref(), SHA256: l.SHA256}
 	if given := l.GivenTargets(); given != nil {
 		p.Options["require"] = strings.Join(given, " ")

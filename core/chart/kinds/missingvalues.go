@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -23,7 +24,7 @@ type missing struct {
 
 // add records that a metric is absent from every series for one part. It skips searches
 // that found no rate, which have their own warning.
-func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) add(l *conclusion.Workload, f workload.Figure, of comparison.Part) {
 	name, group := shortLabel(f)+" of "+of.Name, groupOf(f)
 	searched := func(s *comparison.Series) bool { return s.Phase(of.Phase).Searches > 0 }
 	switch {
@@ -41,7 +42,7 @@ func (m *missing) add(l *comparison.Workload, f workload.Figure, of comparison.P
 
 // addSparse records a percentile that is drawn for a part, if some series has too few samples
 // for it.
-func (m *missing) addSparse(l *comparison.Workload, f workload.Figure, of comparison.Part) {
+func (m *missing) addSparse(l *conclusion.Workload, f workload.Figure, of comparison.Part) {
 	lacks := func(s *comparison.Series) bool { return hasSamples(s, of) && s.Answer(f, of).N == 0 }
 	if f.OfLatency() && !slices.Contains(m.sparse, shortLabel(f)) && slices.ContainsFunc(l.Series, lacks) {
 		m.sparse = append(m.sparse, shortLabel(f))
@@ -63,7 +64,7 @@ func (v panelValues) isSparse(s *comparison.Series) bool {
 }
 
 // latency records that no series has the named latency result for a part.
-func (m *missing) latency(l *comparison.Workload, name string, of comparison.Part) {
+func (m *missing) latency(l *conclusion.Workload, name string, of comparison.Part) {
 	succeeded, measured := false, false
 	for _, s := range l.Series {
 		if o := s.Operation(of); o != nil {
@@ -103,7 +104,7 @@ func (m *missing) lines() []string {
 
 // emptySeriesNotes returns caption lines that name the series in which no operation succeeded, and any
 // other series without a value.
-func emptySeriesNotes(l *comparison.Workload, all, empty []chart.Series) []string {
+func emptySeriesNotes(l *conclusion.Workload, all, empty []chart.Series) []string {
 	var failed, others []string
 	succeeded := succeededSeries(l)
 	isEmpty := map[string]bool{}
@@ -140,7 +141,7 @@ func anySucceeded(s *comparison.Series) bool {
 type wordIndex map[string][][]string
 
 // succeededSeries indexes the series in which any operation succeeded.
-func succeededSeries(l *comparison.Workload) wordIndex {
+func succeededSeries(l *conclusion.Workload) wordIndex {
 	index := wordIndex{}
 	for _, s := range l.Series {
 		if anySucceeded(s) {

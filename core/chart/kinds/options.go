@@ -6,7 +6,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -37,7 +37,7 @@ type Options struct {
 
 	servers *servers             // set by Read
 	inDeck  bool                 // the chart is one of the [Slides]
-	drawn   *comparison.Workload // the series that a brief verdict or grid shows
+	drawn   *conclusion.Workload // the series that a brief verdict or grid shows
 
 	fewerMetrics int // the number of metrics that the brief chart of the `answers` has no room for
 }

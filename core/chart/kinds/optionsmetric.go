@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // kindsPerThread lists the kinds that can draw the metric throughput-per-thread.
@@ -27,7 +28,7 @@ func isPerThread(name string) bool {
 }
 
 // requestedMetrics parses [Options.Metric]. It returns each metric once, with aliases resolved.
-func requestedMetrics(l *comparison.Workload, list string) (figures []workload.Figure, _ error) {
+func requestedMetrics(l *conclusion.Workload, list string) (figures []workload.Figure, _ error) {
 	for word := range strings.SplitSeq(list, ",") {
 		names, err := comparison.ParseMetrics(word)
 		if isPerThread(word) {
@@ -46,18 +47,18 @@ func requestedMetrics(l *comparison.Workload, list string) (figures []workload.F
 }
 
 // withMetrics returns the workload with the listed metrics in place of its `answers`.
-func withMetrics(l *comparison.Workload, list string) (*comparison.Workload, error) {
+func withMetrics(l *conclusion.Workload, list string) (*conclusion.Workload, error) {
 	figures, err := requestedMetrics(l, list)
 	if err != nil || len(figures) == 0 {
 		return l, err
 	}
-	chosen := *l
+	chosen := l.Copy()
 	chosen.Answers.Figures = figures
-	return &chosen, nil
+	return chosen, nil
 }
 
 // oneMetric returns the requested metric, or else the primary one.
-func oneMetric(l *comparison.Workload, list string) (workload.Figure, error) {
+func oneMetric(l *conclusion.Workload, list string) (workload.Figure, error) {
 	figures, err := requestedMetrics(l, list)
 	switch {
 	case err != nil:
@@ -71,7 +72,7 @@ func oneMetric(l *comparison.Workload, list string) (workload.Figure, error) {
 }
 
 // barsOfMetrics draws the panels that the kind "answers" has for the requested metrics.
-func barsOfMetrics(l *comparison.Workload, o Options) (chart.Figure, error) {
+func barsOfMetrics(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	b, err := newBriefing(l, o)
 	if err != nil {
 		return chart.Figure{}, err

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -25,7 +26,7 @@ import (
 var ErrNoFaults = errors.New("no faults")
 
 // withFaults rejects a workload that has no fault with a measured impact.
-func withFaults(l *comparison.Workload) error {
+func withFaults(l *conclusion.Workload) error {
 	if len(l.Faults) == 0 {
 		return hint.With(hint.RunFaults, errkind.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
 	}
@@ -56,7 +57,7 @@ var costsOfFaults = []faultCost{
 }
 
 // leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
-func leadingCosts(l *comparison.Workload) (costs []faultCost) {
+func leadingCosts(l *conclusion.Workload) (costs []faultCost) {
 	impact := finding.Of(l.Summarize()).Impact
 	if impact == nil {
 		return nil
@@ -100,7 +101,7 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 }
 
 // outage has a panel for each duration, and a row for each kind of fault and setup.
-func outage(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", withoutWrites, l)
 	rows := partRows{setupRowsOf(l), l.Suffered()}
 	f.Series = rows.stores
@@ -142,7 +143,7 @@ func explainEndless(f *chart.Figure, note string) {
 }
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
-func stateOutages(l *comparison.Workload, opening string, of func(*comparison.Fault) float64) string {
+func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
 	if len(l.Suffered()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
 		return ""
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // faulted returns ten repeats of three stores, in which the leader and then a follower are
@@ -203,7 +204,7 @@ func TestRecoveryDrawsADistributionOnlyOfManyFaults(t *testing.T) {
 
 func TestFailoverHasAPanelForEachLibrary(t *testing.T) {
 	o := openArchive(t, "archives/both-suites-5-adapters.db.gz")
-	c, err := comparison.Experiment(o.Context(), o.archive, 2, NeedsOf(All...))
+	c, err := conclusion.OfRead(comparison.Experiment(o.Context(), o.archive, 2, NeedsOf(All...)))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))
 	var got []string

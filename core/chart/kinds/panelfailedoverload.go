@@ -12,6 +12,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -106,7 +107,7 @@ func addBar(bars *chart.Bars, series int, value stats.Estimate, remark string, t
 }
 
 // noteTroubles names the troubled series of a chart that has no mark for each result.
-func noteTroubles(f *chart.Figure, l *comparison.Workload) {
+func noteTroubles(f *chart.Figure, l *conclusion.Workload) {
 	names, troubles := summarizeTroubles(l)
 	switch {
 	case len(names) > 1:
@@ -117,7 +118,7 @@ func noteTroubles(f *chart.Figure, l *comparison.Workload) {
 }
 
 // summarizeTroubles returns the names of the troubled series, and words that hold for each of their troubled results.
-func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
+func summarizeTroubles(l *conclusion.Workload) (names []string, text string) {
 	var failing []trouble
 	behind := false
 	for _, s := range l.Series {
@@ -150,7 +151,7 @@ func summarizeTroubles(l *comparison.Workload) (names []string, text string) {
 }
 
 // failingSeries returns the series in which more than a few requests of some operation failed.
-func failingSeries(l *comparison.Workload) (failing []*comparison.Series) {
+func failingSeries(l *conclusion.Workload) (failing []*comparison.Series) {
 	fails := func(o comparison.Operation) bool { return trouble{failed: o.Errors, total: o.Ops + o.Errors}.serious() }
 	for _, s := range l.Series {
 		if slices.ContainsFunc(s.Operations, fails) {
@@ -186,7 +187,7 @@ func (v panelValues) remark(s *comparison.Series) (text string) {
 }
 
 // stateTimeout returns a sentence if a latency is about as long as the timeout in a phase with failures, or "".
-func stateTimeout(l *comparison.Workload, figures []workload.Figure, parts []comparison.Part) string {
+func stateTimeout(l *conclusion.Workload, figures []workload.Figure, parts []comparison.Part) string {
 	var timeouts []string
 	for _, s := range l.Series {
 		timeout := s.Rows[0].Setup.Timeout

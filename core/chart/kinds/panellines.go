@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
@@ -25,7 +26,7 @@ type lines struct {
 	variants variants
 }
 
-func linesOver(l *comparison.Workload, key string) lines {
+func linesOver(l *conclusion.Workload, key string) lines {
 	// An imported run without a value for the key has no x position.
 	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Origin != nil && r.Value(key) == "" })
 	keys := slices.DeleteFunc(slices.Clone(l.Keys), func(k string) bool { return k == key })
@@ -55,7 +56,7 @@ func (ls lines) legend() []chart.Series {
 
 // each calls the function `of` for every series of the workload, and arranges the results
 // by line and then by x position.
-func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T) [][]T {
+func each[T any](ls lines, l *conclusion.Workload, of func(*comparison.Series) T) [][]T {
 	placed := make([][]T, len(ls.series))
 	for i := range placed {
 		placed[i] = make([]T, len(ls.values))
@@ -81,13 +82,13 @@ func each[T any](ls lines, l *comparison.Workload, of func(*comparison.Series) T
 }
 
 // placed returns the series of a workload by line and then by x position. A missing one is nil.
-func (ls lines) placed(l *comparison.Workload) [][]*comparison.Series {
+func (ls lines) placed(l *conclusion.Workload) [][]*comparison.Series {
 	return each(ls, l, func(s *comparison.Series) *comparison.Series { return s })
 }
 
 // valueOf returns a series' value of a key. With client groups, the thread count may not
 // be one of the workload's keys, but it is still the same in all runs of a series.
-func valueOf(l *comparison.Workload, s *comparison.Series, key string) string {
+func valueOf(l *conclusion.Workload, s *comparison.Series, key string) string {
 	if i := slices.Index(l.Keys, key); i >= 0 {
 		return s.Values[i]
 	}
@@ -99,11 +100,11 @@ func idOf(values []string) string { return fmt.Sprintf("%q", values) }
 
 // groupLines groups the drawn series into lines, those of the slide first.
 func (b *briefing) groupLines(f *chart.Figure, key string) lines {
-	varied := *b.shown
+	varied := b.shown.Copy()
 	varied.Keys = slices.DeleteFunc(slices.Clone(varied.Keys), func(k string) bool {
 		return k != "store" && k != key && !variesApartFrom(varied.Runs, k, key)
 	})
-	over := linesOver(&varied, key)
+	over := linesOver(varied, key)
 	rank := func(line selection.Group[*comparison.Run]) int {
 		if slices.ContainsFunc(b.slide.Series, func(s *comparison.Series) bool { return slices.Contains(line.Rows, s.Rows[0].Run) }) {
 			return 0

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/transport"
@@ -20,7 +21,7 @@ type setupRows struct {
 	series [][]*comparison.Series // by store and row; nil if the store lacks the setup
 }
 
-func setupRowsOf(l *comparison.Workload) (rows setupRows) {
+func setupRowsOf(l *conclusion.Workload) (rows setupRows) {
 	var runs []*comparison.Run
 	seriesOf := map[*comparison.Run]*comparison.Series{}
 	for _, s := range l.Series {

@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // partRows repeats the rows of the setups for each operation, phase or fault.
@@ -40,7 +41,7 @@ func inPartRows[T any](r partRows, of func(*comparison.Series, comparison.Part) 
 }
 
 // addTargets draws the targets on a metric across the rows that they apply to.
-func (r partRows) addTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure) {
+func (r partRows) addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure) {
 	var byRow []comparison.Part
 	for _, part := range r.parts {
 		byRow = append(byRow, slices.Repeat(answered(of, part), len(r.names))...)

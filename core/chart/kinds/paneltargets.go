@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // This file draws the required targets, and titles a chart with who meets them.
@@ -20,7 +21,7 @@ type placedLimit struct {
 }
 
 // placedLimits returns the targets on a metric of some parts, which are the x positions of a panel.
-func placedLimits(l *comparison.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
+func placedLimits(l *conclusion.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
 	for place, part := range parts {
 		for _, limit := range l.TargetLimits(of, part) {
 			i := slices.IndexFunc(all, func(other placedLimit) bool { return other.TargetLimit == limit })
@@ -52,7 +53,7 @@ func answered(of workload.Figure, parts ...comparison.Part) []comparison.Part {
 }
 
 // addTargets draws the targets on a panel's metric. The panel shows one part, or has an x position for each.
-func addTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure, parts ...comparison.Part) {
+func addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, parts ...comparison.Part) {
 	for _, limit := range placedLimits(l, of, parts) {
 		addTarget(p, limit)
 	}
@@ -60,7 +61,7 @@ func addTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure, part
 
 // addLatencyTargets draws the targets on some percentiles in a panel that shows all operations. The
 // label names the scope.
-func addLatencyTargets(p *chart.Panel, l *comparison.Workload, figures ...workload.Figure) {
+func addLatencyTargets(p *chart.Panel, l *conclusion.Workload, figures ...workload.Figure) {
 	for _, of := range figures {
 		for _, limit := range placedLimits(l, of, l.Parts) {
 			addTarget(p, placedLimit{TargetLimit: limit.TargetLimit})
@@ -87,7 +88,7 @@ func addTarget(p *chart.Panel, limit placedLimit) {
 }
 
 // addVerticalTargets draws the targets on the metric of a panel's x axis, and extends that axis to them.
-func addVerticalTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure, part comparison.Part) {
+func addVerticalTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, part comparison.Part) {
 	const margin = 1.1
 	for _, limit := range l.TargetLimits(of, part) {
 		if limit.Value == 0 && p.X.Log {
@@ -108,7 +109,7 @@ func hasTarget(p chart.Panel) bool {
 
 // stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
 // about the targets the title, if [mayConclude].
-func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
+func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
 	const longestRest = 140
 	if !slices.ContainsFunc(f.Panels, hasTarget) {
 		return
@@ -133,7 +134,7 @@ func stateTargets(f *chart.Figure, l *comparison.Workload, titled bool) {
 }
 
 // targetedMetrics returns the measures of speed that have a target.
-func targetedMetrics(l *comparison.Workload) []workload.Figure {
+func targetedMetrics(l *conclusion.Workload) []workload.Figure {
 	return slices.DeleteFunc(append([]workload.Figure{workload.FigureThroughput}, percentiles...), func(of workload.Figure) bool {
 		return len(placedLimits(l, of, answered(of, partsOf(l, of)...))) == 0
 	})

@@ -8,11 +8,12 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // withTarget reads the runs of the archive that have no emulated disk, with one required target.
-func (o sqlOracle) withTarget(target string) *comparison.Workload {
+func (o sqlOracle) withTarget(target string) *conclusion.Workload {
 	var ids []int64
 	for _, id := range o.column("select id from kept where emulated = '0s'") {
 		ids = append(ids, int64(id))
@@ -21,7 +22,7 @@ func (o sqlOracle) withTarget(target string) *comparison.Workload {
 	o.must(err)
 	needs := NeedsOf(All...)
 	needs.Targets = target
-	c, err := comparison.Again(o.Context(), o.archive, ids, all, needs)
+	c, err := conclusion.OfRead(comparison.Again(o.Context(), o.archive, ids, all, needs))
 	o.must(err)
 	o.must(c.JudgeRequired(o.Context(), o.archive))
 	return c.Workloads[0]

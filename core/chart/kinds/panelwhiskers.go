@@ -6,10 +6,10 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 )
 
@@ -27,7 +27,7 @@ func scatters(e stats.Estimate) bool { return e.Min < e.Max }
 const whiskersAreRanges = "whiskers show the runs' range"
 
 // explainMarks names the whiskers of a figure, and the troubles of its lines and points, whose labels may find no room.
-func explainMarks(f *chart.Figure, l *comparison.Workload) {
+func explainMarks(f *chart.Figure, l *conclusion.Workload) {
 	var ranged []stats.Estimate
 	hollow, ringed := false, false
 	for _, p := range f.Panels {
@@ -86,7 +86,7 @@ func (b *briefing) noteOverlap() {
 const leastSpread = 0.01
 
 // explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
-func explainCells(f *chart.Figure, l *comparison.Workload, of workload.Figure) {
+func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
 	spread := 0.0
 	for _, s := range l.Series {
 		for _, part := range partsOf(l, of) {

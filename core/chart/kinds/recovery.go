@@ -13,6 +13,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -28,7 +29,7 @@ var spans = [...]struct {
 }
 
 // recovery shows the outage and recovery time of every fault: as distributions, or as bars if the faults are few.
-func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
+func recovery(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	title := stateOutages(l, "The median outage is ", func(f *comparison.Fault) float64 { return medianOf(durationsOf(f, comparison.OutageOf)) })
 	f := figure(title, withoutWrites, l)
 	if slices.ContainsFunc(l.Series, distributed) {
@@ -44,7 +45,7 @@ func recovery(l *comparison.Workload, o Options) (chart.Figure, error) {
 }
 
 // drawEachFault draws a bar for each fault, in the order of their injection.
-func drawEachFault(f *chart.Figure, l *comparison.Workload, o Options) {
+func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 	rows := partRows{setupRowsOf(l), l.Suffered()}
 	f.Series = rows.stores
 	f.Notes = append(f.Notes, "each bar is one fault")
@@ -107,7 +108,7 @@ func nthDuration(faults []measured.Fault, n int, figure workload.Figure, of func
 }
 
 // drawDistributions draws a panel for each duration and kind of fault. A series with few faults has a point for each.
-func drawDistributions(f *chart.Figure, l *comparison.Workload, o Options) {
+func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
 	f.Series = legend(l)
 	f.XLabel = "share of the faults, from the shortest"
 	f.Columns = len(spans)
@@ -208,7 +209,7 @@ func killsLeaders(part comparison.Part) bool { return part.Op == "kill:leader" }
 
 // ofOthers cites the sources of the published election times. These times apply only to
 // runs that kill the leader.
-func ofOthers(f chart.Figure, l *comparison.Workload) (chart.Figure, error) {
+func ofOthers(f chart.Figure, l *conclusion.Workload) (chart.Figure, error) {
 	if !slices.ContainsFunc(l.Faults, killsLeaders) {
 		return f, errkind.Errorf(ErrPublished, "no published result is comparable with these runs: results exist only for kill:leader")
 	}

@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // Chosen is a chart kind with its options.
@@ -22,12 +23,12 @@ const (
 
 // ForPage chooses the charts for a workload's report page, based on what varies between its
 // runs.
-func ForPage(l *comparison.Workload) []Chosen {
+func ForPage(l *conclusion.Workload) []Chosen {
 	if l.AboutSizing() {
 		return OfSizing()
 	}
 	experiments, setups := len(selection.ValuesOf(l.Selected().Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
-	l = l.Charted()
+	l = l.Basis()
 	fitting, options := Fitting(l)
 	varies := func(key string) bool { return selection.Differs(l.Runs, key) }
 	lines := func(key string) int { return len(linesOver(l, key).series) }
@@ -73,7 +74,7 @@ func distributed(s *comparison.Series) bool {
 }
 
 // countWithUsage returns the number of series whose resource usage is known.
-func countWithUsage(l *comparison.Workload) int {
+func countWithUsage(l *conclusion.Workload) int {
 	n := 0
 	for _, s := range l.Series {
 		if slices.ContainsFunc(l.Phases, func(phase string) bool { return s.Cost(phase).Known() }) {

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -19,15 +20,15 @@ import (
 // slide. Its title holds for all of them, or else names the slide's setup.
 type briefing struct {
 	finding.Titles
-	l         *comparison.Workload
+	l         *conclusion.Workload
 	o         Options
 	primary   workload.Figure
 	requested []workload.Figure // see Options.Metric
 	source    *setupValues
 	question  string
 
-	slide *comparison.Workload // has the series of the slide
-	shown *comparison.Workload // has the series that are drawn
+	slide *conclusion.Workload // has the series of the slide
+	shown *conclusion.Workload // has the series that are drawn
 
 	claimsOfAll []string // about all drawn setups, the best first
 	ranksStores bool     // the claims say who leads, and name the connections but not the metric
@@ -44,7 +45,7 @@ type briefing struct {
 	labelled string // the code of a warning that the labels of the bars replace
 }
 
-func newBriefing(l *comparison.Workload, o Options) (*briefing, error) {
+func newBriefing(l *conclusion.Workload, o Options) (*briefing, error) {
 	requested, err := requestedMetrics(l, o.Metric)
 	if err != nil {
 		return nil, err
@@ -63,7 +64,7 @@ func newBriefing(l *comparison.Workload, o Options) (*briefing, error) {
 }
 
 // buildComparison builds the figure of a kind that has a briefing.
-func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, error) {
+func (k Kind) buildComparison(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	if k.Name == "throughput" && o.Metric == "" {
 		o.Metric = string(defaultThroughput(l, o)) // the provenance records the choice
 	}
@@ -98,7 +99,7 @@ func (k Kind) buildComparison(l *comparison.Workload, o Options) (chart.Figure, 
 func (b *briefing) comparesSetups() bool { return len(b.All) > 0 }
 
 // choose sets the series of the slide, and those of the full chart.
-func (b *briefing) choose(slide, full *comparison.Workload) {
+func (b *briefing) choose(slide, full *conclusion.Workload) {
 	b.slide = slide
 	b.shown = full
 	if b.o.Brief {
@@ -107,7 +108,7 @@ func (b *briefing) choose(slide, full *comparison.Workload) {
 }
 
 // withSetups narrows the workload to some setups.
-func (b *briefing) withSetups(setups ...finding.Setup) *comparison.Workload {
+func (b *briefing) withSetups(setups ...finding.Setup) *conclusion.Workload {
 	names := seriesOfSetups(setups)
 	return withSeries(b.l, func(s *comparison.Series) bool { return slices.Contains(names, s.Name) })
 }

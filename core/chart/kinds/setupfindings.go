@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
@@ -15,10 +16,10 @@ func setupsOf(s *comparison.Summary) finding.Setups {
 }
 
 // summarized returns a copy of a workload that keeps its summary, which is slow to compute.
-func summarized(l *comparison.Workload) *comparison.Workload {
-	own := *l
+func summarized(l *conclusion.Workload) *conclusion.Workload {
+	own := l.Copy()
 	own.Summary = l.Summarize()
-	return &own
+	return own
 }
 
 // hasMatrixFindings reports whether a summary compares the setups of a matrix.

@@ -8,13 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // withMainSetup narrows a workload to the series that differ from the main setup only in the store and in some keys.
-func withMainSetup(l *comparison.Workload, free ...string) *comparison.Workload {
+func withMainSetup(l *conclusion.Workload, free ...string) *conclusion.Workload {
 	if len(l.Series) < 2 {
 		return l
 	}
@@ -29,7 +30,7 @@ func withMainSetup(l *comparison.Workload, free ...string) *comparison.Workload 
 }
 
 // mainSeries returns the series of the main setup. If the summary compares no setups, these are all series of the main size.
-func mainSeries(l *comparison.Workload) []*comparison.Series {
+func mainSeries(l *conclusion.Workload) []*comparison.Series {
 	compared := setupsOf(l.Summarize())
 	if len(compared.All) > 0 {
 		return slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !slices.Contains(compared.MainSetup().Series, s.Name) })
@@ -51,7 +52,7 @@ func mainSize(runs []*comparison.Run) experimentplan.Size {
 
 // ofMainSize narrows the brief form of a sizing's chart to the clusters of the main size.
 func ofMainSize(build maker) maker {
-	return func(l *comparison.Workload, o Options) (chart.Figure, error) {
+	return func(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		if !o.Brief || len(l.Runs) == 0 {
 			return build(l, o)
 		}
@@ -71,9 +72,9 @@ func ofMainSize(build maker) maker {
 		}
 		verdict := *l.Verdict
 		verdict.Sizing = &sizing
-		narrowed := *l
+		narrowed := l.Copy()
 		narrowed.Verdict = &verdict
-		f, err := build(&narrowed, o)
+		f, err := build(narrowed, o)
 		f.Subtitle = joinSentences(f.Subtitle, "only clusters of "+format.Count(nodes, "node"))
 		leftOut := "left out: " + strings.Join(omitted, "; ")
 		f.Missing = append(f.Missing, leftOut)
@@ -84,7 +85,7 @@ func ofMainSize(build maker) maker {
 
 // withSeries returns a workload with only some series, their runs and their caveats. It keeps the summary of all series,
 // and must not be judged again.
-func withSeries(l *comparison.Workload, keep func(*comparison.Series) bool) *comparison.Workload {
+func withSeries(l *conclusion.Workload, keep func(*comparison.Series) bool) *conclusion.Workload {
 	series := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return !keep(s) })
 	if len(series) == len(l.Series) || len(series) == 0 {
 		return l
@@ -104,7 +105,7 @@ func withSeries(l *comparison.Workload, keep func(*comparison.Series) bool) *com
 }
 
 // sweptKeys returns the keys that a chart needs to vary, even if it is narrowed to the main setup.
-func (k Kind) sweptKeys(l *comparison.Workload, o Options) []string {
+func (k Kind) sweptKeys(l *conclusion.Workload, o Options) []string {
 	keys := k.axes(l, o)
 	switch {
 	case k.Name == "grid":

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -140,7 +141,7 @@ func TestEveryKindKeepsTheLimitsForAMatrix(t *testing.T) {
 }
 
 // checkLimits checks that a chart's pictures are readable, and together show everything.
-func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *comparison.Workload) {
+func checkLimits(t *testing.T, kind Kind, details comparison.Detailed, l *conclusion.Workload) {
 	t.Helper()
 	if err := kind.Read(t.Context(), details, l); err != nil {
 		t.Fatal(err)

@@ -9,13 +9,14 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // setupValues gives a chart the same numbers as the table of setups.
 type setupValues struct {
-	l        *comparison.Workload
+	l        *conclusion.Workload
 	bySeries map[string]storeResults    // empty unless the summary compares setups
 	aligned  map[string]finding.Aligned // the series that omit some rounds
 	combined []workload.Figure          // the metrics for which split has combined the operations
@@ -38,7 +39,7 @@ type panelValues struct {
 }
 
 // addTargets draws the targets that apply to all parts behind the values.
-func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workload.Figure) {
+func (v panelValues) addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure) {
 	for _, limit := range placedLimits(l, of, v.parts) {
 		if limit.places == nil {
 			addTarget(p, limit)
@@ -46,7 +47,7 @@ func (v panelValues) addTargets(p *chart.Panel, l *comparison.Workload, of workl
 	}
 }
 
-func newSetupValues(l *comparison.Workload) *setupValues {
+func newSetupValues(l *conclusion.Workload) *setupValues {
 	l = summarized(l)
 	v := &setupValues{l: l, bySeries: map[string]storeResults{}, aligned: map[string]finding.Aligned{}}
 	v.use(setupsOf(l.Summarize()).All)
@@ -178,8 +179,8 @@ func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comp
 }
 
 // withRunsDrawn returns a workload without the runs that align has omitted.
-func (v *setupValues) withRunsDrawn(l *comparison.Workload) *comparison.Workload {
-	narrowed := *l
+func (v *setupValues) withRunsDrawn(l *conclusion.Workload) *conclusion.Workload {
+	narrowed := l.Copy()
 	narrowed.Series = nil
 	kept := map[*comparison.Run]bool{}
 	for _, whole := range l.Series {
@@ -195,7 +196,7 @@ func (v *setupValues) withRunsDrawn(l *comparison.Workload) *comparison.Workload
 		narrowed.Series = append(narrowed.Series, &s)
 	}
 	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
-	return &narrowed
+	return narrowed
 }
 
 // combination says how the panels so far have combined several operations, or returns "".

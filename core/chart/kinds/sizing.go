@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -32,7 +33,7 @@ func OfSizing() (chosen []Chosen) {
 	return chosen
 }
 
-func withSizing(l *comparison.Workload) error {
+func withSizing(l *conclusion.Workload) error {
 	if len(l.Sizings()) == 0 {
 		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
 	}
@@ -40,7 +41,7 @@ func withSizing(l *comparison.Workload) error {
 }
 
 // sizingSlide returns a figure with the conditions and the doubts of a sizing experiment.
-func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
+func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 	s := l.Verdict.Sizing
 	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
 	f.Caption = s.Conditions
@@ -67,12 +68,12 @@ func sizingSlide(l *comparison.Workload, title, shows string) chart.Figure {
 }
 
 // isUsable reports whether a title may state a sizing's results. They need not meet the targets.
-func isUsable(l *comparison.Workload) bool {
+func isUsable(l *conclusion.Workload) bool {
 	return l.Verdict.Status != comparison.StatusViolated
 }
 
 // useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.
-func useSizingFooter(f *chart.Figure, l *comparison.Workload, method ...string) {
+func useSizingFooter(f *chart.Figure, l *conclusion.Workload, method ...string) {
 	s := l.Verdict.Sizing
 	if s.RaisedWrites+s.RaisedReads > 0 {
 		f.Notes = append(f.Notes, finding.StateRaised(s.RaisedWrites, s.RaisedReads))

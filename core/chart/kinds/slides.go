@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
@@ -35,20 +36,20 @@ func Slides() []Slide {
 
 // SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
 // If a setting varies, its slide follows that of the stores.
-func SlidesOf(l *comparison.Workload) []Slide {
+func SlidesOf(l *conclusion.Workload) []Slide {
 	slides := Slides()
-	if needsSettingsSlide(l.Charted()) {
+	if needsSettingsSlide(l.Basis()) {
 		settings := slideOf("settings", "sweep")
 		settings.Options.Over = overSettings
 		slides = slices.Insert(slides, 1, settings)
 	}
-	if aboutStability(l.Charted()) {
+	if aboutStability(l.Basis()) {
 		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))
 	}
 	return slides
 }
 
-func ofComparisonSuite(l *comparison.Workload) bool {
+func ofComparisonSuite(l *conclusion.Workload) bool {
 	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
 		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
 	})
@@ -58,7 +59,7 @@ func ofComparisonSuite(l *comparison.Workload) bool {
 var ErrBrief = errors.New("no brief chart")
 
 // isPlainSweep reports whether one store was measured with several thread counts, node counts or values of a parameter.
-func isPlainSweep(l *comparison.Workload) bool {
+func isPlainSweep(l *conclusion.Workload) bool {
 	_, err := swept(l.Runs, "")
 	several := selection.Varies(l.Runs, "store") || slices.Contains(l.Keys, versionKey)
 	return !several && !errors.Is(err, ErrNothingSwept) && len(l.Faults) == 0 && !l.Grouped() && len(searchesOf(l, "")) == 0

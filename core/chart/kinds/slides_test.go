@@ -11,12 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // slidesOf returns the slides that apply to a workload, by topic.
-func slidesOf(t *testing.T, l *comparison.Workload) map[string]chart.Figure {
+func slidesOf(t *testing.T, l *conclusion.Workload) map[string]chart.Figure {
 	t.Helper()
 	figures := map[string]chart.Figure{}
 	for _, slide := range Slides() {

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -39,7 +40,7 @@ func ownedRatiosOf(f chart.Figure) string {
 }
 
 // expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.
-func expectAgreement(t *testing.T, name string, l *comparison.Workload) (topics []string) {
+func expectAgreement(t *testing.T, name string, l *conclusion.Workload) (topics []string) {
 	t.Helper()
 	for _, s := range SlidesOf(l) {
 		brief, err := s.Make(l, s.Options)

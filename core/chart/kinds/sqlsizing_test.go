@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // sizingArchive holds a measured sizing experiment, without its samples.
@@ -16,7 +17,7 @@ const sizingArchive = "archives/sizing-1.db.gz"
 
 // sizingFigures returns the charts of the archive's first experiment, by kind.
 func sizingFigures(o sqlOracle) map[string]chart.Figure {
-	c, err := comparison.Experiment(o.Context(), o.archive, 1, NeedsOf(All...))
+	c, err := conclusion.OfRead(comparison.Experiment(o.Context(), o.archive, 1, NeedsOf(All...)))
 	o.must(err)
 	o.must(results.JudgeGates(o.Context(), o.archive, c))
 	l := c.Workloads[0]

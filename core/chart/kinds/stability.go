@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/persecond"
@@ -18,7 +19,7 @@ import (
 )
 
 // withSeconds rejects a workload in which no run can have a slowest second.
-func withSeconds(l *comparison.Workload) error {
+func withSeconds(l *conclusion.Workload) error {
 	suits := func(r *comparison.Row) bool {
 		return r.Origin == nil && !r.Setup.Paired && r.Seconds >= persecond.Fewest
 	}
@@ -29,7 +30,7 @@ func withSeconds(l *comparison.Workload) error {
 }
 
 // aboutStability reports whether the slowest second is among the primary metrics, and can be drawn.
-func aboutStability(l *comparison.Workload) bool {
+func aboutStability(l *conclusion.Workload) bool {
 	known := func(s *comparison.Series) bool {
 		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return s.Answer(metric.SlowestSecond, p).N > 0 })
 	}
@@ -37,7 +38,7 @@ func aboutStability(l *comparison.Workload) bool {
 }
 
 // stability draws each series' throughput over time, and marks its slowest second.
-func stability(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func stability(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", describeFailed(l), l)
 	f.Series = legend(l)
 	f.Columns = 1
@@ -69,7 +70,7 @@ func stability(l *comparison.Workload, _ Options) (chart.Figure, error) {
 
 // addStability adds a panel with the throughput of a phase, and one with its failures if there were any.
 // It reports whether any line includes a drain.
-func addStability(f *chart.Figure, l *comparison.Workload, phase string, axis *chart.Axis) (drains bool) {
+func addStability(f *chart.Figure, l *conclusion.Workload, phase string, axis *chart.Axis) (drains bool) {
 	loaded := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
 	whole := chart.Curves{Series: make([][]chart.Point, len(l.Series)), Thin: true}
 	failed := chart.Curves{Series: make([][]chart.Point, len(l.Series))}
@@ -113,7 +114,7 @@ func addStability(f *chart.Figure, l *comparison.Workload, phase string, axis *c
 
 // medianRun returns the seconds of the run with the median slowest second, or of the lower of two.
 // An average of runs would smooth their stalls away. It returns nil unless every run has a slowest second.
-func medianRun(l *comparison.Workload, s *comparison.Series, phase string) []persecond.Second {
+func medianRun(l *conclusion.Workload, s *comparison.Series, phase string) []persecond.Second {
 	var runs [][]persecond.Second
 	seen := map[int64]bool{}
 	for _, row := range s.Rows {
@@ -154,7 +155,7 @@ func stateSlowest(f chart.Figure) string {
 }
 
 // describeFailed counts the failed operations of all runs, including those that are not drawn.
-func describeFailed(l *comparison.Workload) string {
+func describeFailed(l *conclusion.Workload) string {
 	var failed int64
 	for _, row := range l.Rows {
 		failed += row.Errors

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -20,13 +21,13 @@ var loadInSubtitle = []condition.Kind{condition.Connections, condition.Coordinat
 
 // describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
 // share and any further `facts`. The `method` precedes the figure's notes.
-func describe(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
+func describe(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
 	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
 	describeConditions(f, drawn, facts, method...)
 }
 
 // describeConditions is like describe, for a subtitle that already says how the variants differ.
-func describeConditions(f *chart.Figure, drawn *comparison.Workload, facts []string, method ...string) {
+func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
 	stated := condition.Of(drawn)
 	var size []string
 	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
@@ -54,7 +55,7 @@ func describeConditions(f *chart.Figure, drawn *comparison.Workload, facts []str
 }
 
 // sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
-func sharedLabels(l *comparison.Workload) (texts []string) {
+func sharedLabels(l *conclusion.Workload) (texts []string) {
 	for i, key := range l.Keys {
 		if len(l.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(l.Runs, key) {
 			texts = append(texts, words(l.Keys, l.Series[0].Values)[i])
@@ -65,7 +66,7 @@ func sharedLabels(l *comparison.Workload) (texts []string) {
 
 // describeSharedFault names the fault that all runs had, which changes the meaning of all their values. The faults
 // of a sizing are omitted, because they concern only its failovers.
-func describeSharedFault(l *comparison.Workload) string {
+func describeSharedFault(l *conclusion.Workload) string {
 	faults := selection.ValuesOf(l.Runs, selection.Fault)
 	isSizing := l.Verdict != nil && l.Verdict.Sizing != nil
 	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(l.Keys, selection.Fault) {
@@ -113,7 +114,7 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 }
 
 // unstatedSettings returns the settings of the main setup, except the parameters that the subtitle's conditions state.
-func (b *briefing) unstatedSettings(drawn *comparison.Workload) string {
+func (b *briefing) unstatedSettings(drawn *conclusion.Workload) string {
 	settings := b.MainSetup().Settings
 	var named, unstated []string
 	for _, key := range b.l.Keys {
@@ -134,9 +135,9 @@ func (b *briefing) unstatedSettings(drawn *comparison.Workload) string {
 
 // statesParam reports whether a key is a parameter, and one of its `values` would change a condition in the subtitle.
 // A parameter may have any name, so only its effect shows which condition states it.
-func statesParam(drawn *comparison.Workload, key string, values []string) bool {
+func statesParam(drawn *conclusion.Workload, key string, values []string) bool {
 	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
-	conditions := func(l *comparison.Workload) []string {
+	conditions := func(l *conclusion.Workload) []string {
 		return strings.Split(condition.Of(l).Phrase(loadInSubtitle...), ", ")
 	}
 	return isParam && slices.ContainsFunc(values, func(value string) bool {
@@ -146,8 +147,8 @@ func statesParam(drawn *comparison.Workload, key string, values []string) bool {
 }
 
 // withParam returns a copy of a workload whose runs have another value of a parameter.
-func withParam(l *comparison.Workload, name, value string) *comparison.Workload {
-	changed := *l
+func withParam(l *conclusion.Workload, name, value string) *conclusion.Workload {
+	changed := l.Copy()
 	changed.Runs = nil
 	for _, r := range l.Runs {
 		run := *r
@@ -157,7 +158,7 @@ func withParam(l *comparison.Workload, name, value string) *comparison.Workload 
 		run.Params[name] = value
 		changed.Runs = append(changed.Runs, &run)
 	}
-	return &changed
+	return changed
 }
 
 // explain adds the definitions that the headings of some metrics need.

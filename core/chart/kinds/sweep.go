@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -73,7 +74,7 @@ func sweep(b *briefing, f *chart.Figure) error {
 
 // sweptMetrics returns the primary metrics, the latencies last. If the only one is throughput per thread, it returns
 // total throughput and p99 latency, which are more informative.
-func sweptMetrics(l *comparison.Workload) (figures []workload.Figure) {
+func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 	if onlyPerThread(l) {
 		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -22,7 +23,7 @@ const mostCapacityPanels = 6
 
 // searchesOf returns the capacity searches over a key that the workload's runs belong to, or
 // those over the first such key if `over` is empty.
-func searchesOf(l *comparison.Workload, over string) (searches []*comparison.Capacity) {
+func searchesOf(l *conclusion.Workload, over string) (searches []*comparison.Capacity) {
 	if l.Verdict == nil {
 		return nil
 	}
@@ -40,7 +41,7 @@ func searchesOf(l *comparison.Workload, over string) (searches []*comparison.Cap
 
 // capacitySweep is the sweep of capacity searches. It draws the values that their steps were judged
 // by, with each target as a line.
-func capacitySweep(l *comparison.Workload, searches []*comparison.Capacity) chart.Figure {
+func capacitySweep(l *conclusion.Workload, searches []*comparison.Capacity) chart.Figure {
 	const mostStated = 3
 	first := searches[0]
 	f := figure(slideTitle(l, phrase.If(isUsable(l), stateCapacities(searches)), "How much does a cluster carry?"), "", l)
@@ -104,7 +105,7 @@ func stateCapacities(searches []*comparison.Capacity) string {
 
 // unrelatedToSteps returns the warnings that do not concern the values of a capacity search: notes,
 // the overload that it causes on purpose, and those about intervals, outages and percentiles that it does not show.
-func unrelatedToSteps(l *comparison.Workload) []string {
+func unrelatedToSteps(l *conclusion.Workload) []string {
 	lines := slices.Clone(l.FewRepeats)
 	for _, c := range l.Caveats {
 		if c.Severity == measured.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code {

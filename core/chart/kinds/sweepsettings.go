@@ -6,6 +6,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -23,7 +24,7 @@ func (o Options) ofSettings() bool { return o.Brief && o.Over == overSettings }
 func (o Options) axis() string { return phrase.If(!o.ofSettings(), o.Over) }
 
 // needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
-func needsSettingsSlide(l *comparison.Workload) bool {
+func needsSettingsSlide(l *conclusion.Workload) bool {
 	summary := l.Summarize()
 	v := finding.Of(summary).Variation
 	claim := setupsOf(summary)
@@ -34,7 +35,7 @@ func needsSettingsSlide(l *comparison.Workload) bool {
 }
 
 // withVariants narrows the workload to the values of the varied settings, and takes their results.
-func (b *briefing) withVariants(v *finding.Variation) *comparison.Workload {
+func (b *briefing) withVariants(v *finding.Variation) *conclusion.Workload {
 	if slices.Contains(v.Keys, selection.OptionPrefix+"tls") {
 		b.labelled = warning.MixedTLS.Code
 	}

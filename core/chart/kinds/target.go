@@ -7,13 +7,14 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // againstTarget draws each candidate's worst value at the stated load as a bar.
-func againstTarget(l *comparison.Workload, _ Options) (chart.Figure, error) {
+func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	s := l.Verdict.Sizing
 	var stated []comparison.CapacityStep
 	for _, c := range s.Candidates {
@@ -54,7 +55,7 @@ func failsOnlyInFailover(c *comparison.Candidate) bool {
 }
 
 // targetTitle says which clusters meet the drawn targets.
-func targetTitle(l *comparison.Workload, drawn []comparison.CapacityMeasure) string {
+func targetTitle(l *conclusion.Workload, drawn []comparison.CapacityMeasure) string {
 	s := l.Verdict.Sizing
 	targets := nameDrawnTargets(s, drawn)
 	if targets == "" {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -102,7 +103,7 @@ func (b *briefing) along(f *chart.Figure, dim finding.Dimension) (finding.Scalin
 }
 
 // chooseLines is like choose, for a chart over a key. It names the setups that the full chart omits.
-func (b *briefing) chooseLines(f *chart.Figure, slide, full *comparison.Workload, key string) {
+func (b *briefing) chooseLines(f *chart.Figure, slide, full *conclusion.Workload, key string) {
 	if key == "threads" || key == "nodes" {
 		full = withoutLonePoints(full, key)
 	}
@@ -124,7 +125,7 @@ func (b *briefing) chooseLines(f *chart.Figure, slide, full *comparison.Workload
 
 // withoutLonePoints omits the setups that were measured at a single value of a key, because they would be
 // unconnected dots. It omits nothing if the main setup is among them, or if a store would have no line.
-func withoutLonePoints(l *comparison.Workload, key string) *comparison.Workload {
+func withoutLonePoints(l *conclusion.Workload, key string) *conclusion.Workload {
 	lone := map[*comparison.Run]bool{}
 	for _, line := range linesOver(l, key).series {
 		for _, r := range line.Rows {
@@ -159,7 +160,7 @@ func (b *briefing) withDoubts(setups []finding.Setup) []finding.Setup {
 }
 
 // stateDoubt returns the message of a caveat about one setup, with the stores that it concerns.
-func stateDoubt(setup *comparison.Workload, c comparison.Caveat) string {
+func stateDoubt(setup *conclusion.Workload, c comparison.Caveat) string {
 	message := storename.Of(setup.Runs).Renamer()(cmp.Or(c.Message, c.Text))
 	affected := affectedSeries(setup, c)
 	switch {
@@ -173,7 +174,7 @@ func stateDoubt(setup *comparison.Workload, c comparison.Caveat) string {
 
 // isMatrix reports whether a workload is a matrix in which the thread count varies, and whose
 // primary metric can be summarized over the selected operations.
-func isMatrix(l *comparison.Workload) bool {
+func isMatrix(l *conclusion.Workload) bool {
 	if !selection.Differs(l.Runs, "threads") {
 		return false
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/opname"
@@ -26,7 +27,7 @@ var ErrSeveralRuns = errors.New("timeline of several runs")
 // oneRun returns an error if the workload has more than one run. The events and nodes of
 // several runs could not be distinguished in one chart, and a median would smooth away the
 // interesting events.
-func oneRun(l *comparison.Workload) error {
+func oneRun(l *conclusion.Workload) error {
 	if l.Compared == 1 {
 		return nil
 	}
@@ -36,7 +37,7 @@ func oneRun(l *comparison.Workload) error {
 
 // timeline shows one run over time, in strips that share the time axis. The upper strips show the load, and
 // the lower strips the processes' resource usage, or the requested server metrics.
-func timeline(l *comparison.Workload, o Options) (chart.Figure, error) {
+func timeline(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	run, c := l.Runs[0], l.Details.Courses[l.Series[0]]
 	t := timed{runTimeline: c, nodes: nodesOf(c), faults: run.Faults}
 	f := figure("", "", l)
@@ -99,7 +100,7 @@ func isWrite(operation string) bool {
 
 // flowsOf adds up the operations of a run. Each keeps its own line if a sum would mislead: client groups have
 // loads of their own, watch events are not requests, and a target applies to each operation.
-func flowsOf(l *comparison.Workload) (flows []flow) {
+func flowsOf(l *conclusion.Workload) (flows []flow) {
 	var targets chart.Panel
 	addLatencyTargets(&targets, l, workload.FigureP50, workload.FigureP99)
 	for _, part := range l.Parts {
@@ -117,7 +118,7 @@ func flowsOf(l *comparison.Workload) (flows []flow) {
 }
 
 // addLoad adds the strips of throughput and latency.
-func (t timed) addLoad(to *strips, l *comparison.Workload) {
+func (t timed) addLoad(to *strips, l *conclusion.Workload) {
 	rate := func(c *comparison.Tally, seconds float64) float64 { return float64(c.Latency.N()) / seconds }
 	var rates, latencies []curve
 	flows := flowsOf(l)
@@ -182,7 +183,7 @@ func (t timed) clipCatchUp(p *chart.Panel, rates []float64) {
 }
 
 // offered returns the rate of the open-loop phases, unless only some of their operations are drawn.
-func (t timed) offered(l *comparison.Workload) curve {
+func (t timed) offered(l *conclusion.Workload) curve {
 	line := curve{name: "offered", hue: chart.Grey, thin: true}
 	for _, p := range t.runTimeline.Phases {
 		var drawn int64

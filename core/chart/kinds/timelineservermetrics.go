@@ -9,9 +9,9 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -24,7 +24,7 @@ type ServerMetricsReader interface {
 
 // Read reads the data that the options add to a chart of the workload. Call it before
 // Kind.Make if ServerMetric is set.
-func (o *Options) Read(ctx context.Context, from ServerMetricsReader, l *comparison.Workload) (err error) {
+func (o *Options) Read(ctx context.Context, from ServerMetricsReader, l *conclusion.Workload) (err error) {
 	if o.ServerMetric == "" {
 		return nil
 	}

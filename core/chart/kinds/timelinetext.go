@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/opname"
@@ -20,7 +21,7 @@ import (
 )
 
 // describe writes the texts of a timeline.
-func (t timed) describe(f *chart.Figure, l *comparison.Workload) {
+func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 	run := l.Runs[0]
 	var total comparison.Tally
 	for _, p := range t.runTimeline.Parts {
@@ -79,7 +80,7 @@ func (t timed) recoveryTime() (ns float64, recovered bool) {
 }
 
 // stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
-func (t timed) stateOutage(l *comparison.Workload, store string) []string {
+func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
 	unknown := func(f measured.Fault) bool { return f.Recovery == nil }
 	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(l) || !slices.ContainsFunc(l.Parts, allWrites.includes) {
 		return nil
@@ -105,7 +106,7 @@ func (t timed) stateOutage(l *comparison.Workload, store string) []string {
 	}
 }
 
-func outageIsTimeout(l *comparison.Workload) bool {
+func outageIsTimeout(l *conclusion.Workload) bool {
 	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
 	})
@@ -113,7 +114,7 @@ func outageIsTimeout(l *comparison.Workload) bool {
 
 // unrelatedToCourse returns the warnings about values that no chart of a run's course has: confidence
 // intervals, and the outages of single threads.
-func unrelatedToCourse(l *comparison.Workload) []string {
+func unrelatedToCourse(l *conclusion.Workload) []string {
 	lines := slices.Clone(l.FewRepeats)
 	for _, c := range l.Caveats {
 		if c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l) {
@@ -124,7 +125,7 @@ func unrelatedToCourse(l *comparison.Workload) []string {
 }
 
 // shownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
-func shownByTimeline(l *comparison.Workload) []string {
+func shownByTimeline(l *conclusion.Workload) []string {
 	lines := unrelatedToCourse(l)
 	for _, c := range l.Caveats {
 		if c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0 && !invalidates(c, l) {
@@ -135,7 +136,7 @@ func shownByTimeline(l *comparison.Workload) []string {
 }
 
 // mayStateValues reports whether a title may repeat the measured values.
-func mayStateValues(l *comparison.Workload) bool {
+func mayStateValues(l *conclusion.Workload) bool {
 	voids := func(c comparison.Caveat) bool { return invalidates(c, l) || len(condition.Voided(l.Runs, c)) > 0 }
 	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, voids)
 }

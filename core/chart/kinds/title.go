@@ -6,13 +6,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/slide"
 )
 
 // mayConclude reports whether a chart may state a finding of its own. It may not if the workload has a
 // verdict that is not a pass, because a finding about one metric would hide the reason.
-func mayConclude(l *comparison.Workload) bool {
+func mayConclude(l *conclusion.Workload) bool {
 	return l.Verdict == nil || l.Verdict.Status == comparison.StatusPass
 }
 

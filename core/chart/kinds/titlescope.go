@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/opname"
@@ -75,7 +76,7 @@ func limitTitles(t finding.Titles, conditions string, titles []string) (limited 
 
 // describeScope tells the series of a title from the other drawn ones, as in "on 3 nodes with 64 threads".
 // It returns "" if there are no others.
-func describeScope(drawn, titled *comparison.Workload, withoutConnections bool) string {
+func describeScope(drawn, titled *conclusion.Workload, withoutConnections bool) string {
 	var size finding.Position
 	var settings []string
 	left := slices.Clone(drawn.Series)
@@ -119,7 +120,7 @@ func (b *briefing) drawnSetups() []finding.Setup {
 }
 
 // titlesOfAll returns the claims about the stores that hold for all of some setups.
-func titlesOfAll(t finding.Titles, l *comparison.Workload, setups []finding.Setup) []string {
+func titlesOfAll(t finding.Titles, l *conclusion.Workload, setups []finding.Setup) []string {
 	titles := t.OfAll(setups)
 	for _, key := range l.Keys {
 		titles = append(titles, titleOfSweep(t, l, setups, key))
@@ -128,7 +129,7 @@ func titlesOfAll(t finding.Titles, l *comparison.Workload, setups []finding.Setu
 }
 
 // titleOfSweep says where each store leads along a key, or returns "" if the key has no scale.
-func titleOfSweep(t finding.Titles, l *comparison.Workload, setups []finding.Setup, key string) string {
+func titleOfSweep(t finding.Titles, l *conclusion.Workload, setups []finding.Setup, key string) string {
 	sweep := finding.Sweep{Key: key}
 	for _, value := range linesOver(l, key).values {
 		var names []string

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // This file keeps an ordinary chart from drawing a conclusion across the steps of a search. Some steps
@@ -14,14 +15,14 @@ import (
 
 // buildOrdinary builds a chart of a part of a workload. If that part has steps of a search, the chart
 // states no finding, and its subtitle refers to the search.
-func buildOrdinary(whole, part *comparison.Workload, build func(*comparison.Workload) (chart.Figure, error)) (chart.Figure, error) {
+func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Workload) (chart.Figure, error)) (chart.Figure, error) {
 	search := searchBehind(whole, part)
 	if search == nil {
 		return build(part)
 	}
-	steps := *part
+	steps := part.Copy()
 	steps.Verdict = &comparison.FinalVerdict{Status: comparison.StatusNotJudged} // see mayConclude
-	f, err := build(&steps)
+	f, err := build(steps)
 	name := "the capacity search in experiment"
 	if search.Sizing != nil {
 		name = "sizing experiment"
@@ -32,8 +33,8 @@ func buildOrdinary(whole, part *comparison.Workload, build func(*comparison.Work
 
 // searchBehind returns the verdict of the search whose steps are in the charted part of a workload. It
 // returns nil if there is none, or if the user has selected steps in order to compare them.
-func searchBehind(whole, part *comparison.Workload) *comparison.FinalVerdict {
-	hasSteps := func(l *comparison.Workload, v *comparison.FinalVerdict) bool {
+func searchBehind(whole, part *conclusion.Workload) *comparison.FinalVerdict {
+	hasSteps := func(l *conclusion.Workload, v *comparison.FinalVerdict) bool {
 		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
 	}
 	conclusion := whole.SearchVerdict()

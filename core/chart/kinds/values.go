@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -63,7 +64,7 @@ func formatNanoseconds(x float64) string { return format.Duration(time.Duration(
 
 // definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
 // server metrics.
-func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
+func definitionOf(l *conclusion.Workload, f workload.Figure) metric.Metric {
 	of := metric.Of(f)
 	if of.Server == nil {
 		return of
@@ -82,25 +83,25 @@ func definitionOf(l *comparison.Workload, f workload.Figure) metric.Metric {
 func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
 
 // withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
-func withAllOperations(l *comparison.Workload) *comparison.Workload {
+func withAllOperations(l *conclusion.Workload) *conclusion.Workload {
 	if l.Answers.Declared || len(l.Answers.Ops) == 0 || len(l.Answering()) == len(l.Parts) {
 		return l
 	}
-	widened := *l
+	widened := l.Copy()
 	widened.Answers.Ops = nil
 	widened.Answers.Phases = nil
 	if !l.Answers.Has(workload.FigureThroughput) {
 		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, l.Answers.Figures)
 	}
-	return &widened
+	return widened
 }
 
 // answersOf returns the metrics that a chart of a workload has by default.
-func answersOf(l *comparison.Workload) []workload.Figure { return withAllOperations(l).Answers.Figures }
+func answersOf(l *conclusion.Workload) []workload.Figure { return withAllOperations(l).Answers.Figures }
 
 // partsOf lists the phases, operations or faults that a primary metric applies to. Watch
 // deliveries have no per-thread throughput.
-func partsOf(l *comparison.Workload, of workload.Figure) []comparison.Part {
+func partsOf(l *conclusion.Workload, of workload.Figure) []comparison.Part {
 	parts := withAllOperations(l).ResultsOf(of)
 	if groupOf(of) == metric.PerThread {
 		executed := map[comparison.Part]bool{}

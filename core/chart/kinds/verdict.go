@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
@@ -28,7 +29,7 @@ var ErrBy = errors.New("compared by")
 // verdict draws the sides of a comparison as bars of the primary metric, with their leads.
 // [Options.Metric] adds a panel for each further metric. By default, a matrix shows its findings
 // instead of its many cells.
-func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
+func verdict(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
 		keys = []string{l.Contrast()}
@@ -50,7 +51,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 		by = nil // the same sides as in a report
 		criteria.FromLeader = true
 	}
-	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l}}, by, o.Versus)
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, by, o.Versus)
 	if err != nil {
 		return chart.Figure{}, err
 	}
@@ -66,7 +67,7 @@ func verdict(l *comparison.Workload, o Options) (chart.Figure, error) {
 const verdictQuestion = "How large are the differences?"
 
 // verdictOfSides draws judged differences.
-func verdictOfSides(l *comparison.Workload, d *comparison.Differences, o Options) (chart.Figure, error) {
+func verdictOfSides(l *conclusion.Workload, d *comparison.Differences, o Options) (chart.Figure, error) {
 	requested, err := comparison.ParseMetrics(o.Metric)
 	if err != nil {
 		return chart.Figure{}, err
@@ -138,7 +139,7 @@ func inTypedOrder[T any](d *comparison.Differences, bySide []T) (sorted []T) {
 }
 
 // sideSeries gives a side the colour of its store, or one of its own if it has several stores.
-func sideSeries(l *comparison.Workload, d *comparison.Differences, cells []comparison.Compared, side int) chart.Series {
+func sideSeries(l *conclusion.Workload, d *comparison.Differences, cells []comparison.Compared, side int) chart.Series {
 	var names []string
 	for _, c := range cells {
 		names = append(names, d.SeriesOf(c.Row, side)...)
@@ -162,7 +163,7 @@ func sideSeries(l *comparison.Workload, d *comparison.Differences, cells []compa
 }
 
 // titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
-func titleVerdict(f *chart.Figure, l *comparison.Workload, s *comparison.Summary, claims ...string) {
+func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *comparison.Summary, claims ...string) {
 	if len(s.Invalid) > 0 {
 		claims = nil
 	}

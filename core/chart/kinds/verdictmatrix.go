@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -25,7 +26,7 @@ type findingRow struct {
 
 // verdictOfMatrix draws the leads behind the findings of a matrix: those between stores, and then those
 // between the counts of nodes and of threads.
-func verdictOfMatrix(l *comparison.Workload, s *comparison.Summary, brief bool) chart.Figure {
+func verdictOfMatrix(l *conclusion.Workload, s *comparison.Summary, brief bool) chart.Figure {
 	setups := setupsOfVerdict(s, brief)
 	titles := finding.Titles{Setups: setups, Metric: definitionOf(l, workload.Figure(s.Metric.Name))}
 	f := figure("", "", l)
@@ -85,7 +86,7 @@ func setupsOfVerdict(s *comparison.Summary, brief bool) finding.Setups {
 }
 
 // addFindingsPanel draws each lead as one bar, in the colour of its store.
-func addFindingsPanel(f *chart.Figure, heading string, l *comparison.Workload, rows []findingRow) {
+func addFindingsPanel(f *chart.Figure, heading string, l *conclusion.Workload, rows []findingRow) {
 	for _, row := range rows {
 		if !row.hasFactor() {
 			f.Missing = append(f.Missing, joinWords(row.setup, storename.Of(l.Runs).Name(row.store)+" "+row.over)+": "+row.Ratio.Flaw.NoLead())

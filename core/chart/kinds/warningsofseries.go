@@ -8,13 +8,14 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/transport"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // withCaveatsOf returns a workload with only the caveats about some of its series. A caveat that
 // invalidates any result stays, because it is the reason why no slide states a finding.
-func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparison.Workload {
+func withCaveatsOf(l *conclusion.Workload, shown []*comparison.Series) *conclusion.Workload {
 	isElsewhere := func(a comparison.Affected) bool {
 		return a.Series != "" && !slices.ContainsFunc(shown, func(s *comparison.Series) bool { return s.Name == a.Series })
 	}
@@ -22,7 +23,7 @@ func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparis
 	for _, s := range shown {
 		rows = append(rows, s.Rows...)
 	}
-	narrowed := *l
+	narrowed := l.Copy()
 	narrowed.Caveats = nil
 	for _, c := range l.Caveats {
 		if c.Code == warning.FewRepeats.Code && c.Severity == measured.SeverityNote { // the ratios have their intervals
@@ -41,7 +42,7 @@ func withCaveatsOf(l *comparison.Workload, shown []*comparison.Series) *comparis
 		}
 		narrowed.Caveats = append(narrowed.Caveats, c)
 	}
-	return &narrowed
+	return narrowed
 }
 
 // concerns reports whether the shown rows have the difference or the runs that a caveat warns of.

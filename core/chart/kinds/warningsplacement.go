@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	measured "github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -16,12 +17,12 @@ import (
 )
 
 // footer adds a workload's caveats to a figure that has its final title.
-func (k Kind) footer(f *chart.Figure, l *comparison.Workload) {
+func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
 	k.footerOf(f, l, claimOf(*f))
 }
 
 // footerOf is like footer, for a title that makes the given claim.
-func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
+func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 	title.ofFaults = k.drawsFaults()
 	var omitted []string
 	if k.omits != nil {
@@ -43,7 +44,7 @@ func (k Kind) footerOf(f *chart.Figure, l *comparison.Workload, title claim) {
 func (k Kind) drawsFaults() bool { return k.Name == "outage" || k.Name == "recovery" }
 
 // addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
-func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []comparison.Caveat) {
+func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []comparison.Caveat) {
 	var topics []topic
 	byTopic := map[topic][]comparison.Caveat{}
 	for _, c := range caveats {
@@ -81,7 +82,7 @@ func addCaveats(f *chart.Figure, l *comparison.Workload, title claim, caveats []
 const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
-func invalidates(c comparison.Caveat, l *comparison.Workload) bool {
+func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
 	return c.Severity == measured.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
 		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == measured.SeverityInvalid })
 	})
@@ -111,7 +112,7 @@ func hasPanelOn(f chart.Figure, label string) bool {
 }
 
 // nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
-func nameSubstitute(l *comparison.Workload, s *comparison.Series, parts []comparison.Part) string {
+func nameSubstitute(l *conclusion.Workload, s *comparison.Series, parts []comparison.Part) string {
 	var remarks []string
 	for _, c := range l.Caveats {
 		remark := warning.KindOf(c.Warning).Remark
@@ -129,7 +130,7 @@ type claim struct {
 	lead   float64  // see [warning.Threatens]
 	// included has the codes of the cautions whose effect lies within the confidence intervals that are shown.
 	included []string
-	drawn    *comparison.Workload // has the series that are drawn; nil for all
+	drawn    *conclusion.Workload // has the series that are drawn; nil for all
 	ofFaults bool                 // the figure shows what faults did, so failed requests are expected
 }
 
@@ -222,7 +223,7 @@ var concernByKind = map[*warning.Kind]concern{
 	warning.RunsIncomplete:          ofDoubt,
 }
 
-func (cl claim) concernOf(c comparison.Caveat, l *comparison.Workload) concern {
+func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 	kind := warning.Lookup(c.Code)
 	own, listed := concernByKind[kind]
 	affected := affectedSeries(cmp.Or(cl.drawn, l), c)

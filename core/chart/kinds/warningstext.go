@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -34,7 +35,7 @@ type topic struct {
 	code    string
 }
 
-func (cl claim) topicOf(c comparison.Caveat, l *comparison.Workload) topic {
+func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
 	t := topic{cl.concernOf(c, l), c.Code}
 	if t.concern == ofWarmUp {
 		t.code = ""
@@ -49,7 +50,7 @@ func (cl claim) topicOf(c comparison.Caveat, l *comparison.Workload) topic {
 }
 
 // affectedSeries returns the series for which some caveats are more than a note.
-func affectedSeries(l *comparison.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
+func affectedSeries(l *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
 	names := map[string]bool{} // "" stands for all
 	for _, c := range caveats {
 		if len(c.Affects) == 0 && c.Severity != measured.SeverityNote {
@@ -68,7 +69,7 @@ func affectedSeries(l *comparison.Workload, caveats ...comparison.Caveat) (affec
 }
 
 // sentence words the caveats on a topic, or returns "" if the chart does not show them.
-func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat) string {
+func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat) string {
 	if t.concern == ofNothing {
 		return ""
 	}
@@ -117,7 +118,7 @@ func (t topic) sentence(drawn *comparison.Workload, caveats []comparison.Caveat)
 }
 
 // withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.
-func withSubject(l *comparison.Workload, affected []*comparison.Series, message string) string {
+func withSubject(l *conclusion.Workload, affected []*comparison.Series, message string) string {
 	if len(affected) == 0 { // it is only a note
 		affected = l.Series
 	}
@@ -125,7 +126,7 @@ func withSubject(l *comparison.Workload, affected []*comparison.Series, message 
 }
 
 // describeFailures states the highest error rate among the operations of some series, and names only those that had it.
-func describeFailures(l *comparison.Workload, series []*comparison.Series) string {
+func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
 	worst := highestErrorRate(series...)
 	isLower := func(s *comparison.Series) bool { return highestErrorRate(s).text != worst.text }
 	highest := slices.DeleteFunc(slices.Clone(series), isLower)
@@ -165,7 +166,7 @@ func highestErrorRate(series ...*comparison.Series) (highest errorRate) {
 }
 
 // describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.
-func describeObstacles(l *comparison.Workload, caveats []comparison.Caveat) string {
+func describeObstacles(l *conclusion.Workload, caveats []comparison.Caveat) string {
 	var premises, guarantees []string
 	for _, c := range caveats {
 		if warning.UnequalPremise(c.Code) {
@@ -178,7 +179,7 @@ func describeObstacles(l *comparison.Workload, caveats []comparison.Caveat) stri
 }
 
 // describeUnequal names every side with the part of its guarantees in which the sides differ.
-func describeUnequal(l *comparison.Workload) string {
+func describeUnequal(l *conclusion.Workload) string {
 	writes, reads := map[string]bool{}, map[string]bool{}
 	var promises []string
 	series := map[string][]*comparison.Series{}
@@ -216,7 +217,7 @@ func describeUnequal(l *comparison.Workload) string {
 }
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
-func nameSeries(l *comparison.Workload, some []*comparison.Series) string {
+func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 	const mostNamed = 4
 	if len(some) == 0 {
 		return "a setup that is not drawn"

@@ -16,6 +16,7 @@ import (
 	measured "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -38,19 +39,19 @@ func visibleText(t *testing.T, picture chart.Figure) string {
 }
 
 // workloadFor returns a workload that a kind can draw, and the source of its per-run data.
-func workloadFor(t *testing.T, k Kind) (*comparison.Workload, comparison.Detailed) {
+func workloadFor(t *testing.T, k Kind) (*conclusion.Workload, comparison.Detailed) {
 	t.Helper()
 	switch {
 	case k.Name == "stability":
 		o := openArchive(t, "compat/2ea75c2/archive.db")
 		complete, err := selection.Parse("state:complete")
 		o.must(err)
-		c, err := comparison.Again(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k))
+		c, err := conclusion.OfRead(comparison.Again(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k)))
 		o.must(err)
 		return c.Workloads[0], o.archive
 	case k.ofSizing:
 		o := openArchive(t, sizingArchive)
-		c, err := comparison.Experiment(t.Context(), o.archive, 1, NeedsOf(All...))
+		c, err := conclusion.OfRead(comparison.Experiment(t.Context(), o.archive, 1, NeedsOf(All...)))
 		o.must(err)
 		o.must(results.JudgeGates(t.Context(), o.archive, c))
 		return c.Workloads[0], o.archive

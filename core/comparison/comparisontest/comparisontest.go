@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // Record is one operation in one phase of a run. If several records have the same Run
@@ -182,9 +183,9 @@ func run(t testing.TB, r Record) record.Run {
 }
 
 // Compare compares records.
-func Compare(t testing.TB, records []Record) *comparison.Comparison {
+func Compare(t testing.TB, records []Record) *conclusion.Comparison {
 	t.Helper()
-	c, err := comparison.Of(Measured(t, records))
+	c, err := conclusion.OfRead(comparison.Of(Measured(t, records)))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -192,7 +193,7 @@ func Compare(t testing.TB, records []Record) *comparison.Comparison {
 }
 
 // Workload compares records of one workload.
-func Workload(t testing.TB, records []Record) *comparison.Workload {
+func Workload(t testing.TB, records []Record) *conclusion.Workload {
 	t.Helper()
 	c := Compare(t, records)
 	if len(c.Workloads) != 1 {

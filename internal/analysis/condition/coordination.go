@@ -4,10 +4,10 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -20,7 +20,7 @@ import (
 type loads []*load.Load
 
 // loadsOf returns nil if the load of any run is unknown.
-func loadsOf(l *comparison.Workload) (all loads) {
+func loadsOf(l *conclusion.Workload) (all loads) {
 	const mostBound = 64 // binding is slow, and so many loads have little in common
 	if l.Details.Definition == nil {
 		return nil
@@ -67,7 +67,7 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 }
 
 // describeCoordination states what the measured phases have besides their threads.
-func describeCoordination(l *comparison.Workload, all loads) string {
+func describeCoordination(l *conclusion.Workload, all loads) string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
 	return phrase.JoinNames(

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -24,7 +25,7 @@ func StateFailover(runs []*comparison.Run) string {
 }
 
 // StateFailoverOfReview is like [StateFailover], for the runs behind a review's table.
-func StateFailoverOfReview(r *comparison.Review) string {
+func StateFailoverOfReview(r *conclusion.Review) string {
 	var runs []*comparison.Run
 	for _, source := range r.Sources {
 		if source.Shown != nil {

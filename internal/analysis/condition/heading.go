@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/display"
@@ -19,7 +20,7 @@ import (
 func IsAxis(key string) bool { return runchoice.IsAxis(key) }
 
 // OfCommon is like [Of], but omits the settings that tell the series of a store apart.
-func OfCommon(l *comparison.Workload) Statement {
+func OfCommon(l *conclusion.Workload) Statement {
 	all := Of(l)
 	for i, f := range all {
 		if f.Kind == Settings {
@@ -31,12 +32,12 @@ func OfCommon(l *comparison.Workload) Statement {
 	return slices.DeleteFunc(all, func(f Fact) bool { return f.Text == "" })
 }
 
-func runsOfStore(l *comparison.Workload, store string) []*comparison.Run {
+func runsOfStore(l *conclusion.Workload, store string) []*comparison.Run {
 	return slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store })
 }
 
 // NamesExperiments reports whether the [Heading] has the experiments of each store, because they differ.
-func NamesExperiments(l *comparison.Workload) bool {
+func NamesExperiments(l *conclusion.Workload) bool {
 	stores := groupByStore(l.Runs)
 	differs := func(g selection.Group[*comparison.Run]) bool {
 		return nameExperiments(g.Rows) != nameExperiments(stores[0].Rows)
@@ -46,7 +47,7 @@ func NamesExperiments(l *comparison.Workload) bool {
 }
 
 // Heading names the stores, the workload, and the main conditions that all its series have in common.
-func Heading(l *comparison.Workload) string {
+func Heading(l *conclusion.Workload) string {
 	namesExperiments := NamesExperiments(l)
 	l = withUnits(l)
 	all := OfCommon(l)
@@ -91,7 +92,7 @@ func nameExperiments(runs []*comparison.Run) string {
 	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + finding.List(ids)
 }
 
-func writesWithFsync(l *comparison.Workload) bool {
+func writesWithFsync(l *conclusion.Workload) bool {
 	writes := func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Writes()
@@ -101,16 +102,16 @@ func writesWithFsync(l *comparison.Workload) bool {
 }
 
 // withUnits returns a copy of a workload that knows the units of its parameters, which only some queries ask for.
-func withUnits(l *comparison.Workload) *comparison.Workload {
+func withUnits(l *conclusion.Workload) *conclusion.Workload {
 	if l.Params != nil || l.Details.Definition == nil {
 		return l
 	}
-	described := *l
+	described := l.Copy()
 	described.Params = map[string]comparison.Param{}
 	for _, p := range l.Details.Definition.Params {
 		described.Params[p.Name] = comparison.Param{Unit: p.Unit}
 	}
-	return &described
+	return described
 }
 
 // groupByStore returns the runs of each store, in the order in which the stores are shown.

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/sizing"
@@ -34,7 +35,7 @@ func describeWorkloads(runs []*comparison.Run) string {
 func withoutUnknownVersions(refs string) string { return strings.ReplaceAll(refs, "@0", "") }
 
 // describeParams returns a clause on the changed parameters that have no fact of their own, or "".
-func describeParams(l *comparison.Workload) string {
+func describeParams(l *conclusion.Workload) string {
 	defaults := defaultsOf(l.Details.Definition)
 	var changed []string
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
@@ -66,7 +67,7 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 
 // describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
 // writes of the mix for a parameter of that name, which may be the share of each of several operations.
-func describeMix(l *comparison.Workload, bound loads) string {
+func describeMix(l *conclusion.Workload, bound loads) string {
 	groups := phrase.If(!l.AboutSizing(), bound.common(describeGroups))
 	texts := []string{groups}
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
@@ -84,7 +85,7 @@ func describeMix(l *comparison.Workload, bound loads) string {
 
 // describeShare states a parameter that sets the mix or the rate of all runs, even if it has its default. It
 // returns "" for any other. A sizing states its rates with its target.
-func describeShare(l *comparison.Workload, name string) string {
+func describeShare(l *conclusion.Workload, name string) string {
 	unit := l.Params[name].Unit
 	value := WithUnit(l.Runs[0].Params[name], unit)
 	switch {
@@ -97,7 +98,7 @@ func describeShare(l *comparison.Workload, name string) string {
 }
 
 // offersInTotal reports whether a rate is that of all threads together, and not of each thread or of a client group.
-func offersInTotal(l *comparison.Workload, rate string) bool {
+func offersInTotal(l *conclusion.Workload, rate string) bool {
 	differs := func(s *comparison.Series) bool {
 		return len(s.Phases) != 1 || strconv.FormatFloat(s.Phases[0].Offered.Value, 'f', -1, 64) != rate
 	}
@@ -105,7 +106,7 @@ func offersInTotal(l *comparison.Workload, rate string) bool {
 }
 
 // describeValues states the size of the values, or returns "" if it is unknown.
-func describeValues(l *comparison.Workload) string {
+func describeValues(l *conclusion.Workload) string {
 	var sizes []string
 	for _, g := range selection.GroupBy(l.Runs, selection.ParamPrefix+sizeParam) {
 		size := definedSize(l.Details.Definition, g.Rows) // the parameter may be the size of something else

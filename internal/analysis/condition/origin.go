@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -116,7 +117,7 @@ func readUndated(ctx context.Context, from testbedSource, runs []*comparison.Run
 }
 
 // Dates returns the days of a workload's runs in local time, after [Read]. It returns "" unless all of them are known.
-func Dates(l *comparison.Workload) string {
+func Dates(l *conclusion.Workload) string {
 	isUndated := func(r *comparison.Run) bool {
 		onlyYear := r.Origin != nil && r.Origin.Kind == record.Published && calendar.IsDate(r.StartedAt) && r.StartedAt.UTC().YearDay() == 1
 		return onlyYear || l.Details.Undated[r.ID]

@@ -8,11 +8,12 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/provenance"
 )
 
 // hasReads reports whether the read mode matters to a workload's results.
-func hasReads(l *comparison.Workload) bool {
+func hasReads(l *conclusion.Workload) bool {
 	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.DependsOn()&sample.OnReads != 0

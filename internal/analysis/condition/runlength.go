@@ -5,13 +5,13 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
 // describeTime says how long each measured phase of a run lasted.
-func describeTime(l *comparison.Workload) string {
+func describeTime(l *conclusion.Workload) string {
 	length := phaseLength(l)
 	if length == "" {
 		return "measured for an unknown time"
@@ -20,7 +20,7 @@ func describeTime(l *comparison.Workload) string {
 }
 
 // phaseLength returns the length of the measured phases, such as "2 s to 3 s", or "" if it is unknown.
-func phaseLength(l *comparison.Workload) string {
+func phaseLength(l *conclusion.Workload) string {
 	var seconds []float64
 	for _, s := range l.Series {
 		for _, row := range s.Rows {

@@ -11,12 +11,13 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// Kind is the subject of a fact. Some values are released as [comparison.ReviewCondition.Kind].
+// Kind is the subject of a fact. Some values are released as [conclusion.ReviewCondition.Kind].
 type Kind string
 
 // The kinds, each with an example.
@@ -74,7 +75,7 @@ func (f Fact) String() string {
 type Statement []Fact
 
 // Of states the conditions of a workload's runs, after [Read]. `others` has the runs behind the rest of the same table.
-func Of(l *comparison.Workload, others ...*comparison.Run) (s Statement) {
+func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	if len(l.Runs) == 0 {
 		return nil
 	}
@@ -228,7 +229,7 @@ func (s Statement) WithAdapters() Statement {
 }
 
 // Released returns the facts that a review's notes and its JSON have.
-func (s Statement) Released() (all []comparison.ReviewCondition) {
+func (s Statement) Released() (all []conclusion.ReviewCondition) {
 	released := Statement{
 		{Kind: Load, Text: s.Phrase(LoadName, Mix, Origin)},
 		{Kind: Values, Text: s.Phrase(Values)},
@@ -238,14 +239,14 @@ func (s Statement) Released() (all []comparison.ReviewCondition) {
 	}
 	for _, f := range append(released, s.Only(Emulated, Guarantees, Failover, Options, Members)...) {
 		if f.Text != "" {
-			all = append(all, comparison.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
+			all = append(all, conclusion.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
 		}
 	}
 	return all
 }
 
 // OfSource states the conditions of some rows of a review.
-func OfSource(r *comparison.Review, source *comparison.ReviewSource) Statement {
+func OfSource(r *conclusion.Review, source *conclusion.ReviewSource) Statement {
 	if source.Shown == nil {
 		return nil
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
 	"github.com/benchctl/benchctl/internal/execution/members"
@@ -49,7 +50,7 @@ func separately(values []string) string {
 }
 
 // givenOptions returns the names of the options that a plan set, or that differ from those of the other runs.
-func givenOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+func givenOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
 	names := slices.DeleteFunc(optionsThatDiffer(runs[0], others), func(name string) bool {
 		return name == sessionTimeout // no session expires while speeds are measured
 	})
@@ -66,7 +67,7 @@ func givenOptions(l *comparison.Workload, runs, others []*comparison.Run) []stri
 }
 
 // changedOptions omits the given options that the version or the workload's parameter already states.
-func changedOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+func changedOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
 	r := runs[0]
 	return slices.DeleteFunc(givenOptions(l, runs, others), func(name string) bool {
 		stated := name == "binary" && r.StoreVersion != "" || name == sessionTimeout && r.Setup.Options[name] == r.Params[name]
@@ -75,7 +76,7 @@ func changedOptions(l *comparison.Workload, runs, others []*comparison.Run) []st
 }
 
 // decidingOptions adds the options that decide a result even with their defaults.
-func decidingOptions(l *comparison.Workload, runs, others []*comparison.Run) []string {
+func decidingOptions(l *conclusion.Workload, runs, others []*comparison.Run) []string {
 	names := givenOptions(l, runs, others)
 	if l.AboutSizing() {
 		names = append(names, sessionTimeout)
@@ -219,7 +220,7 @@ func commonSharing(runs []*comparison.Run) string {
 }
 
 // NameSeries names a series by its keys, except the omitted ones.
-func NameSeries(l *comparison.Workload, s *comparison.Series, omitted ...string) string {
+func NameSeries(l *conclusion.Workload, s *comparison.Series, omitted ...string) string {
 	return storename.Of(l.Runs).Side(cmp.Or(NameSetup(l.Keys, s.Values, omitted...), s.Store), "")
 }
 

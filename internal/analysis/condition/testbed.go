@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/hardware"
@@ -28,7 +29,7 @@ type testbedSource interface {
 
 // Read reads the machines of a workload's runs and the options that were set. A run's setup
 // includes the defaults, so only its plan can tell them apart.
-func Read(ctx context.Context, from comparison.Detailed, l *comparison.Workload) error {
+func Read(ctx context.Context, from comparison.Detailed, l *conclusion.Workload) error {
 	source, ok := from.(testbedSource)
 	if !ok || l.Details.Environments != nil {
 		return nil
@@ -82,7 +83,7 @@ func optionsID(r *comparison.Run) string { return r.Store + " " + format.Pairs(r
 var cpuFamily = regexp.MustCompile(`Xeon|EPYC|Ryzen|Neoverse|Cortex`)
 
 // describePlacement says whether the nodes and the load competed for one machine.
-func describePlacement(l *comparison.Workload) string {
+func describePlacement(l *conclusion.Workload) string {
 	pinned := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCores > 0 || r.Setup.NodeCPU != "" })
 	for _, e := range l.Details.Environments {
 		if e.ID == l.Runs[0].Environment && e.Cores > 0 && e.CPULimit == 0 && !pinned && OnOneMachine(l) {
@@ -101,7 +102,7 @@ func describePlacement(l *comparison.Workload) string {
 }
 
 // describeMemory returns a clause if some nodes kept their data in memory.
-func describeMemory(l *comparison.Workload) string {
+func describeMemory(l *conclusion.Workload) string {
 	if !slices.ContainsFunc(l.Runs, inMemory) {
 		return ""
 	}
@@ -115,7 +116,7 @@ func inMemory(r *comparison.Run) bool {
 }
 
 // machinesOf describes each kind of machine on which benchctl executed the runs.
-func machinesOf(l *comparison.Workload) []string {
+func machinesOf(l *conclusion.Workload) []string {
 	byID := map[int64]record.Environment{}
 	for _, e := range l.Details.Environments {
 		byID[e.ID] = e
@@ -132,12 +133,12 @@ func usesOtherMachines(r *comparison.Run) bool {
 }
 
 // OnOneMachine reports whether benchctl is known to have started all servers and the load on one machine.
-func OnOneMachine(l *comparison.Workload) bool {
+func OnOneMachine(l *conclusion.Workload) bool {
 	elsewhere := func(r *comparison.Run) bool { return r.Origin != nil || usesOtherMachines(r) }
 	return len(machinesOf(l)) == 1 && !slices.ContainsFunc(l.Runs, elsewhere)
 }
 
-func describeMachine(l *comparison.Workload) string {
+func describeMachine(l *conclusion.Workload) string {
 	remote := l.RemoteMachines()
 	if remote != "" {
 		return remote
@@ -150,7 +151,7 @@ func describeMachine(l *comparison.Workload) string {
 }
 
 // describeDisk describes the disk of a known machine that ran all servers, or returns "".
-func describeDisk(l *comparison.Workload) string {
+func describeDisk(l *conclusion.Workload) string {
 	machines := machinesOf(l)
 	if l.RemoteMachines() != "" || len(machines) == 0 || slices.ContainsFunc(l.Runs, usesOtherMachines) {
 		return ""
@@ -167,7 +168,7 @@ func describeDisk(l *comparison.Workload) string {
 }
 
 // emulatesDisksInMemory reports whether every run had an emulated disk on a filesystem in memory.
-func emulatesDisksInMemory(l *comparison.Workload) bool {
+func emulatesDisksInMemory(l *conclusion.Workload) bool {
 	filesystems := map[int64]string{}
 	for _, e := range l.Details.Environments {
 		filesystems[e.ID] = e.Filesystem
@@ -189,7 +190,7 @@ func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string,
 }
 
 // describeEmulation returns the emulated hardware that all runs share.
-func describeEmulation(l *comparison.Workload) string {
+func describeEmulation(l *conclusion.Workload) string {
 	var texts []string
 	for _, d := range dimension.All {
 		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {

@@ -7,11 +7,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
 // Source returns the newest sizing or comparison of a workload in a review, or nil. The review may be nil.
-func Source(r *comparison.Review, l *comparison.Workload, sizing bool) *comparison.ReviewSource {
+func Source(r *conclusion.Review, l *conclusion.Workload, sizing bool) *conclusion.ReviewSource {
 	if r == nil {
 		return nil
 	}
@@ -32,17 +33,17 @@ func ListsExperiments(e *selection.Expression) bool {
 }
 
 // Rows returns the rows that are printed.
-func Rows(r *comparison.Review) []comparison.ScorecardRow {
+func Rows(r *conclusion.Review) []comparison.ScorecardRow {
 	return slices.DeleteFunc(slices.Clone(r.Rows), func(row comparison.ScorecardRow) bool { return row.Omitted })
 }
 
 // Doubts returns the doubts, apart from one that a sentence above them states.
-func Doubts(r *comparison.Review, stated string) []string {
+func Doubts(r *conclusion.Review, stated string) []string {
 	return slices.DeleteFunc(slices.Clone(r.Doubts), func(doubt string) bool { return doubt == stated })
 }
 
 // Notes splits the notes into the conditions of the rows and the rest.
-func Notes(r *comparison.Review) (conditions, others []string) {
+func Notes(r *conclusion.Review) (conditions, others []string) {
 	n := len(r.Sources)
 	if len(Shared(r)) > 0 {
 		n++
@@ -52,17 +53,17 @@ func Notes(r *comparison.Review) (conditions, others []string) {
 }
 
 // Shared returns the conditions that several sources all have.
-func Shared(r *comparison.Review) []comparison.ReviewCondition {
+func Shared(r *conclusion.Review) []conclusion.ReviewCondition {
 	if len(r.Sources) < 2 {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c comparison.ReviewCondition) bool {
-		return slices.ContainsFunc(r.Sources, func(s *comparison.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
+	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c conclusion.ReviewCondition) bool {
+		return slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
 	})
 }
 
 // Names returns the names of a review's stores.
-func Names(r *comparison.Review) storename.Names {
+func Names(r *conclusion.Review) storename.Names {
 	var runs []*comparison.Run
 	for _, source := range r.Sources {
 		if source.Workload != nil {
@@ -79,7 +80,7 @@ func Names(r *comparison.Review) storename.Names {
 }
 
 // Subject names the rows of a source.
-func Subject(source *comparison.ReviewSource) string {
+func Subject(source *conclusion.ReviewSource) string {
 	if source.Sizing {
 		return "Load and failures"
 	}

@@ -3,12 +3,12 @@ package reviewfacts
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // Judges reports whether a review, which may be nil, has a sizing's verdict on one of some targets. That verdict
 // is about the user's load, so the page does not say who meets those targets under any other.
-func Judges(r *comparison.Review, targets []string) bool {
+func Judges(r *conclusion.Review, targets []string) bool {
 	if r == nil {
 		return false
 	}

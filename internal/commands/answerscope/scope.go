@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -38,13 +38,13 @@ func Of(ctx context.Context, from *archive.Archive, q results.Query, r *results.
 	return s, err
 }
 
-func candidateOf(choice results.Choice, l *comparison.Workload) results.Candidate {
+func candidateOf(choice results.Choice, l *conclusion.Workload) results.Candidate {
 	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == l })]
 }
 
 // ReadShown reads the conditions of the runs that a scope shows.
 func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s answer.Scope) (err error) {
-	var shown []*comparison.Workload
+	var shown []*conclusion.Workload
 	for _, l := range r.Workloads {
 		if slices.Contains(s.Whole, l.Ref()) {
 			shown = append(shown, l)
@@ -59,9 +59,9 @@ func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s 
 }
 
 // basis returns the part of a workload that its conclusion rests on.
-func basis(l *comparison.Workload) *comparison.Workload {
+func basis(l *conclusion.Workload) *conclusion.Workload {
 	if l.Summary != nil && l.Summary.Differences != nil {
-		return l.Summary.Differences.Workload
+		return l.Part(l.Summary.Differences.Workload)
 	}
 	return l.Basis()
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -29,7 +30,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	var offer Offer
 	needs := kinds.NeedsOf(kinds.All...)
 	needs.Metrics = strings.Join(comparison.MetricNames(), ",")
-	c, err := comparison.Again(ctx, r.From, r.IDs, r.Expression, needs)
+	c, err := conclusion.OfRead(comparison.Again(ctx, r.From, r.IDs, r.Expression, needs))
 	if err != nil {
 		return offer, err
 	}
@@ -37,7 +38,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	if err != nil {
 		return offer, err
 	}
-	sampled := map[*comparison.Workload]bool{}
+	sampled := map[*conclusion.Workload]bool{}
 	for _, l := range c.Workloads {
 		newest, err := r.From.Run(ctx, newestRun(l).ID)
 		if err != nil {
@@ -51,12 +52,12 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 		return offer, err
 	}
 	for _, kind := range kinds.All {
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return applies(kind, l, probes[l], sampled[l]) }) {
+		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return applies(kind, l, probes[l], sampled[l]) }) {
 			offer.Kinds = append(offer.Kinds, kind.Name)
 		}
 	}
 	for _, name := range append(comparison.MetricNames(), string(workload.FigurePerThread)) {
-		if slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return hasMetric(l, name) }) {
+		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return hasMetric(l, name) }) {
 			offer.Metrics = append(offer.Metrics, name)
 		}
 	}
@@ -71,13 +72,13 @@ const probeRepeats = stats.FewestEach
 
 // probes returns, for each workload, the runs on which to try the charts. One import can hold years of repeats, and
 // building every chart of all of them would take several times as long as drawing one.
-func (r *Runs) probes(ctx context.Context, c *comparison.Comparison, needs comparison.Needs) (map[*comparison.Workload]*comparison.Workload, error) {
-	probes := map[*comparison.Workload]*comparison.Workload{}
+func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs comparison.Needs) (map[*conclusion.Workload]*conclusion.Workload, error) {
+	probes := map[*conclusion.Workload]*conclusion.Workload{}
 	for _, l := range c.Workloads {
 		probe := l
 		ids := withFewRepeats(l.Selected())
 		if len(ids) > 0 && len(ids) <= len(l.Selected().Runs)/2 {
-			fewer, err := comparison.Again(ctx, r.From, ids, r.Expression, needs)
+			fewer, err := conclusion.OfRead(comparison.Again(ctx, r.From, ids, r.Expression, needs))
 			if err != nil {
 				return nil, err
 			}
@@ -95,7 +96,7 @@ func (r *Runs) probes(ctx context.Context, c *comparison.Comparison, needs compa
 
 // withFewRepeats returns the newest runs that have each result of each series. It returns nil if benchctl measured
 // any run, because a verdict may need all runs of its experiment.
-func withFewRepeats(l *comparison.Workload) (ids []int64) {
+func withFewRepeats(l *conclusion.Workload) (ids []int64) {
 	type result struct {
 		experiment       int64
 		phase, op        string
@@ -119,7 +120,7 @@ func withFewRepeats(l *comparison.Workload) (ids []int64) {
 	return slices.Compact(ids)
 }
 
-func applies(kind kinds.Kind, l, probe *comparison.Workload, hasSamples bool) bool {
+func applies(kind kinds.Kind, l, probe *conclusion.Workload, hasSamples bool) bool {
 	if l.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
 		return false
 	}
@@ -147,7 +148,7 @@ func applies(kind kinds.Kind, l, probe *comparison.Workload, hasSamples bool) bo
 	return len(figure.Panels) > 0 && len(figure.Series) > 0
 }
 
-func hasMetric(l *comparison.Workload, name string) bool {
+func hasMetric(l *conclusion.Workload, name string) bool {
 	for _, part := range l.ResultsOf(workload.Figure(name)) {
 		for _, series := range l.Series {
 			if series.Answer(workload.Figure(name), part).N > 0 {

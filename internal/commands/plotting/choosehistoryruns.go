@@ -9,8 +9,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // history builds the history of the selected runs or, if they have none together, that of the first candidate's workload.
@@ -24,7 +24,7 @@ func (r *Runs) history(ctx context.Context, chosen kinds.Chosen) (figure chart.F
 		return figure, "", err
 	}
 	figure, reason := historyFigure(ctx, r.From, c, chosen)
-	several := slices.ContainsFunc(r.all.Workloads, func(l *comparison.Workload) bool { return l.Name != r.all.Workloads[0].Name })
+	several := slices.ContainsFunc(r.all.Workloads, func(l *conclusion.Workload) bool { return l.Name != r.all.Workloads[0].Name })
 	if !several || r.File != "" {
 		return figure, "", reason
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/review"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
@@ -33,7 +34,7 @@ func (r *Runs) readReview(ctx context.Context) (*results.Result, error) {
 
 // addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
 // builds the review only for an experiment that may have any, because that takes longer than a chart.
-func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *comparison.Workload) error {
+func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclusion.Workload) error {
 	uids := figure.Provenance.Runs
 	i := slices.IndexFunc(l.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
 	if i < 0 {
@@ -59,7 +60,7 @@ func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *compari
 	return nil
 }
 
-func hasInvalidResult(figure chart.Figure, l *comparison.Workload) bool {
+func hasInvalidResult(figure chart.Figure, l *conclusion.Workload) bool {
 	if !l.AboutSizing() {
 		return len(figure.Warnings) > 0 && len(l.Summarize().Invalid) > 0
 	}

@@ -21,7 +21,7 @@ func TestAComparisonNamesTheStoresThatItLacks(t *testing.T) {
 	}
 	for drawn, want := range map[string][]string{"etcd zookeeper": {"Consul"}, "consul etcd zookeeper": nil, "etcd": nil, "": nil} {
 		f := chart.Figure{Provenance: chart.Provenance{Runs: strings.Fields(drawn)}}
-		Note(&f, &comparison.Comparison{Workloads: []*comparison.Workload{l}})
+		Note(&f, &comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}})
 		if !slices.Equal(f.Provenance.LeftOut, want) || strings.Contains(f.Subtitle, "Consul") != (want != nil) {
 			t.Errorf("a chart of %q lacks %q, and has the subtitle %q", drawn, f.Provenance.LeftOut, f.Subtitle)
 		}

@@ -1,0 +1,123 @@
+// Package conclusion attaches conclusions to the results that they were drawn from: a summary and verdicts to each
+// workload, and a verdict, a scorecard and a review to the whole comparison. Package results fills them in, and the views display them.
+package conclusion
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+)
+
+// Comparison holds the aggregated results of the selected runs, and what has been concluded from them.
+type Comparison struct {
+	*comparison.Comparison
+
+	Workloads []*Workload `json:"workloads"`
+	// OmittedSearches lists the selected capacity searches and sizing experiments whose runs were left out.
+	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
+	// Verdict is set if thresholds or targets apply to the runs.
+	Verdict *comparison.FinalVerdict `json:"verdict,omitempty"`
+	// Review is set for a report, if the runs include the comparison suite or a sizing.
+	Review *Review `json:"review,omitempty"`
+	// OverTime says what changed between experiments.
+	OverTime overtime.Answer `json:"over_time,omitzero"`
+	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number.
+	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
+}
+
+// Of returns a comparison about which nothing has been concluded yet.
+func Of(results *comparison.Comparison) *Comparison {
+	c := &Comparison{Comparison: results}
+	if results.Workloads != nil {
+		c.Workloads = []*Workload{}
+	}
+	for _, l := range results.Workloads {
+		c.Workloads = append(c.Workloads, OfWorkload(l))
+	}
+	return c
+}
+
+// OfRead is like [Of], for the results of a function that reads a comparison.
+func OfRead(results *comparison.Comparison, err error) (*Comparison, error) {
+	if err != nil {
+		return nil, err
+	}
+	return Of(results), nil
+}
+
+// Empty returns a comparison without runs.
+func Empty() *Comparison { return Of(&comparison.Comparison{}) }
+
+// Copy returns a comparison whose fields can be set without an effect on the original.
+func (c *Comparison) Copy() *Comparison {
+	own := *c
+	own.Comparison = new(*c.Comparison)
+	return &own
+}
+
+// SetWorkloads replaces the workloads, also in the embedded results.
+func (c *Comparison) SetWorkloads(workloads []*Workload) {
+	c.Workloads = workloads
+	c.Comparison.Workloads = make([]*comparison.Workload, len(workloads))
+	for i, l := range workloads {
+		c.Comparison.Workloads[i] = l.Workload
+	}
+}
+
+// With returns a copy of the comparison that has other workloads.
+func (c *Comparison) With(workloads []*Workload) *Comparison {
+	own := c.Copy()
+	own.SetWorkloads(workloads)
+	return own
+}
+
+// About returns the conclusions about the results of a workload. There are none unless it is one of the comparison's.
+func (c *Comparison) About(results *comparison.Workload) *Workload {
+	for _, l := range c.Workloads {
+		if l.Workload == results {
+			return l
+		}
+	}
+	return OfWorkload(results)
+}
+
+// Summarize sets the Summary of every workload. If `judged` has the workload's
+// differences, the summary is computed from them. Otherwise it comes from
+// [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil. Call it again
+// after setting a Verdict that is not a pass, which can make a warning more severe.
+func (c *Comparison) Summarize(judged []*comparison.Differences, experiments []record.Experiment) {
+	outdated := c.RestoreSeverities(c.Verdict.Rejected(), judged)
+	for _, l := range c.Workloads {
+		if outdated[l.Workload] {
+			l.Summary = nil
+		}
+		given := comparison.Circumstances{Experiments: experiments, Unfinished: l.Unfinished, Extension: l.extension, Previous: l.Summary}
+		if i := slices.IndexFunc(judged, func(d *comparison.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
+			l.Summary = judged[i].Summarize()
+		} else {
+			l.Summary = l.Summarize()
+		}
+		l.Summary.Advise(l.Workload, given)
+	}
+}
+
+// Scorecard compares the stores or setups across the workloads, as [comparison.Comparison.ScorecardOf] does.
+// It returns nil unless there are several workloads. Call it after [Comparison.Summarize].
+func (c *Comparison) Scorecard() *comparison.Scorecard {
+	if len(c.Workloads) < 2 {
+		return nil
+	}
+	summaries := map[*comparison.Workload]*comparison.Summary{}
+	for _, l := range c.Workloads {
+		summaries[l.Workload] = l.Summarize()
+	}
+	return c.ScorecardOf(summaries)
+}
+
+// MarkedHistory returns the history of the selected runs with the changes that OverTime proposes, and without a verdict.
+// The comparison must have been read with the criteria's Needs.
+func (c *Comparison) MarkedHistory(k comparison.Criteria) *comparison.History {
+	return k.HistoryIn(c.Comparison, c.OverTime, c.OmittedSearches)
+}

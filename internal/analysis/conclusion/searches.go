@@ -1,0 +1,102 @@
+package conclusion
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+)
+
+// This file makes the verdict of a capacity search or a sizing experiment the conclusion of its
+// workloads. A summary would rank the stores across steps that are overloaded on purpose.
+
+// JudgeSearches gives the workloads the verdicts of the experiments that are searches. It removes the
+// results of targets on their steps, unless the user has selected steps.
+func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment int64) (*comparison.FinalVerdict, error)) error {
+	if len(searches) == 0 {
+		return nil
+	}
+	for _, l := range c.Workloads {
+		err := l.JudgeSizings(verdictOf)
+		if err != nil {
+			return err
+		}
+		l.wantedStores = l.Stores()
+		if slices.Contains(l.NamedKeys(), "store") {
+			l.wantedStores = c.Stores()
+		}
+		newest := slices.Max(comparison.ExperimentsOf(l.Basis().Runs))
+		if slices.Contains(searches, newest) && !slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing) {
+			l.capacity, err = verdictOf(newest)
+		}
+		if err != nil {
+			return err
+		}
+		if l.selectsSteps() {
+			continue
+		}
+		isOther := func(r *comparison.Run) bool {
+			return r.WorkloadSHA256 != l.SHA256 || !slices.Contains(searches, r.Experiment)
+		}
+		c.Targets = slices.DeleteFunc(slices.Clone(c.Targets), func(t comparison.TargetResult) bool { return !slices.ContainsFunc(t.JudgedRuns(), isOther) })
+	}
+	return nil
+}
+
+// selectsSteps reports whether the user has asked for single steps, or for the differences between
+// two experiments.
+func (l *Workload) selectsSteps() bool {
+	if s := l.Summary; s != nil && s.Asked() != nil && !runchoice.AreSettings(s.Asked().By) && selection.Varies(l.Runs, "experiment") {
+		return true
+	}
+	keys := []string{"phase"}
+	if l.capacity != nil {
+		for _, search := range l.capacity.Capacities {
+			keys = append(keys, "run", selection.ParamPrefix+search.Param)
+		}
+	}
+	return slices.ContainsFunc(keys, func(key string) bool { return slices.Contains(l.NamedKeys(), key) })
+}
+
+// SearchVerdict returns the verdict of the search that is the workload's conclusion, or nil.
+func (l *Workload) SearchVerdict() *comparison.FinalVerdict {
+	switch {
+	case l.selectsSteps():
+		return nil
+	case l.AboutSizing():
+		return l.sizings[0]
+	}
+	return l.capacity
+}
+
+// Conclusion is like [Workload.Summarize], but its sentences are those of the [Workload.SearchVerdict], if there is one.
+func (l *Workload) Conclusion() *comparison.Summary {
+	v := l.SearchVerdict()
+	if v == nil {
+		return l.Summarize()
+	}
+	return l.Summarize().WithSearchVerdict(l.Workload, v)
+}
+
+// SplitSearches returns the workloads that have a [Workload.SearchVerdict], and the comparison of the others.
+func (c *Comparison) SplitSearches() (searched []*Workload, rest *Comparison) {
+	return c.split(func(l *Workload) bool { return l.SearchVerdict() != nil })
+}
+
+func (c *Comparison) split(isSearch func(*Workload) bool) (searched []*Workload, rest *Comparison) {
+	searched = slices.DeleteFunc(slices.Clone(c.Workloads), func(l *Workload) bool { return !isSearch(l) })
+	if len(searched) == 0 {
+		return nil, c
+	}
+	isSearched := func(ref string) bool {
+		return slices.ContainsFunc(searched, func(l *Workload) bool { return l.Ref() == ref })
+	}
+	others := c.With(slices.DeleteFunc(slices.Clone(c.Workloads), isSearch))
+	others.Caveats = slices.DeleteFunc(slices.Clone(c.Caveats), func(caveat comparison.Caveat) bool { return isSearched(caveat.Workload) })
+	others.Targets = slices.DeleteFunc(slices.Clone(c.Targets), func(t comparison.TargetResult) bool { return isSearched(t.Workload) })
+	if slices.ContainsFunc(searched, func(l *Workload) bool { return l.SearchVerdict() == c.Verdict || slices.Contains(l.sizings, c.Verdict) }) {
+		others.Verdict = nil
+	}
+	return searched, others
+}

@@ -1,0 +1,95 @@
+package conclusion
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+)
+
+// This file finds the sizing experiments among the selected runs. Their verdicts replace a workload's
+// summary, which would rank the stores across steps that are overloaded on purpose.
+
+// JudgeSizings sets the workload's [Workload.Sizings], given a source of each experiment's verdict.
+func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*comparison.FinalVerdict, error)) error {
+	runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !r.OfSizing() })
+	l.sizings = nil
+	for _, id := range slices.Backward(slices.Sorted(slices.Values(comparison.ExperimentsOf(runs)))) {
+		v, err := verdictOf(id)
+		if err != nil {
+			return err
+		}
+		if v != nil && v.Sizing != nil {
+			l.sizings = append(l.sizings, v.WithCandidatesOf(runs))
+		}
+	}
+	if len(l.sizings) > 1 {
+		first := slices.MaxFunc(l.sizings, func(a, b *comparison.FinalVerdict) int {
+			return l.countNamed(a.Experiment) - l.countNamed(b.Experiment)
+		})
+		others := slices.DeleteFunc(l.sizings, func(v *comparison.FinalVerdict) bool { return v == first })
+		l.sizings = slices.Insert(others, 0, first)
+	}
+	return nil
+}
+
+// countNamed returns how many of the values that the selection names an experiment has measured.
+func (l *Workload) countNamed(experiment int64) (n int) {
+	own := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return r.Experiment != experiment })
+	for _, key := range l.NamedKeys() {
+		if runchoice.IsSetting(key) {
+			n += len(selection.ValuesOf(own, key))
+		}
+	}
+	return n
+}
+
+// Sizings returns the verdicts of the sizing experiments that have a selected run of the workload,
+// the newest first. An older one leads if it has more of the stores or settings that the selection names.
+// Each covers only the selected candidates.
+func (l *Workload) Sizings() []*comparison.FinalVerdict { return l.sizings }
+
+// AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
+// not if the user has selected steps.
+func (l *Workload) AboutSizing() bool {
+	return len(l.sizings) > 0 && !slices.Contains(l.NamedKeys(), "phase") && slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing)
+}
+
+// NewestSizing returns the workload with only the runs of the first of its Sizings, and with that
+// verdict, which lists only the selected candidates. Its series and summary still cover all runs.
+// Without such an experiment, it returns `l`.
+func (l *Workload) NewestSizing() *Workload {
+	if len(l.sizings) == 0 {
+		return l
+	}
+	own := l.Copy()
+	own.Verdict = l.sizings[0]
+	own.Runs = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return r.Experiment != own.Verdict.Experiment })
+	byStart := func(a, b *comparison.Run) int { return a.StartedAt.Compare(b.StartedAt) }
+	own.From = slices.MinFunc(own.Runs, byStart).StartedAt
+	own.Until = slices.MaxFunc(own.Runs, byStart).StartedAt
+	own.Compared = len(own.Runs)
+	return own
+}
+
+// OmittedFromSizing returns a sentence on the selected stores that [Workload.NewestSizing] lacks, or "".
+func (l *Workload) OmittedFromSizing() string {
+	if len(l.sizings) == 0 {
+		return ""
+	}
+	v := l.sizings[0]
+	omitted := slices.DeleteFunc(slices.Clone(l.wantedStores), func(store string) bool {
+		return slices.ContainsFunc(v.Sizing.Candidates, func(c *comparison.Candidate) bool { return c.Store == store })
+	})
+	if len(omitted) == 0 {
+		return ""
+	}
+	return finding.OmittedStores(omitted, v.Experiment)
+}
+
+// SplitSizing returns the workloads that are [Workload.AboutSizing], and the comparison of the others.
+func (c *Comparison) SplitSizing() (sized []*Workload, rest *Comparison) {
+	return c.split((*Workload).AboutSizing)
+}

@@ -1,0 +1,121 @@
+package conclusion
+
+import (
+	"iter"
+	"sync"
+
+	"github.com/benchctl/benchctl/core/comparison"
+)
+
+// Workload holds the results of a workload, and what has been concluded from them.
+type Workload struct {
+	*comparison.Workload
+
+	// Unfinished is set if the conclusion rests on an experiment that has runs left.
+	Unfinished *comparison.Unfinished   `json:"unfinished,omitempty"`
+	Summary    *comparison.Summary      `json:"summary,omitempty"` // set by Comparison.Summarize
+	Verdict    *comparison.FinalVerdict `json:"-"`                 // of the gate or search that all runs belong to
+
+	extension    *comparison.Extension      // see AdviseExtension
+	sizings      []*comparison.FinalVerdict // see Sizings
+	capacity     *comparison.FinalVerdict   // of the newest capacity search in the basis
+	wantedStores []string                   // the stores that a chart of a sizing experiment should have
+
+	parts *parts
+}
+
+// parts holds the conclusions about each subset of a workload's runs, such as its basis.
+type parts struct {
+	mutex sync.Mutex
+	known map[*comparison.Workload]*Workload
+}
+
+// OfWorkload returns a workload about which nothing has been concluded yet.
+func OfWorkload(results *comparison.Workload) *Workload {
+	l := &Workload{Workload: results, parts: &parts{}}
+	l.parts.known = map[*comparison.Workload]*Workload{results: l}
+	return l
+}
+
+// Part returns the conclusions about a subset of the workload's selected runs, such as the runs of some differences.
+func (l *Workload) Part(results *comparison.Workload) *Workload {
+	if results == l.Workload {
+		return l
+	}
+	l.parts.mutex.Lock()
+	defer l.parts.mutex.Unlock()
+	if l.parts.known[results] == nil {
+		l.parts.known[results] = &Workload{Workload: results, parts: l.parts}
+	}
+	return l.parts.known[results]
+}
+
+// Copy returns a workload whose fields can be set without an effect on the original.
+func (l *Workload) Copy() *Workload { return l.with(new(*l.Workload)) }
+
+// with returns the same conclusions for a variation of the results.
+func (l *Workload) with(results *comparison.Workload) *Workload {
+	own := *l
+	own.Workload = results
+	return &own
+}
+
+// Basis returns the [Workload.Part] for [comparison.Workload.Basis].
+func (l *Workload) Basis(keys ...string) *Workload { return l.Part(l.Workload.Basis(keys...)) }
+
+// Selected returns the [Workload.Part] for [comparison.Workload.Selected].
+func (l *Workload) Selected() *Workload { return l.Part(l.Workload.Selected()) }
+
+// Current returns the [Workload.Part] for [comparison.Workload.Current].
+func (l *Workload) Current() *Workload { return l.Part(l.Workload.Current()) }
+
+// Alternatives yields the parts of [comparison.Workload.Alternatives]. The summary of each covers all of its runs.
+func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
+	return func(yield func(*Workload) bool) {
+		for results := range l.Workload.Alternatives(keys, base) {
+			part := l.Part(results)
+			if part.Basis() != part {
+				part = part.with(results.Undivided())
+				part.Summary = nil
+			}
+			if !yield(part) {
+				return
+			}
+		}
+	}
+}
+
+// WithoutTargets returns the [Workload.Basis] as it would be if no target were required.
+func (l *Workload) WithoutTargets() *Workload {
+	basis := l.Basis()
+	results := basis.WithOwnMetrics()
+	plain := basis.with(results.Undivided())
+	if results != basis.Workload {
+		plain.Summary = nil
+	}
+	return plain
+}
+
+// Summarize returns the workload's Summary if it is set, and otherwise computes the default summary.
+func (l *Workload) Summarize() *comparison.Summary {
+	if l.Summary != nil {
+		return l.Summary
+	}
+	return l.DefaultSummary()
+}
+
+// SummaryOf returns the summary of judged differences. That is the workload's own, which has advice, if it is about them.
+func (l *Workload) SummaryOf(d *comparison.Differences) *comparison.Summary {
+	if s := l.Part(d.Workload).Summary; s != nil && (s.Asked() == d || s.Differences == d) {
+		return s
+	}
+	return d.Summarize()
+}
+
+// AdviseExtension applies [comparison.Summary.AdviseExtension] to the workload's summary, and to those that replace it.
+func (l *Workload) AdviseExtension(e comparison.Extension) {
+	l.extension = &e
+	if l.Summary != nil {
+		l.Summary.AdviseExtension(l.Workload, e)
+	}
+}
