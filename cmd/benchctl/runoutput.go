@@ -20,7 +20,6 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/plotting"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // printExperiment prints an experiment's results.
@@ -72,7 +71,7 @@ func (a *app) terminalFor(ctx context.Context, from *archive.Archive, q results.
 	if err != nil { // an unreadable plan must not cost the runs their answer
 		report.Notes(a.stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
 	}
-	answer.SetScope(&t, scope)
+	t.Scope = scope
 	t.Plot = a.plotAdvice(q, r)
 	return t, nil
 }

@@ -165,6 +165,6 @@ func (s *Summary) addLimits(l *Workload) {
 		return
 	}
 	s.Limits = known
-	finding.Of(s).Limits = finding.StateLimits(all, sharedCores(l.Runs) > 0, "")
-	s.Notes = append(s.Notes, cmp.Or(finding.Of(s).Limits, "No resource is known to have limited the results."))
+	s.Findings.Limits = finding.StateLimits(all, sharedCores(l.Runs) > 0, "")
+	s.Notes = append(s.Notes, cmp.Or(s.Findings.Limits, "No resource is known to have limited the results."))
 }

@@ -40,7 +40,7 @@ func (s *Summary) suggest(l *Workload, command string) {
 			s.Suggestions = append(s.Suggestions, Suggestion{text, command})
 		}
 	}
-	found := finding.Of(s)
+	found := s.Findings
 	if claim, _ := found.Claim.(finding.Setups); len(claim.Rising) > 0 && len(s.Invalid) == 0 {
 		highest, _ := strconv.Atoi(claim.Rising[0].Ahead) // a thread count
 		found.MoreThreads = nextcommand.WithThreads(command, nextcommand.MoreThreads(highest))

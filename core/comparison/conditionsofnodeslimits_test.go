@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -59,8 +58,8 @@ func TestNodesShareNoCoresIfTheirQuotasFit(t *testing.T) {
 			}
 		})
 		l := c.Workloads[0]
-		if finding.Of(l.Summary).SharedCores != want || l.Series[0].Limit() != string(hardware.Quota) {
-			t.Errorf("fit %t: %d shared cores, limited by %s", fit, finding.Of(l.Summary).SharedCores, l.Series[0].Limit())
+		if l.Summary.Findings.SharedCores != want || l.Series[0].Limit() != string(hardware.Quota) {
+			t.Errorf("fit %t: %d shared cores, limited by %s", fit, l.Summary.Findings.SharedCores, l.Series[0].Limit())
 		}
 	}
 }

@@ -25,20 +25,19 @@ type Gate struct {
 	Accepted   []string  // the differences between the sides that were judged nevertheless
 	Unaccepted []string  // those that kept a result from being judged
 
+	// RepeatsNeeded holds the repeats that a verdict needs, by the experiments that have too few.
+	RepeatsNeeded map[int64]int
+
 	// FailOnInconclusive is that of the criteria.
 	FailOnInconclusive bool
 
 	tests     []thresholdTest
-	rejected  []*Run          // see Comparison.restoreSeverities
+	rejected  []*Run          // see Comparison.RestoreSeverities
 	undecided map[string]bool // by workload
 	remedies  []string        // for the results that were not judged
 
 	uncompared []gate.Selected // the cells and gaps that have nothing to be compared with
-	shortfall
 }
-
-// shortfall lets package results advise a command: see [gate.RepeatsNeeded].
-type shortfall = gate.Shortfall
 
 // GateResult is one difference that a threshold applies to.
 type GateResult struct {
@@ -131,7 +130,7 @@ func (k Criteria) Gate(all []*Differences) *Gate {
 	for _, d := range all {
 		shareNoiseInTables(d.Compared())
 	}
-	g := &Gate{FailOnInconclusive: k.FailOnInconclusive, tests: k.tests(all), undecided: map[string]bool{}}
+	g := &Gate{RepeatsNeeded: map[int64]int{}, FailOnInconclusive: k.FailOnInconclusive, tests: k.tests(all), undecided: map[string]bool{}}
 	level := gateLevel(g.tests)
 	g.Confidence = 1 - level
 	extended := 1.0 // the lowest confidence level of the results that allow for earlier looks
@@ -188,7 +187,7 @@ func (g *Gate) noteShortfall(c Compared) {
 		}
 		newest := slices.MaxFunc(runs, func(a, b *Run) int { return a.StartedAt.Compare(b.StartedAt) })
 		if newest.Origin == nil && newest.Experiment < runchoice.BaselineOffset {
-			gate.NeedRepeats(&g.shortfall, newest.Experiment, c.Difference.Needed)
+			g.RepeatsNeeded[newest.Experiment] = max(g.RepeatsNeeded[newest.Experiment], c.Difference.Needed)
 		}
 	}
 }

@@ -218,7 +218,7 @@ func (s *Summary) adviseFairSettings(l *Workload, experiments []record.Experimen
 	warns := func(kind *warning.Kind) bool {
 		return slices.ContainsFunc(s.Differences.Caveats, func(c Caveat) bool { return c.Code == kind.Code })
 	}
-	found := finding.Of(s)
+	found := s.Findings
 	if warns(warning.UnequalLockStorage) && len(found.Conditions.Premises) > 0 {
 		return
 	}

@@ -43,7 +43,7 @@ func overDisks(random *rand.Rand, noise float64, nodes []int, stores ...waiting)
 }
 
 func hardwareOf(s *comparison.Summary) *finding.Hardware {
-	m, _ := finding.Of(s).Claim.(finding.Setups)
+	m, _ := s.Findings.Claim.(finding.Setups)
 	return m.Hardware
 }
 

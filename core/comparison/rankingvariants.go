@@ -31,7 +31,7 @@ func (s *Summary) addVariation(l *Workload) {
 	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.rankedParts()) > mostUnits {
 		return
 	}
-	found := finding.Of(s)
+	found := s.Findings
 	claim, _ := found.Claim.(finding.Setups)
 	v := chooseVariants(l, claim)
 	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > mostSetups*len(v.stores) {

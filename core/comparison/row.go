@@ -86,11 +86,18 @@ type Run struct {
 	acceptances []record.Acceptance // those that name the run, unless they were withdrawn
 	peers       *selectedResults    // nil unless the run is a skipped row
 	runDesign
-	displayCarrier
+	shown *display.Sides // nil unless the run was read from a source
 }
 
-// displayCarrier gives the views the user's order and names: see [display.Of].
-type displayCarrier = display.Carrier
+var _ display.Run = (*Run)(nil)
+
+// Shown returns the user's order and names of sides.
+func (r *Run) Shown() display.Sides {
+	if r.shown == nil {
+		return display.Sides{}
+	}
+	return *r.shown
+}
 
 // Row is one operation of a measured phase of a run, or of one client group in that phase.
 type Row struct {

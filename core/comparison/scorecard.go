@@ -194,8 +194,8 @@ func (b *scoring) convertRuns(runs []*Run) []*scorecard.Run {
 	for i, r := range runs {
 		if b.runs[r] == nil {
 			b.runs[r] = &scorecard.Run{
-				Carrier: r.displayCarrier,
-				Row:     r, Run: r.Run, Setup: r.Setup, Guarantees: r.Guarantees, Reads: string(r.reads()), Faults: r.Faults, Verified: r.Verified,
+				Sides: r.Shown(),
+				Row:   r, Run: r.Run, Setup: r.Setup, Guarantees: r.Guarantees, Reads: string(r.reads()), Faults: r.Faults, Verified: r.Verified,
 				Sampled: r.sample != nil, Compared: r.workload != nil, OwnReadMode: b.ownReadMode[r.WorkloadSHA256],
 			}
 		}

@@ -124,11 +124,11 @@ type Extension struct {
 // AdviseExtension makes the summary of a workload advise more repeats of its experiment instead of a
 // new experiment. That advice stays if the phases must be lengthened, or the sides need fresh clusters.
 func (s *Summary) AdviseExtension(l *Workload, e Extension) {
-	if s.Command == "" || finding.Of(s).MakesFair || s.usesSuite || s.comparesReusedClusters() {
+	if s.Command == "" || s.Findings.MakesFair || s.usesSuite || s.comparesReusedClusters() {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none
-	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !finding.Of(s).Lengthens && n <= practicalRepeats {
+	if n := max(s.repeatsToExtendTo(), e.Repeats+1); !s.Findings.Lengthens && n <= practicalRepeats {
 		s.extendTo, s.Command = n, nextcommand.WithRepeats(e.Resume, n)
 	}
 }
@@ -162,6 +162,6 @@ func (s *Summary) adviceToRepeat() string {
 	if s.extendTo > 0 {
 		return text + "Extending this experiment to about " + format.Count(s.extendTo, "repeat") + " should settle it:"
 	}
-	longer := phrase.If(finding.Of(s).Lengthens, "longer phases and ")
+	longer := phrase.If(s.Findings.Lengthens, "longer phases and ")
 	return text + "A new experiment with " + longer + "about " + format.Count(s.RepeatsNeeded, "repeat") + " in total should settle it:"
 }

@@ -73,7 +73,7 @@ func suiteWorkload(t *testing.T, records []comparisontest.Record, rounds int) *c
 
 // leadsOf returns b's lead in each row.
 func leadsOf(s *comparison.Summary) (leads []finding.Ratio) {
-	for _, setup := range finding.Of(s).Claim.(finding.Setups).All {
+	for _, setup := range s.Findings.Claim.(finding.Setups).All {
 		for _, result := range setup.Results {
 			lead := result.Pairs[0].Ratio
 			if result.Pairs[0].Ahead == "a" {
@@ -119,7 +119,7 @@ func TestClearDataNameTheLeaderOfEveryRow(t *testing.T) {
 				t.Errorf("%d rounds, row %d: the table has %+v, the summary %+v", rounds, i, got, want)
 			}
 		}
-		if rounds == 4 && !finding.Of(s).Precise(0.1) {
+		if rounds == 4 && !s.Findings.Precise(0.1) {
 			t.Errorf("the headline is not precise: %+v", leadsOf(s)[mainRow:])
 		}
 	}
@@ -132,7 +132,7 @@ func TestTooFewRoundsNameNoLeader(t *testing.T) {
 		"three unpaired repeats": unpaired,
 	} {
 		s := suiteWorkload(t, records, 6).Summarize()
-		if !s.Undecided() || finding.Of(s).Precise(0.1) || slices.ContainsFunc(leadsOf(s), finding.Ratio.Bounded) {
+		if !s.Undecided() || s.Findings.Precise(0.1) || slices.ContainsFunc(leadsOf(s), finding.Ratio.Bounded) {
 			t.Errorf("%s: %+v", name, leadsOf(s))
 		}
 	}
@@ -147,7 +147,7 @@ func TestAMissingRunOrAnOutlierCostsOnlyItsOwnRow(t *testing.T) {
 	for name, records := range map[string][]comparisontest.Record{"an outlier": suiteRecords(withOutlier), "missing runs": lacking} {
 		s := suiteWorkload(t, records, 6).Summarize()
 		leads := leadsOf(s)
-		if leads[2].Behind() || !finding.Of(s).Precise(0.1) || slices.ContainsFunc(leads[4:], finding.Ratio.Undecided) {
+		if leads[2].Behind() || !s.Findings.Precise(0.1) || slices.ContainsFunc(leads[4:], finding.Ratio.Undecided) {
 			t.Errorf("%s: %+v", name, leads)
 		}
 	}
@@ -197,7 +197,7 @@ func executeSuite(t *testing.T, logs [][suiteRows]float64) []finding.Ratio {
 	t.Helper()
 	for rounds := 3; ; rounds++ {
 		s := suiteWorkload(t, suiteRecords(logs[:rounds]), len(logs)).Summarize()
-		if rounds == len(logs) || !s.Undecided() && finding.Of(s).Precise(0.1) {
+		if rounds == len(logs) || !s.Undecided() && s.Findings.Precise(0.1) {
 			return leadsOf(s)
 		}
 	}

@@ -117,7 +117,7 @@ func TestTheHeadlineHasBothKindsOfConnections(t *testing.T) {
 			if slices.ContainsFunc(c.mentions, lacks) || slices.ContainsFunc(c.omits, has) {
 				t.Errorf("want %q and not %q in: %s", c.mentions, c.omits, text)
 			}
-			if s.Undecided() || !finding.Of(s).Precise(0.1) || s.Matrix == nil || len(s.Matrix.Cells) != suiteRows {
+			if s.Undecided() || !s.Findings.Precise(0.1) || s.Matrix == nil || len(s.Matrix.Cells) != suiteRows {
 				t.Errorf("the headline is undecided or imprecise, or the matrix is %+v", s.Matrix)
 			}
 		})
@@ -139,7 +139,7 @@ func TestRowsOfOneRoundAreDecided(t *testing.T) {
 			t.Errorf("row %d: %+v", row, lead)
 		}
 	}
-	replication := finding.Of(s).Claim.(finding.Setups).Scalings[0].Pairs
+	replication := s.Findings.Claim.(finding.Setups).Scalings[0].Pairs
 	undecided := func(p finding.Pair) bool { return p.Ahead != "1" || !p.Ratio.Behind() }
 	if len(replication) != 4 || slices.ContainsFunc(replication, undecided) {
 		t.Errorf("replication: %+v", replication)
@@ -149,7 +149,7 @@ func TestRowsOfOneRoundAreDecided(t *testing.T) {
 func TestNoisySharedRowsKeepTheSuiteGoing(t *testing.T) {
 	rounds := steadyRounds(1.3)
 	rounds[0][suiteRows] += 0.3
-	if finding.Of(focusedSummary(t, focusedRecords(rounds), 6)).Precise(0.1) {
+	if focusedSummary(t, focusedRecords(rounds), 6).Findings.Precise(0.1) {
 		t.Error("the headline counts as precise")
 	}
 }
@@ -185,7 +185,7 @@ func executeFocusedSuite(t *testing.T, logs []focusedRound) []finding.Ratio {
 	t.Helper()
 	for rounds := 3; ; rounds++ {
 		s := focusedSummary(t, focusedRecords(logs[:rounds]), len(logs))
-		if rounds == len(logs) || !s.Undecided() && finding.Of(s).Precise(0.1) {
+		if rounds == len(logs) || !s.Undecided() && s.Findings.Precise(0.1) {
 			return leadsOf(s)
 		}
 	}

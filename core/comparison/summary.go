@@ -65,8 +65,9 @@ type Summary struct {
 	Differences *Differences `json:"-"`
 	// Brief is the main finding in one short sentence, for a list of workloads.
 	Brief string `json:"-"`
+	// Findings holds the typed values from which the sentences are written.
+	Findings *finding.Summary `json:"-"`
 
-	carrier
 	of     *Workload    // the basis
 	asked  *Differences // over all selected runs; nil for a default summary
 	unlike bool         // some sides differ in guarantees, transport or premise
@@ -125,7 +126,7 @@ func (s *Summary) Advise(l *Workload, given Circumstances) {
 			s.AdviseExtension(l, *given.Extension)
 		}
 	}
-	s.Command = cmp.Or(s.Command, finding.Of(s).SharpeningCommand())
+	s.Command = cmp.Or(s.Command, s.Findings.SharpeningCommand())
 }
 
 // Asked returns the differences that the summary was computed from, over all selected runs. It is nil if nothing is compared.
@@ -226,7 +227,7 @@ func (d *Differences) table(metric string) *Table {
 // summary summarizes judged differences, or the workload's series if d is nil.
 func (l *Workload) summary(d *Differences) *Summary {
 	basis := l.describeBasis()
-	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: basis.String(), of: l}
+	s := &Summary{Workload: l.Ref(), Metric: l.Primary(), Differences: d, Basis: basis.String(), Findings: &finding.Summary{}, of: l}
 	s.Changes = l.contradictions()
 	s.Targets = strings.Join(l.TargetFindings(), " ")
 	caveats := l.Caveats
@@ -244,9 +245,9 @@ func (l *Workload) summary(d *Differences) *Summary {
 	}
 	s.conclude(l)
 	s.addVariation(l)
-	finding.Of(s).HasHistory = basis.HasHistory
-	finding.Of(s).Rounds = roundAligner{l}
-	finding.Of(s).SharedCores = sharedCores(l.Runs)
+	s.Findings.HasHistory = basis.HasHistory
+	s.Findings.Rounds = roundAligner{l}
+	s.Findings.SharedCores = sharedCores(l.Runs)
 	s.addLimits(l)
 	s.addMainLimit(l)
 	s.noteReservedMemory(l)

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // sweep describes generated runs of the stores s0, s1 and so on. Each node count is an experiment of
@@ -217,7 +218,7 @@ func TestAdvisesOnlyPracticalNumbersOfRepeats(t *testing.T) {
 		100: "A new experiment with about 100 repeats",
 		897: "More repeats are unlikely to settle it: use paired runs",
 	} {
-		if got := (&comparison.Summary{RepeatsNeeded: repeats}).Advice(); !strings.HasPrefix(got, want) {
+		if got := (&comparison.Summary{RepeatsNeeded: repeats, Findings: &finding.Summary{}}).Advice(); !strings.HasPrefix(got, want) {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

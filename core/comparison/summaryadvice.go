@@ -19,16 +19,16 @@ func (s *Summary) Advice() string {
 	switch {
 	case s.unfinished != nil:
 		return s.unfinished.Advice()
-	case finding.Of(s).MakesFair:
+	case s.Findings.MakesFair:
 		return "To compare like for like:"
 	case s.usesSuite:
 		return "This suite repeats a comparison of writes until it is decided:"
-	case s.Command != "" && s.Command == finding.Of(s).SharpeningCommand():
+	case s.Command != "" && s.Command == s.Findings.SharpeningCommand():
 		return finding.ToSharpen
 	case s.RepeatsNeeded == 0 && s.lacksClusters() && s.Command == "":
 		return "To settle it, run the experiment without reusing clusters."
 	case s.RepeatsNeeded == 0 && s.lacksClusters():
-		return "To settle it, run the experiment without reusing clusters" + phrase.If(finding.Of(s).Lengthens, ", and with longer phases") + ":"
+		return "To settle it, run the experiment without reusing clusters" + phrase.If(s.Findings.Lengthens, ", and with longer phases") + ":"
 	case !s.needsAdvice():
 		return ""
 	case s.RepeatsNeeded > practicalRepeats:
@@ -43,10 +43,10 @@ func (s *Summary) Advice() string {
 // needsAdvice reports whether an inconclusive result is worth settling. Once the main claim is
 // decided, that holds only if few repeats would settle another case of two sides.
 func (s *Summary) needsAdvice() bool {
-	if finding.Of(s).MakesFair || s.ranksNoStores() {
+	if s.Findings.MakesFair || s.ranksNoStores() {
 		return false
 	}
-	found := finding.Of(s)
+	found := s.Findings
 	if s.RepeatsNeeded == 0 || !found.Decided() {
 		return s.RepeatsNeeded > 0
 	}
@@ -56,7 +56,7 @@ func (s *Summary) needsAdvice() bool {
 // needsRerun reports whether a practical number of independent repeats could settle the result.
 func (s *Summary) needsRerun() bool {
 	if s.RepeatsNeeded == 0 {
-		return s.lacksClusters() && !finding.Of(s).MakesFair && !s.ranksNoStores()
+		return s.lacksClusters() && !s.Findings.MakesFair && !s.ranksNoStores()
 	}
 	return s.needsAdvice() && s.RepeatsNeeded <= practicalRepeats
 }
@@ -74,6 +74,6 @@ func (s *Summary) adviseRerun(l *Workload, command string) {
 	if l.Runs[0].pace != nil {
 		pace = *l.Runs[0].pace
 	}
-	s.Command, finding.Of(s).Lengthens = nextcommand.Rerun(command, repeats, pace, l.tooShort()...)
+	s.Command, s.Findings.Lengthens = nextcommand.Rerun(command, repeats, pace, l.tooShort()...)
 	s.adviseSuite(command)
 }

@@ -25,7 +25,7 @@ type ExperimentFinding struct {
 	// Verdict is set by package results if the experiment has a gate or targets.
 	Verdict *FinalVerdict `json:"verdict,omitempty"`
 
-	carrier
+	Findings *finding.Summary `json:"-"` // as in [Summary]
 }
 
 // Contradiction is the largest difference between two experiments that measured the same setup, and
@@ -101,10 +101,10 @@ func (l *Workload) experimentFinding() ExperimentFinding {
 		Experiment: l.Runs[0].Experiment,
 		Started:    l.From,
 		Runs:       len(l.Runs),
-		Headline:   finding.Of(s).Title(s.Headline),
+		Headline:   s.Findings.Title(s.Headline),
 		Sentences:  s.Sentences,
 		Invalid:    len(s.Invalid) > 0,
-		carrier:    s.carrier,
+		Findings:   s.Findings,
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
@@ -12,10 +11,10 @@ import (
 // judges its ratios. A difference that is no ratio gets the sequential test of an adaptive gate.
 
 // Undecided reports whether more repeats are needed to tell which side is best.
-func (s *Summary) Undecided() bool { return finding.Of(s).Undecided() }
+func (s *Summary) Undecided() bool { return s.Findings.Undecided() }
 
 // Provisional returns the ratio behind the headline as measured so far, as a clause.
-func (s *Summary) Provisional() string { return finding.Of(s).Provisional() }
+func (s *Summary) Provisional() string { return s.Findings.Provisional() }
 
 // firstLook returns the number of repeats from which an adaptive experiment looked at a cell.
 func (c Compared) firstLook() int {

@@ -16,7 +16,7 @@ import (
 
 // headlineSeries returns the names of the series on which such a headline rests, or nil for another headline.
 func (s *Summary) headlineSeries() []string {
-	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	claim, _ := s.Findings.Claim.(finding.Setups)
 	if len(claim.Stores) < 2 {
 		return nil
 	}
@@ -33,7 +33,7 @@ func (s *Summary) threatensHeadline(l *Workload, c Caveat) bool {
 		return true
 	}
 	lead := math.Inf(1)
-	for _, p := range finding.Of(s).Claim.(finding.Setups).MainSetup().Results {
+	for _, p := range s.Findings.Claim.(finding.Setups).MainSetup().Results {
 		for _, pair := range p.Pairs {
 			lead = min(lead, pair.Ratio.Low)
 		}
@@ -76,9 +76,9 @@ func (s *Summary) addMainLimit(l *Workload) {
 	})
 	switch {
 	case other:
-		finding.Of(s).MainLimit = finding.StateLimits(limits, cores > 0, "in the main setup")
+		s.Findings.MainLimit = finding.StateLimits(limits, cores > 0, "in the main setup")
 	case series != nil && cores > 0:
-		finding.Of(s).MainLimit = finding.StateSharedCores(cores)
+		s.Findings.MainLimit = finding.StateSharedCores(cores)
 	}
 }
 
@@ -91,7 +91,7 @@ func (s *Summary) pickCaveats(l *Workload, caveats []Caveat) {
 		parts = append(parts, l.Suffered()...) // the sentences also give the outage
 	}
 	widest := 0
-	found := finding.Of(s)
+	found := s.Findings
 	for _, c := range caveats {
 		if l.concernsOneRun(c, nil) {
 			found.OfOneRun = append(found.OfOneRun, c.Code)

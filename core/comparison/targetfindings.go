@@ -164,7 +164,7 @@ func (v *FinalVerdict) describeRequired(results []TargetResult) {
 		if len(workloads) > 1 && len(sentences) > 0 {
 			sentences[0] = ref + ": " + sentences[0]
 		}
-		v.Findings = append(v.Findings, finding.JoinPassage(&v.passages, sentences))
+		v.addFinding(sentences)
 	}
 }
 

@@ -3,6 +3,7 @@ package comparison
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
@@ -70,13 +71,26 @@ type FinalVerdict struct {
 
 	Gate *Gate `json:"-"` // nil if there are only targets
 
-	rejected []*Run // by targets; see Comparison.RestoreSeverities
-
-	passages
+	rejected  []*Run              // by targets; see Comparison.RestoreSeverities
+	sentences map[string][]string // of the Findings that have several
 }
 
-// passages gives the views the sentences of a verdict's findings: see [finding.SentencesOf].
-type passages = finding.Passages
+// SentencesOf splits one of the verdict's lines, so that a view can lay it out without parsing it.
+func (v *FinalVerdict) SentencesOf(line string) []string {
+	if len(v.sentences[line]) == 0 {
+		return []string{line}
+	}
+	return v.sentences[line]
+}
+
+func (v *FinalVerdict) addFinding(sentences []string) {
+	text := strings.Join(sentences, " ")
+	if v.sentences == nil {
+		v.sentences = map[string][]string{}
+	}
+	v.sentences[text] = sentences
+	v.Findings = append(v.Findings, text)
+}
 
 // Rejected returns the runs that were not judged because they are invalid. The verdict may be nil.
 func (v *FinalVerdict) Rejected() []*Run {

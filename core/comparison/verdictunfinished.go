@@ -2,8 +2,6 @@ package comparison
 
 import (
 	"fmt"
-
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Unfinished identifies an experiment that has runs left to execute.
@@ -22,10 +20,10 @@ func (u *Unfinished) Advice() string {
 
 // keepGoal takes over the goal that package results has given to an earlier summary, which may be nil.
 func (s *Summary) keepGoal(previous *Summary) {
-	if previous == nil || finding.Of(previous).Goal.Precision == 0 {
+	if previous == nil || previous.Findings.Goal.Precision == 0 {
 		return
 	}
-	found := finding.Of(s)
-	found.Goal = finding.Of(previous).Goal
+	found := s.Findings
+	found.Goal = previous.Findings.Goal
 	s.Sentences = found.Sentences()
 }

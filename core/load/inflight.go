@@ -39,7 +39,3 @@ func (l *Load) InFlight() int {
 func (l *Load) SharesSessions() bool {
 	return slices.ContainsFunc(l.Each(), func(own *Load) bool { return own.InFlight() > 1 })
 }
-
-// InFlightLimit bounds the requests in flight per session. It is not a field of [Limits],
-// because the type of that variable is part of the released API.
-var InFlightLimit = Span[int64]{1, 10_000}

@@ -18,6 +18,7 @@ var Limits = struct {
 	KeysPerTransaction, Watchers Span[int64]   // Watchers also bounds the field `clients`
 	Rate                         Span[float64] // arrivals per second
 	Steps, Active                Span[int64]
+	InFlight                     Span[int64] // requests per session
 }{
 	Count:    Span[int64]{1, 100_000_000}, // keeps a typo from exhausting memory
 	Depth:    Span[int64]{0, 16},
@@ -34,6 +35,7 @@ var Limits = struct {
 	Rate:               Span[float64]{0.001, 10_000_000},
 	Steps:              Span[int64]{2, 1000},
 	Active:             Span[int64]{1, 1_000_000},
+	InFlight:           Span[int64]{1, 10_000},
 }
 
 // Maximum lengths of the lists in a load.

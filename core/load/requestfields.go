@@ -17,7 +17,7 @@ func (p Phase) validateRequests() *Breach {
 	return cmp.Or(
 		within("limit", p.Limit, Limits.Count),
 		within("page-size", p.PageSize, Limits.Count),
-		within("in-flight", p.InFlight, InFlightLimit),
+		within("in-flight", p.InFlight, Limits.InFlight),
 		rule(ranges || p.Limit == 0, "limit", "`limit` needs range in the mix: add the operation, or remove the field"),
 		rule(ranges || p.PageSize == 0, "page-size", "`page-size` needs range in the mix: add the operation, or remove the field"),
 		p.validateTTL(),

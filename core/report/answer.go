@@ -31,7 +31,7 @@ type builder struct {
 }
 
 func (t Terminal) builderOf(c *conclusion.Comparison, asked []*comparison.Differences) *builder {
-	b := &builder{Terminal: t, selected: c, asked: asked, scope: answer.ScopeOf(&t.scopeCarrier), rename: renamerOf(c)}
+	b := &builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, rename: renamerOf(c)}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
@@ -165,10 +165,10 @@ func (b *builder) section(g *grid) (s answer.Section) {
 
 // stateAnomalies also returns the summary's claim if the primary metric is itself an anomaly.
 func stateAnomalies(s *comparison.Summary) (sentences []string) {
-	if finding.Of(s).Metric.Aggregation == metric.Worst && len(s.Sentences) > 0 {
+	if s.Findings.Metric.Aggregation == metric.Worst && len(s.Sentences) > 0 {
 		sentences = []string{s.Sentences[0]}
 	}
-	return append(sentences, finding.Of(s).StateAnomalies()...)
+	return append(sentences, s.Findings.StateAnomalies()...)
 }
 
 func (t Terminal) namedMetrics() (figures []workload.Figure) {
@@ -209,7 +209,7 @@ func (b *builder) finding(g *grid) (sentences []string) {
 	judged := without(g.summary.Experiments, func(e comparison.ExperimentFinding) bool {
 		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
 	})
-	for _, st := range finding.Of(g.summary).Statements() {
+	for _, st := range g.summary.Findings.Statements() {
 		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
 		if g.statesFinding() && !isScaling {
 			sentences = append(sentences, st.Text)
@@ -253,12 +253,12 @@ func (b *builder) nextSteps(grids []*grid) (steps []answer.Command) {
 		isUseful := s.Command != "" || g.shown.tested || b.detailed()
 		if len(steps) == 0 && s.Advice() != "" && isUseful && g.sides != nil && (g.isSummarized() || !ranksAxis(s)) {
 			steps = append(steps, command(s.Advice(), s.Command))
-			if !g.shown.tested && s.LikeForLike() && !finding.Of(s).MakesFair && !b.detailed() {
-				steps[0].Label = "For a verdict" + phrase.If(finding.Of(s).Lengthens, ", with longer phases") + ":"
+			if !g.shown.tested && s.LikeForLike() && !s.Findings.MakesFair && !b.detailed() {
+				steps[0].Label = "For a verdict" + phrase.If(s.Findings.Lengthens, ", with longer phases") + ":"
 			}
 		}
 		for _, suggestion := range s.Suggestions {
-			if b.detailed() || suggestion.Command == finding.Of(s).MoreThreads {
+			if b.detailed() || suggestion.Command == s.Findings.MoreThreads {
 				further = append(further, command(suggestion.Text, suggestion.Command))
 			}
 		}

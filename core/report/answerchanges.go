@@ -221,7 +221,7 @@ func gateStatus(v *comparison.FinalVerdict, results []comparison.GateResult) (st
 
 // setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
 func setupsOf(s *comparison.Summary) finding.Setups {
-	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	claim, _ := s.Findings.Claim.(finding.Setups)
 	return claim
 }
 
@@ -240,7 +240,7 @@ func (g *grid) statesFinding() bool {
 	if !g.asLeads || !g.isSummarized() {
 		return false
 	}
-	found := finding.Of(g.summary)
+	found := g.summary.Findings
 	return slices.Contains(g.summary.Differences.By, "store") && (found.Decided() || found.NamesLeader())
 }
 

@@ -50,7 +50,7 @@ func (s *shownValues) addChange(c answer.Change, level float64) {
 
 // footer returns the paragraph below the tables of a section.
 func (g *grid) footer(tables []answer.Table, shown *conclusion.Workload) string {
-	found := finding.Of(g.summary)
+	found := g.summary.Findings
 	var limits []hardware.Limit
 	for _, s := range shown.Series {
 		limits = append(limits, hardware.Limit(g.summary.Limits[s.Name]))
@@ -196,7 +196,7 @@ func hasTooFewSamples(c answer.Cell) bool {
 func (g *grid) describeChecks() string {
 	complete := len(g.LeftOut) == 0
 	checks := cmp.Or(strings.Join(g.Verified, "; "), phrase.If(!condition.HasImports(g.Runs), "nothing was verified"))
-	if complete && finding.Of(g.summary).Verified == len(g.Runs) && finding.Of(g.summary).Runs == len(g.Runs) {
+	if complete && g.summary.Findings.Verified == len(g.Runs) && g.summary.Findings.Runs == len(g.Runs) {
 		checks = "verification passed"
 	}
 	if g.LostNoWrite() {

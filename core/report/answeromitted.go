@@ -151,7 +151,7 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 		case e.Verdict != nil && e.Verdict.Status != comparison.StatusPass:
 			doubt := cmp.Or(byStatus[e.Verdict.Status], wasNotJudged)
 			d[doubt] = append(d[doubt], e.Experiment)
-		case len(shown) > 0 && e.Experiment > slices.Max(shown) && finding.Of(e).Reverses(finding.Of(s)):
+		case len(shown) > 0 && e.Experiment > slices.Max(shown) && e.Findings.Reverses(s.Findings):
 			d[hadOtherLeader] = append(d[hadOtherLeader], e.Experiment)
 		}
 	}
@@ -165,5 +165,5 @@ func (b *builder) changedOverTime(g *grid) bool {
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.selected)) > 0 {
 		return false
 	}
-	return finding.Of(g.summary).HasHistory || slices.ContainsFunc(openingTables(b.Comparison), changed)
+	return g.summary.Findings.HasHistory || slices.ContainsFunc(openingTables(b.Comparison), changed)
 }

@@ -99,7 +99,7 @@ func (g *grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 	for _, s := range shown {
 		isShown[s.Name] = true
 	}
-	onlyFaults := len(g.Faults) > 0 && finding.Of(g.summary).Concerns.Failures == nil
+	onlyFaults := len(g.Faults) > 0 && g.summary.Findings.Concerns.Failures == nil
 	return without(all, func(c comparison.Caveat) bool {
 		kind := warning.KindOf(c.Warning)
 		elsewhere := len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return isShown[a.Series] })
@@ -151,7 +151,7 @@ func (g *grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 
 // stateUnlike says why the sides of the finished tables are not like for like, unless only omitted setups are.
 func (g *grid) stateUnlike(caveats []comparison.Caveat) []answer.Note {
-	found := finding.Of(g.summary)
+	found := g.summary.Findings
 	var reasons []string
 	summarized := g.isSummarized() && found.Unlike != ""
 	if summarized {

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -61,7 +60,7 @@ func verdictBlock(v *comparison.FinalVerdict) document.Block {
 func titleAndLines(v *comparison.FinalVerdict) (title string, lines []string) {
 	const longest = 100
 	lines = v.Lines()
-	sentences := finding.SentencesOf(v, lines[0])
+	sentences := v.SentencesOf(lines[0])
 	if len(sentences) == 1 || len(lines[0]) <= longest {
 		return lines[0], lines[1:]
 	}

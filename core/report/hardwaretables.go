@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/escape"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -34,7 +33,7 @@ func waitsTables(s *comparison.Summary) (tables []Named) {
 		}
 		for i, w := range waits {
 			if i == 0 || w.Store != waits[i-1].Store || w.Nodes != waits[i-1].Nodes {
-				store := finding.Of(s).StoreNames.Name(w.Store)
+				store := s.Findings.StoreNames.Name(w.Store)
 				t.Rows = append(t.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
 			}
 			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {

@@ -195,7 +195,7 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	scope, err := answerscope.Of(t.Context(), a.Archive, q, r, choice)
 	check(t, err)
 	build := func(terminal Terminal) answer.Answer {
-		answer.SetScope(&terminal, scope)
+		terminal.Scope = scope
 		return terminal.builderOf(withOneVerdict(r.Comparison), r.Differences).build()
 	}
 	short := build(Terminal{More: "--notes"})

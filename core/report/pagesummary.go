@@ -123,7 +123,7 @@ func conclusionOf(s *comparison.Summary, said []string) *Conclusion {
 	if len(s.Invalid) > 0 {
 		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
 	}
-	if claim, _ := finding.Of(s).Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
+	if claim, _ := s.Findings.Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
 		c.addTopics(s)
 	}
 	c.Findings[0].Text = withFailover(c.Findings[0].Text, s)
@@ -231,7 +231,7 @@ func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, sa
 // addTopics gives each finding about several setups its topic.
 func (c *Conclusion) addTopics(s *comparison.Summary) {
 	c.Findings = nil
-	for _, st := range finding.Of(s).Statements() {
+	for _, st := range s.Findings.Statements() {
 		last := len(c.Findings) - 1
 		if last >= 0 && (st.Topic == "" || st.Topic == c.Findings[last].Topic) {
 			c.Findings[last].Text += " " + st.Text
@@ -260,10 +260,10 @@ func ranksAxis(s *comparison.Summary) bool {
 
 // withoutContest returns a summary that names a sweep, instead of ranking its steps.
 func withoutContest(l *conclusion.Workload, s *comparison.Summary) *comparison.Summary {
-	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || setupsOf(s).All != nil && finding.Of(s).Decided() {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || setupsOf(s).All != nil && s.Findings.Decided() {
 		return s
 	}
-	found := *finding.Of(s)
+	found := *s.Findings
 	found.Concerns.Regressions = nil
 	stated := *s
 	stated.Sentences = without([]string{"A sweep over " + sideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, is(""))

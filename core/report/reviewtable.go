@@ -97,7 +97,7 @@ func nextAfter(r *conclusion.Review) (steps []comparison.Suggestion) {
 		if source.Sizing || source.Workload == nil || source.Workload.Summary == nil {
 			continue
 		}
-		command := finding.Of(source.Workload.Summary).SharpeningCommand()
+		command := source.Workload.Summary.Findings.SharpeningCommand()
 		if command != "" {
 			steps = append(steps, comparison.Suggestion{Text: finding.ToSharpen, Command: command})
 		}

@@ -120,7 +120,7 @@ func (t Table) widthOf(column int) (width int) {
 
 // Notes prints notes below a table, each prefixed with `sign`.
 func Notes(w io.Writer, sign string, notes []string) {
-	_ = writeText(w, document.Bullets(sign, notes...)) // the released signature has no error
+	_ = writeText(w, document.Bullets(sign, notes...)) // a note must not fail its command
 }
 
 func writeText(w io.Writer, blocks ...document.Block) error {

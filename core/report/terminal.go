@@ -19,12 +19,9 @@ type Terminal struct {
 	Plot string
 	// Metrics is a comma-separated list of further metrics to show. See [comparison.Needs] for reading them.
 	Metrics string
-
-	scopeCarrier
+	// Scope chooses the results that the answer shows.
+	Scope answer.Scope
 }
-
-// scopeCarrier lets the commands choose what an answer shows: see [answer.SetScope].
-type scopeCarrier = answer.Carrier
 
 // Print prints the answer. Its sides are the stores, or else the settings that vary.
 func (t Terminal) Print(w io.Writer, c *conclusion.Comparison) error {

@@ -74,7 +74,7 @@ func TestLawWritesAndReadsCanBeCheckedInTheTable(t *testing.T) {
 		if !strings.Contains(screen, "ops/s") {
 			t.Errorf("the result has no table:\n%s", screen)
 		}
-		claim, _ := finding.Of(s).Claim.(finding.Setups)
+		claim, _ := s.Findings.Claim.(finding.Setups)
 		for _, r := range claim.MainSetup().Results {
 			value := func(store string) float64 { return r.Estimates[slices.Index(claim.Stores, store)].Value }
 			for _, p := range r.Pairs {

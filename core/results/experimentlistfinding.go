@@ -27,7 +27,7 @@ func findingOf(l *conclusion.Workload) ListedFinding {
 	for _, row := range l.Rows {
 		f.failed += int(row.Errors)
 	}
-	if f.failed > 0 && finding.Of(s).Concerns.Failures == nil {
+	if f.failed > 0 && s.Findings.Concerns.Failures == nil {
 		f.brief += "; " + format.Count(f.failed, "request") + " failed"
 	}
 	return f
@@ -36,7 +36,7 @@ func findingOf(l *conclusion.Workload) ListedFinding {
 // briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
 // axes, and single runs decide nothing, so their results are stated without a ranking.
 func briefFinding(l *conclusion.Workload, s *comparison.Summary) string {
-	found := finding.Of(s)
+	found := s.Findings
 	key := l.Contrast()
 	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
 	unlike := phrase.If(!s.LikeForLike(), " ("+notLikeForLike+")")

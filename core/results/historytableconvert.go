@@ -43,7 +43,7 @@ func resultOf(l *conclusion.Workload, environments []record.Environment) *overti
 		b.Invalid = s.Invalid[0].Code
 		b.findInvalidRuns()
 	}
-	failures := finding.Of(s).Concerns.Failures
+	failures := s.Findings.Concerns.Failures
 	if failures != nil {
 		b.Failures = failures.String()
 	}
@@ -56,7 +56,7 @@ func resultOf(l *conclusion.Workload, environments []record.Environment) *overti
 		b.addRankings()
 	}
 	b.addSetupsClaim()
-	if finding.Of(s).Conditions.OnlyPremises() {
+	if s.Findings.Conditions.OnlyPremises() {
 		b.ignorePremises()
 	}
 	return b.Result
@@ -296,7 +296,7 @@ func leadOf(versus, side string, r comparison.Ratio, incomparable bool) overtime
 
 // addSetupsClaim replaces the leads and names with those of the table of setups, if the answer has that table.
 func (b *resultBuilder) addSetupsClaim() {
-	claim, bySetup := finding.Of(b.summary).Claim.(finding.Setups)
+	claim, bySetup := b.summary.Findings.Claim.(finding.Setups)
 	if !bySetup {
 		return
 	}

@@ -118,7 +118,7 @@ func (c contest) summarize(t *testing.T) *comparison.Summary {
 
 // digest lists the claim of a summary, with the stores' numbers in place of their names.
 func (c contest) digest(s *comparison.Summary) []string {
-	found := finding.Of(s)
+	found := s.Findings
 	lines := []string{fmt.Sprintf("%T, undecided: %t", found.Claim, found.Undecided())}
 	rankings := s.Ranking
 	switch claim := found.Claim.(type) {
@@ -150,7 +150,7 @@ func TestLawEveryMetricHasAFinding(t *testing.T) {
 		c := clearContest(name).compare(t)
 		l := c.Workloads[0]
 		s := l.Summary
-		if s.Metric.Name != name || len(s.Ranking) != 1 || s.Ranking[0].Entries[0].Side != "s0" || finding.Of(s).Undecided() {
+		if s.Metric.Name != name || len(s.Ranking) != 1 || s.Ranking[0].Entries[0].Side != "s0" || s.Findings.Undecided() {
 			t.Errorf("%s: s0 does not lead: %s", name, s.Headline)
 		}
 		if err := checkViews(c); err != nil {
@@ -272,7 +272,7 @@ func checkViews(c *conclusion.Comparison) error {
 		view = unescape.Replace(html.UnescapeString(view))
 		sentences := s.Sentences
 		if name == "text" {
-			sentences = sentencesOfTheAnswer(finding.Of(s))
+			sentences = sentencesOfTheAnswer(s.Findings)
 		}
 		for _, sentence := range sentences {
 			if !strings.Contains(view, sentence) {
@@ -340,7 +340,7 @@ func supports(s *comparison.Summary, title string) bool {
 	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Headline)) {
 		return true
 	}
-	found := finding.Of(s)
+	found := s.Findings
 	var cases []finding.Case
 	var sides []string
 	switch claim := found.Claim.(type) {

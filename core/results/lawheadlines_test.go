@@ -41,7 +41,7 @@ func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
 	}
 	rankings := s.Ranking
-	if claim, bySetup := finding.Of(s).Claim.(finding.Setups); bySetup {
+	if claim, bySetup := s.Findings.Claim.(finding.Setups); bySetup {
 		rankings = slices.DeleteFunc(slices.Clone(s.Setups), func(r comparison.Ranking) bool { return !r.Main })
 		for _, scaling := range claim.Scalings {
 			for _, p := range scaling.Pairs {

@@ -18,7 +18,7 @@ type headlineGoals map[*conclusion.Workload]finding.Goal
 // addToSummaries makes each summary say if its goal was missed.
 func (g headlineGoals) addToSummaries() {
 	for l, goal := range g {
-		found := finding.Of(l.Summary)
+		found := l.Summary.Findings
 		found.Goal = goal
 		l.Summary.Sentences = found.Sentences()
 		l.Summary.Command = cmp.Or(l.Summary.Command, found.SharpeningCommand())

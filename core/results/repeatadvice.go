@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
@@ -58,7 +57,7 @@ func (r *Result) adviseGateExtension(from *archive.Archive, g *comparison.Gate) 
 
 // adviseRepeats returns a note for each experiment that has too few repeats for the thresholds of a query.
 func adviseRepeats(ctx context.Context, from *archive.Archive, g *comparison.Gate) (notes []string, err error) {
-	needed := gate.RepeatsNeeded(g)
+	needed := g.RepeatsNeeded
 	if len(needed) == 0 {
 		return nil, nil
 	}

@@ -37,12 +37,12 @@ type speedRows struct {
 
 // setupsOf returns a workload's comparison of setups, which is empty if its answer makes another claim.
 func setupsOf(l *conclusion.Workload) finding.Setups {
-	claim, _ := finding.Of(l.Summarize()).Claim.(finding.Setups)
+	claim, _ := l.Summarize().Findings.Claim.(finding.Setups)
 	return claim
 }
 
 func variationOf(l *conclusion.Workload) finding.Variation {
-	return *cmp.Or(finding.Of(l.Summarize()).Variation, &finding.Variation{})
+	return *cmp.Or(l.Summarize().Findings.Variation, &finding.Variation{})
 }
 
 func (b *reviewBuilder) addComparedColumns(p *reviewPart) {
@@ -131,7 +131,7 @@ func (b *reviewBuilder) addComparison(p *reviewPart) {
 		p.doubts = append(p.doubts, fmt.Sprintf("Experiment %d has no speeds to set side by side: see `benchctl report %[1]d`.", p.Experiment))
 		return
 	}
-	found := finding.Of(s.summary)
+	found := s.summary.Findings
 	p.caveat = found.MainLimit
 	if s.summary.Caveat != nil {
 		p.caveat = s.summary.Caveat.Text + "."
@@ -191,7 +191,7 @@ func (s speedRows) addDoubts() {
 	for _, obstacle := range attempts.Obstacles() {
 		p.doubts = append(p.doubts, fmt.Sprintf("Experiment %d is incomplete: %s.", p.Experiment, obstacle))
 	}
-	failures := finding.Of(s.summary).Concerns.Failures
+	failures := s.summary.Findings.Concerns.Failures
 	if failures != nil {
 		add(failures.String())
 	}
@@ -416,7 +416,7 @@ func (s speedRows) addReplication() {
 			store := slices.Index(s.claim.Stores, p.At[finding.Stores])
 			column, known := s.columns[store]
 			if known && p.Operation == operation && p.Ratio.Known() && p.Ratio.Flaw == "" {
-				cells[column] = s.cellOfSizes(scaling.FormatGain(finding.Of(s.summary), p), store)
+				cells[column] = s.cellOfSizes(scaling.FormatGain(s.summary.Findings, p), store)
 			}
 		}
 		first := len(s.Rows)

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // headlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
@@ -44,7 +43,7 @@ func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experi
 // it spends only the first half of its budget on the precision of a decided headline.
 func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run, summary *comparison.Summary) []experiment.Run {
 	decided := summary != nil && !summary.Undecided()
-	settled := decided && finding.Of(summary).Precise(s.plan.Precision)
+	settled := decided && summary.Findings.Precise(s.plan.Precision)
 	if settled || !decided || !isFocused(s.plan) {
 		return s.plan.HeadlineRuns(pending, archived, settled)
 	}

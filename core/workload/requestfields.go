@@ -32,7 +32,7 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 		phase.KeysPerTransaction = 0 // so that a sweep of the transaction weight can begin with 0
 	}
 	phase.Watchers = int(b.integer(p.fields, "watchers", load.Limits.Watchers))
-	phase.InFlight = int(b.integer(p.fields, "in-flight", load.InFlightLimit))
+	phase.InFlight = int(b.integer(p.fields, "in-flight", load.Limits.InFlight))
 	keys := load.Span[int64]{Most: load.Limits.Count.Most}
 	phase.Limit = int(b.integer(p.fields, "limit", keys))
 	phase.PageSize = int(b.integer(p.fields, "page-size", keys))

@@ -115,7 +115,7 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 	if !ranked || !b.mayClaim() {
 		return
 	}
-	found := finding.Of(b.l.Summary)
+	found := b.l.Summary.Findings
 	b.ranksStores = true
 	b.claims = b.OfStores()
 	if len(b.shown.Series) > len(b.slide.Series) {
@@ -138,7 +138,7 @@ func (b *briefing) claimStores(f *chart.Figure, ranked bool) {
 
 // decidedHeadline returns a summary's headline if it names a clear leader, and otherwise "".
 func decidedHeadline(s *comparison.Summary) string {
-	found := finding.Of(s)
+	found := s.Findings
 	if len(s.Ranking) == 0 || found.Undecided() || leadOfRankings(s) <= 1 {
 		return ""
 	}

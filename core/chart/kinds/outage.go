@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -58,7 +57,7 @@ var costsOfFaults = []faultCost{
 
 // leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
 func leadingCosts(l *conclusion.Workload) (costs []faultCost) {
-	impact := finding.Of(l.Summarize()).Impact
+	impact := l.Summarize().Findings.Impact
 	if impact == nil {
 		return nil
 	}

@@ -69,7 +69,7 @@ func (b *briefing) claimNodes(s finding.Scaling) {
 		if b.claims[0] != "" {
 			b.gains = slices.DeleteFunc(slices.Clone(s.Pairs), func(p finding.Pair) bool { return !p.Ratio.Behind() })
 		}
-	case finding.Of(b.l.Summary).SharedCores > 0 && len(b.l.Faults) == 0 && !slices.ContainsFunc(b.slide.Series, b.lacksNodeCPU):
+	case b.l.Summary.Findings.SharedCores > 0 && len(b.l.Faults) == 0 && !slices.ContainsFunc(b.slide.Series, b.lacksNodeCPU):
 		b.about = metric.NodeCPU
 	}
 }
@@ -80,7 +80,7 @@ func (b *briefing) lacksNodeCPU(s *comparison.Series) bool {
 
 // noteSharedCores qualifies a chart that shows the speed of several cluster sizes.
 func (b *briefing) noteSharedCores(f *chart.Figure) {
-	if finding.Of(b.l.Summary).SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
+	if b.l.Summary.Findings.SharedCores > 0 && selection.Differs(b.shown.Runs, "nodes") {
 		f.Subtitle = joinSentences(f.Subtitle, "all cluster sizes had the same cores")
 	}
 }

@@ -126,7 +126,7 @@ func (b *briefing) warn(f *chart.Figure, k Kind) {
 	basis := b.slide
 	title := claim{lead: leadOfCases(b.claimed), drawn: b.shown}
 	if len(b.claimed)+len(b.gains) == 0 || slices.ContainsFunc(b.claimed, hasInterval) {
-		title.included = finding.Of(b.l.Summary).OfOneRun
+		title.included = b.l.Summary.Findings.OfOneRun
 	}
 	for _, p := range b.gains {
 		title.lead = min(title.lead, p.Ratio.Low)
@@ -170,7 +170,7 @@ func (b *briefing) noteMissing(f *chart.Figure) {
 		return
 	}
 	claim := b.Setups
-	if finding.Of(b.l.Summary).Variation != nil && !b.showsAny(b.hasOtherSettings) {
+	if b.l.Summary.Findings.Variation != nil && !b.showsAny(b.hasOtherSettings) {
 		claim.All = slices.DeleteFunc(slices.Clone(claim.All), b.hasOtherSettings)
 		claim.Main = slices.IndexFunc(claim.All, func(s finding.Setup) bool { return slices.Equal(s.Series, b.MainSetup().Series) })
 	}

@@ -11,7 +11,7 @@ import (
 
 // setupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
 func setupsOf(s *comparison.Summary) finding.Setups {
-	claim, _ := finding.Of(s).Claim.(finding.Setups)
+	claim, _ := s.Findings.Claim.(finding.Setups)
 	return claim
 }
 

@@ -88,7 +88,7 @@ func isThroughput(of workload.Figure) bool {
 // align omits the rounds that some of the series lack, and reports whether there were any. Series that
 // have no round in common keep all of theirs, because they would otherwise not be drawn.
 func (v *setupValues) align(series []*comparison.Series) (narrowed, disjoint bool) {
-	rounds := finding.Of(v.l.Summary).Rounds
+	rounds := v.l.Summary.Findings.Rounds
 	if rounds == nil {
 		return false, false
 	}

@@ -25,7 +25,7 @@ import (
 // [Options.Over] names the key. If it is empty, exactly one of these keys other than the
 // node count must vary. The node count is used only if none of the others varies.
 func sweep(b *briefing, f *chart.Figure) error {
-	v := finding.Of(b.l.Summary).Variation
+	v := b.l.Summary.Findings.Variation
 	if b.o.ofSettings() && v != nil {
 		b.drawSettings(f, v)
 		return nil

@@ -26,7 +26,7 @@ func (o Options) axis() string { return phrase.If(!o.ofSettings(), o.Over) }
 // needsSettingsSlide reports whether a workload has slides, and varies a setting that the hardware's slide does not show.
 func needsSettingsSlide(l *conclusion.Workload) bool {
 	summary := l.Summarize()
-	v := finding.Of(summary).Variation
+	v := summary.Findings.Variation
 	claim := setupsOf(summary)
 	if v == nil || len(claim.All) == 0 && !ofComparisonSuite(l) && !isPlainSweep(l) {
 		return false

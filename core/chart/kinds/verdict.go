@@ -107,7 +107,7 @@ func verdictOfSides(l *conclusion.Workload, d *comparison.Differences, o Options
 		claims = []string{decidedHeadline(s)}
 	}
 	titleVerdict(&f, l, s, claims...)
-	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: finding.Of(s).OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
+	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
 	return f, nil
 }
 

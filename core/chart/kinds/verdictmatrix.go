@@ -62,7 +62,7 @@ func verdictOfMatrix(l *conclusion.Workload, s *comparison.Summary, brief bool) 
 		if slices.Contains(ofAll, f.Title) {
 			claimed = setups.All
 		}
-		title = claim{series: seriesOfSetups(claimed), lead: math.Inf(1), included: finding.Of(s).OfOneRun}
+		title = claim{series: seriesOfSetups(claimed), lead: math.Inf(1), included: s.Findings.OfOneRun}
 		for _, setup := range claimed {
 			title.lead = min(title.lead, leadOfCases(setup.Cases()))
 		}

@@ -6,7 +6,7 @@
 //
 // # Map of the files
 //
-//   - summary.go, finding.go, ratio*, matrixposition.go, carrier.go, passages.go: the types of findings
+//   - summary.go, finding.go, ratio*, matrixposition.go: the types of findings
 //   - firstsentence.go, rankedcases.go, leadtext.go, unrankedtext.go: stating a ranking, or results without one
 //   - setups*, sharedconnections.go, scaling.go, replication.go, hardwaretext.go: stores compared setup by setup
 //   - concerns.go, anomalytext.go, likeforliketext.go, bottlenecktext.go, memorytext.go, precision.go: what qualifies a claim

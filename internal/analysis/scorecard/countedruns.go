@@ -17,9 +17,9 @@ import (
 
 // Run is a selected run, complete or not, with its values of the selection keys.
 type Run struct {
-	display.Carrier
 	selection.Row
 	*record.Run
+	Sides       display.Sides // the user's order and names
 	Setup       *driver.Setup // runs with equal documents share Setup and Guarantees
 	Guarantees  *driver.Guarantees
 	Reads       string // the read guarantee in effect
@@ -31,6 +31,11 @@ type Run struct {
 
 	Column int // set by [NewColumns]; -1 if the run belongs to no column
 }
+
+var _ display.Run = (*Run)(nil)
+
+// Shown implements [display.Run].
+func (r *Run) Shown() display.Sides { return r.Sides }
 
 // countedRuns omits the attempts that were interrupted, are in progress, or were replaced when
 // their experiment was resumed. A run that violated a guarantee always counts.

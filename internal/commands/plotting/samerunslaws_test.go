@@ -22,7 +22,6 @@ import (
 	"github.com/benchctl/benchctl/internal/commands/answerscope"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
 // entry is an experiment in a user's notebook. Only the store beta has the option "sync", which decides its durability.
@@ -110,7 +109,7 @@ func printed(t *testing.T, from *archive.Archive, q results.Query) (runs []*comp
 	scope, err := answerscope.Of(t.Context(), from, q, r, choice)
 	orFatal(t, err)
 	terminal := report.Terminal{More: "--notes"}
-	answer.SetScope(&terminal, scope)
+	terminal.Scope = scope
 	var out strings.Builder
 	orFatal(t, terminal.PrintDifferences(&out, r.Differences, r.Comparison))
 	return choice.Candidates[0].Basis.Runs, out.String()

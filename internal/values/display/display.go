@@ -87,36 +87,26 @@ type contextKey struct{}
 
 // With returns a context whose answers show their sides in this way.
 func With(ctx context.Context, s Sides) context.Context {
-	return context.WithValue(ctx, contextKey{}, Carrier{&s})
+	return context.WithValue(ctx, contextKey{}, s)
 }
 
 // From returns the choices of a context.
-func From(ctx context.Context) Sides { return Carry(ctx).displayed() }
-
-// Carrier lets an exported type hold the choices, without an exported field.
-type Carrier struct{ chosenSides *Sides }
-
-// Carry returns a carrier with the choices of a context.
-func Carry(ctx context.Context) Carrier {
-	c, _ := ctx.Value(contextKey{}).(Carrier)
-	return c
+func From(ctx context.Context) Sides {
+	s, _ := ctx.Value(contextKey{}).(Sides)
+	return s
 }
 
-func (c Carrier) displayed() Sides {
-	if c.chosenSides == nil {
-		return Sides{}
-	}
-	return *c.chosenSides
-}
+// Run is a run that knows the choices with which it was read.
+type Run interface{ Shown() Sides }
 
-// Of returns the choices with which some runs were read, if their type embeds a [Carrier].
+// Of returns the choices with which some runs were read. There are none unless their type is a [Run], as that of a planned run is not.
 func Of[R any](runs []R) Sides {
 	if len(runs) == 0 {
 		return Sides{}
 	}
-	run, carries := any(runs[0]).(interface{ displayed() Sides })
-	if !carries {
+	run, wasRead := any(runs[0]).(Run)
+	if !wasRead {
 		return Sides{}
 	}
-	return run.displayed()
+	return run.Shown()
 }
