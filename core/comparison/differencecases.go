@@ -125,7 +125,11 @@ func (x *caseIndex) casesOf(m Metric) ([]Part, []cases) {
 	l := x.workload
 	switch {
 	case m.fault:
-		parts, rows := ofFaults(l, x.sides)
+		runs := make([][]*Run, len(x.sides))
+		for i, s := range x.sides {
+			runs[i] = s.runs
+		}
+		parts, rows := ofFaults(l, runs)
 		return l.faultsWith(m.Name, parts), []cases{x.split(rows, m.phase)}
 	case m.phase:
 		if x.byPhase == nil {

@@ -254,15 +254,11 @@ func faultRows(runs []*Run, of Part) []*Row {
 }
 
 // ofFaults returns the fault parts by which the sides are compared, and their rows.
-func ofFaults(l *Workload, sides []*Side) (parts []Part, rows []*Row) {
-	runs := make([][]*Run, len(sides))
-	for i, s := range sides {
-		runs[i] = s.runs
-	}
-	parts = comparedFaults(l.Faults, l.Phases, runs)
-	for _, s := range sides {
+func ofFaults(l *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
+	parts = comparedFaults(l.Faults, l.Phases, sides)
+	for _, runs := range sides {
 		for _, part := range parts {
-			rows = append(rows, faultRows(s.runs, part)...)
+			rows = append(rows, faultRows(runs, part)...)
 		}
 	}
 	return parts, rows

@@ -199,7 +199,7 @@ func (r *Run) asListed(w record.Warning) record.Warning {
 // RestoreSeverities lists warnings as invalid if the comparison's targets or a verdict have rejected runs because of them.
 // Interference in paired runs is otherwise a caution, which would contradict the verdict. The rejected runs may
 // come from another reading of the archive. It returns the workloads whose summaries are outdated.
-func (c *Comparison) RestoreSeverities(byVerdict []*Run, judged []*Differences) map[*Workload]bool {
+func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
 	rejected := map[int64]bool{}
 	for _, r := range slices.Concat(c.rejected, byVerdict) {
 		rejected[r.ID] = true
@@ -224,11 +224,6 @@ func (c *Comparison) RestoreSeverities(byVerdict []*Run, judged []*Differences) 
 	for _, l := range c.Workloads {
 		own := runCaveats(l.Runs, l)
 		l.Caveats, l.RunWarnings = withRunCaveats(l.Caveats, own), runWarningLines(own)
-		for _, d := range judged {
-			if d.Workload == l {
-				d.Caveats = withRunCaveats(d.Caveats, own)
-			}
-		}
 	}
 	all := runCaveats(compared, c.Workloads...)
 	c.Caveats, c.RunWarnings = withRunCaveats(c.Caveats, all), slices.Concat(lines(c.corrupt), runWarningLines(all))

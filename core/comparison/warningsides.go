@@ -160,3 +160,8 @@ func (s *Side) shownName() string {
 	}
 	return s.Name
 }
+
+// RestoreSeverities brings the warnings up to date after [Comparison.RestoreSeverities] has changed some.
+func (d *Differences) RestoreSeverities() {
+	d.Caveats = withRunCaveats(d.Caveats, runCaveats(d.Workload.Runs, d.Workload))
+}

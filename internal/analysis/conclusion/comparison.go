@@ -88,7 +88,12 @@ func (c *Comparison) About(results *comparison.Workload) *Workload {
 // [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil. Call it again
 // after setting a Verdict that is not a pass, which can make a warning more severe.
 func (c *Comparison) Summarize(judged []*comparison.Differences, experiments []record.Experiment) {
-	outdated := c.RestoreSeverities(c.Verdict.Rejected(), judged)
+	outdated := c.RestoreSeverities(c.Verdict.Rejected())
+	if len(outdated) > 0 {
+		for _, d := range judged {
+			d.RestoreSeverities()
+		}
+	}
 	for _, l := range c.Workloads {
 		if outdated[l.Workload] {
 			l.Summary = nil
