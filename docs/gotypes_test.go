@@ -37,8 +37,8 @@ type jsonField struct {
 	embedded string // the embedded struct that supplies the field, if any
 }
 
-// parseCore parses the named packages of core, without their tests.
-func parseCore(t *testing.T, packages ...string) goSource {
+// parsePackages parses the packages in some directories of the repository, without their tests.
+func parsePackages(t *testing.T, packages ...string) goSource {
 	t.Helper()
 	source := goSource{
 		types:     map[string]goType{},
@@ -46,7 +46,7 @@ func parseCore(t *testing.T, packages ...string) goSource {
 		enums:     map[string][]ast.Expr{},
 	}
 	for _, pkg := range packages {
-		paths, err := filepath.Glob("../core/" + pkg + "/*.go")
+		paths, err := filepath.Glob("../" + pkg + "/*.go")
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -34,6 +34,22 @@ var jsonDocuments = []string{
 	"record.Warning",
 }
 
+// jsonPackages declare the types of the documents.
+var jsonPackages = []string{
+	"core/bisect",
+	"core/comparison",
+	"core/conformance",
+	"core/experiment",
+	"core/load",
+	"core/record",
+	"core/report",
+	"core/results",
+	"core/stats",
+	"core/workload",
+	"internal/analysis/conclusion",
+	"internal/analysis/history",
+}
+
 // describedTypes have their own JSON encoding, or are described in json.md.
 var describedTypes = map[string]string{
 	"record.Account":   "[run](json.md#runs)",
@@ -41,6 +57,7 @@ var describedTypes = map[string]string{
 	"stats.Difference": "[difference](json.md#estimates)",
 	"comparison.Ratio": "[ratio](json.md#estimates)",
 	"overtime.Answer":  "[tables](json.md#what-changed)",
+	"metric.Unit":      "string",
 	"sample.Op":        "string",
 	"workload.Figure":  "string",
 	"time.Time":        "time",
@@ -51,7 +68,7 @@ var describedTypes = map[string]string{
 func TestJSONFieldsPage(t *testing.T) {
 	page := fieldsPage{
 		t:       t,
-		source:  parseCore(t, "bisect", "comparison", "conformance", "experiment", "load", "record", "report", "results", "stats", "workload"),
+		source:  parsePackages(t, jsonPackages...),
 		objects: slices.Clone(jsonDocuments),
 	}
 	page.render() // finds all objects, so that each can refer to later ones

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -179,7 +180,7 @@ func BenchmarkChanges(b *testing.B) {
 }
 
 // changesIn returns the changes of the median latency that `benchctl history` lists.
-func changesIn(b *testing.B, file string) (listed []*comparison.HistoryShift) {
+func changesIn(b *testing.B, file string) (listed []*history.Shift) {
 	b.Helper()
 	from, err := archive.OpenReadOnly(b.Context(), file)
 	if err != nil {

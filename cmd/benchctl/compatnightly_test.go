@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -154,7 +155,7 @@ func TestAHistoryContinuesAcrossARemovedSuite(t *testing.T) {
 					t.Errorf("%s has %d earlier results, want 8", series.Name, series.Results)
 				}
 			}
-			continues := slices.ContainsFunc(h.Series, func(series *comparison.HistorySeries) bool {
+			continues := slices.ContainsFunc(h.Series, func(series *history.Series) bool {
 				return series.Workload == "put-then-get" && series.Results == 9
 			})
 			if sameWorkload := release != "0.6.0"; continues != sameWorkload {

@@ -102,9 +102,9 @@ func (a *app) history(ctx context.Context, words []string, criteria comparison.C
 	a.setAcceptCommands(h.History, criteria)
 	for _, c := range h.Changes {
 		if c.ExtraMetric != "" {
-			c.Command += " --metric " + c.ExtraMetric
+			c.AddFlags(" --metric " + c.ExtraMetric)
 		}
-		c.Command += a.archiveFlag()
+		c.AddFlags(a.archiveFlag())
 	}
 	terminal := report.Terminal{More: "--notes"}
 	terminal.Plot = "benchctl plot history" + phrase.If(h.Selection != "", " "+escape.Shell(h.Selection)) + a.archiveFlag()

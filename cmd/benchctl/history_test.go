@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
@@ -52,7 +53,7 @@ func (s shell) importNights(t *testing.T, flags string, columns []string, change
 
 // onlyChange returns the single change of a history, after checking that the text and Markdown
 // outputs print its command.
-func (s shell) onlyChange(t *testing.T, arguments string) *comparison.HistoryChange {
+func (s shell) onlyChange(t *testing.T, arguments string) *history.Change {
 	t.Helper()
 	var h comparison.History
 	if out := s.must(t, "benchctl history --json "+arguments); json.Unmarshal([]byte(out), &h) != nil || len(h.Changes) != 1 {
@@ -71,7 +72,7 @@ func (s shell) onlyChange(t *testing.T, arguments string) *comparison.HistoryCha
 }
 
 // pasteComparison runs a change's command, which must confirm its first effect.
-func (s shell) pasteComparison(t *testing.T, c *comparison.HistoryChange, before, after int) {
+func (s shell) pasteComparison(t *testing.T, c *history.Change, before, after int) {
 	t.Helper()
 	var document struct {
 		Differences []struct {

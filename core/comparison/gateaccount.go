@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
@@ -210,9 +211,9 @@ func (g *historyGate) selectedOfNewest() (all []gate.Selected) {
 	decided := g.newestRuns()
 	someJudged := false
 	for _, s := range slices.Concat(g.current, g.reported) {
-		isBaseline := slices.ContainsFunc(s.Lines, func(l *HistoryLine) bool { return l.analysis.Fixed })
+		isBaseline := slices.ContainsFunc(s.Lines, func(l *history.Line) bool { return l.Fixed })
 		for _, p := range s.Points {
-			for _, r := range p.Runs {
+			for _, r := range RunsAt(p) {
 				decided[r.ID] = true
 				someJudged = someJudged || runs[r] && !isBaseline
 			}
@@ -220,7 +221,7 @@ func (g *historyGate) selectedOfNewest() (all []gate.Selected) {
 	}
 	names := map[*Run]string{}
 	for _, s := range g.Series {
-		for _, r := range s.Points[len(s.Points)-1].Runs {
+		for _, r := range RunsAt(s.Newest()) {
 			names[r] = g.nameOf(s)
 		}
 	}

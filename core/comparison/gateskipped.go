@@ -371,7 +371,7 @@ func (j Judgement) skippedResults() []gate.Decision {
 func (g *historyGate) skippedResults() []gate.Decision {
 	var judged []*Row
 	for _, s := range g.current {
-		for _, l := range s.Lines {
+		for _, l := range g.lines[s] {
 			judged = append(judged, l.rows[len(l.rows)-1]...)
 		}
 	}

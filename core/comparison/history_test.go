@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -103,7 +104,7 @@ func upgraded(r *comparisontest.Record) { r.StoreVersion = "3.5.16" }
 func moved(r *comparisontest.Record)    { r.Machine = "slow CPU" }
 
 // digest reduces a change to its night, first effect, number of series and event keys.
-func digest(c *comparison.HistoryChange) string {
+func digest(c *history.Change) string {
 	text := fmt.Sprintf("night %d %s×%d", int(c.Time.Sub(firstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series))
 	for _, e := range c.Events {
 		text += " " + e.Key

@@ -21,39 +21,18 @@ func (m *Measured) readAcceptances(ctx context.Context, from Source) (err error)
 	return err
 }
 
-// HistoryAcceptance is an acceptance that applies to a series of a history, or that a gate proposes.
-type HistoryAcceptance struct {
-	record.Acceptance
-	Subject string `json:"subject"` // names the result or the series
-	At      int    `json:"-"`       // the point that has the run
-}
-
-// acceptedPart identifies the part of a line in an acceptance.
-func (l *HistoryLine) acceptedPart() string {
-	return history.AcceptedPart(l.Part.Phase, l.Part.Group, l.Part.Op)
-}
-
-func (l *HistoryLine) acceptedBy(a HistoryAcceptance) bool {
-	return a.Metric == l.Metric.Name && a.Part == l.acceptedPart()
-}
-
-// retired reports whether the user retired the series, and it was not measured since.
-func (s *HistorySeries) retired() bool {
-	return slices.ContainsFunc(s.Acceptances, func(a HistoryAcceptance) bool { return a.Metric == "" && a.At == len(s.Points)-1 })
-}
-
 // placeAcceptances gives each series the acceptances of its runs, and notes them.
 func (h *History) placeAcceptances() {
 	var ids []string
-	byID := map[string][]HistoryAcceptance{} // those that no listed change shows
+	byID := map[string][]history.Acceptance{} // those that no listed change shows
 	for _, s := range h.Series {
 		for at, p := range s.Points {
-			for _, r := range p.Runs {
+			for _, r := range RunsAt(p) {
 				for _, a := range r.acceptances {
-					placed, shown := HistoryAcceptance{a, h.nameOf(s), at}, false
-					if i := slices.IndexFunc(s.Lines, func(l *HistoryLine) bool { return l.acceptedBy(placed) }); i >= 0 {
-						placed.Subject = h.resultOf(s.Lines[i])
-						shown = s.Lines[i].noteAcceptance(placed, h.Date(a.CreatedAt))
+					placed, shown := history.Acceptance{Acceptance: a, Subject: h.nameOf(s), At: at}, false
+					if i := slices.IndexFunc(h.lines[s], func(l *MeasuredLine) bool { return l.AcceptedBy(a) }); i >= 0 {
+						placed.Subject = h.resultOf(h.lines[s][i])
+						shown = h.lines[s][i].noteAcceptance(placed, h.Date(a.CreatedAt))
 					} else if a.Metric != "" || at < len(s.Points)-1 {
 						continue
 					}
@@ -83,7 +62,7 @@ func (h *History) placeAcceptances() {
 
 // noteAcceptance adds the reason to the last listed regression of the line before an acceptance. It
 // reports whether there is one.
-func (l *HistoryLine) noteAcceptance(a HistoryAcceptance, date string) bool {
+func (l *MeasuredLine) noteAcceptance(a history.Acceptance, date string) bool {
 	for _, s := range slices.Backward(l.Shifts) {
 		if s.At > a.At || s.Change == nil {
 			continue
@@ -97,9 +76,9 @@ func (l *HistoryLine) noteAcceptance(a HistoryAcceptance, date string) bool {
 }
 
 // sinceAcceptance drops the points before the last accepted level, and counts those of that level.
-func (l *HistoryLine) sinceAcceptance(points []int) (_ []int, accepted int) {
+func (l *MeasuredLine) sinceAcceptance(points []int) (_ []int, accepted int) {
 	for _, a := range slices.Backward(l.Series.Acceptances) {
-		if i, has := slices.BinarySearch(points, a.At); has && l.acceptedBy(a) {
+		if i, has := slices.BinarySearch(points, a.At); has && l.AcceptedBy(a.Acceptance) {
 			accepted = min(max(a.Results, 1), i+1)
 			return points[i+1-accepted:], accepted
 		}
@@ -108,26 +87,26 @@ func (l *HistoryLine) sinceAcceptance(points []int) (_ []int, accepted int) {
 }
 
 // lastAccepted returns the newest point at which the line's level was accepted, or 0.
-func (l *HistoryLine) lastAccepted() int {
+func (l *MeasuredLine) lastAccepted() int {
 	for _, a := range slices.Backward(l.Series.Acceptances) {
-		if l.acceptedBy(a) {
+		if l.AcceptedBy(a.Acceptance) {
 			return a.At
 		}
 	}
 	return 0
 }
 
-// proposal returns an acceptance of the newest point of a series.
-func (s *HistorySeries) proposal(subject string) HistoryAcceptance {
+// retirementOf returns the acceptance that retires a series after its newest point.
+func retirementOf(s *history.Series, subject string) history.Acceptance {
 	last := len(s.Points) - 1
-	return HistoryAcceptance{record.Acceptance{Run: s.Points[last].setup.ID}, subject, last}
+	return history.Acceptance{Acceptance: record.Acceptance{Run: s.Points[last].Runs[0].ID}, Subject: subject, At: last}
 }
 
 // propose records how to accept the newest results of a line.
-func (h *History) propose(l *HistoryLine, results, newest int) {
-	acceptance := record.Acceptance{Run: l.Series.Points[newest].setup.ID, Metric: l.Metric.Name, Part: l.acceptedPart(), Results: results}
-	a := HistoryAcceptance{acceptance, h.resultOf(l), newest}
-	if !slices.ContainsFunc(h.Acceptable, func(other HistoryAcceptance) bool { return other.Run == a.Run && l.acceptedBy(other) }) {
+func (h *History) propose(l *MeasuredLine, results, newest int) {
+	acceptance := record.Acceptance{Run: l.Series.Points[newest].Runs[0].ID, Metric: l.Metric.Name, Part: l.Part.InAcceptance(), Results: results}
+	a := history.Acceptance{Acceptance: acceptance, Subject: h.resultOf(l), At: newest}
+	if !slices.ContainsFunc(h.Acceptable, func(other history.Acceptance) bool { return other.Run == a.Run && l.AcceptedBy(other.Acceptance) }) {
 		h.Acceptable = append(h.Acceptable, a)
 	}
 }

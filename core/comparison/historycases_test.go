@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // readNights reads a file of testdata/histories. Each date is an experiment.
@@ -212,7 +213,7 @@ func TestAStepDuringADriftKeepsItsCause(t *testing.T) {
 		slowTail(r, math.Pow(1.01, float64(night)))
 		slowNights(45, 90, upgraded)(night, r)
 	}}.history(t)
-	if !slices.ContainsFunc(h.Changes, func(c *comparison.HistoryChange) bool {
+	if !slices.ContainsFunc(h.Changes, func(c *history.Change) bool {
 		return digest(c) == "night 45 p99×1 store-version: regression"
 	}) {
 		t.Error(h.Headline)
@@ -232,7 +233,7 @@ func TestAStepDuringANoisyDriftKeepsItsCause(t *testing.T) {
 					upgraded(r)
 				}
 			}}.history(t)
-			if slices.ContainsFunc(h.Changes, func(c *comparison.HistoryChange) bool { return strings.Contains(digest(c), "store-version") }) {
+			if slices.ContainsFunc(h.Changes, func(c *history.Change) bool { return strings.Contains(digest(c), "store-version") }) {
 				found++
 			}
 		}

@@ -19,7 +19,7 @@ import (
 // locate places a shift relative to the threshold.
 func (t lineTest) locate(s *history.Shift, level float64) gate.Position {
 	// The interval allows for rounded values, but a count of zero is exact.
-	if t.line.Metric.countsRareEvents() && !slices.ContainsFunc(t.line.Values[s.From:s.Until], func(v float64) bool { return v > 0 }) {
+	if t.line.Measure.countsRareEvents() && !slices.ContainsFunc(t.line.Averages[s.From:s.Until], func(v float64) bool { return v > 0 }) {
 		return gate.Within
 	}
 	low, high := s.Step.Interval(level)
@@ -50,8 +50,8 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 	if t.dormant {
 		return g.dormantEvidence(t)
 	}
-	l, start := t.line, t.line.Series.lastBreak()
-	points, accepted := l.sinceAcceptance(l.analysis.Known(len(l.Values) - 1))
+	l, start := t.line, t.line.Series.LastBreak()
+	points, accepted := l.sinceAcceptance(l.Known(len(l.Averages) - 1))
 	if accepted > 0 {
 		start = max(start, points[0])
 	}
@@ -63,18 +63,18 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 		g.carry(t, &e, &s)
 		return e, s
 	}
-	s.Standing = l.analysis.Stand(points, accepted, t.threshold.limit())
+	s.Standing = l.Stand(points, accepted, t.threshold.limit())
 	e.Position, e.EstimateBeyond, e.Unlike = s.Position, t.threshold.limit().ExceededBy(t.change(s.Standing)), g.unlike(l, s.Standing)
 	if s.Alarm != history.NoAlarm {
 		e.ClearLoss = true
-		e.Confounder = generatorLimitOf(runsOf(slices.Concat(l.rows[s.Newest.First:]...)), l.Metric, l.Part)
+		e.Confounder = generatorLimitOf(runsOf(slices.Concat(l.rows[s.Newest.First:]...)), l.Measure, Part(l.Part))
 		return e, s
 	}
 	carried := g.carry(t, &e, &s)
 	if carried {
 		return e, s
 	}
-	if s.Fixed > 0 && s.Fixed >= len(l.Values)-history.MostCompared {
+	if s.Fixed > 0 && s.Fixed >= len(l.Averages)-history.MostCompared {
 		g.notes = append(g.notes, fmt.Sprintf("the regression of %s was fixed on %s", g.resultOf(l), g.Date(l.Series.Points[s.Fixed].Time)))
 	}
 	e.Confounder = gate.Obstacle{Reason: g.acrossBreaks(t, points, level), Remedy: remedyForConfounded}
@@ -85,7 +85,7 @@ func (g *historyGate) evidence(t lineTest, level float64) (e gate.Evidence, s li
 
 // unlike returns the unaccepted guarantees that changed since the reference of a worse level, or within the newest results.
 // A guarantee that is unknown throughout a series has not changed.
-func (g *historyGate) unlike(l *HistoryLine, s history.Standing) (differing []string) {
+func (g *historyGate) unlike(l *MeasuredLine, s history.Standing) (differing []string) {
 	points := l.Series.Points
 	first := max(0, len(points)-stats.FewestForChanges)
 	if s.Significant && s.Position != gate.Within {
@@ -95,8 +95,8 @@ func (g *historyGate) unlike(l *HistoryLine, s history.Standing) (differing []st
 		first = max(first, s.Reference.First)
 	}
 	for _, aspect := range aspects {
-		before, matters := points[first].setup.aspect(aspect)
-		if after, _ := points[len(points)-1].setup.aspect(aspect); matters && before != after {
+		before, matters := FirstRunAt(points[first]).aspect(aspect)
+		if after, _ := FirstRunAt(points[len(points)-1]).aspect(aspect); matters && before != after {
 			differing = append(differing, aspect)
 		}
 	}
@@ -110,19 +110,19 @@ func (g *historyGate) unlike(l *HistoryLine, s history.Standing) (differing []st
 
 // newestEvidence collects what is known about the newest point of a line.
 func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
-	l, last := t.line, len(t.line.Values)-1
-	e := gate.Evidence{Implied: t.threshold.implied, OverTime: true, AtCeiling: ceilingOf(l.Metric, l.rows[last]).reached}
-	lacksRows := func(point int) bool { return countWithoutRow(l.Series.Points[point].Runs, l.rows[point]) > 0 }
-	if math.IsNaN(l.analysis.Values[last]) || lacksRows(last) && !lacksRows(start) {
-		e.Missing = cmp.Or(l.Metric.whyUnstated(l.rows[last]), "the newest result has no value, or too few samples for it")
+	l, last := t.line, len(t.line.Averages)-1
+	e := gate.Evidence{Implied: t.threshold.implied, OverTime: true, AtCeiling: ceilingOf(l.Measure, l.rows[last]).reached}
+	lacksRows := func(point int) bool { return countWithoutRow(RunsAt(l.Series.Points[point]), l.rows[point]) > 0 }
+	if math.IsNaN(l.Values[last]) || lacksRows(last) && !lacksRows(start) {
+		e.Missing = cmp.Or(l.Measure.whyUnstated(l.rows[last]), "the newest result has no value, or too few samples for it")
 	}
-	e.Uncounted = slices.ContainsFunc(l.rows[start:], l.Metric.isUncounted) || l.Metric.isUncounted(l.newestBaselineRows())
-	if l.Metric.countsRareEvents() && last > start {
+	e.Uncounted = slices.ContainsFunc(l.rows[start:], l.Measure.isUncounted) || l.Measure.isUncounted(l.newestBaselineRows())
+	if l.Measure.countsRareEvents() && last > start {
 		e.Pooled = t.pool(start)
 	}
 	for _, row := range slices.Concat(l.rows[last], l.newestBaselineRows()) {
 		r := g.newest[row.ID]
-		for _, w := range r.voidingOf(l.Metric, l.Part) {
+		for _, w := range r.voidingOf(l.Measure, Part(l.Part)) {
 			// Pairing helps only a ratio, because the levels were not measured together.
 			if l.baseline != nil && r.inComparison(w).Severity != record.SeverityInvalid {
 				e.SharedLoad = append(e.SharedLoad, w)
@@ -134,7 +134,7 @@ func (g *historyGate) newestEvidence(t lineTest, start int) gate.Evidence {
 	return e
 }
 
-func (l *HistoryLine) newestBaselineRows() []*Row {
+func (l *MeasuredLine) newestBaselineRows() []*Row {
 	if l.baseline == nil {
 		return nil
 	}
@@ -145,7 +145,7 @@ func (l *HistoryLine) newestBaselineRows() []*Row {
 // become their own baseline, so it does the same for the points since each earlier time, if the
 // excess over that time recurs in the newest level.
 func (t lineTest) pool(start int) []gate.Pooled {
-	m := t.line.Metric
+	m := t.line.Measure
 	var sums []weightedSum
 	for _, rows := range t.line.rows[start:] {
 		sums = append(sums, m.sum(rows))
@@ -173,18 +173,18 @@ func (t lineTest) pool(start int) []gate.Pooled {
 // regression, unless its version changed too or its baseline was spared, which leaves the question open.
 func (g *historyGate) acrossBreak(t lineTest, start int, level float64) string {
 	l := t.line
-	i, shifted := l.analysis.Find(start)
-	if !shifted || l.analysis.Shifts[i].Undone > 0 || t.locate(l.analysis.Shifts[i], level) != gate.Beyond {
+	i, shifted := l.Find(start)
+	if !shifted || l.Shifts[i].Undone > 0 || t.locate(l.Shifts[i], level) != gate.Beyond {
 		return ""
 	}
-	events, date := l.Series.analysis.CausesIn(start, start), g.Date(l.Series.Points[start].Time)
+	events, date := l.Series.CausesIn(start, start), g.Date(l.Series.Points[start].Time)
 	if slices.ContainsFunc(events, func(e history.Event) bool { return e.Kind == history.EventVersion && !e.Routine }) {
 		return fmt.Sprintf("the level is beyond the threshold since %s, %s, and these causes cannot be told apart", date, history.CauseOf(events))
 	}
-	if t.worsenedItself(l.analysis.Shifts[i]) {
+	if t.worsenedItself(l.Shifts[i]) {
 		return fmt.Sprintf("the level and its ratio to the baseline are both beyond the threshold since %s, %s", date, history.CauseOf(events))
 	}
-	if start == l.Series.lastBreak() {
+	if start == l.Series.LastBreak() {
 		g.notes = append(g.notes, fmt.Sprintf("the gate covers only the results since %s, %s", date, history.CauseOf(events[:1])))
 	}
 	return ""

@@ -22,15 +22,15 @@ import (
 type historyGate struct {
 	*History
 	criteria      Criteria
-	current       []*HistorySeries // the series of the newest job
-	otherMachines []*HistorySeries // the same configurations on other machines
-	regular       bool             // some series has enough results to be a regular one
+	current       []*history.Series // the series of the newest job
+	otherMachines []*history.Series // the same configurations on other machines
+	regular       bool              // some series has enough results to be a regular one
 	// settled is the latest time after which some series has a whole level of results.
 	settled  time.Time
 	newest   map[int64]*Run // the newest runs, with the warnings computed for them
 	notes    []string
-	reported []*HistorySeries // those that are missing or retired
-	absences []string         // why the series of History.Absent are not judged
+	reported []*history.Series // those that are missing or retired
+	absences []string          // why the series of History.Absent are not judged
 }
 
 func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
@@ -41,7 +41,7 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 		}
 	}
 	var roles []history.Role
-	roles, g.regular = h.analysis.Roles()
+	roles, g.regular = h.Roles()
 	missed := h.missedNights(m, roles)
 	ungated := map[string][]string{}
 	outdated := map[string][]string{} // the names of series, by the experiment that they lack
@@ -50,18 +50,18 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 		switch {
 		case roles[i] == history.Current && missed[i] == "":
 			g.current = append(g.current, s)
-		case s.retired():
+		case s.Retired():
 			g.reported = append(g.reported, s)
 			why = "they were retired"
 		case missed[i] != "":
 			g.reported = append(g.reported, s)
-			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
+			h.Absent = append(h.Absent, retirementOf(s, h.nameOf(s)))
 			outdated[missed[i]] = append(outdated[missed[i]], h.nameOf(s))
-		case roles[i] == history.Absent && s.dependsOnResults():
+		case roles[i] == history.Absent && dependsOnResults(s):
 			why = "the suite did not go on to their thread counts in the newest job"
 		case roles[i] == history.Absent:
-			h.Absent = append(h.Absent, s.proposal(h.nameOf(s)))
-			date := h.Date(s.Points[len(s.Points)-1].Time)
+			h.Absent = append(h.Absent, retirementOf(s, h.nameOf(s)))
+			date := h.Date(s.Newest().Time)
 			g.absences = append(g.absences, fmt.Sprintf("%s is missing from the newest job, and was last measured on %s", h.nameOf(s), date))
 		case roles[i] == history.OtherMachine:
 			g.otherMachines = append(g.otherMachines, s)
@@ -83,22 +83,22 @@ func newHistoryGate(h *History, k Criteria, m *Measured) *historyGate {
 }
 
 // dependsOnResults reports whether a job measures a series only if its other results call for that.
-func (s *HistorySeries) dependsOnResults() bool {
-	invocation := s.Points[len(s.Points)-1].setup.invocation
+func dependsOnResults(s *history.Series) bool {
+	invocation := FirstRunAt(s.Newest()).invocation
 	return invocation != nil && invocation.Continues
 }
 
-func (h *History) nameOf(s *HistorySeries) string { return s.Workload + " [" + s.Name + "]" }
+func (h *History) nameOf(s *history.Series) string { return s.Workload + " [" + s.Name + "]" }
 
 // newestRuns returns the runs of the newest point of each current series, and the runs without a
 // result that no later point makes up for.
 func (g *historyGate) newestRuns() map[int64]bool {
 	ids := map[int64]bool{}
 	for _, s := range g.current {
-		for _, r := range s.Points[len(s.Points)-1].Runs {
+		for _, r := range s.Newest().Runs {
 			ids[r.ID] = true
 		}
-		for _, l := range s.Lines {
+		for _, l := range g.lines[s] {
 			for _, r := range l.newestBaselineRows() {
 				ids[r.ID] = true
 			}
@@ -116,12 +116,12 @@ func (g *historyGate) newestRuns() map[int64]bool {
 func (g *historyGate) outstanding(r *Run) bool {
 	matched := false
 	for _, s := range g.current {
-		last := s.Points[len(s.Points)-1]
-		if r.Workload != s.Workload || r.Store != s.Store || !s.admits(r) {
+		last := s.Newest()
+		if r.Workload != s.Workload || r.Store != s.Store || !seriesAdmits(s, r) {
 			continue
 		}
 		matched = true
-		if !r.StartedAt.Before(last.Time) || r.Experiment == last.setup.Experiment {
+		if !r.StartedAt.Before(last.Time) || r.Experiment == last.Runs[0].Experiment {
 			return true
 		}
 	}
@@ -129,48 +129,48 @@ func (g *historyGate) outstanding(r *Run) bool {
 		return !matched && !r.StartedAt.Before(g.settled)
 	}
 	// A failed run of no regular series counts only if the newest job made it.
-	return slices.ContainsFunc(g.current, func(s *HistorySeries) bool {
-		last := s.Points[len(s.Points)-1]
-		return r.Experiment == last.setup.Experiment && !r.StartedAt.Before(last.Time)
+	return slices.ContainsFunc(g.current, func(s *history.Series) bool {
+		last := s.Newest()
+		return r.Experiment == last.Runs[0].Experiment && !r.StartedAt.Before(last.Time)
 	})
 }
 
-// admits reports whether a run without a result may have been meant for the series. Such a run may
+// seriesAdmits reports whether a run without a result may have been meant for the series. Such a run may
 // not know its version.
-func (s *HistorySeries) admits(r *Run) bool {
-	last := s.Points[len(s.Points)-1].setup
-	if _, upgraded := r.inHistory().Redefines(last.inHistory(), s.analysis.Keys); upgraded {
+func seriesAdmits(s *history.Series, r *Run) bool {
+	last := FirstRunAt(s.Newest())
+	if _, upgraded := r.inHistory().Redefines(last.inHistory(), s.Keys); upgraded {
 		return true
 	}
 	differs := func(key string) bool { return r.Value(key) != last.Value(key) }
-	return !slices.ContainsFunc(s.analysis.Keys, differs) && !slices.ContainsFunc(s.analysis.Concurrent, func(key string) bool {
+	return !slices.ContainsFunc(s.Keys, differs) && !slices.ContainsFunc(s.Concurrent, func(key string) bool {
 		return (key == selection.LabelPrefix+selection.SetupLabel || strings.HasPrefix(key, selection.OptionPrefix)) && differs(key)
 	})
 }
 
 // lineTest is a threshold on one line.
 type lineTest struct {
-	line      *HistoryLine
+	line      *MeasuredLine
 	threshold Threshold
 	dormant   bool // see historyGate.dormantTests
 }
 
 // gated reports whether the line is no baseline, and the current version of the workload has its part.
-func (l *HistoryLine) gated() bool {
-	return !l.analysis.Fixed && slices.ContainsFunc(l.rows[l.Series.lastBreak():], func(rows []*Row) bool { return len(rows) > 0 })
+func (l *MeasuredLine) gated() bool {
+	return !l.Fixed && slices.ContainsFunc(l.rows[l.Series.LastBreak():], func(rows []*Row) bool { return len(rows) > 0 })
 }
 
 // tests returns the tests of all thresholds, and the thresholds that name no line.
 func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 	named := map[Threshold]bool{}
 	for _, s := range g.current {
-		for _, l := range s.Lines {
+		for _, l := range g.lines[s] {
 			if !l.gated() {
 				continue
 			}
 			implied := l.Metric.Name == errorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-history.FewestInLevel):], anyFailed)
 			for _, t := range g.criteria.Thresholds {
-				if t.metric == l.Metric.Name && t.covers(l.Part) {
+				if t.metric == l.Metric.Name && t.covers(Part(l.Part)) {
 					tests = append(tests, lineTest{line: l, threshold: t})
 					named[t] = true
 					implied = implied && math.Signbit(t.share)
@@ -188,20 +188,12 @@ func (g *historyGate) tests() (tests []lineTest, idle []Threshold) {
 // [thresholdTest.shares].
 func countShared(tests []lineTest) (n int) {
 	for _, t := range tests {
-		rows := t.line.rows[t.line.Series.lastBreak():]
+		rows := t.line.rows[t.line.Series.LastBreak():]
 		if !t.threshold.implied || slices.ContainsFunc(rows[:min(len(rows), history.FewestInLevel)], anyFailed) {
 			n++
 		}
 	}
 	return n
-}
-
-// lastBreak returns the first point on the current machine and workload version.
-func (s *HistorySeries) lastBreak() int {
-	if len(s.analysis.Breaks) == 0 {
-		return 0
-	}
-	return s.analysis.Breaks[len(s.analysis.Breaks)-1]
 }
 
 func anyFailed(rows []*Row) bool { return countFailures(rows).failed > 0 }
@@ -301,14 +293,14 @@ func (g *historyGate) attempts(newest *Comparison, corrupt []corruptRun) Attempt
 	return a
 }
 
-func (h *History) resultOf(l *HistoryLine) string {
-	return h.analysis.Subject(l.analysis) + phrase.If(len(h.Series) > 1, " in ["+l.Series.Name+"]")
+func (h *History) resultOf(l *MeasuredLine) string {
+	return h.Subject(l.Line) + phrase.If(len(h.Series) > 1, " in ["+l.Series.Name+"]")
 }
 
 // describe compares a gated result with its reference level.
 func (g *historyGate) describe(t lineTest, s lineStanding) string {
 	if s.description == "" {
-		s.description = g.analysis.DescribeStanding(t.line.analysis, s.Standing, s.points)
+		s.description = g.DescribeStanding(t.line.Line, s.Standing, s.points)
 	}
 	return fmt.Sprintf("%s %s (%s)", g.resultOf(t.line), s.description, t.threshold)
 }

@@ -18,22 +18,22 @@ const remedyForConfounded = "compare both versions in one experiment, or accept 
 // there is one.
 func (g *historyGate) carry(t lineTest, e *gate.Evidence, s *lineStanding) bool {
 	l := t.line
-	carried := l.analysis.Carry(l.lastAccepted(), l.sinceAcceptance, t.threshold.limit())
+	carried := l.Carry(l.lastAccepted(), l.sinceAcceptance, t.threshold.limit())
 	if carried == nil {
 		return false
 	}
 	cause := "when the baseline was added"
-	if events := l.Series.analysis.CausesIn(carried.At, carried.At); len(events) > 0 && events[0].Breaks() {
+	if events := l.Series.CausesIn(carried.At, carried.At); len(events) > 0 && events[0].Breaks() {
 		cause = history.CauseOf(events[:1])
 	}
 	date := g.Date(l.Series.Points[carried.At].Time)
-	before := g.analysis.DescribeCarried(l.analysis, carried)
+	before := g.DescribeCarried(l.Line, carried)
 	e.Position = gate.Beyond
 	s.acceptable = true
 	s.ToAccept = min(len(s.points), max(carried.ToAccept, history.FewestInLevel))
 	s.description = fmt.Sprintf("%s, and has stayed beyond the threshold after %s, %s", before, date, cause)
 	if carried.Unchanged {
-		e.Confounder = generatorLimitOf(runsOf(l.rows[len(l.rows)-1]), l.Metric, l.Part)
+		e.Confounder = generatorLimitOf(runsOf(l.rows[len(l.rows)-1]), l.Measure, Part(l.Part))
 	} else {
 		e.Confounder = gate.Obstacle{Reason: fmt.Sprintf("it %s, and no fix has been measured since %s, %s", before, date, cause), Remedy: remedyForConfounded}
 	}
@@ -45,13 +45,13 @@ func (g *historyGate) carry(t lineTest, e *gate.Evidence, s *lineStanding) bool 
 func (g *historyGate) dormantTests() (tests []lineTest) {
 	for _, s := range slices.Concat(g.current, g.otherMachines) {
 		elsewhere := slices.Contains(g.otherMachines, s)
-		for _, l := range s.Lines {
-			if l.analysis.Fixed || !elsewhere && l.gated() {
+		for _, l := range g.lines[s] {
+			if l.Fixed || !elsewhere && l.gated() {
 				continue
 			}
 			for _, threshold := range g.criteria.Thresholds {
 				t := lineTest{line: l, threshold: threshold, dormant: true}
-				if threshold.metric != l.Metric.Name || !threshold.covers(l.Part) {
+				if threshold.metric != l.Metric.Name || !threshold.covers(Part(l.Part)) {
 					continue
 				}
 				if e, _ := g.dormantEvidence(t); e.Position == gate.Beyond {
@@ -66,14 +66,14 @@ func (g *historyGate) dormantTests() (tests []lineTest) {
 // dormantEvidence has the position Beyond if the last results of a line left an alarm open.
 func (g *historyGate) dormantEvidence(t lineTest) (e gate.Evidence, s lineStanding) {
 	l := t.line
-	last := len(l.Values) - 1
-	for last > 0 && math.IsNaN(l.analysis.Values[last]) {
+	last := len(l.Averages) - 1
+	for last > 0 && math.IsNaN(l.Values[last]) {
 		last--
 	}
-	points, accepted := l.sinceAcceptance(l.analysis.Known(last))
+	points, accepted := l.sinceAcceptance(l.Known(last))
 	s.points = points
 	if accepted > 0 || len(points) >= stats.FewestForChanges {
-		s.Standing = l.analysis.Stand(points, accepted, t.threshold.limit())
+		s.Standing = l.Stand(points, accepted, t.threshold.limit())
 	}
 	if s.Alarm == history.NoAlarm {
 		g.carry(t, &e, &s)
@@ -81,7 +81,7 @@ func (g *historyGate) dormantEvidence(t lineTest) (e gate.Evidence, s lineStandi
 		e.Position = gate.Beyond
 		s.acceptable = true
 		e.Confounder = gate.Obstacle{
-			Reason: fmt.Sprintf("it %s; the newest job cannot show a fix", g.analysis.DescribeStanding(l.analysis, s.Standing, points)),
+			Reason: fmt.Sprintf("it %s; the newest job cannot show a fix", g.DescribeStanding(l.Line, s.Standing, points)),
 			Remedy: "measure the result again under its earlier conditions, or accept the level",
 		}
 	}
@@ -92,7 +92,7 @@ func (g *historyGate) dormantEvidence(t lineTest) (e gate.Evidence, s lineStandi
 // or "". The points are those with the newest conditions.
 func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) string {
 	l := t.line
-	for _, at := range slices.Backward(l.Series.analysis.Breaks) {
+	for _, at := range slices.Backward(l.Series.Breaks) {
 		if at <= l.lastAccepted() {
 			break
 		}
@@ -102,7 +102,7 @@ func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) stri
 		if reason := g.acrossBreak(t, at, level); reason != "" {
 			return reason
 		}
-		points = l.analysis.Known(at - 1)
+		points = l.Known(at - 1)
 	}
 	return ""
 }
@@ -110,7 +110,7 @@ func (g *historyGate) acrossBreaks(t lineTest, points []int, level float64) stri
 // worsenedItself reports whether a shift of the ratio to the baseline is also in the line's own values.
 func (t lineTest) worsenedItself(s *history.Shift) bool {
 	level := func(from, until int) history.Level {
-		known := slices.DeleteFunc(slices.Clone(t.line.Values[from:until]), math.IsNaN)
+		known := slices.DeleteFunc(slices.Clone(t.line.Averages[from:until]), math.IsNaN)
 		return history.Level{Value: stats.Summarize(known).Value}
 	}
 	own := history.Standing{Reference: level(s.From, s.At), Newest: level(s.At, s.Until)}
@@ -121,7 +121,7 @@ func (t lineTest) worsenedItself(s *history.Shift) bool {
 // happens if the level before the change was too short to become the reference.
 func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
 	l := t.line
-	shift := l.analysis.Unreversed(l.lastAccepted(), t.threshold.limit())
+	shift := l.Unreversed(l.lastAccepted(), t.threshold.limit())
 	if shift == nil && e.Position == gate.Within {
 		g.noteReturns(t)
 	}
@@ -132,7 +132,7 @@ func (g *historyGate) doubt(t lineTest, e *gate.Evidence, s *lineStanding) {
 	e.EstimateBeyond = true
 	s.Significant = true
 	s.acceptable = true
-	s.description = g.analysis.DescribeUnreversed(shift)
+	s.description = g.DescribeUnreversed(shift)
 }
 
 // noteReturns explains the listed changes for the worse that pass because they undo an improvement.

@@ -24,16 +24,16 @@ func (h *History) missedNights(m *Measured, roles []history.Role) []string {
 	judged := h.judgedExperiments(roles)
 	withoutResult := slices.DeleteFunc(slices.Clone(h.selected), func(r *Run) bool { return r.workload != nil })
 	for i, s := range h.Series {
-		last := s.Points[len(s.Points)-1].setup
+		last := FirstRunAt(s.Newest())
 		if last.invocation == nil || roles[i] != history.Current && roles[i] != history.Absent {
 			continue
 		}
-		missed := jobs.Missed(s.analysis, func(v record.Invocation) bool {
+		missed := jobs.Missed(s, func(v record.Invocation) bool {
 			if history.SameDefinition(v, *last.invocation) && (judged[v.Experiment] || !m.setupScope.Admits(v.Experiment)) {
 				return false
 			}
 			attempted := func(r *Run) bool { // the gate counts this run itself
-				return r.Experiment == v.Experiment && r.Workload == s.Workload && r.Store == s.Store && s.admits(r)
+				return r.Experiment == v.Experiment && r.Workload == s.Workload && r.Store == s.Store && seriesAdmits(s, r)
 			}
 			return m.jobScope.Admits(v.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
 		})
@@ -50,8 +50,8 @@ func (h *History) judgedExperiments(roles []history.Role) map[int64]bool {
 	for i, s := range h.Series {
 		covered := roles[i] == history.Current || roles[i] == history.OtherMachine
 		for _, p := range s.Points {
-			soFar, seen := judged[p.setup.Experiment]
-			judged[p.setup.Experiment] = covered && (soFar || !seen)
+			soFar, seen := judged[p.Runs[0].Experiment]
+			judged[p.Runs[0].Experiment] = covered && (soFar || !seen)
 		}
 	}
 	return judged

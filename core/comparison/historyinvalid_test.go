@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -36,7 +35,7 @@ func TestHistoryIgnoresInvalidResultsWhileOthersAreValid(t *testing.T) {
 			}
 		}}
 		h := nights.history(t)
-		ignores := slices.Contains(h.Notes, history.FindingsIn(h).Ignored)
+		ignores := slices.Contains(h.Notes, h.Ignored)
 		if len(h.Changes) != c.changes || ignores != c.ignores || c.until > 0 && !ignores && !strings.Contains(h.Headline, "invalid") {
 			t.Errorf("%s: %s: %q", name, h.Headline, h.Notes)
 		}
@@ -93,7 +92,7 @@ func TestHistoryCountsOnlyTheResultsThatItSearched(t *testing.T) {
 				disturbed(r)
 			}
 		}}.history(t)
-		list := history.FindingsIn(h).List(nil)
+		list := h.List(nil)
 		counted := strings.HasPrefix(list.Period, c.want) && strings.HasSuffix(list.Title+" from", c.want)
 		if !counted || !strings.HasSuffix(list.Period, h.Date(firstNight.AddDate(0, 0, c.last))) {
 			t.Errorf("%+v: %s: %s", c, list.Title, list.Period)
@@ -152,7 +151,7 @@ func TestHistoryDoesNotClaimToIgnoreTheFailuresThatItLists(t *testing.T) {
 			r.WarningDetails = []record.Warning{w}
 		}
 	}}.history(t)
-	ignored := history.FindingsIn(h).Ignored
+	ignored := h.Ignored
 	if !strings.Contains(h.Headline, "error rate") || !strings.Contains(ignored, "on speed") {
 		t.Errorf("%s: %s", h.Headline, ignored)
 	}

@@ -6,19 +6,20 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/values/average"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // addLines computes the lines of the series of one workload's versions.
-func addLines(series []*HistorySeries, loads []*Workload) {
+func (h *History) addLines(series []*history.Series, loads []*Workload) {
 	type place struct{ series, point int }
 	places, rows := map[*Run]place{}, make([]map[Part][][]*Row, len(series))
 	for i, s := range series {
 		rows[i] = map[Part][][]*Row{}
 		for j, p := range s.Points {
-			for _, r := range p.Runs {
+			for _, r := range RunsAt(p) {
 				places[r] = place{i, j}
 			}
 		}
@@ -52,20 +53,54 @@ func addLines(series []*HistorySeries, loads []*Workload) {
 			}
 		}
 	}
+	invalidRuns := h.OverTime.InvalidRuns()
 	for _, subject := range historySubjects(loads, failing) {
 		for i, s := range series {
-			line := subject
-			line.Series, line.rows = s, rows[i][subject.Part.key()]
-			if line.rows != nil && line.fill(slices.Contains(loads[0].requested, line.Metric.Name), loads[0].inHistoryGate) {
-				s.Lines = append(s.Lines, &line)
+			l := &MeasuredLine{Line: subject.lineOf(s), Measure: subject.metric, rows: rows[i][subject.part.key()], invalidRuns: invalidRuns}
+			l.Named = slices.Contains(loads[0].requested, l.Metric.Name)
+			if l.rows == nil || !l.fill(loads[0].inHistoryGate) {
+				continue
 			}
+			l.Values = l.Averages
+			l.Measured = l.Averages
+			l.Current = len(l.rows[len(l.rows)-1]) > 0
+			l.WhyInvalid = l.whyInvalid
+			s.Lines = append(s.Lines, l.Line)
+			h.lines[s] = append(h.lines[s], l)
 		}
 	}
 }
 
-// historySubjects returns a line without values for each metric and part of the workloads. The
+// lineSubject is what the lines of different series have in common.
+type lineSubject struct {
+	metric  Metric
+	part    Part // for a per-phase metric, only Phase and Name are set
+	primary bool // one of the workload's primary metrics
+}
+
+// lineOf returns a line without values.
+func (t lineSubject) lineOf(s *history.Series) *history.Line {
+	return &history.Line{
+		Series:  s,
+		Subject: t.name(),
+		Part:    history.Part(t.part),
+		Primary: t.primary,
+		Metric:  history.Metric{Name: t.metric.Name, Unit: metric.Unit(t.metric.Unit), Better: t.metric.Better, AbsoluteMargin: defaultErrorRate.share},
+	}
+}
+
+// name names the metric and the part, as in "p99 of set".
+func (t lineSubject) name() string {
+	m := metric.Of(t.metric.Name)
+	if m.Group == metric.Resources || m.Group == metric.Server {
+		return t.metric.Label() + " in phase " + t.part.Name
+	}
+	return m.Short + " of " + t.part.Name
+}
+
+// historySubjects returns each metric and part of the workloads. The
 // error rate is included if any operation failed.
-func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
+func historySubjects(loads []*Workload, failing bool) (all []lineSubject) {
 	type subject struct {
 		metric string
 		part   Part
@@ -83,7 +118,7 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 			for _, part := range m.Parts(l) {
 				if id := (subject{m.Name, part.key()}); !seen[id] {
 					seen[id] = true
-					all = append(all, HistoryLine{Metric: m, Part: part, answer: answer && covers(part)})
+					all = append(all, lineSubject{metric: m, part: part, primary: answer && covers(part)})
 				}
 			}
 		}
@@ -91,63 +126,54 @@ func historySubjects(loads []*Workload, failing bool) (all []HistoryLine) {
 	return all
 }
 
-// fill computes the values from the rows, and reports whether the line is worth keeping. A
+// fill computes the averages from the rows, and reports whether the line is worth keeping. A
 // percentile or a requested metric without any value is kept, because a gate must not pass it.
 // A gate judges the median of each point, so that one disturbed run cannot decide it. A maximum is always the largest.
-func (l *HistoryLine) fill(requested, gated bool) bool {
-	l.Values = make([]float64, len(l.rows))
+func (l *MeasuredLine) fill(gated bool) bool {
+	l.Averages = make([]float64, len(l.rows))
 	var values []float64
 	some := false
-	maximum := l.Metric.definition().Maximum
+	maximum := l.Measure.definition().Maximum
 	for i, rows := range l.rows {
 		values = values[:0]
 		for _, r := range rows {
-			if v, known := l.Metric.of(r); known {
+			if v, known := l.Measure.of(r); known {
 				values = append(values, v)
 			}
 		}
 		n := len(values)
 		some = some || n > 0
 		if n == 0 || n < len(rows) { // see Metric.repeats
-			l.Values[i] = math.NaN()
+			l.Averages[i] = math.NaN()
 			continue
 		}
 		if maximum {
-			l.Values[i] = slices.Max(values)
+			l.Averages[i] = slices.Max(values)
 			continue
 		}
-		if !gated && l.Metric.usesGeometricMean(rows) {
-			l.Values[i] = average.Of(values, true).Value
+		if !gated && l.Measure.usesGeometricMean(rows) {
+			l.Averages[i] = average.Of(values, true).Value
 			continue
 		}
 		slices.Sort(values)
-		l.Values[i] = (values[(n-1)/2] + values[n/2]) / 2
+		l.Averages[i] = (values[(n-1)/2] + values[n/2]) / 2
 	}
-	if l.Metric.server && !some { // a series that lacks the metric must not pass either
-		return l.Metric.whyNoServerValue(l.rows[len(l.rows)-1]) != metric.NothingToMeasure
+	if l.Measure.server && !some { // a series that lacks the metric must not pass either
+		return l.Measure.whyNoServerValue(l.rows[len(l.rows)-1]) != metric.NothingToMeasure
 	}
-	return some || !l.Metric.phase || requested && l.Metric.expectedIn(l.rows[len(l.rows)-1])
-}
-
-// Subject names the metric and the part of a line, as in "p99 of set".
-func (l *HistoryLine) Subject() string {
-	m := metric.Of(l.Metric.Name)
-	if m.Group == metric.Resources || m.Group == metric.Server {
-		return l.Metric.Label() + " in phase " + l.Part.Name
-	}
-	return m.Short + " of " + l.Part.Name
+	return some || !l.Measure.phase || l.Named && l.Measure.expectedIn(l.rows[len(l.rows)-1])
 }
 
 // Rows returns the rows from which the value at a point is computed.
-func (l *HistoryLine) Rows(point int) []*Row { return l.rows[point] }
+func (l *MeasuredLine) Rows(point int) []*Row { return l.rows[point] }
 
 // whyInvalid returns the message of a warning that voids the value at a point, or "". Failed operations
 // do not void the metrics that measure them, and interference cancels in the ratio to a baseline.
-func (l *HistoryLine) whyInvalid(point int) string {
-	ofFailures := l.Metric.Name == errorRate || l.Metric.fault
+func (l *MeasuredLine) whyInvalid(point int) string {
+	ofFailures := l.Metric.Name == errorRate || l.Measure.fault
 	for _, r := range l.rows[point] {
-		for _, w := range r.archivedVoiding(l.Part) {
-			if l.analysis.Relative || l.analysis.Fixed {
+		for _, w := range r.archivedVoiding(Part(l.Part)) {
+			if l.Relative || l.Fixed {
 				w = r.inComparison(w)
 			}
 			if w.Severity == record.SeverityInvalid && (!ofFailures || w.Code != warning.OperationsFailed.Code) {

@@ -6,21 +6,23 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 // followRatios divides the values of each series that has a baseline by those of the baseline, so
 // that the machine's drift cancels. Fractions and rare events stay as they are.
-func followRatios(series []*HistorySeries) {
+func (h *History) followRatios(series []*history.Series) {
 	for _, s := range series {
-		i := slices.IndexFunc(series, func(other *HistorySeries) bool { return other.analysis == s.analysis.Baseline })
-		if i < 0 {
+		if s.Baseline == nil {
 			continue
 		}
-		s.Baseline = series[i].Name
-		for _, l := range s.Lines {
-			j := slices.IndexFunc(series[i].Lines, func(b *HistoryLine) bool { return b.Metric.Name == l.Metric.Name && b.Part.key() == l.Part.key() })
-			if j >= 0 && l.Metric.Unit != Fraction && !l.Metric.countsRareEvents() {
-				l.divideBy(series[i].Lines[j])
+		s.BaselineName = s.Baseline.Name
+		baselines := h.lines[s.Baseline]
+		for _, l := range h.lines[s] {
+			part := Part(l.Part).key()
+			j := slices.IndexFunc(baselines, func(b *MeasuredLine) bool { return b.Metric.Name == l.Metric.Name && Part(b.Part).key() == part })
+			if j >= 0 && l.Measure.Unit != Fraction && !l.Measure.countsRareEvents() {
+				l.divideBy(baselines[j])
 			}
 		}
 	}
@@ -28,24 +30,27 @@ func followRatios(series []*HistorySeries) {
 
 // divideBy sets the values that are analyzed to the ratios to a baseline. It multiplies them by the
 // baseline's median, so that they keep the metric's unit.
-func (l *HistoryLine) divideBy(baseline *HistoryLine) {
-	known := slices.DeleteFunc(slices.Clone(baseline.Values), math.IsNaN)
+func (l *MeasuredLine) divideBy(baseline *MeasuredLine) {
+	known := slices.DeleteFunc(slices.Clone(baseline.Averages), math.IsNaN)
 	if len(known) == 0 || slices.Min(known) <= 0 {
 		return
 	}
-	typical, values := stats.Summarize(known).Value, make([]float64, len(l.Values))
+	typical, values := stats.Summarize(known).Value, make([]float64, len(l.Averages))
 	for i, p := range l.Series.Points {
 		values[i] = math.NaN()
-		if j, has := baseline.Series.analysis.PointAt(p.Time); has {
+		if j, has := baseline.Series.PointAt(p.Time); has {
 			values[i] = typical * l.ratioAt(i, baseline, j)
 		}
 	}
-	l.baseline, l.analysis.Values, l.analysis.Relative, baseline.analysis.Fixed = baseline, values, true, true
-	joined, _ := l.Series.analysis.PointAt(baseline.Series.Points[0].Time)
-	l.analysis.Unpaired = l.Values[:joined]
-	l.analysis.Scale = typical
-	l.analysis.WhyInvalid = func(point int) string {
-		theirs, has := baseline.Series.analysis.PointAt(l.Series.Points[point].Time)
+	l.baseline = baseline
+	l.Values = values
+	l.Relative = true
+	baseline.Fixed = true
+	joined, _ := l.Series.PointAt(baseline.Series.Points[0].Time)
+	l.Unpaired = l.Averages[:joined]
+	l.Scale = typical
+	l.WhyInvalid = func(point int) string {
+		theirs, has := baseline.Series.PointAt(l.Series.Points[point].Time)
 		if !has {
 			return l.whyInvalid(point)
 		}
@@ -54,16 +59,16 @@ func (l *HistoryLine) divideBy(baseline *HistoryLine) {
 }
 
 // ratioAt returns the median ratio of paired runs, or else the ratio of the medians.
-func (l *HistoryLine) ratioAt(point int, baseline *HistoryLine, theirs int) float64 {
-	ratio := l.Values[point] / baseline.Values[theirs]
+func (l *MeasuredLine) ratioAt(point int, baseline *MeasuredLine, theirs int) float64 {
+	ratio := l.Averages[point] / baseline.Averages[theirs]
 	if math.IsNaN(ratio) || !l.rows[point][0].Setup.Paired {
 		return ratio
 	}
 	var ratios []float64
 	for _, r := range l.rows[point] {
 		for _, b := range baseline.rows[theirs] {
-			own, _ := l.Metric.of(r)
-			if other, _ := l.Metric.of(b); b.Repeat == r.Repeat && other > 0 {
+			own, _ := l.Measure.of(r)
+			if other, _ := l.Measure.of(b); b.Repeat == r.Repeat && other > 0 {
 				ratios = append(ratios, own/other)
 			}
 		}

@@ -41,15 +41,15 @@ func (r *Run) inHistory() history.Run {
 }
 
 // upgradeNotes describes the recent upgrades of some series, and how to undo their effect.
-func (h *History) upgradeNotes(series []*HistorySeries) (notes []string) {
+func (h *History) upgradeNotes(series []*history.Series) (notes []string) {
 	for _, s := range series {
-		events := s.analysis.RecentBreaks()
+		events := s.RecentBreaks()
 		newSuite := slices.ContainsFunc(events, func(e history.Event) bool { return e.Key == history.SuiteKey })
 		for _, e := range events {
 			if newSuite && e.Key == history.WorkloadKey { // the suite chose the version
 				continue
 			}
-			advice := adviceAt(e, s.Points[e.At-1].setup, s.Points[e.At].setup)
+			advice := adviceAt(e, FirstRunAt(s.Points[e.At-1]), FirstRunAt(s.Points[e.At]))
 			note := fmt.Sprintf("the conditions changed on %s: %s. %s", h.Date(s.Points[e.At].Time), e.Text, advice)
 			if advice != "" && !slices.Contains(notes, note) {
 				notes = append(notes, note)

@@ -49,7 +49,7 @@ func (s *Server) difference(w http.ResponseWriter, r *http.Request) error {
 		{Name: "Charts of both", Address: to("/compare", either(baseline, other))},
 	}
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: either(baseline, other), Inline: true, LinkSlide: linksOfSlide}
-	sections, err := d.OverTime(r.Context(), s.Archive, result.Comparison, result.OverTime)
+	sections, err := d.OverTime(r.Context(), s.Archive, result.Comparison)
 	if err != nil {
 		return err
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/review"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 )
 
 const historyPath = "/charts/history"
@@ -28,7 +29,7 @@ type historyList struct {
 
 // historyEntry is a change with the URLs of its chart and its comparison.
 type historyEntry struct {
-	*comparison.HistoryChange
+	*history.Change
 	Number            int
 	Chart, Comparison string
 	Drawn             bool // the page shows this change's chart
@@ -72,8 +73,7 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 	}
 	workloads := workloadChoice(c, text, o)
 	d := &review.Drawing{From: s.Archive, Program: s.Program, Selection: text, Inline: true}
-	tables, onlySizings := report.NewHistory(h).Tables()
-	if !onlySizings {
+	if !report.NewHistory(h).OnlySizings() {
 		if err := execute(w, "changes", listOf(h, text, o)); err != nil {
 			return err
 		}
@@ -84,7 +84,7 @@ func (s *Server) history(w http.ResponseWriter, r *http.Request) error {
 		return err
 	}
 	sections[0].ID = "chart"
-	if err := execute(w, "sections", append(sections, report.OverTimeSections(tables)...)); err != nil {
+	if err := execute(w, "sections", append(sections, report.OverTimeSections(h.OverTime, h)...)); err != nil {
 		return err
 	}
 	choices := []choice{otherKinds("history", text, false)}
@@ -171,7 +171,7 @@ func listOf(h *comparison.History, selected string, o kinds.Options) historyList
 	list, drawn := historyList{History: h}, o.Change
 	for i, c := range h.Changes {
 		o.Change = i + 1
-		entry := historyEntry{HistoryChange: c, Number: o.Change, Drawn: o.Change == drawn, Chart: address(historyPath, query(selected, o)) + "#chart"}
+		entry := historyEntry{Change: c, Number: o.Change, Drawn: o.Change == drawn, Chart: address(historyPath, query(selected, o)) + "#chart"}
 		if c.Comparable {
 			at := url.Values{"baseline": {c.Before}, "select": {c.After}, "metric": {c.Effects[0].Name}}
 			entry.Comparison = address("/difference", at)

@@ -12,7 +12,7 @@ import (
 
 // firstResults returns a table for each workload, or nil if any series has more than one result.
 func (h History) firstResults() (doc document.Document) {
-	all := history.SeriesIn(h.History)
+	all := h.Series
 	if slices.ContainsFunc(all, func(s *history.Series) bool { return len(s.Points) != 1 }) {
 		return nil
 	}

@@ -25,14 +25,13 @@ type changeList struct {
 	detailed bool
 }
 
-// changesIn returns the list for some tables of an answer.
-func changesIn(a overtime.Answer, tables ...*overtime.Table) changeList {
-	h, _ := overtime.HistoryOf(a).(*comparison.History)
+// changesIn returns the list for some tables. The history is nil if all tables are about sizings.
+func changesIn(h *comparison.History, tables ...*overtime.Table) changeList {
 	h = cmp.Or(h, &comparison.History{})
 	inTables := func(l *history.Line) bool {
 		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
 	}
-	return changeList{List: history.FindingsIn(h).List(inTables), of: h}
+	return changeList{List: h.List(inTables), of: h}
 }
 
 // document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
@@ -50,7 +49,7 @@ func (y changeList) document() (doc document.Document) {
 			levels := y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")
 			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(levels))
 		}
-		doc.Add(detailsOfChange(y.of.Changes[e.Number-1]))
+		doc.Add(detailsOfChange(e.Change))
 	}
 	return doc
 }
@@ -60,12 +59,12 @@ func (y changeList) command() string {
 	if len(y.Entries) == 0 {
 		return ""
 	}
-	own := history.FindingsIn(y.of).CommandFor(y.Lead)
-	return phrase.If(own != "", strings.Replace(y.of.Changes[0].Command, y.Entries[0].Command, own, 1))
+	own := y.of.CommandFor(y.Lead)
+	return phrase.If(own != "", own+y.Entries[0].Flags)
 }
 
 // detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
-func detailsOfChange(c *comparison.HistoryChange) document.Block {
+func detailsOfChange(c *history.Change) document.Block {
 	var effects []string
 	for _, e := range c.Effects {
 		effects = append(effects, e.Text)
@@ -90,7 +89,7 @@ type numberedClaim struct {
 }
 
 func (y changeList) dateOf(c history.Claim) string {
-	return history.FindingsIn(y.of).ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
+	return y.of.ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
 }
 
 // overview has a row for each claim, unless the headline is the only one.
@@ -156,7 +155,7 @@ func (y changeList) levels(shifts []*history.Shift, title, before, after string)
 			rows = append(rows, levelsRow{s.Line, map[string]*history.Shift{}, map[string]*history.Shift{}})
 		}
 		rows[i].shifts[s.Line.Series.Side] = s
-		for _, moved := range history.FindingsIn(y.of).Controls(s) {
+		for _, moved := range y.of.Controls(s) {
 			controls = append(controls, moved)
 			rows[i].controls[moved.Line.Series.Side] = moved
 		}
@@ -221,11 +220,11 @@ type levelsRow struct {
 // notes returns the doubts about the changes, the outliers, and the limits of some tables.
 func (y changeList) notes(tables ...*overtime.Table) (notes []string) {
 	for i, e := range y.Entries {
-		own := without(append([]string{phrase.If(i > 0, e.Claims[0].Typical.Doubt())}, y.of.Changes[e.Number-1].Notes...), is(""))
+		own := without(append([]string{phrase.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), is(""))
 		notes = append(notes, phrase.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
 	}
 	notes = append(notes, phrase.If(y.Unusual != "", y.Unusual+"."))
-	if len(y.Entries) > 0 && len(y.Entries[0].Events) == 0 && len(history.FindingsIn(y.of).Controls(y.Entries[0].Claims[0].Typical)) == 0 {
+	if len(y.Entries) > 0 && len(y.Entries[0].Events) == 0 && len(y.of.Controls(y.Entries[0].Claims[0].Typical)) == 0 {
 		notes = append(notes, "No other store is a control, so a change may be the machine's.")
 	}
 	for _, t := range tables {

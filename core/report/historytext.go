@@ -5,7 +5,6 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/display"
@@ -56,20 +55,16 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	if h.RetireCommand != "" {
 		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
 	}
-	tables := overtime.TablesOf(h.OverTime)
-	if _, onlySizings := h.Tables(); onlySizings {
+	tables := h.OverTime.ByFirstChange()
+	if h.OnlySizings() {
 		return append(doc, sizingsDocument(tables), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
-	list := changeList{history.FindingsIn(h.History).List(nil), h.History, t.detailed()}
+	list := changeList{h.List(nil), h.History, t.detailed()}
 	doc.Add(document.Paragraph(h.Headline + "."))
-	findings := history.FindingsIn(h.History)
-	if findings.Violation != "" {
-		doc.Add(document.Warnings(findings.Violation + "."))
+	if h.Violation != "" {
+		doc.Add(document.Warnings(h.Violation + "."))
 	}
 	doc.Add(list.document())
-	for _, c := range h.Changes[min(len(list.Entries), len(h.Changes)):] { // those that were read from JSON have no lines
-		doc.Add(document.Paragraph(c.Sentence+"."), detailsOfChange(c))
-	}
 	if command := list.command(); command != "" && !t.detailed() {
 		doc.Add(optional(answer.RankNextStep, document.Command(command)))
 	}
@@ -86,7 +81,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
-		optionalList(answer.RankFindings, "", append(list.notes(measured...), without(h.Notes, among(findings.Alerts()))...)),
+		optionalList(answer.RankFindings, "", append(list.notes(measured...), without(h.Notes, among(h.Alerts()))...)),
 		document.Paragraph(list.footer()),
 		sizingsDocument(tables),
 	)

@@ -28,7 +28,7 @@ type Document struct {
 
 	Summary []*comparison.Summary `json:"summary,omitempty"` // one per workload; set by run
 
-	OverTime overtime.Answer `json:"over_time,omitzero"` // set by run, for a suite that has run before
+	OverTime overtime.Answer `json:"over_time,omitempty"` // set by run, for a suite that has run before
 }
 
 // WriteJSON prints a document.

@@ -15,22 +15,22 @@ import (
 )
 
 // OverTimeSections returns a section for each table of an answer, in the same order. It has the
-// sentences, the table and the notes, but no slide.
-func OverTimeSections(a overtime.Answer) (sections []Section) {
+// sentences, the table and the notes, but no slide. `h` is the history that describes the tables, or nil.
+func OverTimeSections(a overtime.Answer, h *comparison.History) (sections []Section) {
 	const mostInFull, mostRows = 2, 24
-	tables := overtime.TablesOf(a)
+	tables := a.ByFirstChange()
 	for i, t := range tables {
 		s := Section{
 			ID:         overTimeID(i),
 			Title:      "What changed" + phrase.If(len(tables) > 1, " in "+t.Title()),
 			Conclusion: &Conclusion{Findings: []Finding{{Text: t.Headline + "."}}},
 		}
-		list := changesIn(a, t)
+		list := changesIn(h, t)
 		if t.OfSizings() {
 			s.Conclusion.Findings[0].Aside = strings.Join(t.Sentences[1:], " ")
 			s.Tables = []Named{{Name: overTimeCaption(t), Table: sizingsOverTime(t), Folds: true}}
 		} else {
-			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t, sidesOverTime(a)).Flat()), Folds: true})
+			s.Tables = append(list.named(), Named{Name: overTimeCaption(t), Table: flatTable(timeline(t, sidesOverTime(h)).Flat()), Folds: true})
 		}
 		ignored := phrase.If(list.Ignored != "", list.Ignored+".")
 		notes := without(slices.Concat([]string{ignored}, list.notes(t), []string{list.footer()}), is(""))
@@ -68,7 +68,7 @@ func (r Review) addChanges(page *Page) {
 	}
 	opening := len(page.Opening())
 	at := 0
-	if overtime.IsOfSuite(r.OverTime) {
+	if r.OverTimeOfSuite {
 		at = opening
 	}
 	page.Sections = slices.Insert(page.Sections, at, r.Changes...)
@@ -77,10 +77,9 @@ func (r Review) addChanges(page *Page) {
 	}
 }
 
-// Tables returns the history's tables of experiments. They replace its list of changes if all are about sizings.
-func (h History) Tables() (_ overtime.Answer, replaceList bool) {
-	tables := overtime.TablesOf(h.OverTime)
-	return h.OverTime, len(h.Changes) == 0 && len(tables) > 0 && len(without(tables, (*overtime.Table).OfSizings)) == 0
+// OnlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
+func (h History) OnlySizings() bool {
+	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*overtime.Table).OfSizings)) == 0
 }
 
 // SincePrevious returns the sentence that compares a suite's execution with the previous one, or "".
@@ -89,11 +88,10 @@ func SincePrevious(c *conclusion.Comparison) string {
 	return string(sentence)
 }
 
-// sidesOverTime returns the choices with which the runs of an answer were read.
-func sidesOverTime(a overtime.Answer) display.Sides {
-	h, _ := overtime.HistoryOf(a).(*comparison.History)
+// sidesOverTime returns the choices with which the runs of a history were read.
+func sidesOverTime(h *comparison.History) display.Sides {
 	if h == nil || len(h.Series) == 0 {
 		return display.Sides{}
 	}
-	return display.Of(h.Series[0].Points[0].Runs)
+	return display.Of(comparison.RunsAt(h.Series[0].Points[0]))
 }

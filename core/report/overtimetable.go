@@ -24,7 +24,7 @@ import (
 func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc document.Document) {
 	measured := without(tables, (*overtime.Table).OfSizings)
 	if len(measured) > 0 {
-		list := changesIn(c.OverTime, measured...)
+		list := changesIn(c.OverTimeHistory, measured...)
 		doc.Add(document.Paragraph(list.Headline+"."), list.document())
 		doc.Add(optionalList(answer.RankFindings, "", list.notes(measured...)), document.Paragraph(list.footer()))
 	}
@@ -45,19 +45,19 @@ func sizingsDocument(tables []*overtime.Table) (doc document.Document) {
 
 // openingTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
 func openingTables(c *conclusion.Comparison) []*overtime.Table {
-	return slices.DeleteFunc(overtime.TablesOf(c.OverTime), func(t *overtime.Table) bool {
+	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *overtime.Table) bool {
 		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
-		return overtime.IsOfSuite(c.OverTime) || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
+		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
 	})
 }
 
 // sincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
 // workloads, it is about the worst change of a newest result, if there is one.
 func sincePrevious(c *conclusion.Comparison) document.Block {
-	if c == nil || len(overtime.TablesOf(c.OverTime)) == 0 || !overtime.IsOfSuite(c.OverTime) {
+	if c == nil || len(c.OverTime) == 0 || !c.OverTimeOfSuite {
 		return nil
 	}
-	tables := overtime.TablesOf(c.OverTime)
+	tables := c.OverTime.ByFirstChange()
 	t := tables[max(0, slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.NewestChange() >= 0 }))]
 	return document.Paragraph(phrase.If(len(tables) > 1 && !t.Changed(), t.Workload+": ") + t.SincePrevious)
 }

@@ -37,7 +37,7 @@ func (h History) renamer() document.Renamer {
 	var runs []*comparison.Run
 	for _, s := range h.Series {
 		for _, p := range s.Points {
-			runs = append(runs, p.Runs...)
+			runs = append(runs, comparison.RunsAt(p)...)
 		}
 	}
 	return newRenamer(storename.Of(runs))

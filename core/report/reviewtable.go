@@ -182,7 +182,7 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 	for _, id := range r.Experiments {
 		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
 	}
-	others := len(r.LeftOut) > 0 || len(overtime.TablesOf(c.OverTime)) > 0
+	others := len(r.LeftOut) > 0 || len(c.OverTime) > 0
 	details := "details: " + strings.Join(commands, ", ") + phrase.If(others, ", or add "+t.More+" for all experiments")
 	return append(doc, optional(answer.RankNextStep, document.Facts(details)))
 }
@@ -198,7 +198,7 @@ func (r Review) addReview(page *Page) {
 		phrase.If(r.Selection != "", ", selected by "+r.Selection) + "."
 	page.appendix = true
 	changed := map[string]bool{} // the sections on what changed up to one of the review's experiments
-	for i, t := range overtime.TablesOf(r.OverTime) {
+	for i, t := range r.OverTime.ByFirstChange() {
 		changed[overTimeID(i)] = endsInReview(t, r.Review)
 	}
 	isFirst := func(slide Slide) bool {

@@ -73,9 +73,8 @@ func hasSeveralSessions(runs []record.Run) bool {
 
 // addImportedFindings adds the changes of a history, and the summary of each workload that has none.
 func (e *Listed) addImportedFindings(h *comparison.History, workloads []*conclusion.Workload) {
-	searched := history.FindingsIn(h)
 	changed := map[string]bool{}
-	for _, c := range searched.Changes {
+	for _, c := range h.Changes {
 		lead := c.Effects[0].Typical
 		changed[lead.Line.Series.Workload] = true
 		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(lead), Headline: c.Sentence})
@@ -87,7 +86,7 @@ func (e *Listed) addImportedFindings(h *comparison.History, workloads []*conclus
 	for _, text := range h.Recurring {
 		e.Findings = append(e.Findings, ListedFinding{Workload: only, Headline: "Bad results recur: " + text})
 	}
-	for i, effect := range searched.Recent {
+	for i, effect := range h.Recent {
 		text := "Too recent to tell from an outlier: " + h.Unconfirmed[i]
 		e.Findings = append(e.Findings, ListedFinding{Workload: refAt(effect.Typical), Headline: text})
 	}

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -38,7 +37,7 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 		if err != nil {
 			return nil, err
 		}
-		source.overTime = overtime.NewAnswer(tables)
+		source.overTime = tables
 	}
 	h, missing, err := k.History(ctx, source, e)
 	if err != nil {

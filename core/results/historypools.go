@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 // withHistories is an archive whose comparisons pool no runs across a change that [HistoryOf] lists.
@@ -30,7 +29,7 @@ func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 	if err != nil {
 		return nil, err
 	}
-	return comparison.Criteria{}.HistoryIn(c, overtime.NewAnswer(tables), nil), nil
+	return comparison.Criteria{}.HistoryIn(c, tables, nil), nil
 }
 
 // ForChart is like [comparison.Again], and pools the same runs as [Of].

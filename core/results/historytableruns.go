@@ -160,13 +160,14 @@ func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id in
 	if err != nil {
 		return err
 	}
-	r.OverTime = overtime.AnswerOfSuite(slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id }))
+	r.OverTime = slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id })
+	r.OverTimeOfSuite = true
 	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, comparison.Criteria{})
 }
 
-// addHistory computes the list of changes that OverTime carries. It reads the runs again only if the result has others.
+// addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
 func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, k comparison.Criteria) error {
-	if !slices.ContainsFunc(overtime.TablesOf(r.OverTime), func(t *overtime.Table) bool { return !t.OfSizings() }) {
+	if !slices.ContainsFunc(r.OverTime, func(t *overtime.Table) bool { return !t.OfSizings() }) {
 		return nil
 	}
 	c := r.Comparison
@@ -179,8 +180,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	if err != nil {
 		return err
 	}
-	c.OverTime = r.OverTime
-	r.OverTime = c.MarkedHistory(k).OverTime
+	r.OverTimeHistory = k.HistoryIn(c.Comparison, r.OverTime, c.OmittedSearches)
 	return nil
 }
 
@@ -216,7 +216,7 @@ func (r *Result) addOverTime(ctx context.Context, from *archive.Archive, q Query
 	if err != nil {
 		return err
 	}
-	r.OverTime = overtime.NewAnswer(tables)
+	r.OverTime = tables
 	if len(tables) > 0 || len(experiments) != 1 || slices.ContainsFunc(q.Selection.Keys(), func(key string) bool { return key != "experiment" }) {
 		return r.addHistory(ctx, from, slices.Compact(ids), filter, q.Criteria)
 	}

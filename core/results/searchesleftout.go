@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -124,7 +125,7 @@ func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *sele
 	if err != nil {
 		return c, err
 	}
-	c.OverTime = overtime.NewAnswer(tables)
+	c.OverTime = tables
 	searches, err := from.CapacitySearches(ctx)
 	hasSteps := func(l *conclusion.Workload) bool {
 		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
@@ -180,7 +181,7 @@ func (h *History) AddSearches(ctx context.Context, from *archive.Archive, e *sel
 	}
 	listed := h.Series
 	isNew := func(ref string) bool {
-		return !slices.ContainsFunc(listed, func(s *comparison.HistorySeries) bool { return s.Workload == ref })
+		return !slices.ContainsFunc(listed, func(s *history.Series) bool { return s.Workload == ref })
 	}
 	for _, s := range searches.Series {
 		if isNew(s.Workload) {

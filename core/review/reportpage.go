@@ -69,7 +69,7 @@ func (d *Drawing) page(
 	if err != nil {
 		return report.Page{}, err
 	}
-	changes, err := d.drawOverTime(ctx, from, c, c.OverTime)
+	changes, err := d.drawOverTime(ctx, from, c)
 	if err != nil {
 		return report.Page{}, err
 	}

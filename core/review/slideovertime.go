@@ -22,23 +22,20 @@ import (
 // mostOverTime is the number of tables of experiments that get a slide.
 const mostOverTime = 4
 
-// OverTime returns the sections that say what changed between experiments, with their slides. `c` is the
-// comparison that gave the answer.
-func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, answer overtime.Answer) ([]report.Section, error) {
-	sections, err := d.drawOverTime(ctx, from, c, answer)
+// OverTime returns the sections that say what changed between experiments, with their slides.
+func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]report.Section, error) {
+	sections, err := d.drawOverTime(ctx, from, c)
 	return sections, d.finish(err)
 }
 
-func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, answer overtime.Answer) ([]report.Section, error) {
-	sections := report.OverTimeSections(answer)
-	ofSuite := overtime.IsOfSuite(answer)
-	h, _ := overtime.HistoryOf(answer).(*comparison.History)
+func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]report.Section, error) {
+	sections := report.OverTimeSections(c.OverTime, c.OverTimeHistory)
 	drawn := 0
-	for i, t := range overtime.TablesOf(answer) {
-		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !ofSuite && !t.Changed() {
+	for i, t := range c.OverTime.ByFirstChange() {
+		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !c.OverTimeOfSuite && !t.Changed() {
 			continue
 		}
-		figure, err := d.figureOverTime(ctx, from, c, h, t)
+		figure, err := d.figureOverTime(ctx, from, c, t)
 		if err == nil {
 			err = d.addSlide(&sections[i], figure, nameOverTime(drawn))
 		}
@@ -58,11 +55,9 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 
 func nameOverTime(n int) string { return "over-time" + phrase.If(n > 0, "-"+strconv.Itoa(n+1)) }
 
-// figureOverTime builds the slide of a table from the history h. It reads the runs of the table's series again only
+// figureOverTime builds the slide of a table from c's history. It reads the runs of the table's series again only
 // if they are not exactly one workload of `c`, as with the earlier executions of a suite.
-func (d *Drawing) figureOverTime(
-	ctx context.Context, from *archive.Archive, c *conclusion.Comparison, h *comparison.History, t *overtime.Table,
-) (figure chart.Figure, err error) {
+func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, t *overtime.Table) (figure chart.Figure, err error) {
 	ids, experiments := runsOf(t.List)
 	if len(ids) == 0 {
 		return figure, chart.ErrEmpty
@@ -94,7 +89,7 @@ func (d *Drawing) figureOverTime(
 			return figure, err
 		}
 	}
-	figure, err = kinds.History(own, h, kinds.Options{By: "store", Brief: d.WithSlides})
+	figure, err = kinds.History(own, c.OverTimeHistory, kinds.Options{By: "store", Brief: d.WithSlides})
 	figure = d.stampSlide(figure)
 	figure.Provenance.Selection = selected
 	return figure, err

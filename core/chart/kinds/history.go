@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
@@ -63,7 +62,7 @@ func workloadToDraw(c *conclusion.Comparison, h *comparison.History, number int)
 			names = append(names, change.Effects[0].Workload)
 		}
 	}
-	for _, t := range overtime.TablesOf(h.OverTime) {
+	for _, t := range h.OverTime.ByFirstChange() {
 		name, _, _ := strings.Cut(t.Workload, "@")
 		names = append(names, name)
 	}

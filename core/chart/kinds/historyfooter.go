@@ -38,7 +38,7 @@ func (b *historyChart) describe(h *comparison.History, drawn trend.Group) {
 	l := caveatsOfLines(b.load, drawn)
 	others := phrase.If(b.trends.OtherSetups > 0, "results also changed in "+format.Count(b.trends.OtherSetups, "other setup"))
 	b.Subtitle = joinSentences(b.Subtitle, others, b.trends.Failures)
-	violation := b.rename(history.FindingsIn(h).Violation)
+	violation := b.rename(h.Violation)
 	b.Subtitle = strings.TrimSpace(phrase.If(violation != "", violation+". ") + b.Subtitle) // a store's name keeps its case
 	Kind{}.footerOf(&b.Figure, l, describesValues)
 	labelled := slices.ContainsFunc(drawn, func(l *trend.Line) bool { return len(l.Listed) > 0 })
@@ -55,7 +55,7 @@ func (b *historyChart) describe(h *comparison.History, drawn trend.Group) {
 	b.SlideFooter = []string{"Each point is " + point + ".", "Times are in " + calendar.Zones(l.From, l.Until) + "."}
 	b.Missing = b.omissions(h, drawn)
 	useBriefFooter(&b.Figure, l)
-	if !slices.ContainsFunc(h.Series, func(s *comparison.HistorySeries) bool { return s.Workload != l.Name }) { // or the doubts may be about another
+	if !slices.ContainsFunc(h.Series, func(s *history.Series) bool { return s.Workload != l.Name }) { // or the doubts may be about another
 		b.addDoubts(h.Unconfirmed, "too recent to tell from an outlier: ", "Some of the newest results differ, but may be outliers; see `benchctl history`.")
 		b.addDoubts(h.Recurring, "bad results recur: ", "Bad results recur; see `benchctl history`.")
 	}
@@ -119,7 +119,7 @@ func (b *historyChart) omissions(h *comparison.History, drawn trend.Group) (text
 		omitted = append(omitted, format.Count(b.trends.Lone, "line")+" with a single result")
 	}
 	add("not shown", omitted...)
-	isInSubtitle := func(note string) bool { return slices.Contains(history.FindingsIn(h).Alerts(), note) }
+	isInSubtitle := func(note string) bool { return slices.Contains(h.Alerts(), note) }
 	return append(texts, slices.DeleteFunc(slices.Clone(h.Notes), isInSubtitle)...)
 }
 

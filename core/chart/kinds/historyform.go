@@ -73,7 +73,7 @@ type gridCell struct {
 // arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
 // cluster size. A single setup has a column for each operation and metric instead.
 func (b *historyChart) arrange(lines trend.Group, by, over string) (parts []trend.Group) {
-	newest := func(l *trend.Line) *comparison.Run { return l.Series.Points[len(l.Series.Points)-1].Runs[0] }
+	newest := func(l *trend.Line) *comparison.Run { return comparison.FirstRunAt(l.Series.Newest()) }
 	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *trend.Line) int { return compareTyped(b.load.Keys, newest(x), newest(y)) })
 	b.oneSetup = len(lines.BySetup()) == 1
 	b.cells = map[*trend.Line]gridCell{}
@@ -136,11 +136,11 @@ func (b *historyChart) headings(lines trend.Group) (rows, columns []string) {
 func (b *historyChart) measureOf(l *trend.Line) string {
 	switch {
 	case l.Ratios != nil:
-		return l.Analysis.Noun() + " ÷ baseline"
+		return l.Noun() + " ÷ baseline"
 	case l.Metric.Name == string(workload.FigureThroughput):
-		return l.Analysis.Operation() + " per second"
+		return l.Operation() + " per second"
 	}
-	return label(b.load, workload.Figure(l.Metric.Name)) + " of " + l.Analysis.Operation()
+	return label(b.load, workload.Figure(l.Metric.Name)) + " of " + l.Operation()
 }
 
 // nameCount is like [format.Count], but returns "" for an unknown number, which is 0.

@@ -118,7 +118,7 @@ func (b *historyChart) addPart(part trend.Group) {
 // stateFinding returns the title of some lines and its details, in the words of the list.
 func (b *historyChart) stateFinding(part trend.Group, claims []history.Claim) (title, detail string) {
 	list := b.trends.List(part)
-	topic := phrase.Capitalize(part[0].Analysis.Noun()) + " over time"
+	topic := phrase.Capitalize(part[0].Noun()) + " over time"
 	switch {
 	case len(claims) > 0:
 		c := claims[0]

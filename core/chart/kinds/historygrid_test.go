@@ -141,9 +141,9 @@ func TestLawHistoryChartBeginsWithTheFirstChangeAndLabelsOnlyListedShifts(t *tes
 			}
 		}}.records())
 		h := c.History(0)
-		first := history.FindingsIn(h).List(nil).Entries[0].Claims[0]
+		first := h.List(nil).Entries[0].Claims[0]
 		listed := map[string]int{}
-		for _, change := range history.FindingsIn(h).Changes {
+		for _, change := range h.Changes {
 			for _, s := range change.Shifts {
 				listed[placedLabel(s)]++
 			}
@@ -259,7 +259,7 @@ func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
 		}
 	}}.records())
 	h := c.History(0)
-	h.OverTime = overtime.NewAnswer([]*overtime.Table{{Rows: []overtime.Row{
+	h.OverTime = overtime.Answer([]*overtime.Table{{Rows: []overtime.Row{
 		{Result: &overtime.Result{Runs: []int64{10, 11, 12}, Incomplete: true, Failures: "37 % of set operations failed"}},
 	}}})
 	f, err := History(c, h, Options{})

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/chart"
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
@@ -28,7 +29,7 @@ func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
 	if first.Ratios != nil {
 		return []chart.Panel{asRatios(p, chart.Parity{})}
 	}
-	addTargets(&p, b.load, workload.Figure(first.Metric.Name), first.Part)
+	addTargets(&p, b.load, workload.Figure(first.Metric.Name), comparison.Part(first.Part))
 	if !b.oneSetup || len(tracks) != 2 || tracks[0].Series.Store == tracks[1].Series.Store {
 		return []chart.Panel{p}
 	}

@@ -3,10 +3,12 @@
 package conclusion
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
@@ -22,7 +24,12 @@ type Comparison struct {
 	// Review is set for a report, if the runs include the comparison suite or a sizing.
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments.
-	OverTime overtime.Answer `json:"over_time,omitzero"`
+	OverTime overtime.Answer `json:"over_time,omitempty"`
+	// OverTimeOfSuite is set if the user asked about one execution of a suite, which OverTime only puts into context.
+	// Its tables then end with that execution.
+	OverTimeOfSuite bool `json:"-"`
+	// OverTimeHistory has the changes that OverTime describes. It is nil until they have been searched.
+	OverTimeHistory *comparison.History `json:"-"`
 	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number.
 	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
 }
@@ -124,5 +131,8 @@ func (c *Comparison) Scorecard() *comparison.Scorecard {
 // MarkedHistory returns the history of the selected runs with the changes that OverTime proposes, and without a verdict.
 // The comparison must have been read with the criteria's Needs.
 func (c *Comparison) MarkedHistory(k comparison.Criteria) *comparison.History {
+	if h := c.OverTimeHistory; h != nil && h.Margin == cmp.Or(k.Margin, stats.DefaultMargin) {
+		return h
+	}
 	return k.HistoryIn(c.Comparison, c.OverTime, c.OmittedSearches)
 }

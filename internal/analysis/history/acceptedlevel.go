@@ -6,6 +6,18 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 )
 
+// Acceptance is an acceptance that applies to a series of a history, or that a gate proposes.
+type Acceptance struct {
+	record.Acceptance
+	Subject string `json:"subject"` // names the result or the series
+	At      int    `json:"-"`       // the point that has the run
+}
+
+// Retired reports whether the user retired the series, and it was not measured since.
+func (s *Series) Retired() bool {
+	return slices.ContainsFunc(s.Acceptances, func(a Acceptance) bool { return a.Metric == "" && a.At == len(s.Points)-1 })
+}
+
 // AcceptedResultsWithout returns the number of results in an accepted level once some experiments are gone.
 // Earlier results take their place only if they follow the same regression.
 func AcceptedResultsWithout(all []*Series, a record.Acceptance, experiments []int64) int {
@@ -14,7 +26,7 @@ func AcceptedResultsWithout(all []*Series, a record.Acceptance, experiments []in
 	for _, s := range all {
 		last := slices.IndexFunc(s.Points, func(p Point) bool { return slices.ContainsFunc(p.Runs, isAccepted) })
 		for _, l := range s.Lines {
-			if last < 0 || l.Metric.Name != a.Metric || AcceptedPart(l.Part.Phase, l.Part.Group, l.Part.Op) != a.Part {
+			if last < 0 || !l.AcceptedBy(a) {
 				continue
 			}
 			points := l.acceptedLevel(last, a.Results)
@@ -43,8 +55,13 @@ func (l *Line) acceptedLevel(last, results int) []int {
 	return known[first:]
 }
 
-// AcceptedPart identifies the part of a line in an acceptance.
-func AcceptedPart(phase, group, op string) string { return phase + "/" + group + "/" + op }
+// InAcceptance returns the text that identifies the part in an acceptance.
+func (p Part) InAcceptance() string { return p.Phase + "/" + p.Group + "/" + p.Op }
 
-// Acceptance drops the points before the last accepted level, and counts those of that level.
-type Acceptance func(points []int) (_ []int, accepted int)
+// AcceptedBy reports whether an acceptance names the line's metric and part.
+func (l *Line) AcceptedBy(a record.Acceptance) bool {
+	return a.Metric == l.Metric.Name && a.Part == l.Part.InAcceptance()
+}
+
+// SinceAcceptance drops the points before the last accepted level, and counts those of that level.
+type SinceAcceptance func(points []int) (_ []int, accepted int)

@@ -17,14 +17,14 @@ import (
 
 // Event is a recorded difference between a point and the one before it.
 type Event struct {
-	At   int // the first point with the new value
-	Kind EventKind
-	Key  string // a selection key, "kernel", PlacementKey, GroupTimeKey, HardwareKey or SuiteKey
-	From string // empty if unset
-	To   string
-	Text string // a clause, such as "etcd went from 3.5.15 to 3.5.16"
+	At   int       `json:"-"` // the first point with the new value
+	Kind EventKind `json:"kind"`
+	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "hardware" or "suite"
+	From string    `json:"from"` // empty if unset
+	To   string    `json:"to"`
+	Text string    `json:"text"` // a clause, such as "etcd went from 3.5.15 to 3.5.16"
 	// Routine is set if the key changes at most points, as a nightly build number does.
-	Routine bool
+	Routine bool `json:"routine,omitempty"`
 }
 
 // EventKind classifies events.
@@ -315,8 +315,9 @@ func (s *Series) causeAt(at int) (id string, rare bool) {
 // is never a regression of the store.
 func (c *Change) findCauses() {
 	lead := c.Effects[0].Typical
+	c.Events = []Event{}
 	if lead.End == 0 { // an event during a drift is not its cause
-		c.Events = lead.Line.Series.CausesIn(c.window())
+		c.Events = append(c.Events, lead.Line.Series.CausesIn(c.window())...)
 	}
 	c.Conditions = slices.ContainsFunc(c.Events, Event.Breaks)
 	c.Regression = lead.Worse && !c.Conditions

@@ -174,6 +174,7 @@ func percent(share float64) string { return format.Exact(100*share) + " %" }
 func (h *History) describeChange(c *Change) {
 	for i := range c.Effects {
 		e := &c.Effects[i]
+		e.copyTypical()
 		s := e.Typical
 		movement := s.Movement() + " (" + s.Confidence(stats.Confidence) + ")"
 		if s.CrossesLoads() {
@@ -271,8 +272,8 @@ func (s *Shift) Movement() string {
 	return "rose " + formatSize(s.Line.Metric.Unit, s.Effect)
 }
 
-// Label is like [Shift.Movement], with a sign instead of the verb, as in "+60 %".
-func Label(unit metric.Unit, effect float64, fell bool) string {
+// signedSize is like [Shift.Movement], with a sign instead of the verb, as in "+60 %".
+func signedSize(unit metric.Unit, effect float64, fell bool) string {
 	if fell {
 		return "-" + formatSize(unit, effect)
 	}

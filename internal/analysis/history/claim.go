@@ -318,7 +318,7 @@ func (s *Shift) Signed() string {
 	case s.Change == nil && s.Line.Metric.Unit != metric.Fraction && !math.IsInf(s.Effect, 0):
 		return FormatChange(s.Effect)
 	}
-	return strings.Replace(Label(s.Line.Metric.Unit, s.Effect, s.After < s.Before), "-", "−", 1)
+	return strings.Replace(signedSize(s.Line.Metric.Unit, s.Effect, s.After < s.Before), "-", "−", 1)
 }
 
 // FormatChange formats a fraction, as in "+8 %".

@@ -23,7 +23,7 @@ func (l *Line) Known(last int) []int {
 }
 
 // Carry returns the oldest alarm that is carried across a change after the point `after`, or nil.
-func (l *Line) Carry(after int, accept Acceptance, limit gate.Limit) *Carried {
+func (l *Line) Carry(after int, accept SinceAcceptance, limit gate.Limit) *Carried {
 	// Before a baseline was added to the job, the gate followed the line's own values.
 	whole := &Line{Series: l.Series, Values: slices.Concat(l.Unpaired, l.Values[len(l.Unpaired):])}
 	breaks := append(slices.Clone(l.Series.Breaks), len(l.Unpaired), len(l.Values))

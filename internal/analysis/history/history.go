@@ -12,6 +12,7 @@
 package history
 
 import (
+	"math"
 	"slices"
 	"time"
 
@@ -19,27 +20,35 @@ import (
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
-// History is series over time, and their changes.
+// History is series over time, and their changes. The caller sets the selection, the period, the margin, the series and the
+// fields from Omitted to Marks. [History.Analyze] sets the others.
 type History struct {
-	Selection   string    // the expression that selected the runs
-	From, Until time.Time // the start times of the first and last selected runs
-	Margin      float64   // the smallest relative change that is listed
-	Omitted     int       // number of selected runs without a result
-	Violated    []Run     // the selected runs that failed verification
-	Series      []*Series // those of a workload are adjacent
-	Marks       []*Mark   // a gate has none
+	Selection string    `json:"selection,omitempty"` // the expression that selected the runs
+	Headline  string    `json:"headline"`
+	From      time.Time `json:"from"` // From and Until are the start times of the first and last selected runs
+	Until     time.Time `json:"until"`
+	Margin    float64   `json:"margin"` // the smallest relative change that is listed, as a fraction
+	// Changes has one entry for each cause, the most important first.
+	Changes []*Change `json:"changes"`
+	// Small counts the changes that are not listed, because they are below the margin.
+	Small int `json:"below_margin"`
+	// Unconfirmed describes the newest results that have left their level, but are too few to
+	// form a new level.
+	Unconfirmed []string `json:"unconfirmed,omitempty"`
+	// Recurring describes the bad results that keep coming back without forming a level.
+	Recurring []string `json:"recurring,omitempty"`
+	// Values lists the results of the series that are too short to search.
+	Values []string  `json:"values,omitempty"`
+	Notes  []string  `json:"notes,omitempty"`
+	Series []*Series `json:"series"` // those of a workload are adjacent
 
-	// Analyze sets the remaining fields.
-	Headline    string
-	Changes     []*Change // the most important first
-	Small       int       // number of changes below the margin
-	Unconfirmed []string  // the newest results that left their level, but are too few for a new one
-	Recent      []Effect  // one for each of Unconfirmed
-	Recurring   []string  // the lines whose bad results keep coming back
-	Values      []string  // the results of the series that are too short to search
-	Violation   string    // names the Violated runs
-	Ignored     string    // see List.Ignored
-	Notes       []string
+	Omitted  int     `json:"-"` // number of selected runs without a result
+	Violated []Run   `json:"-"` // the selected runs that failed verification
+	Marks    []*Mark `json:"-"` // a gate has none
+
+	Recent    []Effect `json:"-"` // one for each of Unconfirmed
+	Violation string   `json:"-"` // names the Violated runs
+	Ignored   string   `json:"-"` // see List.Ignored
 
 	level float64 // significance level for one test of each line, at a given position
 }
@@ -47,12 +56,14 @@ type History struct {
 // Analyze finds and describes the changes. If nothing changed, fewer than 5 % of histories list a
 // change, however many series and metrics they have.
 func (h *History) Analyze() {
+	h.Changes = []*Change{}
 	found := h.detect()
 	h.group(h.withoutMarkedDrifts(append(found, h.addMarks()...)))
 	h.describe()
+	h.Notes = append(h.Alerts(), h.Notes...)
 }
 
-// Alerts returns the notes that no view may shorten or omit.
+// Alerts returns the first notes, which no view may shorten or omit.
 func (h *History) Alerts() []string {
 	return slices.DeleteFunc([]string{h.Violation, h.Ignored}, func(text string) bool { return text == "" })
 }
@@ -68,22 +79,43 @@ func (h *History) lines() (all []*Line) {
 // Series is one configuration of a workload over time. It continues across versions, builds and
 // machines, unless these were measured side by side.
 type Series struct {
-	Name, Workload, Store string
-	Side, Setup           string  // for people: the store or its named setup, and the rest of the name
-	Points                []Point // in time order
-	Events                []Event // in time order
-	Lines                 []*Line
+	Name     string `json:"name"` // does not include the workload
+	Workload string `json:"workload"`
+	Store    string `json:"store"`
+	Nodes    int    `json:"nodes"`
+	Threads  int    `json:"threads"`
+	Results  int    `json:"results"` // number of points
+	// BaselineName names the series relative to which this one is analyzed, if there is one.
+	BaselineName string       `json:"baseline,omitempty"`
+	Acceptances  []Acceptance `json:"acceptances,omitempty"` // in the order of their points
 
-	Keys       []string // the keys whose values separate series, and change within one only by an upgrade
-	Concurrent []string // the event keys whose values were measured side by side
-	Lanes      []string // the series' value of each of those, in words; it may be empty
-	Breaks     []int    // the points at which the machine or the workload changed
-	Baseline   *Series  // see FindBaselines
+	Side, Setup string  `json:"-"` // for people: the store or its named setup, and the rest of the name
+	Points      []Point `json:"-"` // in time order
+	Events      []Event `json:"-"` // in time order
+	Lines       []*Line `json:"-"`
+
+	Keys       []string `json:"-"` // the keys whose values separate series, and change within one only by an upgrade
+	Concurrent []string `json:"-"` // the event keys whose values were measured side by side
+	Lanes      []string `json:"-"` // the series' value of each of those, in words; it may be empty
+	Breaks     []int    `json:"-"` // the points at which the machine or the workload changed
+	Baseline   *Series  `json:"-"` // see FindBaselines
 
 	setupInWords string // Setup for a sentence, which has no column heading to explain it
 }
 
+// Newest returns the last point.
+func (s *Series) Newest() Point { return s.Points[len(s.Points)-1] }
+
+// LastBreak returns the first point on the current machine and workload version.
+func (s *Series) LastBreak() int {
+	if len(s.Breaks) == 0 {
+		return 0
+	}
+	return s.Breaks[len(s.Breaks)-1]
+}
+
 // Point is the runs of a series in one experiment or, for imported runs, in one session.
+// Repeats share the conditions of their time, so they are not separate points.
 type Point struct {
 	Time time.Time
 	Runs []Run
@@ -91,14 +123,19 @@ type Point struct {
 
 // Metric says how to compare the values of a line.
 type Metric struct {
-	Name           string
-	Unit           metric.Unit
-	Better         string  // empty if neither direction is better
-	AbsoluteMargin float64 // replaces the history's margin if the unit is a fraction
+	Name           string      `json:"metric"`
+	Unit           metric.Unit `json:"unit"`
+	Better         string      `json:"better"` // higher or lower; empty if that is unknown
+	AbsoluteMargin float64     `json:"-"`      // replaces the history's margin if the unit is a fraction
 }
 
 // Part identifies the operation, client group or phase that a line measures.
-type Part struct{ Phase, Group, Op, Name string }
+type Part struct {
+	Phase string `json:"phase"`
+	Group string `json:"group,omitempty"` // the client group
+	Op    string `json:"op"`              // empty for a metric of a whole phase
+	Name  string `json:"name"`            // prefixed with its phase if it occurs in several
+}
 
 // Line is one metric of one part of a series.
 type Line struct {
@@ -129,29 +166,82 @@ type Line struct {
 	ignored  []int // the points that History.IgnoreInvalid hid
 }
 
-// Change is a set of shifts that have the same cause, or that happened together without a recorded
-// cause.
+// Change is a set of shifts that have the same cause, or that happened together without a
+// recorded cause.
 type Change struct {
-	Time       time.Time // of the first result at the new level
-	Sentence   string
-	Cause      string // a clause on the events
-	Events     []Event
-	Conditions bool // the machine or the workload changed
-	Regression bool
-	Effects    []Effect // the most important first
-	Notes      []string
-	Shifts     []*Shift
+	Time time.Time `json:"time"` // of the first result at the new level
+	// Sentence gives the date, the most important effect and the cause.
+	Sentence string `json:"sentence"`
+	// Cause is a clause on the events, such as "when etcd went from 3.5.15 to 3.5.16".
+	Cause  string  `json:"cause"`
+	Events []Event `json:"events"` // empty if nothing recorded changed
+	// Conditions is set if the machine or the workload changed. The change then says nothing about
+	// the store.
+	Conditions bool     `json:"conditions_changed"`
+	Regression bool     `json:"regression"` // the first effect is for the worse, and Conditions is not set
+	Effects    []Effect `json:"effects"`    // the most important first
+	Notes      []string `json:"notes,omitempty"`
+	// Before and After select the runs around the typical shift of the first effect.
+	Before string `json:"before"`
+	After  string `json:"after"`
+	// Comparable is false if Before and After have different workloads, which are never compared.
+	Comparable bool `json:"comparable"`
+	// Command is a shell command that compares Before and After, or else reports both.
+	Command string `json:"command"`
+	// ExtraMetric is a metric that Command must request, because it is not a primary metric.
+	ExtraMetric string `json:"-"`
+	// Flags is the end of Command that [Change.AddFlags] has added.
+	Flags string `json:"-"`
 
-	Before, After string // selections of the runs around the first effect
-	Comparable    bool   // both selections have the same workload
-	Command       string
-	ExtraMetric   string // a metric that Command must request
+	Shifts []*Shift `json:"-"`
 }
 
-// Effect is the shifts of one metric and part in one direction.
+// AddFlags appends flags to the command. They must begin with a space.
+func (c *Change) AddFlags(flags string) {
+	c.Command += flags
+	c.Flags += flags
+}
+
+// Effect summarizes the shifts of one metric and part in one direction.
 type Effect struct {
-	Typical *Shift // the shift of median size
-	Shifts  []*Shift
-	Series  []string // the first is that of Typical
-	Text    string
+	Workload string `json:"workload"`
+	Metric
+	Part Part `json:"part"`
+	// Before, After, Effect, Low and High are those of the typical shift. The last three are
+	// fractions of the earlier level, and are omitted if that is zero. For the error rate they are
+	// absolute differences. Low and High are omitted if a level has fewer than four results.
+	Before float64  `json:"before"`
+	After  float64  `json:"after"`
+	Effect *float64 `json:"effect,omitempty"`
+	Low    *float64 `json:"low,omitempty"`
+	High   *float64 `json:"high,omitempty"`
+	Worse  bool     `json:"worse"`
+	// Drift is the relative change from one result to the next, if the change was gradual.
+	Drift  float64  `json:"drift,omitempty"`
+	Series []string `json:"series"` // the first is that of the typical shift
+	Text   string   `json:"text"`
+
+	// The effects of a Claim and of History.Recent have only Series and these fields.
+	Typical *Shift   `json:"-"` // the shift of median size
+	Shifts  []*Shift `json:"-"`
+}
+
+// copyTypical sets the fields that repeat the typical shift.
+func (e *Effect) copyTypical() {
+	s := e.Typical
+	e.Workload = s.Line.Series.Workload
+	e.Metric = s.Line.Metric
+	e.Part = s.Line.Part
+	e.Before, e.After = s.Before, s.After
+	e.Effect = finiteOrNil(s.Effect)
+	e.Low, e.High = finiteOrNil(s.Low), finiteOrNil(s.High)
+	e.Worse = s.Worse
+	e.Drift = s.Rate
+}
+
+func finiteOrNil(v float64) *float64 {
+	if math.IsInf(v, 0) || math.IsNaN(v) {
+		return nil
+	}
+	return &v
 }

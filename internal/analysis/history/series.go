@@ -63,6 +63,8 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 			}
 			s.nameSide(newest, settings)
 			s.addPoints(lane.setups, varying(lane.setups, keys))
+			s.Nodes, s.Threads = lane.setups[0].Nodes, lane.setups[0].Threads
+			s.Results = len(s.Points)
 			all = append(all, s)
 		}
 	}

@@ -104,7 +104,7 @@ type Subject struct {
 // Lead is the ratio of two sides, as the experiment's own answer gives it.
 type Lead struct {
 	Ahead, Behind string
-	Ratio         finding.Ratio // at least 1
+	Ratio         finding.Ratio `json:"-"` // at least 1; MarshalJSON writes its numbers
 	Incomparable  bool          // the sides are not like for like
 	// UnequalPremise means that only a session timeout or the storage of locks sets the sides apart. Histories ignore that.
 	UnequalPremise bool

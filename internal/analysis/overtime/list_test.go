@@ -47,12 +47,12 @@ func analyze(results []*overtime.Result) (*history.History, overtime.Answer) {
 			}
 		}
 	}
-	answer := overtime.NewAnswer(overtime.Tables(results[max(0, len(results)-100):]))
+	answer := overtime.Answer(overtime.Tables(results[max(0, len(results)-100):]))
 	h := &history.History{From: results[0].Started, Until: results[len(results)-1].Started, Margin: stats.DefaultMargin}
 	h.Series = history.SeriesOf(setups, false)
-	h.Marks = overtime.MarksOf(answer)
+	h.Marks = answer.Marks()
 	for _, s := range h.Series {
-		for i, m := range overtime.TablesOf(answer)[0].Metrics {
+		for i, m := range answer.ByFirstChange()[0].Metrics {
 			l := &history.Line{Series: s, Primary: true, Part: history.Part{Phase: "writes", Op: "put"}, WhyInvalid: func(int) string { return "" }}
 			l.Metric = history.Metric{Name: m.Name, Unit: m.Unit, Better: m.Better}
 			for _, p := range s.Points {
@@ -64,7 +64,8 @@ func analyze(results []*overtime.Result) (*history.History, overtime.Answer) {
 		}
 	}
 	h.Analyze()
-	return h, overtime.WithHistory(answer, h.Carrier())
+	answer.Describe(h)
+	return h, answer
 }
 
 // story plants a change in `n` results, around the result `at`.
@@ -191,7 +192,7 @@ func TestTheListOfAFewWeeks(t *testing.T) {
 		"the newest is invalid": {[]week{usual, usual, invalid}, "not compared"},
 	} {
 		_, answer := analyze(resultsOf(c.weeks, noNoise))
-		if got := overtime.TablesOf(answer)[0].SincePrevious; !regexp.MustCompile(c.says).MatchString(got) {
+		if got := answer.ByFirstChange()[0].SincePrevious; !regexp.MustCompile(c.says).MatchString(got) {
 			t.Errorf("%s: got %q, want %q", name, got, c.says)
 		}
 	}

@@ -109,7 +109,7 @@ func TestLawOrderDoesNotMatter(t *testing.T) {
 	random := rand.New(rand.NewPCG(3, 3))
 	results := resultsOf([]week{usual, slow, both, upgraded, reversed, usual}, func(int) float64 { return 0.02 * random.NormFloat64() })
 	encode := func() string {
-		text, err := json.Marshal(overtime.NewAnswer(overtime.Tables(results)))
+		text, err := json.Marshal(overtime.Answer(overtime.Tables(results)))
 		if err != nil {
 			t.Fatal(err)
 		}

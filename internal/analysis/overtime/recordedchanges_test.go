@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
 
 func TestAChangedGuaranteeIsNamedWithoutATest(t *testing.T) {
@@ -18,7 +16,7 @@ func TestAChangedGuaranteeIsNamedWithoutATest(t *testing.T) {
 			}
 		}
 		_, answer := analyze(results)
-		table := overtime.TablesOf(answer)[0]
+		table := answer.ByFirstChange()[0]
 		changed := durability != "fsync"
 		named := strings.Contains(table.Headline, "durability went from fsync to memory")
 		unlike := slices.ContainsFunc(table.Limits, func(note string) bool { return strings.Contains(note, "like for like") })

@@ -5,7 +5,6 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 )
@@ -38,7 +37,7 @@ func (g Group) BySetup() []Group { return Split(g, func(l *Line) overtime.Setup 
 // subject is the same for lines that can share a scale.
 type subject struct {
 	metric, settings string
-	part             comparison.Part
+	part             history.Part
 	ratios           bool
 }
 

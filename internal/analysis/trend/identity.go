@@ -18,22 +18,21 @@ type Identity struct {
 }
 
 // identify returns the identities of a workload's series. Their words omit one key, and the settings that all share.
-func identify(h *comparison.History, workload, omitted string) map[*comparison.HistorySeries]Identity {
+func identify(h *comparison.History, workload, omitted string) map[*history.Series]Identity {
 	var newest []*comparison.Run
 	for _, s := range h.Series {
 		if s.Workload == workload {
 			newest = append(newest, newestRun(s))
 		}
 	}
-	identities := map[*comparison.HistorySeries]Identity{}
+	identities := map[*history.Series]Identity{}
 	var settings []string
-	for i, analyzed := range history.SeriesIn(h) {
-		s := h.Series[i]
+	for _, s := range h.Series {
 		if s.Workload != workload {
 			continue
 		}
 		if len(identities) == 0 { // the series of a workload have the same keys
-			settings = slices.DeleteFunc(slices.Clone(analyzed.Keys), func(key string) bool {
+			settings = slices.DeleteFunc(slices.Clone(s.Keys), func(key string) bool {
 				return slices.Contains([]string{"store", "nodes", "threads", omitted}, key) || !selection.Varies(newest, key)
 			})
 		}
@@ -41,16 +40,16 @@ func identify(h *comparison.History, workload, omitted string) map[*comparison.H
 		for _, key := range settings {
 			values = append(values, newestRun(s).Value(key))
 		}
-		for j, key := range analyzed.Concurrent {
+		for j, key := range s.Concurrent {
 			if key != omitted && key != transport.SharingKey {
-				variants = append(variants, analyzed.Lanes[j])
+				variants = append(variants, s.Lanes[j])
 			}
 		}
 		id := Identity{Variant: phrase.JoinNames(variants...)}
 		if omitted != "nodes" {
 			id.Nodes = s.Nodes
 		}
-		if omitted != "threads" && slices.Contains(analyzed.Keys, "threads") { // otherwise they follow from the parameters
+		if omitted != "threads" && slices.Contains(s.Keys, "threads") { // otherwise they follow from the parameters
 			id.Threads = s.Threads
 		}
 		id.Settings = phrase.JoinNames(selection.Name(settings, values), phrase.If(omitted != transport.SharingKey, describeSharing(s)))
@@ -59,11 +58,11 @@ func identify(h *comparison.History, workload, omitted string) map[*comparison.H
 	return identities
 }
 
-func newestRun(s *comparison.HistorySeries) *comparison.Run { return s.Points[len(s.Points)-1].Runs[0] }
+func newestRun(s *history.Series) *comparison.Run { return comparison.FirstRunAt(s.Newest()) }
 
 // describeSharing names the connections that the threads of a series always shared, or returns "".
-func describeSharing(s *comparison.HistorySeries) string {
+func describeSharing(s *history.Series) string {
 	connections := newestRun(s).Value(transport.SharingKey)
-	changed := slices.ContainsFunc(s.Events, func(e comparison.HistoryEvent) bool { return e.Key == transport.SharingKey })
+	changed := slices.ContainsFunc(s.Events, func(e history.Event) bool { return e.Key == transport.SharingKey })
 	return phrase.If(connections != "" && connections != transport.NoSharing && !changed, transport.DescribeSharing(connections))
 }

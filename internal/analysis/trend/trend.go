@@ -36,31 +36,30 @@ type Filter struct {
 
 // Line is one metric of one operation of a series.
 type Line struct {
-	*comparison.HistoryLine
+	*comparison.MeasuredLine
 	Identity
-	Analysis *history.Line
-	Listed   []*history.Shift // in time order
-	Ratios   []float64        // by point, if the line shows the ratios to its baseline
+	Listed []*history.Shift // in time order
+	Ratios []float64        // by point, if the line shows the ratios to its baseline
 
 	results int // the points that have a value
 }
 
 // Of returns the trends of those series of a history that have runs of the workload l.
 func Of(l *comparison.Workload, h *comparison.History, f Filter) *Trends {
-	t := &Trends{Doubtful: map[int64]bool{}, history: history.FindingsIn(h)}
+	t := &Trends{Doubtful: map[int64]bool{}, history: &h.History}
 	selected := make(map[int64]bool, len(l.Runs))
 	for _, r := range l.Runs {
 		selected[r.ID] = true
 	}
-	t.addDoubts(overtime.TablesOf(h.OverTime), selected)
+	t.addDoubts(h.OverTime.ByFirstChange(), selected)
 	var lines Group
 	identities := identify(h, l.Name, f.Over)
-	for i, s := range h.Series {
-		if !slices.ContainsFunc(s.Points, func(p comparison.HistoryPoint) bool { return selected[p.Runs[0].ID] }) {
+	for _, s := range h.Series {
+		if !slices.ContainsFunc(s.Points, func(p history.Point) bool { return selected[p.Runs[0].ID] }) {
 			continue
 		}
-		for j, line := range s.Lines {
-			lines = append(lines, linesOf(line, t.history.Series[i].Lines[j], identities[s])...)
+		for _, line := range h.LinesOf(s) {
+			lines = append(lines, linesOf(line, identities[s])...)
 		}
 	}
 	t.choose(l, lines, f)
@@ -81,15 +80,15 @@ func (t *Trends) addDoubts(tables []*overtime.Table, selected map[int64]bool) {
 }
 
 // linesOf returns the measured line. If its ratios to a baseline were searched, these come first and have the shifts.
-func linesOf(measured *comparison.HistoryLine, analysis *history.Line, id Identity) []*Line {
-	line := Line{HistoryLine: measured, Identity: id, Analysis: analysis, results: len(known(measured.Values))}
+func linesOf(measured *comparison.MeasuredLine, id Identity) []*Line {
+	line := Line{MeasuredLine: measured, Identity: id, results: len(known(measured.Averages))}
 	searched := line
-	searched.Listed = slices.DeleteFunc(slices.Clone(analysis.Shifts), func(s *history.Shift) bool { return s.Change == nil })
-	if !analysis.Relative {
+	searched.Listed = slices.DeleteFunc(slices.Clone(measured.Shifts), func(s *history.Shift) bool { return s.Change == nil })
+	if !measured.Relative {
 		return []*Line{&searched}
 	}
-	for _, value := range analysis.Values {
-		searched.Ratios = append(searched.Ratios, value/analysis.Scale)
+	for _, value := range measured.Values {
+		searched.Ratios = append(searched.Ratios, value/measured.Scale)
 	}
 	return []*Line{&searched, &line}
 }
@@ -100,8 +99,8 @@ func known(values []float64) []float64 { return slices.DeleteFunc(slices.Clone(v
 func (t *Trends) List(g Group) *history.List {
 	shown := map[*history.Line]bool{}
 	for _, line := range g {
-		if line.Ratios != nil || !line.Analysis.Relative && !line.Analysis.Fixed {
-			shown[line.Analysis] = true
+		if line.Ratios != nil || !line.Relative && !line.Fixed {
+			shown[line.Line] = true
 		}
 	}
 	return t.history.List(func(l *history.Line) bool { return shown[l] })

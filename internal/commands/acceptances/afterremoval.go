@@ -10,7 +10,7 @@ import (
 // Shorten takes the experiments' results out of the kept acceptances, and returns those that it changed.
 func Shorten(kept []record.Acceptance, h *results.History, experiments []int64) (shortened []record.Acceptance) {
 	for i, a := range kept {
-		left := history.AcceptedResultsWithout(history.SeriesIn(h.History), a, experiments)
+		left := history.AcceptedResultsWithout(h.Series, a, experiments)
 		if left < a.Results {
 			kept[i].Results = left
 			shortened = append(shortened, kept[i])

@@ -37,8 +37,8 @@ type Place struct {
 
 // result is a point of a series.
 type result struct {
-	comparison.HistoryPoint
-	series *comparison.HistorySeries
+	history.Point
+	series *history.Series
 }
 
 // AxisOf has a place for each time at which some lines have a result or, if there is a key, for each of its values.
@@ -46,7 +46,7 @@ func AxisOf(h *comparison.History, key string, lines trend.Group) *Axis {
 	const mostNamed = 16 // more places get ticks at round dates
 	a := &Axis{history: h, key: key, placeOfRun: map[int64]int{}}
 	var results []result
-	for _, own := range trend.Split(lines, func(l *trend.Line) *comparison.HistorySeries { return l.Series }) {
+	for _, own := range trend.Split(lines, func(l *trend.Line) *history.Series { return l.Series }) {
 		for _, p := range own[0].Series.Points {
 			results = append(results, result{p, own[0].Series})
 		}
@@ -72,7 +72,7 @@ func AxisOf(h *comparison.History, key string, lines trend.Group) *Axis {
 // addTimes gives one place to the results of an experiment, and to those of different series in a session of an import.
 func (a *Axis) addTimes(results []result) {
 	slices.SortFunc(results, func(p, q result) int { return cmp.Or(p.Time.Compare(q.Time), cmp.Compare(p.Runs[0].ID, q.Runs[0].ID)) })
-	placed := map[*comparison.HistorySeries]bool{} // at the newest place
+	placed := map[*history.Series]bool{} // at the newest place
 	for i, r := range results {
 		imported := r.Runs[0].Origin != nil
 		a.imported = a.imported || imported
@@ -91,11 +91,11 @@ func (a *Axis) addTimes(results []result) {
 
 // addValues orders the values of the key by when they were first measured.
 func (a *Axis) addValues(results []result) {
-	var runs []*comparison.Run
+	var runs []history.Run
 	for _, r := range results {
 		runs = append(runs, r.Runs...)
 	}
-	slices.SortStableFunc(runs, func(p, q *comparison.Run) int { return p.StartedAt.Compare(q.StartedAt) })
+	slices.SortStableFunc(runs, func(p, q history.Run) int { return p.StartedAt.Compare(q.StartedAt) })
 	index := map[string]int{}
 	for _, r := range runs {
 		value := r.Value(a.key)
@@ -176,13 +176,13 @@ func (a *Axis) length() time.Duration {
 func unixSeconds(t time.Time) float64 { return float64(t.UnixMicro()) / 1e6 }
 
 // placeOf returns the place of a series' point.
-func (a *Axis) placeOf(s *comparison.HistorySeries, point int) int {
+func (a *Axis) placeOf(s *history.Series, point int) int {
 	return a.placeOfRun[s.Points[point].Runs[0].ID]
 }
 
 // follows reports whether the axis can show what happened to a series. A key that is constant in the series cannot.
-func (a *Axis) follows(s *comparison.HistorySeries) bool {
-	return a.timed() || slices.ContainsFunc(s.Points, func(p comparison.HistoryPoint) bool { return a.placeOfRun[p.Runs[0].ID] != a.placeOf(s, 0) })
+func (a *Axis) follows(s *history.Series) bool {
+	return a.timed() || slices.ContainsFunc(s.Points, func(p history.Point) bool { return a.placeOfRun[p.Runs[0].ID] != a.placeOf(s, 0) })
 }
 
 // X returns the coordinate of a place.

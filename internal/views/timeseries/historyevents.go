@@ -1,7 +1,6 @@
 package timeseries
 
 import (
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -57,7 +56,7 @@ func EventsOf(axis *Axis, lines trend.Group, claims []history.Claim, notes map[i
 	return events
 }
 
-func recordedEvents(axis *Axis, series *comparison.HistorySeries) (events []Event) {
+func recordedEvents(axis *Axis, series *history.Series) (events []Event) {
 	occurrences := map[string]int{}
 	for _, e := range series.Events {
 		rank := RankRare
@@ -71,7 +70,7 @@ func recordedEvents(axis *Axis, series *comparison.HistorySeries) (events []Even
 		}
 		if e.Key == "plugin" { // its values are hashes
 			e.Text = "the plugin of " + series.Store + " was rebuilt"
-		} else if e.Kind == comparison.EventSetup && e.Key != "endpoints" || e.Kind == comparison.EventPlugin {
+		} else if e.Kind == history.EventSetup && e.Key != "endpoints" || e.Kind == history.EventPlugin {
 			e.Text += " for " + series.Store
 		}
 		occurrences[e.Text]++

@@ -42,7 +42,7 @@ func OfLines(axis *Axis, series chart.Series, lines trend.Group, doubtful map[in
 	ratios := map[int][]float64{}
 	for _, l := range lines {
 		for i := range l.Series.Points {
-			invalid := l.Analysis.WhyInvalid(i) != ""
+			invalid := l.WhyInvalid(i) != ""
 			for _, r := range l.Rows(i) {
 				place := axis.placeOfRun[r.ID]
 				t.Doubtful[place] = t.Doubtful[place] || invalid || doubtful[r.ID]
@@ -61,7 +61,7 @@ func OfLines(axis *Axis, series chart.Series, lines trend.Group, doubtful map[in
 	}
 	for place, pooled := range rows {
 		if pooled != nil {
-			t.set(place, lines[0].Metric.Estimate(pooled))
+			t.set(place, lines[0].Measure.Estimate(pooled))
 		}
 	}
 	for place, pooled := range ratios {
@@ -83,7 +83,7 @@ func (t *Track) addShift(axis *Axis, l *trend.Line, s *history.Shift) {
 	label.To = label.From
 	before := chart.Level{From: label.From, To: label.From, Value: s.Before}
 	if i := slices.IndexFunc(l.Ratios, func(ratio float64) bool { return ratio > 0 }); i >= 0 {
-		scale := l.Ratios[i] / l.Analysis.Values[i]
+		scale := l.Ratios[i] / l.Values[i]
 		before.Value *= scale
 		label.Value *= scale
 	}
