@@ -47,7 +47,9 @@ var jsonPackages = []string{
 	"core/stats",
 	"core/workload",
 	"internal/analysis/conclusion",
+	"internal/analysis/finding",
 	"internal/analysis/history",
+	"internal/analysis/scorecard",
 }
 
 // describedTypes have their own JSON encoding, or are described in json.md.
@@ -55,7 +57,7 @@ var describedTypes = map[string]string{
 	"record.Account":   "[run](json.md#runs)",
 	"stats.Estimate":   "[estimate](json.md#estimates)",
 	"stats.Difference": "[difference](json.md#estimates)",
-	"comparison.Ratio": "[ratio](json.md#estimates)",
+	"finding.Ratio":    "[ratio](json.md#estimates)",
 	"overtime.Answer":  "[tables](json.md#what-changed)",
 	"metric.Unit":      "string",
 	"sample.Op":        "string",

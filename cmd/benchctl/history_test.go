@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/escape"
@@ -89,7 +90,7 @@ func (s shell) pasteComparison(t *testing.T, c *history.Change, before, after in
 	}
 	d, differs := document.Differences[0], false
 	for _, table := range d.Tables {
-		differs = differs || table.Metric == c.Effects[0].Name && table.Rows[0].Cells[1].Outcome == string(comparison.Differs)
+		differs = differs || table.Metric == c.Effects[0].Name && table.Rows[0].Cells[1].Outcome == string(finding.Differs)
 	}
 	if !differs || d.Sides[0].Runs != before || d.Sides[1].Runs != after {
 		t.Errorf("%s compares %+v", c.Command, d)

@@ -11,8 +11,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/chart"
 	"github.com/benchctl/benchctl/core/chart/kinds"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -131,7 +131,7 @@ func TestAReviewOfAnyNumberOfStores(t *testing.T) {
 				t.Errorf("%d stores have the review %+v", count, r)
 			}
 			for _, row := range r.Rows {
-				if strings.Contains(row.Name, "shared") && slices.ContainsFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Best }) {
+				if strings.Contains(row.Name, "shared") && slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best }) {
 					t.Errorf("%s has a best store, although some stores cannot share connections", row.Name)
 				}
 			}

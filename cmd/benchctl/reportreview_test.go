@@ -12,8 +12,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -81,7 +81,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 		expectMentions(t, own, first.Cells[0].Text, first.Cells[1].Text)
 	}
 	for _, row := range whole.Rows {
-		ahead := slices.IndexFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Best })
+		ahead := slices.IndexFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
 		want, ranked := map[string]int{"The leader crashes: store accepts writes after": -1, "The leader's process freezes: store accepts writes after": 0}[row.Group+": "+row.Name]
 		if ranked && ahead != want || strings.HasPrefix(row.Name, "writes/s") && ahead != 1 {
 			t.Errorf("%s marks column %d: %+v", row.Name, ahead, row.Cells)
@@ -133,7 +133,7 @@ func TestAReviewNeverMixesVersions(t *testing.T) {
 		t.Fatalf("the columns are %v", r.Columns)
 	}
 	for _, row := range r.Rows {
-		if row.Group != "Features" && (row.Cells[0].State == comparison.ScorecardMeasured) == (row.Cells[2].State == comparison.ScorecardMeasured) {
+		if row.Group != "Features" && (row.Cells[0].State == scorecard.Measured) == (row.Cells[2].State == scorecard.Measured) {
 			t.Errorf("%s has the cells %+v", row.Name, row.Cells)
 		}
 	}

@@ -20,6 +20,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -111,9 +112,9 @@ func TestLawOnlyTheChosenExperimentsMakeTheReview(t *testing.T) {
 
 func expectClaimsCoverTheRow(t *testing.T, row comparison.ScorecardRow) {
 	t.Helper()
-	starred := slices.ContainsFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Best })
-	unranked := slices.ContainsFunc(row.Cells, func(c comparison.ScorecardCell) bool {
-		return c.State == comparison.ScorecardFailed || c.Invalid || c.Incomparable != ""
+	starred := slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
+	unranked := slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool {
+		return c.State == scorecard.Failed || c.Invalid || c.Incomparable != ""
 	})
 	if starred && unranked {
 		t.Errorf("%s has a best cell, although not all were ranked: %+v", row.Name, row.Cells)
@@ -191,7 +192,7 @@ func TestLawWhateverInvalidatesAnAnswerLeadsTheReview(t *testing.T) {
 			}
 			for column, of := range r.Columns {
 				marked := slices.ContainsFunc(r.Rows, func(row comparison.ScorecardRow) bool {
-					return row.Cells[column].Invalid || row.Cells[column].State == comparison.ScorecardFailed
+					return row.Cells[column].Invalid || row.Cells[column].State == scorecard.Failed
 				})
 				if marked != (of.Store == c.store) {
 					t.Errorf("the cells of %s are marked: %v\n%s", of.Name, marked, readerSees(r))
@@ -227,7 +228,7 @@ func TestTheRowsOfASizingHaveTheirMarks(t *testing.T) {
 		}
 		for _, row := range reviewOf(t, file).Rows {
 			cell := row.Cells[1]
-			measured := row.Experiment != 0 && cell.State == comparison.ScorecardMeasured
+			measured := row.Experiment != 0 && cell.State == scorecard.Measured
 			built := unlike && strings.HasPrefix(row.Name, "watch delay")
 			if (cell.Incomparable != "") != (unlike && measured) || (cell.Caution == "built-by-driver") != built || row.Cells[0].Caution != "" {
 				t.Errorf("unlike %t, %s: got %+v", unlike, row.Name, row.Cells)
@@ -284,7 +285,7 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 		for _, row := range r.Rows {
 			for prefix, name := range slides {
 				for _, cell := range row.Cells {
-					if !strings.HasPrefix(row.Name, prefix) || cell.State != comparison.ScorecardMeasured || row.Omitted {
+					if !strings.HasPrefix(row.Name, prefix) || cell.State != scorecard.Measured || row.Omitted {
 						continue
 					}
 					checked++

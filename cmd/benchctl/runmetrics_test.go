@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/plugins/consul"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/kine"
@@ -17,7 +18,7 @@ import (
 
 // internal/values/metric/servercurated.go must list exactly the curated metrics of the bundled drivers.
 func TestBundledServerMetricsAreKnown(t *testing.T) {
-	units := map[string]comparison.Unit{"": comparison.Count, "seconds": comparison.Nanoseconds, "bytes": comparison.Bytes}
+	units := map[string]metric.Unit{"": metric.Count, "seconds": metric.Nanoseconds, "bytes": metric.Bytes}
 	variants := map[string]string{"counter": ".raw", "gauge": ".peak", "histogram": ".p99"}
 	unused := comparison.ServerMetrics()
 	for _, d := range []driver.Driver{consul.Driver(), etcd.Driver(), kine.Driver(), nats.Driver(), raftembed.Driver(), redis.Driver(), zookeeper.Driver()} {

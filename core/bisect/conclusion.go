@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // result concludes a search.
@@ -151,7 +152,7 @@ func (s *search) noteScope(t *track, r *Result) {
 	}
 }
 
-func (s *search) revisionAt(i int, known culprit.Revision, unit comparison.Unit) Revision {
+func (s *search) revisionAt(i int, known culprit.Revision, unit metric.Unit) Revision {
 	r := revisionOf(s.revisions[i])
 	r.State = string(known.State)
 	if known.State == culprit.Skipped {
@@ -171,8 +172,8 @@ func (s *search) revisionAt(i int, known culprit.Revision, unit comparison.Unit)
 }
 
 // clamp limits an estimate of a fraction to its possible values.
-func clamp(value float64, unit comparison.Unit) float64 {
-	if unit == comparison.Fraction {
+func clamp(value float64, unit metric.Unit) float64 {
+	if unit == metric.Fraction {
 		return min(max(value, 0), 1)
 	}
 	return value

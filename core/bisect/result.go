@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/commands/revision"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // Result is the answer of a bisection, and its JSON document. docs/format/json.md lists the values
@@ -28,13 +29,13 @@ type Result struct {
 	// Direction is "regression" or "improvement" if the ends differ.
 	Direction string `json:"direction,omitempty"`
 
-	Workload string          `json:"workload"`
-	Store    string          `json:"store"`
-	Metric   string          `json:"metric,omitempty"`
-	Unit     comparison.Unit `json:"unit,omitempty"`
-	Phase    string          `json:"phase,omitempty"`
-	Group    string          `json:"group,omitempty"`
-	Op       string          `json:"op,omitempty"`
+	Workload string      `json:"workload"`
+	Store    string      `json:"store"`
+	Metric   string      `json:"metric,omitempty"`
+	Unit     metric.Unit `json:"unit,omitempty"`
+	Phase    string      `json:"phase,omitempty"`
+	Group    string      `json:"group,omitempty"`
+	Op       string      `json:"op,omitempty"`
 
 	Culprit  *Revision  `json:"culprit,omitempty"`
 	Suspects []Revision `json:"suspects,omitempty"` // the revisions of a range

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/views/document"
 )
 
@@ -69,7 +68,7 @@ func changed(name string, d *stats.Difference) string {
 // if the change began at zero, and so has no ratio.
 func (r *Result) changedUpTo(revision int, d *stats.Difference) string {
 	if level := r.Revisions[revision].Level; d != nil && math.IsInf(d.Effect, 1) && level != nil {
-		return ": " + r.name + " rose from zero to " + metric.Unit(r.Unit).Format(level.Value)
+		return ": " + r.name + " rose from zero to " + r.Unit.Format(level.Value)
 	}
 	return changed(r.name, d)
 }
@@ -144,7 +143,7 @@ func (r *Result) table() document.Table {
 		{Name: "rounds", Right: true},
 		{Name: "subject"},
 	}}
-	number := metric.Unit(r.Unit).Format
+	number := r.Unit.Format
 	for i, known := range r.Revisions {
 		suspect, mark := r.Direction != "" && r.good < i && i <= r.bad, ""
 		if suspect {

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 const withGroups = `name: w
@@ -87,7 +88,7 @@ func TestGroupsAreJudgedSeparately(t *testing.T) {
 	}
 	comparison.Criteria{}.Judge(all)
 	for _, cell := range all[0].Compared() {
-		if fixed := cell.Table.Name == "throughput" && cell.Row.Group != "lists"; fixed != (cell.Outcome == comparison.NotTested) {
+		if fixed := cell.Table.Name == "throughput" && cell.Row.Group != "lists"; fixed != (cell.Outcome == finding.NotTested) {
 			t.Errorf("%s of %s is %s", cell.Table.Name, cell.Row.Name, cell.Outcome)
 		}
 	}

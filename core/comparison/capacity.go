@@ -40,12 +40,12 @@ type Capacity struct {
 
 // CapacityMeasure is a metric that is reported for every step.
 type CapacityMeasure struct {
-	Name    string   `json:"name"`
-	Metric  string   `json:"metric"`
-	Unit    Unit     `json:"unit"`
-	Target  string   `json:"target,omitempty"`
-	Limit   *float64 `json:"limit,omitempty"`
-	Primary bool     `json:"primary,omitempty"` // the workload's `answers` name the metric
+	Name    string      `json:"name"`
+	Metric  string      `json:"metric"`
+	Unit    metric.Unit `json:"unit"`
+	Target  string      `json:"target,omitempty"`
+	Limit   *float64    `json:"limit,omitempty"`
+	Primary bool        `json:"primary,omitempty"` // the workload's `answers` name the metric
 
 	higher bool // is better
 }
@@ -116,10 +116,11 @@ func (s CapacityStep) result() StepResult {
 	case s.count(StepPass) > 0 && s.count(StepFail) > 0:
 		return StepMixed
 	}
-	return StepResult(targetResults[s.plain().Status()])
+	return StepResult(targetResults[s.inSearch().Status()])
 }
 
-func (s CapacityStep) plain() capacity.Step {
+// inSearch returns what a search needs to know about the step to choose the next one.
+func (s CapacityStep) inSearch() capacity.Step {
 	step := capacity.Step{Pending: slices.Clone(s.Positions), Stopped: s.Stopped != ""}
 	for _, r := range s.Runs {
 		step.Runs = append(step.Runs, targetStatus(string(r.Result)))
@@ -159,7 +160,7 @@ func (s CapacityStep) deciding() []CapacityRun {
 
 func (c *Capacity) search() (steps capacity.Search) {
 	for _, s := range c.Steps {
-		steps = append(steps, s.plain())
+		steps = append(steps, s.inSearch())
 	}
 	return steps
 }
@@ -358,7 +359,7 @@ func (c *Capacity) addUntargeted(run *CapacityRun, r *targetRun, primary []workl
 			continue
 		}
 		if v := r.values(t)[0]; v.known() {
-			m := c.measure(CapacityMeasure{Name: t.Metric.Short, Metric: t.Metric.Name, Unit: Unit(t.Metric.Unit), Primary: true})
+			m := c.measure(CapacityMeasure{Name: t.Metric.Short, Metric: t.Metric.Name, Unit: t.Metric.Unit, Primary: true})
 			run.Values[m.Name] = v.value
 		}
 	}

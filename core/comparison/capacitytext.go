@@ -51,10 +51,10 @@ func (c *Capacity) Size(size float64) string {
 
 // Format formats a value of the measure.
 func (m CapacityMeasure) Format(value float64) string {
-	if m.Unit == PerSecond {
+	if m.Unit == metric.PerSecond {
 		return format.Number(value) + "/s"
 	}
-	return metric.Unit(m.Unit).Format(value)
+	return m.Unit.Format(value)
 }
 
 // FormatLimit formats the limit of the measure's target, without trailing zeros.
@@ -62,9 +62,9 @@ func (m CapacityMeasure) FormatLimit() string {
 	switch {
 	case m.Limit == nil:
 		return ""
-	case metric.Unit(m.Unit) == metric.Nanoseconds:
+	case m.Unit == metric.Nanoseconds:
 		return format.ExactDuration(time.Duration(*m.Limit))
-	case metric.Unit(m.Unit) == metric.Fraction:
+	case m.Unit == metric.Fraction:
 		return format.Exact(100**m.Limit) + " %"
 	}
 	return m.Format(*m.Limit)

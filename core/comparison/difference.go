@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -136,11 +137,11 @@ type Cell struct {
 	// SetBy is "unequal session timeouts" or "unequal lock storage" if that decides this result of different stores.
 	SetBy string `json:"set_by,omitempty"`
 
-	Primary       bool    `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
-	Outcome       Outcome `json:"outcome,omitempty"`
-	Test          string  `json:"test,omitempty"`           // see stats.Difference.Test
-	Confidence    float64 `json:"confidence,omitempty"`     // the level of the difference's interval
-	RepeatsNeeded int     `json:"repeats_needed,omitempty"` // set if the outcome is [Inconclusive]; see stats.Difference.RepeatsToDecide
+	Primary       bool            `json:"primary,omitempty"` // the cell belongs to the workload's primary metric
+	Outcome       finding.Outcome `json:"outcome,omitempty"`
+	Test          string          `json:"test,omitempty"`           // see stats.Difference.Test
+	Confidence    float64         `json:"confidence,omitempty"`     // the level of the difference's interval
+	RepeatsNeeded int             `json:"repeats_needed,omitempty"` // set if the outcome is inconclusive; see stats.Difference.RepeatsToDecide
 	// Unsettled is set if a run of this side or of the baseline was not at steady state.
 	Unsettled bool `json:"unsettled,omitempty"`
 	// AtCeiling is set if a rate search of this side or of the baseline ended at its ceiling,
@@ -312,7 +313,7 @@ func (c *Cells) fill(m Metric, sides []sideRows) bool {
 }
 
 // between sets the cell to the difference of a side from a baseline. Both must have values.
-func (c *Cell) between(unit Unit, baseline, side sampled) {
+func (c *Cell) between(unit metric.Unit, baseline, side sampled) {
 	values, merged := independentValues(baseline, side)
 	c.Difference, c.values, c.merged = &stats.Difference{}, &values, merged
 	c.largest = [2]float64{baseline.largest, side.largest}
@@ -340,9 +341,9 @@ func (c *Cell) between(unit Unit, baseline, side sampled) {
 func (c *Cell) comparesLargest() bool { return min(c.largest[0], c.largest[1]) > 0 }
 
 // compare computes the cell's difference from the baseline at a significance level.
-func (c *Cell) compare(unit Unit, level float64) {
+func (c *Cell) compare(unit metric.Unit, level float64) {
 	baseline, side := c.values[0], c.values[1]
-	if unit != Fraction {
+	if unit != metric.Fraction {
 		*c.Difference = stats.CompareAt(baseline, side, level)
 		if c.comparesLargest() {
 			*c.Difference = c.Difference.OfLargest(c.largest[0], c.largest[1])

@@ -11,13 +11,13 @@ import (
 // Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
 // fast": the better of the two is the subject, and the factor is at least 1. It also returns the
 // ratio in that direction.
-func (m Metric) Lead(r Ratio, side, versus string) (string, Ratio) {
-	text, ahead := finding.StateRatio(m.definition(), r.plain(), side, versus)
-	return text, publicRatio(ahead)
+func (m Metric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
+	text, ahead := finding.StateRatio(m.definition(), r, side, versus)
+	return text, ahead
 }
 
 // Ratio returns how many times worse the cell's side is than the baseline.
-func (c Compared) Ratio() Ratio { return ratioOf(c.Cell, c.Table.Metric) }
+func (c Compared) Ratio() finding.Ratio { return ratioOf(c.Cell, c.Table.Metric) }
 
 // Lead is like [Cell.Change], in the form of [Metric.Lead]. A difference of fractions stays in
 // percentage points.

@@ -77,7 +77,7 @@ func (c Compared) withholdLead() {
 	if c.NoLead == "" {
 		return
 	}
-	c.Outcome = Inconclusive
+	c.Outcome = finding.Inconclusive
 	c.Verdict = Same
 	c.RepeatsNeeded = 0
 }

@@ -11,6 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -88,7 +89,7 @@ func (c Compared) subject() string {
 // Suspect reports whether an inconclusive result has changed significantly towards its
 // threshold, so that only the size of the change is in doubt.
 func (r GateResult) Suspect() bool {
-	return r.Status == GateInconclusive && r.Outcome == Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.share)
+	return r.Status == GateInconclusive && r.Outcome == finding.Differs && math.Signbit(r.Difference.Effect) == math.Signbit(r.Threshold.share)
 }
 
 // String names a result and gives its change.
@@ -373,13 +374,13 @@ func (t Threshold) difference(c Compared) *stats.Difference {
 // locate returns the position of a cell's interval.
 func (t Threshold) locate(c Compared) gate.Position {
 	d := t.difference(c)
-	return t.limit().Locate(d.Low, d.High, c.Outcome == Differs)
+	return t.limit().Locate(d.Low, d.High, c.Outcome == finding.Differs)
 }
 
 // isClearLoss reports whether a cell is significantly worse, and its estimate is beyond the threshold.
 func (t Threshold) isClearLoss(c Compared) bool {
 	d := t.difference(c)
-	return c.Outcome == Differs && t.limit().ClearlyExceededBy(d.Effect, d.Low, d.High)
+	return c.Outcome == finding.Differs && t.limit().ClearlyExceededBy(d.Effect, d.Low, d.High)
 }
 
 // StoreVersion returns the product and version of a side's servers.

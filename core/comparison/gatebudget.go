@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // An adaptive gate is a gate with a time budget. It looks at its results after every repeat, and
@@ -27,7 +28,7 @@ func mostRepeatsOf(a, b []*Row) (most int) {
 // levelPerLook returns the part of a significance level that each look of an adaptive gate gets.
 func (c Compared) levelPerLook(level float64) float64 {
 	most := max(c.adaptive, min(len(c.values[0]), len(c.values[1]))) // more if several experiments are pooled
-	if c.Table.Unit == Fraction {                                    // its rank-sum test is not simulated
+	if c.Table.Unit == metric.Fraction {                             // its rank-sum test is not simulated
 		return level / float64(max(most-c.firstLook()+1, 1))
 	}
 	return stats.LevelPerLookFrom(c.firstLook(), most, level)
@@ -74,7 +75,7 @@ func (c Compared) concludeGated(t Threshold, level float64) (tested float64) {
 // the noise has two modes, and the more so the fewer blocks there are.
 func (c Compared) cautious(level float64, blocks int) float64 {
 	const lastEarlyLook = 11
-	if c.Table.Unit == Fraction || blocks > lastEarlyLook {
+	if c.Table.Unit == metric.Fraction || blocks > lastEarlyLook {
 		return level
 	}
 	return level / float64(lastEarlyLook-blocks+2)

@@ -113,5 +113,5 @@ func (m Metric) sum(rows []*Row) (s weightedSum) {
 
 // pool returns the evidence about the means of two sides.
 func (t Threshold) pool(m Metric, baseline, candidate weightedSum) gate.Pooled {
-	return gate.Pooled{Limit: t.limit(), Unit: metric.Unit(m.Unit), Failures: m.Name == errorRate, Baseline: baseline.mean(), Candidate: candidate.mean()}
+	return gate.Pooled{Limit: t.limit(), Unit: m.Unit, Failures: m.Name == errorRate, Baseline: baseline.mean(), Candidate: candidate.mean()}
 }

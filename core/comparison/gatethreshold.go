@@ -51,7 +51,7 @@ func ParseThreshold(text string) (Threshold, error) {
 		return fail(unknownMetric(m[2]))
 	}
 	t := Threshold{text: strings.TrimSpace(text), op: m[1], metric: named.Name, share: share / 100, points: m[6] == "pp"}
-	if t.points && named.Unit != Fraction {
+	if t.points && named.Unit != metric.Fraction {
 		return fail(named.Name + " is not a percentage, so it has no percentage points (pp)")
 	}
 	if t.points && share >= 100 {

@@ -85,7 +85,7 @@ func (t lineSubject) lineOf(s *history.Series) *history.Line {
 		Subject: t.name(),
 		Part:    history.Part(t.part),
 		Primary: t.primary,
-		Metric:  history.Metric{Name: t.metric.Name, Unit: metric.Unit(t.metric.Unit), Better: t.metric.Better, AbsoluteMargin: defaultErrorRate.share},
+		Metric:  history.Metric{Name: t.metric.Name, Unit: t.metric.Unit, Better: t.metric.Better, AbsoluteMargin: defaultErrorRate.share},
 	}
 }
 

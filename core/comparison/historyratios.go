@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // followRatios divides the values of each series that has a baseline by those of the baseline, so
@@ -21,7 +22,7 @@ func (h *History) followRatios(series []*history.Series) {
 		for _, l := range h.lines[s] {
 			part := Part(l.Part).key()
 			j := slices.IndexFunc(baselines, func(b *MeasuredLine) bool { return b.Metric.Name == l.Metric.Name && Part(b.Part).key() == part })
-			if j >= 0 && l.Measure.Unit != Fraction && !l.Measure.countsRareEvents() {
+			if j >= 0 && l.Measure.Unit != metric.Fraction && !l.Measure.countsRareEvents() {
 				l.divideBy(baselines[j])
 			}
 		}

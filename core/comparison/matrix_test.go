@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	archived "github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -322,8 +323,8 @@ func TestTooWideIntervals(t *testing.T) {
 		low, high float64
 		wide      bool
 	}{{1.3e-9, 790_900, true}, {0.2, 3, true}, {0.61, 4.9, false}, {2, 90, false}, {0.05, 1.02, false}} {
-		r := comparison.Ratio{Value: math.Sqrt(c.low * c.high), Low: c.low, High: c.high}
-		if (r.Interval() == "not enough data") != c.wide || (r.Inverse().Interval() == "not enough data") != c.wide {
+		r := finding.Ratio{Value: math.Sqrt(c.low * c.high), Low: c.low, High: c.high}
+		if (r.Interval() == "not enough data") != c.wide || r.Inverse().TooWide() != c.wide {
 			t.Errorf("%+v: %s", c, r.Interval())
 		}
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // withMaxima returns paired runs of a store whose slowest requests took some milliseconds.
@@ -42,12 +43,12 @@ func TestMaximaAreComparedByTheLargest(t *testing.T) {
 		name    string
 		maxima  []time.Duration
 		effect  float64
-		outcome comparison.Outcome
+		outcome finding.Outcome
 	}{
-		{"unchanged", []time.Duration{100, 101, 100, 101, 100, 101, 100, 101}, 0, comparison.Equivalent},
-		{"all slower", []time.Duration{200, 201, 203, 200, 202, 204, 200, 303}, 2, comparison.Differs},
-		{"one stall", []time.Duration{100, 101, 100, 101, 100, 101, 100, 5050}, 49, comparison.Inconclusive},
-		{"faster but for one run", []time.Duration{20, 21, 20, 21, 20, 21, 20, 202}, 1, comparison.Inconclusive},
+		{"unchanged", []time.Duration{100, 101, 100, 101, 100, 101, 100, 101}, 0, finding.Equivalent},
+		{"all slower", []time.Duration{200, 201, 203, 200, 202, 204, 200, 303}, 2, finding.Differs},
+		{"one stall", []time.Duration{100, 101, 100, 101, 100, 101, 100, 5050}, 49, finding.Inconclusive},
+		{"faster but for one run", []time.Duration{20, 21, 20, 21, 20, 21, 20, 202}, 1, finding.Inconclusive},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			records := append(withMaxima("a", 1, 101, 100, 101, 100, 101, 100, 101, 100), withMaxima("b", 11, c.maxima...)...)

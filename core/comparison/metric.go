@@ -15,29 +15,17 @@ import (
 
 // Metric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
 type Metric struct {
-	Name   string `json:"metric"`
-	Unit   Unit   `json:"unit"`
-	Better string `json:"better"` // higher or lower; empty if that is unknown
-	Help   string `json:"-"`
-	phase  bool   // the metric covers all operations of a phase together
-	fault  bool   // the metric measures faults; its rows have the fault name in Op
-	server bool   // the metric derives from a curated server metric
-	label  string // see Label
-	always bool   // the metric is compared without being requested
+	Name   string      `json:"metric"`
+	Unit   metric.Unit `json:"unit"`
+	Better string      `json:"better"` // higher or lower; empty if that is unknown
+	Help   string      `json:"-"`
+	phase  bool        // the metric covers all operations of a phase together
+	fault  bool        // the metric measures faults; its rows have the fault name in Op
+	server bool        // the metric derives from a curated server metric
+	label  string      // see Label
+	always bool        // the metric is compared without being requested
 	of     func(*Row) (float64, bool)
 }
-
-// Unit is the unit of a metric.
-type Unit string
-
-// The units.
-const (
-	PerSecond   = Unit(metric.PerSecond)
-	Nanoseconds = Unit(metric.Nanoseconds)
-	Bytes       = Unit(metric.Bytes)
-	Fraction    = Unit(metric.Fraction)
-	Count       = Unit(metric.Count)
-)
 
 // metrics are the registry's metrics that sides can be compared by.
 var metrics = func() (all []Metric) {
@@ -67,7 +55,7 @@ func fromRegistry(m metric.Metric) Metric {
 			return value, missing == ""
 		}
 	}
-	return Metric{Name: m.Name, Unit: Unit(m.Unit), Better: m.Better, Help: m.Help, server: m.Server != nil, label: m.Label,
+	return Metric{Name: m.Name, Unit: m.Unit, Better: m.Better, Help: m.Help, server: m.Server != nil, label: m.Label,
 		phase: m.Scope == metric.Phase, fault: m.Scope == metric.Fault, always: m.Default, of: of}
 }
 

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/errkind"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -187,7 +188,7 @@ func TestAPluginDefinesItsOwnServerMetric(t *testing.T) {
 	l := c.Workloads[0]
 	m := l.Metrics()[len(l.Metrics())-1]
 	// The servers also counted the operations that are not selected.
-	if values := m.Values(l.Rows); m.Unit != comparison.Nanoseconds || m.Better != "lower" || len(values) != 24 || slices.Min(values) != 1e6 {
+	if values := m.Values(l.Rows); m.Unit != metric.Nanoseconds || m.Better != "lower" || len(values) != 24 || slices.Min(values) != 1e6 {
 		t.Errorf("%+v has the values %v, want 1 ms", m, values)
 	}
 }

@@ -47,17 +47,17 @@ type Entry struct {
 	// Ratio compares the side with Versus, which is normally the best side of the same
 	// group. The best side of each later group is compared with the ranking's first entry.
 	// The first entry has no ratio.
-	Ratio  *Ratio `json:"ratio,omitempty"`
-	Versus string `json:"versus,omitempty"`
+	Ratio  *finding.Ratio `json:"ratio,omitempty"`
+	Versus string         `json:"versus,omitempty"`
 
 	side int // index in Differences.Sides
 }
 
 // Rivalry compares a side of a ranking with a side that is listed before it.
 type Rivalry struct {
-	Side   string `json:"side"`
-	Versus string `json:"versus"`
-	Ratio  Ratio  `json:"ratio"`
+	Side   string        `json:"side"`
+	Versus string        `json:"versus"`
+	Ratio  finding.Ratio `json:"ratio"`
 }
 
 // pairing is two sides of a row: `side` is compared with `versus`.
@@ -184,7 +184,7 @@ func bestFirst(row *Cells, m Metric) []int {
 // ratios compares pairs of sides. A pair that includes the baseline reuses the table's
 // cell, so that the ranking and the table cannot disagree. The other pairs are judged as a
 // separate family of tests.
-func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
+func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]finding.Ratio {
 	cells := map[pairing]*Cell{}
 	var family []Compared
 	for _, p := range pairs {
@@ -199,7 +199,7 @@ func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
 	}
 	shareNoiseInTables(family)
 	judgeUngated(family)
-	ratios := make(map[pairing]Ratio, len(cells))
+	ratios := make(map[pairing]finding.Ratio, len(cells))
 	for p, cell := range cells {
 		ratios[p] = ratioOf(cell, t.Metric)
 		if p.side == 0 {
@@ -212,7 +212,7 @@ func (d *Differences) ratios(t *Table, pairs []pairing) map[pairing]Ratio {
 // promoteContenders moves the sides that the best side has not beaten to the front of their
 // group. Significance is not transitive: a noisy side may be the best although it measured
 // less than a side that is certainly behind. It returns the new neighbours that have no ratio.
-func (r Ranking) promoteContenders(ratios map[pairing]Ratio) (missing []pairing) {
+func (r Ranking) promoteContenders(ratios map[pairing]finding.Ratio) (missing []pairing) {
 	for rest := r.Entries; len(rest) > 0; {
 		n := 1
 		for n < len(rest) && rest[n].Group == rest[0].Group {
@@ -251,7 +251,7 @@ func (r Ranking) between(i int) []Entry {
 // assignRanks sets the ratios and ranks of the entries. A side shares first place unless it is
 // significantly behind the best. Any other side shares the rank of the side before it unless it
 // is significantly behind that side.
-func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
+func (r *Ranking) assignRanks(ratios map[pairing]finding.Ratio) {
 	first := 0 // the best entry of the current group
 	for i := 1; i < len(r.Entries); i++ {
 		e, before, versus := &r.Entries[i], &r.Entries[i-1], &r.Entries[first]
@@ -272,13 +272,13 @@ func (r *Ranking) assignRanks(ratios map[pairing]Ratio) {
 			step = ratio
 		}
 		if !step.Behind() {
-			e.Rank, e.Tied, before.Tied, e.Undecided = before.Rank, true, true, step.plain().Undecided()
+			e.Rank, e.Tied, before.Tied, e.Undecided = before.Rank, true, true, step.Undecided()
 		}
 	}
 }
 
-// plain converts the ranking for package finding. It omits the sides that have no value.
-func (r Ranking) plain() finding.Case {
+// asCase converts the ranking for package finding. It omits the sides that have no value.
+func (r Ranking) asCase() finding.Case {
 	first := r.Entries[0]
 	c := finding.Case{
 		Name:         r.Name,
@@ -294,7 +294,7 @@ func (r Ranking) plain() finding.Case {
 		if e.Ratio == nil {
 			continue
 		}
-		rival := finding.Rival{Side: e.side, Runs: e.Estimate.N, Ratio: e.Ratio.plain(), Indirect: e.Versus != first.Side}
+		rival := finding.Rival{Side: e.side, Runs: e.Estimate.N, Ratio: *e.Ratio, Indirect: e.Versus != first.Side}
 		if e.Group == 0 || c.Incomparable {
 			c.Rivals = append(c.Rivals, rival)
 		} else {
@@ -307,7 +307,7 @@ func (r Ranking) plain() finding.Case {
 func plainCases(rankings []Ranking) []finding.Case {
 	cases := make([]finding.Case, len(rankings))
 	for i, r := range rankings {
-		cases[i] = r.plain()
+		cases[i] = r.asCase()
 	}
 	return cases
 }

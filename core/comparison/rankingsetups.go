@@ -263,7 +263,7 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 			ranking := r.rank(g.Differences, row.values(g.Keys))
 			ranking.Main = row == g.main
 			rankings = append(rankings, ranking)
-			result.Case = new(ranking.plain())
+			result.Case = new(ranking.asCase())
 			result.Case.Name = r.label
 			result.Case.Incomplete = slices.ContainsFunc(result.Estimates, func(e stats.Estimate) bool { return e.N == 0 })
 		}

@@ -50,7 +50,7 @@ func (d *Differences) resultsIn(t *Table, setup finding.Setup) (results []findin
 			i := slices.IndexFunc(rankings, func(r Ranking) bool { return r.Phase == op.Phase && r.Op == op.Op })
 			if i >= 0 {
 				result.Estimates = (&unitResult{Cells: rankings[i].row}).estimates()
-				result.Case = new(rankings[i].plain())
+				result.Case = new(rankings[i].asCase())
 				result.Case.Name = result.Name
 				result.Case.Incomplete = slices.ContainsFunc(rankings[i].row.Cells, func(c Cell) bool { return c.Estimate.N == 0 })
 			}

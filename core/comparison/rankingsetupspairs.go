@@ -72,7 +72,7 @@ type pairTest struct {
 
 // ratio returns how many times worse Side is.
 func (t pairTest) ratio() finding.Ratio {
-	return matrix.WithMargin(t.Ratio().plain(), t.Of.Margin)
+	return matrix.WithMargin(t.Ratio(), t.Of.Margin)
 }
 
 func (t pairTest) differs() bool { return t.ratio().Outcome == finding.Differs }
@@ -284,10 +284,10 @@ func (r *unitResult) pairs(names []string) (all []finding.Pair) {
 // rank orders the stores of a judged result.
 func (r *unitResult) rank(d *Differences, values []string) Ranking {
 	ranking := Ranking{Case: joinNames(selection.Name(d.Keys, values), r.Name), Values: values, Name: r.Name, Phase: r.Phase, Op: r.Op, row: r.Cells}
-	ratios := map[pairing]Ratio{}
+	ratios := map[pairing]finding.Ratio{}
 	wins := make([]int, len(d.Sides))
 	for _, t := range r.tests {
-		ratio := publicRatio(t.ratio())
+		ratio := t.ratio()
 		ratios[pairing{r.Cells, t.versus, t.Side}] = ratio
 		ratios[pairing{r.Cells, t.Side, t.versus}] = ratio.Inverse()
 		if ratio.Value > 1 {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -79,11 +80,11 @@ func (c *Cell) respectCeilings() {
 	if c.Difference.Effect < 0 {
 		slower = c.ceilings[1]
 	}
-	if !c.AtCeiling || c.Outcome == Differs && !slower.median {
+	if !c.AtCeiling || c.Outcome == finding.Differs && !slower.median {
 		return
 	}
 	c.Difference.Low, c.Difference.High, c.Adjusted = math.Inf(-1), math.Inf(1), math.NaN()
-	c.Outcome, c.Verdict, c.RepeatsNeeded = Inconclusive, Same, 0
+	c.Outcome, c.Verdict, c.RepeatsNeeded = finding.Inconclusive, Same, 0
 }
 
 // respectCeilings withdraws the sequential decision that a pair is equal, if a higher ceiling

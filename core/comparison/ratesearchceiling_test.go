@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -24,15 +25,15 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 		params  map[string]string
 		a, b    []float64 // the rates found, repeated to make six runs
 		atLeast [2]bool
-		outcome comparison.Outcome
+		outcome finding.Outcome
 		status  comparison.GateStatus // empty if not judged
 	}{
-		"below the ceiling":   {upTo2000, []float64{1500}, []float64{1500}, [2]bool{}, comparison.Equivalent, comparison.GatePassed},
-		"both at the ceiling": {upTo2000, []float64{2000}, []float64{2000}, [2]bool{true, true}, comparison.Inconclusive, ""},
-		"out of tries":        {map[string]string{"tries": "3"}, []float64{400}, []float64{400}, [2]bool{true, true}, comparison.Inconclusive, ""},
-		"one run reaches it":  {upTo2000, []float64{1990}, []float64{1990, 1990, 1990, 1990, 1990, 2000}, [2]bool{}, comparison.Inconclusive, ""},
-		"a certain lead":      {upTo2000, []float64{1000}, []float64{2000}, [2]bool{false, true}, comparison.Differs, ""},
-		"a certain loss":      {upTo2000, []float64{2000}, []float64{1000}, [2]bool{true, false}, comparison.Differs, comparison.GateRegressed},
+		"below the ceiling":   {upTo2000, []float64{1500}, []float64{1500}, [2]bool{}, finding.Equivalent, comparison.GatePassed},
+		"both at the ceiling": {upTo2000, []float64{2000}, []float64{2000}, [2]bool{true, true}, finding.Inconclusive, ""},
+		"out of tries":        {map[string]string{"tries": "3"}, []float64{400}, []float64{400}, [2]bool{true, true}, finding.Inconclusive, ""},
+		"one run reaches it":  {upTo2000, []float64{1990}, []float64{1990, 1990, 1990, 1990, 1990, 2000}, [2]bool{}, finding.Inconclusive, ""},
+		"a certain lead":      {upTo2000, []float64{1000}, []float64{2000}, [2]bool{false, true}, finding.Differs, ""},
+		"a certain loss":      {upTo2000, []float64{2000}, []float64{1000}, [2]bool{true, false}, finding.Differs, comparison.GateRegressed},
 	} {
 		t.Run(name, func(t *testing.T) {
 			runs := withFirstWorkload("a", "b")
@@ -66,7 +67,7 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 				t.Errorf("warned: %v", warned)
 			}
 			deciding := comparison.Deciding{Sides: []int{0, 1}, Pairs: []comparison.Pair{{A: 0, B: 1}}, Looks: stats.Looks{At: []int{6}, Level: 0.05}, Margin: 0.05}
-			if decided := deciding.Of(compared.With(compared.Workloads[1:]).Comparison)[0]; decided.Decided == (c.outcome == comparison.Inconclusive) {
+			if decided := deciding.Of(compared.With(compared.Workloads[1:]).Comparison)[0]; decided.Decided == (c.outcome == finding.Inconclusive) {
 				t.Errorf("the sequential test gives %+v", decided)
 			}
 			for i, metric := range []string{"rate", "throughput"} {

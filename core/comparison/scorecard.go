@@ -8,42 +8,35 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 // Scorecard compares stores or setups across workloads in one matrix. It has no overall
 // score, because the weight of each row depends on the application.
 type Scorecard struct {
-	Columns    []ScorecardColumn `json:"columns"`
-	Conditions string            `json:"conditions,omitempty"` // the settings that all results share
-	Swept      bool              `json:"swept,omitempty"`      // some rows show one of several measured settings
-	Rows       []ScorecardRow    `json:"rows"`
+	Columns    []scorecard.Column `json:"columns"`
+	Conditions string             `json:"conditions,omitempty"` // the settings that all results share
+	Swept      bool               `json:"swept,omitempty"`      // some rows show one of several measured settings
+	Rows       []ScorecardRow     `json:"rows"`
 	// Caveats holds the warnings that invalidate cells. It also holds the warnings about
 	// workloads in which no run can be compared.
 	Caveats []Caveat `json:"caveats,omitempty"`
 }
 
-// ScorecardColumn is a store, or one of several setups of a store.
-type ScorecardColumn struct {
-	Name    string `json:"name"`
-	Store   string `json:"store"`
-	Version string `json:"version,omitempty"`
-}
-
 // ScorecardRow is one result or property of all columns.
 type ScorecardRow struct {
-	Group      string          `json:"group"`
-	Name       string          `json:"name"`
-	Workload   *Workload       `json:"-"` // nil if the row covers all workloads
-	Summary    *Summary        `json:"-"` // of the Workload
-	Ref        string          `json:"workload,omitempty"`
-	Conditions string          `json:"conditions,omitempty"` // in addition to those of the scorecard
-	Metric     string          `json:"metric,omitempty"`     // empty if the cells are not numbers
-	Unit       Unit            `json:"unit,omitempty"`
-	Better     string          `json:"better,omitempty"`
-	Cells      []ScorecardCell `json:"cells"` // one per column
+	Group      string           `json:"group"`
+	Name       string           `json:"name"`
+	Workload   *Workload        `json:"-"` // nil if the row covers all workloads
+	Summary    *Summary         `json:"-"` // of the Workload
+	Ref        string           `json:"workload,omitempty"`
+	Conditions string           `json:"conditions,omitempty"` // in addition to those of the scorecard
+	Metric     string           `json:"metric,omitempty"`     // empty if the cells are not numbers
+	Unit       metric.Unit      `json:"unit,omitempty"`
+	Better     string           `json:"better,omitempty"`
+	Cells      []scorecard.Cell `json:"cells"` // one per column
 	// Experiment is the source of a review's row. It is 0 for a feature.
 	Experiment int64 `json:"experiment,omitempty"`
 	// Omitted means that a review does not print the row, because it would not help to choose: for
@@ -62,42 +55,6 @@ const (
 	scoreResources    = "Resource usage"
 	scoreVerification = "Guarantees"
 	scoreCapabilities = "Capabilities"
-)
-
-// ScorecardCell is one column's entry in a row.
-type ScorecardCell struct {
-	State    ScorecardState `json:"state"`
-	Text     string         `json:"text"` // the value or the state, formatted
-	Estimate stats.Estimate `json:"estimate,omitzero"`
-	// Best is set if no comparable cell of the row is shown to be better. If several cells
-	// are best, Tied is set too. If the tied cells are not shown to be equivalent,
-	// Inconclusive is set as well.
-	Best         bool `json:"best,omitempty"`
-	Tied         bool `json:"tied,omitempty"`
-	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Lead is the factor by which the best cell of a review is ahead of the next, such as "1.9×". If the cell
-	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
-	Lead string `json:"lead,omitempty"`
-	// Undecided means that the cell is the first of a review's row, but has no clear lead.
-	Undecided bool `json:"-"`
-	// Incomparable is the reason why the cell cannot be ranked against the largest group
-	// of comparable cells in its row. See [Cell.Incomparable].
-	Incomparable string  `json:"incomparable,omitempty"`
-	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
-	Caution      string  `json:"caution,omitempty"` // the code of the first caution about this number in particular
-	Runs         []int64 `json:"runs,omitempty"`    // the evidence; empty for declared properties
-}
-
-// ScorecardState says what is known about a cell.
-type ScorecardState string
-
-// The states of a cell.
-const (
-	ScorecardMeasured     ScorecardState = "measured"
-	ScorecardDeclared     ScorecardState = "declared" // by the plugin
-	ScorecardFailed       ScorecardState = "failed"   // the runs, their verification or the recovery failed
-	ScorecardNotMeasured  ScorecardState = "not measured"
-	ScorecardNotSupported ScorecardState = "not supported"
 )
 
 // ScorecardOf computes the scorecard. It returns nil unless there are
@@ -157,9 +114,7 @@ func newScoring(c *Comparison, summaries map[*Workload]*Summary) *scoring {
 		b.ownReadMode[l.SHA256] = l.ownReadMode() != ""
 	}
 	b.columns = scorecard.NewColumns(b.convertRuns(runs), keysWithinStores(onePerConfiguration(runs)), seriesKeys)
-	for _, column := range b.columns.List {
-		b.card.Columns = append(b.card.Columns, ScorecardColumn(column))
-	}
+	b.card.Columns = b.columns.List
 	for _, l := range c.Workloads {
 		load := b.newLoad(l, summaries[l])
 		b.loads = append(b.loads, load)
@@ -204,18 +159,12 @@ func (b *scoring) convertRuns(runs []*Run) []*scorecard.Run {
 	return all
 }
 
-func convertCell(c scorecard.Cell) ScorecardCell {
-	return ScorecardCell{State: ScorecardState(c.State), Text: c.Text, Runs: c.Runs}
-}
-
 // addProperties adds rows of words. `base` supplies all fields but the name and the cells.
 func (b *scoring) addProperties(base ScorecardRow, properties ...scorecard.Property) {
 	for _, p := range properties {
 		row := base
 		row.Name = p.Name
-		for _, cell := range p.Cells {
-			row.Cells = append(row.Cells, convertCell(cell))
-		}
+		row.Cells = p.Cells
 		b.card.Rows = append(b.card.Rows, row)
 	}
 }

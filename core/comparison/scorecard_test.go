@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 // scoredRuns collects the runs of a scorecard.
@@ -153,7 +154,7 @@ func TestScorecardAgreesWithTheRanking(t *testing.T) {
 		card := c.Scorecard()
 		_, row := scoredRow(t, card, "Throughput, set")
 		for _, e := range row.Summary.Setups[1].Entries {
-			cell := row.Cells[slices.IndexFunc(card.Columns, func(c comparison.ScorecardColumn) bool { return c.Name == e.Side })]
+			cell := row.Cells[slices.IndexFunc(card.Columns, func(c scorecard.Column) bool { return c.Name == e.Side })]
 			if first := e.Rank == 1; cell.Best != first || cell.Tied != (first && e.Tied) || cell.Estimate != e.Estimate {
 				t.Fatalf("the cell is %+v, but the ranking has %+v", cell, e)
 			}

@@ -57,7 +57,7 @@ func worstRun(m Metric, median float64, rows []*Row) string {
 		return ""
 	}
 	worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
-	return phrase.If(worst > 0, " (worst run: "+metric.Unit(m.Unit).Format(worst)+")")
+	return phrase.If(worst > 0, " (worst run: "+m.Unit.Format(worst)+")")
 }
 
 // underFault reports whether a result is an anomaly in a phase with faults, where failed operations

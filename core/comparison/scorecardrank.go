@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -13,7 +14,7 @@ import (
 func (r *ScorecardRow) rank(l *scoredLoad, m Metric, part Part, rows [][]*Row) {
 	var columns []int // the columns that have a value
 	for i, cell := range r.Cells {
-		if cell.State == ScorecardMeasured {
+		if cell.State == scorecard.Measured {
 			columns = append(columns, i)
 		}
 	}

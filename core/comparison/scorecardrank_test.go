@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -132,7 +133,7 @@ func TestScorecardOfAttempts(t *testing.T) {
 				runs.add("w", "b", 200, planned, func(r *rec) { r.Position -= 6 })
 			}
 			card := comparisontest.Compare(t, runs).Scorecard()
-			if want := []comparison.ScorecardColumn{{Name: "a", Store: "a", Version: "1.0"}, {Name: "b", Store: "b", Version: "1.0"}}; !slices.Equal(card.Columns, want) {
+			if want := []scorecard.Column{{Name: "a", Store: "a", Version: "1.0"}, {Name: "b", Store: "b", Version: "1.0"}}; !slices.Equal(card.Columns, want) {
 				t.Fatalf("columns: %+v", card.Columns)
 			}
 			result, _ := scoredRow(t, card, "Throughput, set")

@@ -234,7 +234,7 @@ func scoreRows(s *Series, m Metric, part Part) []*Row {
 // addResult adds a row of numbers, unless nothing is known about any column.
 func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Part, conditions ...string) {
 	row := ScorecardRow{Group: group, Name: name, Workload: l.Workload, Summary: l.summarized, Ref: l.Ref(), Conditions: b.conditions(l, conditions...),
-		Metric: m.Name, Unit: m.Unit, Better: m.Better, Cells: make([]ScorecardCell, len(l.series))}
+		Metric: m.Name, Unit: m.Unit, Better: m.Better, Cells: make([]scorecard.Cell, len(l.series))}
 	rows := make([][]*Row, len(l.series))
 	for i, s := range l.series {
 		if s == nil {
@@ -243,40 +243,40 @@ func (b *scoring) addResult(group, name string, l *scoredLoad, m Metric, part Pa
 		}
 		rows[i] = scoreRows(s, m, part)
 		cell := scoreCell(s, m, part, rows[i])
-		if cell.State == ScorecardMeasured {
+		if cell.State == scorecard.Measured {
 			cell.Invalid, cell.Caution = b.invalidates(l, s, m, part), scoreCaution(l, s, m, part)
 		}
 		row.Cells[i] = cell
 	}
-	if slices.ContainsFunc(row.Cells, func(c ScorecardCell) bool { return c.State != ScorecardNotMeasured }) {
+	if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.State != scorecard.NotMeasured }) {
 		row.rank(l, m, part, rows)
 		b.card.Rows = append(b.card.Rows, row)
 	}
 }
 
-func scoreCell(s *Series, m Metric, part Part, rows []*Row) ScorecardCell {
-	cell := ScorecardCell{State: ScorecardMeasured, Estimate: m.Estimate(rows), Runs: scoreRunIDs(runsOf(rows))}
+func scoreCell(s *Series, m Metric, part Part, rows []*Row) scorecard.Cell {
+	cell := scorecard.Cell{State: scorecard.Measured, Estimate: m.Estimate(rows), Runs: scoreRunIDs(runsOf(rows))}
 	if m.fault || m.Name == string(workload.FigureRate) { // the medians of these metrics include runs without a value
 		cell.Estimate = s.Answer(workload.Figure(m.Name), part)
 	}
 	switch {
 	case len(rows) == 0:
-		return convertCell(scorecard.Empty(scorecard.NotMeasured))
+		return scorecard.Empty(scorecard.NotMeasured)
 	case cell.Estimate.N == 0 && m.fault && s.Fault(part).Unmeasured(m.Name) != "":
-		return convertCell(scorecard.Empty(scorecard.NotMeasured))
+		return scorecard.Empty(scorecard.NotMeasured)
 	case cell.Estimate.N == 0 && m.fault:
-		cell.State, cell.Text = ScorecardFailed, "no recovery within the run"
+		cell.State, cell.Text = scorecard.Failed, "no recovery within the run"
 	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:
-		cell.State, cell.Text = ScorecardNotMeasured, "too few samples"
+		cell.State, cell.Text = scorecard.NotMeasured, "too few samples"
 	case cell.Estimate.N == 0:
-		return convertCell(scorecard.NoResult(whyNoValue(m, rows), cell.Runs))
+		return scorecard.NoResult(whyNoValue(m, rows), cell.Runs)
 	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
-		cell.State, cell.Text, cell.Estimate = ScorecardFailed, "no rate found", stats.Estimate{}
-	case cell.Estimate.Value == 0 && m.Unit == Nanoseconds: // a watch event can arrive before the write's acknowledgement
+		cell.State, cell.Text, cell.Estimate = scorecard.Failed, "no rate found", stats.Estimate{}
+	case cell.Estimate.Value == 0 && m.Unit == metric.Nanoseconds: // a watch event can arrive before the write's acknowledgement
 		cell.Text = "0 ms"
 	default:
-		cell.Text = phrase.If(cell.Estimate.AtLeast, "at least ") + metric.Unit(m.Unit).Format(cell.Estimate.Value)
-		if m.Unit == PerSecond {
+		cell.Text = phrase.If(cell.Estimate.AtLeast, "at least ") + m.Unit.Format(cell.Estimate.Value)
+		if m.Unit == metric.PerSecond {
 			cell.Text += "/s"
 		}
 	}
@@ -299,12 +299,12 @@ func whyNoValue(m Metric, rows []*Row) string {
 }
 
 // missing explains why a column has no result for a workload.
-func (b *scoring) missing(l *scoredLoad, column int) ScorecardCell {
+func (b *scoring) missing(l *scoredLoad, column int) scorecard.Cell {
 	ops := make([]string, len(l.Parts))
 	for i, part := range l.Parts {
 		ops[i] = part.Op
 	}
-	return convertCell(b.columns.Missing(column, ops, l.setting, l.attempts[column]))
+	return b.columns.Missing(column, ops, l.setting, l.attempts[column])
 }
 
 // addDataLoss adds a row for a write-only workload that cuts the power. In such a workload,

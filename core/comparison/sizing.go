@@ -224,7 +224,7 @@ func (c *Candidate) search(measures []CapacityMeasure, pending []int) headroom.S
 	for _, s := range c.Steps {
 		step := headroom.Step{
 			Multiple:   s.Size,
-			Runs:       s.plain().Runs,
+			Runs:       s.inSearch().Runs,
 			Close:      slices.ContainsFunc(measures, s.isClose),
 			Overloaded: slices.ContainsFunc(s.deciding(), func(r CapacityRun) bool { return r.Result == StepFail || r.remedy != "" }),
 			Fatal:      slices.Contains(c.fatal, s.Size),

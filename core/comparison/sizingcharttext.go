@@ -13,7 +13,7 @@ import (
 // This file has the measures and the sentences of a sizing experiment's charts.
 
 // untargetedLatency is the latency that the steps record if no target limits one.
-var untargetedLatency = CapacityMeasure{Name: "p99", Metric: "p99", Unit: Nanoseconds}
+var untargetedLatency = CapacityMeasure{Name: "p99", Metric: "p99", Unit: metric.Nanoseconds}
 
 // Latency returns the measure of the first latency target, or else a percentile without a limit.
 func (s *Sizing) Latency() CapacityMeasure {

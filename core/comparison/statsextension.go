@@ -148,7 +148,7 @@ func (s *Summary) repeatsToExtendTo() int {
 	}
 	primary = slices.DeleteFunc(primary, func(c Compared) bool { return !c.Difference.Enough || c.Confidence == 0 })
 	for _, c := range primary {
-		if c.Outcome == Inconclusive {
+		if c.Outcome == finding.Inconclusive {
 			looks := append(slices.Clone(c.pastLooks()), stats.Sizes{A: c.Difference.A, B: c.Difference.B})
 			return max(n, stats.RepeatsAt(s.RepeatsNeeded, 1-c.Confidence, looks.level(c.Difference, Significance/float64(len(primary)))))
 		}

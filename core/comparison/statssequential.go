@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -83,7 +84,7 @@ func (s *sampled) noteSequential(m Metric) {
 
 // replay gives a cell the result of the interim analyses if its sides are a pair of a sequential
 // experiment. A fixed-sample test is not valid for data that decided when to stop.
-func (c *Cell) replay(unit Unit, baseline, side sampled) {
+func (c *Cell) replay(unit metric.Unit, baseline, side sampled) {
 	a, b := baseline.planned, side.planned
 	if a == nil || b == nil || a == b || a.test != b.test || a.comparison != b.comparison || a.deployment != b.deployment {
 		return
@@ -94,7 +95,7 @@ func (c *Cell) replay(unit Unit, baseline, side sampled) {
 	}
 	*c.Difference, c.Confidence = difference, 1-a.test.looks.Level
 	c.sequential = &sequentialResult{a.test, decision, blocks}
-	if unit == Fraction {
+	if unit == metric.Fraction {
 		c.Absolute = nil // the sequential test has only the relative difference
 	}
 }

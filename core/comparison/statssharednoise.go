@@ -8,8 +8,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/pooledvariance"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // This file judges the ratios of an experiment that repeats until its headline is decided. Such an
@@ -31,8 +33,8 @@ type roundRatios struct {
 }
 
 // noteRounds keeps the ratios of the cell's rounds, if there are enough for an interval.
-func (c *Cell) noteRounds(unit Unit, baseline, side sampled) {
-	if !c.untilHeadline || unit == Fraction || c.fixed || slices.ContainsFunc(slices.Concat(baseline.rows, side.rows), hasNoBudget) {
+func (c *Cell) noteRounds(unit metric.Unit, baseline, side sampled) {
+	if !c.untilHeadline || unit == metric.Fraction || c.fixed || slices.ContainsFunc(slices.Concat(baseline.rows, side.rows), hasNoBudget) {
 		return
 	}
 	blocks := c.sharedBlocks()
@@ -170,7 +172,7 @@ func judgeLeaders(main, others []Compared) (tests int) {
 	tests = judgeTogether(main, headlineShare*Significance/float64(mostLooks(main)), pooledvariance.Hochberg)
 	share := 1 - headlineShare
 	for _, c := range main {
-		if c.Outcome == Differs {
+		if c.Outcome == finding.Differs {
 			share += headlineShare / float64(len(main))
 		}
 	}

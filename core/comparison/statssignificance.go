@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 )
 
 // Compared is a cell that has a difference from the baseline, with its position in the tables.
@@ -47,19 +48,6 @@ func (c Cell) TooFew() string {
 	}
 	return fmt.Sprintf("too few %s: %d of %d needed", noun, min(c.Difference.A, c.Difference.B), c.Difference.Needed)
 }
-
-// Outcome is the conclusion that follows from the confidence interval of a difference.
-// [Verdict] also says which side is better, but does not distinguish [Equivalent] from
-// [Inconclusive].
-type Outcome string
-
-// The outcomes.
-const (
-	Differs      Outcome = "different"    // the interval excludes zero
-	Equivalent   Outcome = "equivalent"   // the interval includes zero and lies within the margin
-	Inconclusive Outcome = "inconclusive" // neither of the above, or there are too few repeats for an interval
-	NotTested    Outcome = "not tested"   // the workload fixes the metric, so there is no interval
-)
 
 // Criteria configure how differences are judged.
 type Criteria struct {
@@ -196,7 +184,7 @@ func (k Criteria) Split(c *Comparison, keys []string, base string) (all []*Diffe
 // leaveUntested keeps the measured effect and drops the result of the statistical test.
 func (c *Cell) leaveUntested() {
 	c.Difference.Low, c.Difference.High = math.Inf(-1), math.Inf(1)
-	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = NotTested, Same, math.NaN(), 0, 0
+	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = finding.NotTested, Same, math.NaN(), 0, 0
 }
 
 // judgeFamily computes the intervals of all cells at one significance level, and derives
@@ -263,16 +251,16 @@ func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
 	c.RepeatsNeeded = 0
 	switch decision {
 	case stats.Different:
-		c.Outcome, c.Verdict = Differs, Worse
+		c.Outcome, c.Verdict = finding.Differs, Worse
 		if c.Incomparable() != "" || c.Table.server && c.Table.Better == "" {
 			c.Verdict = Different
 		} else if d.Low > 0 == (c.Table.Better == "higher") {
 			c.Verdict = Better
 		}
 	case stats.Equal:
-		c.Outcome, c.Verdict = Equivalent, Same
+		c.Outcome, c.Verdict = finding.Equivalent, Same
 	default:
-		c.Outcome, c.Verdict = Inconclusive, Same
+		c.Outcome, c.Verdict = finding.Inconclusive, Same
 		c.RepeatsNeeded = repeats()
 		if !d.Enough {
 			c.Verdict = TooFew

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -87,7 +88,7 @@ func TestThroughputAtAFixedRate(t *testing.T) {
 		}), "store")
 	}
 	all := at(498)
-	if c := cellOf(t, all, "throughput"); c.Outcome != comparison.NotTested || c.Difference.Known() || !math.IsNaN(c.Adjusted) || all[0].Primary != "p99" {
+	if c := cellOf(t, all, "throughput"); c.Outcome != finding.NotTested || c.Difference.Known() || !math.IsNaN(c.Adjusted) || all[0].Primary != "p99" {
 		t.Errorf("both keep up: primary %s, %+v", all[0].Primary, c.Cell)
 	}
 	if checked, err := checkThresholds(all, thresholds(t, "throughput<-0.1%")); err != nil || len(checked[0].Exceeded) != 1 {
@@ -124,7 +125,7 @@ func generated(random *rand.Rand) []made {
 
 func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 	testenv.Slow(t)
-	random, seen := rand.New(rand.NewPCG(30, 4)), map[comparison.Outcome]int{}
+	random, seen := rand.New(rand.NewPCG(30, 4)), map[finding.Outcome]int{}
 	for trial := range 150 {
 		all, err := comparisontest.Compare(t, generated(random)).By([]string{"store"}, "")
 		if err != nil {
@@ -134,22 +135,22 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 		k.Judge(all)
 		exceeded := 0
 		for _, c := range all[0].Compared() {
-			d, outcome, verdicts := c.Difference, comparison.Inconclusive, []comparison.Verdict{comparison.Same, comparison.TooFew}
+			d, outcome, verdicts := c.Difference, finding.Inconclusive, []comparison.Verdict{comparison.Same, comparison.TooFew}
 			switch {
 			case d.Low > 0 && c.Table.Better == "higher", d.High < 0 && c.Table.Better == "lower":
-				outcome, verdicts = comparison.Differs, []comparison.Verdict{comparison.Better}
+				outcome, verdicts = finding.Differs, []comparison.Verdict{comparison.Better}
 			case d.Low > 0, d.High < 0:
-				outcome, verdicts = comparison.Differs, []comparison.Verdict{comparison.Worse}
+				outcome, verdicts = finding.Differs, []comparison.Verdict{comparison.Worse}
 			case d.Low >= -k.Margin && d.High <= k.Margin:
-				outcome, verdicts = comparison.Equivalent, verdicts[:1]
+				outcome, verdicts = finding.Equivalent, verdicts[:1]
 			}
 			seen[outcome]++
 			agrees := c.Outcome == outcome && slices.Contains(verdicts, c.Verdict) && c.Confidence >= 0.95 && c.Confidence < 1
 			if d.Known() {
-				agrees = agrees && d.Low <= d.Effect && d.Effect <= d.High && c.RepeatsNeeded > min(d.A, d.B) == (outcome == comparison.Inconclusive)
+				agrees = agrees && d.Low <= d.Effect && d.Effect <= d.High && c.RepeatsNeeded > min(d.A, d.B) == (outcome == finding.Inconclusive)
 			}
 			if c.Test == "paired t" { // the intervals of rank tests are conservative with ties
-				agrees = agrees && c.Adjusted <= comparison.Significance == (outcome == comparison.Differs)
+				agrees = agrees && c.Adjusted <= comparison.Significance == (outcome == finding.Differs)
 			}
 			if !agrees {
 				t.Errorf("trial %d, %s: want %s: %+v, %+v", trial, c.Table.Name, outcome, c.Cell, d)
@@ -163,7 +164,7 @@ func TestIntervalsVerdictsAndThresholdsAgree(t *testing.T) {
 			t.Errorf("trial %d: %d intervals are beyond the threshold: %+v", trial, exceeded, checked)
 		}
 	}
-	if min(seen[comparison.Differs], seen[comparison.Equivalent], seen[comparison.Inconclusive]) < 50 {
+	if min(seen[finding.Differs], seen[finding.Equivalent], seen[finding.Inconclusive]) < 50 {
 		t.Errorf("an outcome is hardly covered: %v", seen)
 	}
 }

@@ -166,7 +166,7 @@ func readMainSetup(s *comparison.Summary) (leaders, factors []string, undecided 
 			factors = append(factors, e.Ratio.Factor())
 			if e.Group == 0 || r.Entries[0].Rank == 0 {
 				wins = wins && e.Ratio.Behind()
-				undecided = undecided || e.Ratio.Outcome == comparison.Inconclusive
+				undecided = undecided || e.Ratio.Outcome == finding.Inconclusive
 			}
 		}
 		if wins {

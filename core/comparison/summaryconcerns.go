@@ -16,9 +16,9 @@ import (
 // may be the baseline, because the default baseline is just the side that measured best.
 type regression struct {
 	Compared
-	worse, better int   // sides
-	ratio         Ratio // of the worse side to the better
-	requested     bool  // the user named the metric
+	worse, better int           // sides
+	ratio         finding.Ratio // of the worse side to the better
+	requested     bool          // the user named the metric
 }
 
 // hiddenRegressions returns the regressions that the headline's finding does not imply, the most
@@ -46,7 +46,7 @@ func (s *Summary) hiddenRegressions(d *Differences, claim finding.Claim, main fi
 			Noun:    r.Table.noun(),
 			Worse:   r.worse,
 			Better:  r.better,
-			Ratio:   r.ratio.plain(),
+			Ratio:   r.ratio,
 			Medians: r.medians(),
 			Covered: r.Primary || r.Table.fault,
 		})
@@ -61,7 +61,7 @@ func (r regression) medians() string {
 	if worse.N == 0 || better.N == 0 || worse.AtLeast || better.AtLeast || !r.ratio.Known() {
 		return ""
 	}
-	unit := metric.Unit(r.Table.Unit)
+	unit := r.Table.Unit
 	return unit.Format(worse.Value) + " against " + unit.Format(better.Value)
 }
 
@@ -144,7 +144,7 @@ func (d *Differences) withAllMetrics() *Differences {
 // Fractions are excluded: the margin is relative and their baseline is usually zero. Failed
 // operations and lost leases have their own clause or warning.
 func (c Compared) beyondMargin() bool {
-	return c.Table.Unit != Fraction && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
+	return c.Table.Unit != metric.Fraction && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
 }
 
 // operationFailures counts the failures of one operation in one series, on one side.

@@ -11,25 +11,26 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/target"
 )
 
 // TargetResult is the result of one absolute target for one series. It passes only if every
 // run of the series meets the target.
 type TargetResult struct {
-	Workload string   `json:"workload"` // name@version
-	Series   string   `json:"series"`
-	Target   string   `json:"target"`
-	Result   string   `json:"result"` // TargetPass, TargetFail or TargetNotJudged
-	Metric   string   `json:"metric"`
-	Unit     Unit     `json:"unit"`
-	Limit    float64  `json:"limit"`
-	Worst    *float64 `json:"worst,omitempty"`    // the worst value in any run; nil if there is none
-	AtLeast  bool     `json:"at_least,omitempty"` // Worst is a lower bound, such as the ceiling of a rate search
-	Where    string   `json:"where,omitempty"`    // the phase, group and operation that had the worst value
-	Runs     int      `json:"runs"`
-	Met      int      `json:"met"`              // the number of runs that met the target
-	Reason   string   `json:"reason,omitempty"` // why a run has no value, or was not judged
+	Workload string      `json:"workload"` // name@version
+	Series   string      `json:"series"`
+	Target   string      `json:"target"`
+	Result   string      `json:"result"` // TargetPass, TargetFail or TargetNotJudged
+	Metric   string      `json:"metric"`
+	Unit     metric.Unit `json:"unit"`
+	Limit    float64     `json:"limit"`
+	Worst    *float64    `json:"worst,omitempty"`    // the worst value in any run; nil if there is none
+	AtLeast  bool        `json:"at_least,omitempty"` // Worst is a lower bound, such as the ceiling of a rate search
+	Where    string      `json:"where,omitempty"`    // the phase, group and operation that had the worst value
+	Runs     int         `json:"runs"`
+	Met      int         `json:"met"`              // the number of runs that met the target
+	Reason   string      `json:"reason,omitempty"` // why a run has no value, or was not judged
 
 	remedy   string  // if the target was not judged
 	judged   *[]*Run // a pointer, which keeps the type comparable
@@ -159,9 +160,9 @@ func judgeTarget(
 	runs []*targetRun,
 	failures []gate.Failures,
 ) (TargetResult, gate.Decision, error) {
-	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, Unit(t.Metric.Unit), t.Limit, len(runs)
+	result.Target, result.Metric, result.Unit, result.Limit, result.Runs = t.String(), t.Metric.Name, t.Metric.Unit, t.Limit, len(runs)
 	if t.Metric.Server != nil && t.Limit == 0 { // zero has no unit
-		result.Unit = Unit(runs[0].serverMetrics.defined[t.Metric.Name].Unit)
+		result.Unit = runs[0].serverMetrics.defined[t.Metric.Name].Unit
 	}
 	overall := gate.Decision{Status: gate.Passed}
 	for _, r := range runs {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 func experimentAddress(id int64) string { return fmt.Sprintf("/experiments/%d", id) }
@@ -85,9 +86,9 @@ func (c compared) summary() report.Section {
 		}
 	}
 	if card := section.Scorecard(); card != nil {
-		card.Link = func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string {
+		card.Link = func(row comparison.ScorecardRow, cell scorecard.Cell) string {
 			switch {
-			case row.Metric != "" && cell.State != comparison.ScorecardFailed:
+			case row.Metric != "" && cell.State != scorecard.Failed:
 				return results(c.About(row.Workload))
 			case len(cell.Runs) > 0:
 				return runList(cell.Runs)

@@ -70,7 +70,7 @@ func (g *grid) noteLead(r finding.Ratio, at position, m metric.Metric, base, sid
 
 // noteChange is like noteLead, for the change of a cell.
 func (g *grid) noteChange(c comparison.Compared, at position, m metric.Metric, side int) {
-	if c.NoLead != "" || g.asLeads && c.Outcome == comparison.NotTested {
+	if c.NoLead != "" || g.asLeads && c.Outcome == finding.NotTested {
 		return
 	}
 	if g.asLeads && c.Absolute == nil {
@@ -90,7 +90,7 @@ func (g *grid) noteChange(c comparison.Compared, at position, m metric.Metric, s
 
 func leadOf(c comparison.Compared) finding.Ratio {
 	r := c.Ratio()
-	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), AtCeiling: c.AtCeiling}
+	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: r.Outcome, AtCeiling: c.AtCeiling}
 }
 
 // repeatsLead reports whether a line's throughput follows from that of the first line of its mix, whose shares
@@ -119,9 +119,9 @@ func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (c
 	switch {
 	case c.ReservedBy != "":
 		change.Verdict = "set by " + c.ReservedBy
-	case c.Outcome == comparison.NotTested:
+	case c.Outcome == finding.NotTested:
 		return answer.Change{Effect: phrase.If(!g.asLeads, change.Effect), Verdict: "fixed rate"}
-	case c.Outcome == comparison.Inconclusive && c.AtCeiling:
+	case c.Outcome == finding.Inconclusive && c.AtCeiling:
 		change.Verdict = "search at its ceiling"
 	case !change.Tested:
 		change.Verdict = ""
@@ -136,9 +136,9 @@ func (g *grid) changeOfCell(c comparison.Compared, m metric.Metric, side int) (c
 func verdictOnChange(c comparison.Cell) string {
 	d := cmp.Or(c.Absolute, c.Difference)
 	switch {
-	case c.Outcome == comparison.Equivalent:
+	case c.Outcome == finding.Equivalent:
 		return string(c.Outcome)
-	case c.Outcome != comparison.Inconclusive:
+	case c.Outcome != finding.Inconclusive:
 		return string(c.Verdict)
 	case d.Low > 0 || d.High < 0:
 		return mayBeChance

@@ -137,7 +137,7 @@ func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
 			c.Summarize(all, nil)
 			for _, cell := range all[0].Compared() {
 				if cell.Table.Name == "p50" { // as if the correction for many tests had withheld the verdict
-					cell.Outcome = comparison.Inconclusive
+					cell.Outcome = finding.Inconclusive
 					cell.Verdict = comparison.Same
 				}
 			}

@@ -44,7 +44,7 @@ func (s *shownValues) addChange(c answer.Change, level float64) {
 	s.tested = s.tested || c.Tested
 	s.untested = s.untested || !c.Tested && (c.Verdict == "" || c.Verdict == "not judged")
 	s.mayBeChance = s.mayBeChance || c.Verdict == mayBeChance
-	s.equivalent = s.equivalent || c.Verdict == string(comparison.Equivalent)
+	s.equivalent = s.equivalent || c.Verdict == string(finding.Equivalent)
 	s.unlike = s.unlike || c.Unlike
 }
 

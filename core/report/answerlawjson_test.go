@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
 
@@ -122,8 +123,8 @@ func (l jsonWorkload) value(row answer.Row, side, sides int) (e stats.Estimate, 
 }
 
 // ratio says how many times worse a side is than the baseline. The summary's outcome takes precedence over the cell's.
-func (l jsonWorkload) ratio(row answer.Row, side int, cell comparison.Cell) comparison.Ratio {
-	r := comparison.Ratio{Value: 1 + cell.Difference.Effect, Outcome: cell.Outcome}
+func (l jsonWorkload) ratio(row answer.Row, side int, cell comparison.Cell) finding.Ratio {
+	r := finding.Ratio{Value: 1 + cell.Difference.Effect, Outcome: cell.Outcome}
 	if row.Metric.Name == "throughput" {
 		r.Value = 1 / r.Value
 	}
@@ -142,7 +143,7 @@ func (l jsonWorkload) ratio(row answer.Row, side int, cell comparison.Cell) comp
 			case [2]string{sideNames[side], sideNames[0]}:
 				return p.Ratio
 			case [2]string{sideNames[0], sideNames[side]}:
-				return comparison.Ratio{Value: 1 / p.Ratio.Value, Outcome: p.Ratio.Outcome}
+				return finding.Ratio{Value: 1 / p.Ratio.Value, Outcome: p.Ratio.Outcome}
 			}
 		}
 	}
@@ -156,14 +157,14 @@ func roundsTo(value float64, text string) bool {
 	return err == nil && math.Abs(shown-value) <= 0.501*math.Pow10(-len(decimals))
 }
 
-func leadAgrees(c answer.Change, side int, r comparison.Ratio) bool {
+func leadAgrees(c answer.Change, side int, r finding.Ratio) bool {
 	ahead := sideNames[0]
 	if r.Value < 1 {
 		ahead = sideNames[side]
 		r.Value = 1 / r.Value
 	}
 	isClear := c.Tested && (c.Verdict == "" || c.Verdict == "significant")
-	sameVerdict := isClear == (r.Outcome == comparison.Differs) && (c.Verdict == "equivalent") == (r.Outcome == comparison.Equivalent)
+	sameVerdict := isClear == (r.Outcome == finding.Differs) && (c.Verdict == "equivalent") == (r.Outcome == finding.Equivalent)
 	if c.Effect == noLead {
 		return sameVerdict && roundsTo(r.Value, "1.00")
 	}
@@ -182,9 +183,9 @@ func changeAgrees(c answer.Change, cell comparison.Cell) bool {
 	switch {
 	case cell.Verdict == comparison.TooFew:
 		return verdict == ""
-	case cell.Outcome == comparison.Differs:
+	case cell.Outcome == finding.Differs:
 		return verdict == string(cell.Verdict)
-	case cell.Outcome == comparison.Inconclusive:
+	case cell.Outcome == finding.Inconclusive:
 		return verdict == unclear || verdict == mayBeChance
 	}
 	return verdict == string(cell.Outcome)

@@ -43,7 +43,7 @@ func (g *grid) metricOf(f workload.Figure) metric.Metric {
 	m.Name = cmp.Or(m.Name, string(f))
 	for _, own := range slices.Concat(g.Metrics(), g.metrics) {
 		if own.Name == m.Name {
-			m.Unit = metric.Unit(own.Unit)
+			m.Unit = own.Unit
 		}
 	}
 	return m

@@ -194,7 +194,7 @@ func (g *grid) hasRow(at position, m metric.Metric, isMain bool, main []metric.M
 		return false
 	}
 	for side, c := range row.Cells {
-		if c.Primary || c.Outcome == comparison.Differs && !g.comparesProducts() && !g.changesAlike(at.setup, side, c.Verdict, main) {
+		if c.Primary || c.Outcome == finding.Differs && !g.comparesProducts() && !g.changesAlike(at.setup, side, c.Verdict, main) {
 			return true
 		}
 	}

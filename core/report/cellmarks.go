@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -14,26 +14,26 @@ import (
 // format, so that nothing depends on colour.
 var scoreMarks = []scoreMark{
 	{"★", "best", "significantly better than every comparable result",
-		func(c comparison.ScorecardCell) bool { return c.Best && !c.Tied }},
+		func(c scorecard.Cell) bool { return c.Best && !c.Tied }},
 	{"≈", "tied", "equivalent to the best",
-		func(c comparison.ScorecardCell) bool { return c.Tied && !c.Inconclusive }},
+		func(c scorecard.Cell) bool { return c.Tied && !c.Inconclusive }},
 	{"?", "inconclusive", "the runs do not show which is best",
-		func(c comparison.ScorecardCell) bool { return c.Inconclusive }},
+		func(c scorecard.Cell) bool { return c.Inconclusive }},
 	{"†", "not comparable", "guarantees, transport, session timeouts, lock storage or reserved memory differ, so it is ranked separately",
-		func(c comparison.ScorecardCell) bool { return c.Incomparable != "" }},
+		func(c scorecard.Cell) bool { return c.Incomparable != "" }},
 	{"!", "invalid", "do not use this number",
-		func(c comparison.ScorecardCell) bool { return c.Invalid }},
+		func(c scorecard.Cell) bool { return c.Invalid }},
 	{"✗", "failed", "the runs, their verification or the recovery failed",
-		func(c comparison.ScorecardCell) bool { return c.State == comparison.ScorecardFailed }},
+		func(c scorecard.Cell) bool { return c.State == scorecard.Failed }},
 }
 
 type scoreMark struct {
 	Symbol, Name, Meaning string
-	applies               func(comparison.ScorecardCell) bool
+	applies               func(scorecard.Cell) bool
 }
 
 // cells returns the cells of all rows.
-func (s Scorecard) cells() (all []comparison.ScorecardCell) {
+func (s Scorecard) cells() (all []scorecard.Cell) {
 	for _, r := range s.Rows {
 		all = append(all, r.Cells...)
 	}
@@ -66,7 +66,7 @@ func (s Scorecard) marks() scoreMarkList {
 			codes = append(codes, code)
 			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
 			symbol := raised.Replace(strconv.Itoa(len(codes)))
-			marks = append(marks, scoreMark{symbol, code, effect, func(c comparison.ScorecardCell) bool { return c.Caution == code }})
+			marks = append(marks, scoreMark{symbol, code, effect, func(c scorecard.Cell) bool { return c.Caution == code }})
 		}
 	}
 	return marks
@@ -78,7 +78,7 @@ var raised = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4
 type scoreMarkList []scoreMark
 
 // of returns the marks of a cell.
-func (l scoreMarkList) of(c comparison.ScorecardCell) scoreMarkList {
+func (l scoreMarkList) of(c scorecard.Cell) scoreMarkList {
 	return slices.DeleteFunc(slices.Clone(l), func(m scoreMark) bool { return !m.applies(c) })
 }
 

@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -75,7 +74,7 @@ func timeline(of *overtime.Table, typed display.Sides) *document.Columns[int] {
 	for _, op := range of.Operations {
 		for _, side := range typed.Stores(of.Sides) {
 			t.AddNumbers(storename.Label(side)+"\n"+overtime.ValueHeading(of.Metric, op), func(i int) string {
-				return estimateCells(comparison.Unit(of.Metric.Unit), of.Rows[i].Case(of.Setup, op).Value(side))[0]
+				return estimateCells(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))[0]
 			})
 		}
 		for _, rival := range typed.Stores(of.Rivals()) {

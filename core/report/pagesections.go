@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -84,7 +85,7 @@ func (r Review) page() (Page, error) {
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
 	failures := page.addLinked(r.failures())
 	if card := page.Sections[0].scorecard; card != nil {
-		card.Link = func(row comparison.ScorecardRow, _ comparison.ScorecardCell) string {
+		card.Link = func(row comparison.ScorecardRow, _ scorecard.Cell) string {
 			if row.Workload == nil && row.Ref != "" { // every run of the workload failed
 				return failures
 			}

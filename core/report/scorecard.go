@@ -9,8 +9,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/average"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/views/answer"
 	"github.com/benchctl/benchctl/internal/views/document"
@@ -21,7 +21,7 @@ type Scorecard struct {
 	*comparison.Scorecard
 	// Link returns the address of a cell's evidence. If Link is nil or returns "", the cell
 	// has no link.
-	Link func(row comparison.ScorecardRow, cell comparison.ScorecardCell) string
+	Link func(row comparison.ScorecardRow, cell scorecard.Cell) string
 
 	cautions bool               // mark the cells' cautions, because no workload's section follows
 	review   *conclusion.Review // set if the scorecard is that of a review
@@ -81,8 +81,8 @@ func (s Scorecard) source(r comparison.ScorecardRow) string {
 	return strings.TrimSuffix(name+", "+r.Conditions, ", ")
 }
 
-func (s Scorecard) address(r comparison.ScorecardRow, c comparison.ScorecardCell) string {
-	if s.Link == nil || c.State == comparison.ScorecardNotMeasured && len(c.Runs) == 0 {
+func (s Scorecard) address(r comparison.ScorecardRow, c scorecard.Cell) string {
+	if s.Link == nil || c.State == scorecard.NotMeasured && len(c.Runs) == 0 {
 		return ""
 	}
 	return s.Link(r, c)
@@ -134,13 +134,13 @@ func (s Scorecard) table() (t document.GroupedTable, sources document.Sentences)
 	return t, sources
 }
 
-func scoreStyle(c comparison.ScorecardCell) document.Style {
+func scoreStyle(c scorecard.Cell) document.Style {
 	switch {
 	case c.Invalid:
 		return document.Struck
 	case c.Best && !c.Tied:
 		return document.Bold
-	case c.State == comparison.ScorecardNotMeasured:
+	case c.State == scorecard.NotMeasured:
 		return document.Italic
 	}
 	return ""
@@ -195,7 +195,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 			}
 			cell.Spread = rename(c.Lead)
 			if s.review == nil && c.Estimate.N > 0 && c.Estimate.Known() && c.Estimate.Value > 0 && !c.Estimate.AtLeast {
-				_, cell.Spread = answer.Estimate(metric.Unit(r.Unit), c.Estimate)
+				_, cell.Spread = answer.Estimate(r.Unit, c.Estimate)
 				intervals = true
 			}
 			row.Cells = append(row.Cells, cell)
@@ -228,15 +228,15 @@ func (s Scorecard) HTML() (template.HTML, error) {
 		short := names.Side(c.Name, c.Version)
 		full := names.Versioned(c.Name, c.Version)
 		version, follows := strings.CutPrefix(full, short+" ")
-		columns[i] = comparison.ScorecardColumn{Name: full}
+		columns[i] = scorecard.Column{Name: full}
 		if follows {
-			columns[i] = comparison.ScorecardColumn{Name: short, Version: version}
+			columns[i] = scorecard.Column{Name: short, Version: version}
 		}
 	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
 		Lead                    string
-		Columns                 []comparison.ScorecardColumn
+		Columns                 []scorecard.Column
 		Span                    int
 		Groups                  []scoreGroupView
 		Legend, Warnings, Notes []string
@@ -244,7 +244,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	return template.HTML(b.String()), err
 }
 
-func scoreClass(c comparison.ScorecardCell) string {
+func scoreClass(c scorecard.Cell) string {
 	switch {
 	case c.Invalid:
 		return "is-invalid"

@@ -7,22 +7,23 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 func TestScorecardForms(t *testing.T) {
-	const measured = comparison.ScorecardMeasured
+	const measured = scorecard.Measured
 	w := &comparison.Workload{Name: "w"}
 	card := report.Scorecard{
 		Scorecard: &comparison.Scorecard{
-			Columns: []comparison.ScorecardColumn{{Name: "a"}, {Name: "<b>|"}}, Conditions: "3 nodes",
+			Columns: []scorecard.Column{{Name: "a"}, {Name: "<b>|"}}, Conditions: "3 nodes",
 			Rows: []comparison.ScorecardRow{
-				{Group: "Performance", Name: "Throughput", Workload: w, Conditions: "reads=90", Cells: []comparison.ScorecardCell{
-					{State: measured, Text: "20/s", Best: true}, {State: comparison.ScorecardNotMeasured, Text: "not measured"}}},
-				{Group: "Performance", Name: "Lock rate", Workload: w, Cells: []comparison.ScorecardCell{
+				{Group: "Performance", Name: "Throughput", Workload: w, Conditions: "reads=90", Cells: []scorecard.Cell{
+					{State: measured, Text: "20/s", Best: true}, {State: scorecard.NotMeasured, Text: "not measured"}}},
+				{Group: "Performance", Name: "Lock rate", Workload: w, Cells: []scorecard.Cell{
 					{State: measured, Text: "5/s", Invalid: true}, {State: measured, Text: "6/s", Best: true, Tied: true}}},
 			},
 		},
-		Link: func(r comparison.ScorecardRow, _ comparison.ScorecardCell) string { return "#" + r.Workload.Name },
+		Link: func(r comparison.ScorecardRow, _ scorecard.Cell) string { return "#" + r.Workload.Name },
 	}
 	var markdown, text strings.Builder
 	if err := card.WriteMarkdown(&markdown); err != nil {
@@ -56,10 +57,10 @@ func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
 		{Name: "Throughput", Workload: &comparison.Workload{Name: "w"}, Conditions: "reads=90"}, {Name: "Writes"},
 	}}
 	for _, store := range strings.Fields("a b c d e f") {
-		card.Columns = append(card.Columns, comparison.ScorecardColumn{Name: store, Store: store})
-		card.Rows[0].Cells = append(card.Rows[0].Cells, comparison.ScorecardCell{State: comparison.ScorecardMeasured, Text: "20/s",
+		card.Columns = append(card.Columns, scorecard.Column{Name: store, Store: store})
+		card.Rows[0].Cells = append(card.Rows[0].Cells, scorecard.Cell{State: scorecard.Measured, Text: "20/s",
 			Estimate: stats.Estimate{N: 1, Value: 20}, Best: true, Tied: true, Inconclusive: true})
-		card.Rows[1].Cells = append(card.Rows[1].Cells, comparison.ScorecardCell{State: comparison.ScorecardDeclared, Text: "after fsync on a majority"})
+		card.Rows[1].Cells = append(card.Rows[1].Cells, scorecard.Cell{State: scorecard.Declared, Text: "after fsync on a majority"})
 	}
 	card.Rows[0].Cells[1].Caution, card.Columns[0].Version = "not-steady", "A 1.0"
 	var text strings.Builder

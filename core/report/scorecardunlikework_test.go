@@ -6,13 +6,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/report"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 func TestEveryScorecardMarksUnlikeWork(t *testing.T) {
 	card := report.Scorecard{Scorecard: &comparison.Scorecard{
-		Columns: []comparison.ScorecardColumn{{Name: "a"}, {Name: "b"}},
-		Rows: []comparison.ScorecardRow{{Name: "Lock rate", Workload: &comparison.Workload{Name: "w"}, Cells: []comparison.ScorecardCell{
-			{State: comparison.ScorecardMeasured, Text: "5/s", Caution: "native-lock"}, {State: comparison.ScorecardMeasured, Text: "6/s"},
+		Columns: []scorecard.Column{{Name: "a"}, {Name: "b"}},
+		Rows: []comparison.ScorecardRow{{Name: "Lock rate", Workload: &comparison.Workload{Name: "w"}, Cells: []scorecard.Cell{
+			{State: scorecard.Measured, Text: "5/s", Caution: "native-lock"}, {State: scorecard.Measured, Text: "6/s"},
 		}}},
 	}}
 	var text strings.Builder

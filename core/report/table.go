@@ -7,7 +7,6 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/views/answer"
@@ -128,8 +127,8 @@ func writeText(w io.Writer, blocks ...document.Block) error {
 }
 
 // estimateCells formats an estimate and its interval.
-func estimateCells(u comparison.Unit, e stats.Estimate) []string {
-	value, interval := answer.Estimate(metric.Unit(u), e)
+func estimateCells(u metric.Unit, e stats.Estimate) []string {
+	value, interval := answer.Estimate(u, e)
 	return []string{value, interval}
 }
 

@@ -31,8 +31,8 @@ func targetsTable(results []comparison.TargetResult) (t Table, reasons []string)
 			result = strings.ToUpper(result)
 		}
 		if r.Worst != nil {
-			measured = metric.Unit(r.Unit).Format(*r.Worst)
-			if r.Unit == comparison.PerSecond {
+			measured = r.Unit.Format(*r.Worst)
+			if r.Unit == metric.PerSecond {
 				measured += "/s"
 			}
 			if r.AtLeast {

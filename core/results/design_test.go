@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
@@ -161,7 +162,7 @@ func warns(caveats []comparison.Caveat, kind *warning.Kind) bool {
 	return slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == kind.Code })
 }
 
-func differs(c comparison.Compared) bool { return c.Outcome == comparison.Differs }
+func differs(c comparison.Compared) bool { return c.Outcome == finding.Differs }
 
 // trials returns the number of experiments to simulate. STATS_TEST_LONG selects the long form.
 func trials(short, long int) int {
@@ -188,8 +189,8 @@ func checkRate(t *testing.T, wrong, trials int) {
 // pair and has either store as its baseline.
 func (s *simulation) checkAgreement(decided []comparison.Decided, reversed bool) {
 	s.t.Helper()
-	outcomes := map[comparison.Decision]comparison.Outcome{
-		comparison.DecidedDifferent: comparison.Differs, comparison.DecidedEqual: comparison.Equivalent, comparison.Undecided: comparison.Inconclusive,
+	outcomes := map[comparison.Decision]finding.Outcome{
+		comparison.DecidedDifferent: finding.Differs, comparison.DecidedEqual: finding.Equivalent, comparison.Undecided: finding.Inconclusive,
 	}
 	for i, pair := range s.plan.Pairs() {
 		baseline := pair.A.Store

@@ -285,9 +285,9 @@ func (b *resultBuilder) seriesOf(r comparison.Ranking) string {
 	return ""
 }
 
-func leadOf(versus, side string, r comparison.Ratio, incomparable bool) overtime.Lead {
-	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: finding.Outcome(r.Outcome)}
-	ratio.Flaw = finding.Flaw(r.NoLead())
+func leadOf(versus, side string, r finding.Ratio, incomparable bool) overtime.Lead {
+	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: r.Outcome}
+	ratio.Flaw = r.Flaw
 	if ratio.Value < 1 {
 		return overtime.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
 	}

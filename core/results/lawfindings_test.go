@@ -240,7 +240,7 @@ func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
 				r.Fatalf("%s: the inverse is %+v, want %+v", cell.Table.Name, got, want)
 			}
 			// Equivalence is not symmetric, because the margin is a fraction of the baseline.
-			if (got.Outcome == comparison.Differs) != (want.Outcome == comparison.Differs) {
+			if (got.Outcome == finding.Differs) != (want.Outcome == finding.Differs) {
 				r.Fatalf("%s is %s, but %s after the swap", cell.Table.Name, want.Outcome, got.Outcome)
 			}
 		}

@@ -37,7 +37,7 @@ type tableRatio struct {
 // tableOf returns the ratios of a summary, and the text of the tables that a report shows for them.
 func tableOf(c *conclusion.Comparison) (ratios []tableRatio, text string) {
 	s := c.Workloads[0].Summary
-	add := func(ahead, behind string, r comparison.Ratio) {
+	add := func(ahead, behind string, r finding.Ratio) {
 		ratios = append(ratios, tableRatio{ahead, behind, r.Factor(), r.Value, r.Behind()})
 	}
 	rankings := s.Ranking

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -141,7 +142,7 @@ func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison
 		versions = append(versions, versionOf(run.Run))
 	}
 	slices.Sort(versions)
-	column := comparison.ScorecardColumn{Name: name, Store: runs[0].Store, Version: strings.Join(slices.Compact(versions), " or ")}
+	column := scorecard.Column{Name: name, Store: runs[0].Store, Version: strings.Join(slices.Compact(versions), " or ")}
 	if !slices.Contains(b.Columns, column) {
 		b.Columns = append(b.Columns, column)
 		b.runs = append(b.runs, nil)
@@ -161,12 +162,12 @@ func (b *reviewBuilder) addColumnsWithoutResult(p *reviewPart) {
 		if len(b.columnsOf(p, run.Store)) > 0 {
 			continue
 		}
-		i := slices.IndexFunc(b.Columns, func(c comparison.ScorecardColumn) bool {
+		i := slices.IndexFunc(b.Columns, func(c scorecard.Column) bool {
 			return c.Name == run.Store && (run.StoreVersion == "" || c.Version == versionOf(&run))
 		})
 		if i < 0 {
 			i = len(b.Columns)
-			b.Columns = append(b.Columns, comparison.ScorecardColumn{Name: run.Store, Store: run.Store, Version: versionOf(&run)})
+			b.Columns = append(b.Columns, scorecard.Column{Name: run.Store, Store: run.Store, Version: versionOf(&run)})
 			b.runs = append(b.runs, nil)
 		}
 		p.columns[run.Store] = i
@@ -283,14 +284,14 @@ const (
 )
 
 // addRow adds a row with some cells by column, unless none has a text.
-func (b *reviewBuilder) addRow(detail int, name string, cells map[int]comparison.ScorecardCell) {
+func (b *reviewBuilder) addRow(detail int, name string, cells map[int]scorecard.Cell) {
 	row := comparison.ScorecardRow{Group: b.group, Topic: b.topic, Detail: detail, Name: name}
 	known := false
 	for column := range b.Columns {
 		cell := cells[column]
 		known = known || cell.Text != ""
 		if cell.Text == "" {
-			cell = comparison.ScorecardCell{State: comparison.ScorecardNotMeasured, Text: "–"}
+			cell = scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
 		}
 		row.Cells = append(row.Cells, cell)
 	}
@@ -299,8 +300,8 @@ func (b *reviewBuilder) addRow(detail int, name string, cells map[int]comparison
 	}
 }
 
-func measured(text string) comparison.ScorecardCell {
-	return comparison.ScorecardCell{State: comparison.ScorecardMeasured, Text: text}
+func measured(text string) scorecard.Cell {
+	return scorecard.Cell{State: scorecard.Measured, Text: text}
 }
 
 func (b *reviewBuilder) note(texts ...string) {
@@ -316,7 +317,7 @@ func (b *reviewBuilder) note(texts ...string) {
 func (b *reviewBuilder) sortColumns(typed display.Sides) {
 	before := b.Columns
 	runs := slices.Clone(b.runs)
-	b.Columns = display.ByStore(typed, before, func(c comparison.ScorecardColumn) string { return c.Store })
+	b.Columns = display.ByStore(typed, before, func(c scorecard.Column) string { return c.Store })
 	for i, column := range b.Columns {
 		b.runs[i] = runs[slices.Index(before, column)]
 	}

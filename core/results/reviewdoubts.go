@@ -9,10 +9,10 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/archive"
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/calendar"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
@@ -22,13 +22,13 @@ import (
 // addViolations adds a row to the first group of a source, whose rows begin at `first`.
 func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	stores, counts := p.of.violators()
-	cells := map[int]comparison.ScorecardCell{}
+	cells := map[int]scorecard.Cell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
 		name := reviewfacts.Names(b.Review).Name(store)
 		p.violations = append(p.violations, fmt.Sprintf("In %s, %s violated a guarantee: verification failed %s.", p.name, name, failed))
 		for _, column := range b.columnsOf(p, store) {
-			cells[column] = comparison.ScorecardCell{State: comparison.ScorecardFailed, Text: failed}
+			cells[column] = scorecard.Cell{State: scorecard.Failed, Text: failed}
 			p.distrusted = append(p.distrusted, column)
 		}
 	}
@@ -45,7 +45,7 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 }
 
 // markInvalid marks the cells of the stores that cannot be trusted. No cell of that row is then called better.
-func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
+func markInvalid(cells []scorecard.Cell, distrusted []int) {
 	for i := range cells {
 		cell := &cells[i]
 		if len(distrusted) > 0 {
@@ -53,16 +53,16 @@ func markInvalid(cells []comparison.ScorecardCell, distrusted []int) {
 			cell.Lead = ""
 			cell.Undecided = false
 		}
-		if slices.Contains(distrusted, i) && cell.State == comparison.ScorecardMeasured {
+		if slices.Contains(distrusted, i) && cell.State == scorecard.Measured {
 			cell.Invalid = true
 		}
 	}
 }
 
 // markVoided marks the cells whose absolute values are invalid. They keep their leads, which hold, but get no star.
-func markVoided(cells []comparison.ScorecardCell, voided []int) {
+func markVoided(cells []scorecard.Cell, voided []int) {
 	for _, column := range voided {
-		if column < len(cells) && cells[column].State == comparison.ScorecardMeasured {
+		if column < len(cells) && cells[column].State == scorecard.Measured {
 			cells[column].Invalid = true
 			cells[column].Best = false
 		}
@@ -139,7 +139,7 @@ func (b *reviewBuilder) addConditions(ctx context.Context, from *archive.Archive
 	}
 	for _, source := range b.Sources {
 		if source.Shown != nil {
-			source.Conditions = condition.OfSource(b.Review, source).Released()
+			source.Conditions = condition.OfSource(b.Review, source).InReview()
 		}
 	}
 	b.noteConditions()

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
@@ -67,9 +68,9 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 	}
 	store := map[int]finding.Wait{}
 	clients := map[int]finding.Wait{}
-	failed := map[int]comparison.ScorecardCell{}
-	lost := map[int]comparison.ScorecardCell{}
-	unmeasured := map[int]comparison.ScorecardCell{}
+	failed := map[int]scorecard.Cell{}
+	lost := map[int]scorecard.Cell{}
+	unmeasured := map[int]scorecard.Cell{}
 	timeouts := map[int]string{}
 	for _, line := range f.Lines(silence) {
 		column, selected := columns[f.Stores[line.Store].Name]
@@ -111,7 +112,7 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 // addGroups adds one row for each group of clients that has a remedy or a label.
 func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, columns map[string]int) {
 	var own, remedied, adapted []string
-	cells := map[string]map[int]comparison.ScorecardCell{}
+	cells := map[string]map[int]scorecard.Cell{}
 	details := map[string]int{}
 	for _, line := range f.Lines(silence) {
 		store := f.Stores[line.Store]
@@ -133,7 +134,7 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 		}
 		if cells[name] == nil {
 			*names = append(*names, name)
-			cells[name] = map[int]comparison.ScorecardCell{}
+			cells[name] = map[int]scorecard.Cell{}
 			details[name] = minor
 		}
 		cells[name][column] = groupCell(line, silence)
@@ -148,9 +149,9 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 }
 
 // groupCell states the recovery of some clients and their lost sessions, which are rare in a crash.
-func groupCell(line finding.FailoverLine, silence bool) comparison.ScorecardCell {
+func groupCell(line finding.FailoverLine, silence bool) scorecard.Cell {
 	if line.Recovery == nil {
-		return comparison.ScorecardCell{State: comparison.ScorecardNotMeasured, Text: finding.NotMeasured}
+		return scorecard.Cell{State: scorecard.NotMeasured, Text: finding.NotMeasured}
 	}
 	text := line.Back().InWords()
 	if line.Label == "" {
@@ -167,8 +168,8 @@ func groupCell(line finding.FailoverLine, silence bool) comparison.ScorecardCell
 }
 
 // waitCells marks a time that is clearly shorter than all others, if the row is ranked.
-func waitCells(waits map[int]finding.Wait, suffixes map[int]string, ranked bool) map[int]comparison.ScorecardCell {
-	cells := map[int]comparison.ScorecardCell{}
+func waitCells(waits map[int]finding.Wait, suffixes map[int]string, ranked bool) map[int]scorecard.Cell {
+	cells := map[int]scorecard.Cell{}
 	for column, w := range waits {
 		cell := measured(w.InWords() + suffixes[column])
 		cell.Best = ranked && len(waits) > 1

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 func silentFor(name string, outage, timeout time.Duration) finding.FailingStore {
@@ -18,7 +19,7 @@ func silentFor(name string, outage, timeout time.Duration) finding.FailingStore 
 
 func failureRows(f finding.LeaderFailures, silence bool, columns int) []comparison.ScorecardRow {
 	b := reviewBuilder{Review: &conclusion.Review{}}
-	b.Columns = make([]comparison.ScorecardColumn, columns)
+	b.Columns = make([]scorecard.Column, columns)
 	sized := map[string]int{}
 	for column, name := range []string{"alpha", "beta", "gamma"}[:columns] {
 		sized[name] = column
@@ -41,7 +42,7 @@ func TestAFailureRowIsMarkedOnlyIfAllColumnsAreComparable(t *testing.T) {
 		f := finding.LeaderFailures{Stores: []finding.FailingStore{silentFor("alpha", time.Second, 0), silentFor("beta", 11*time.Second, 0)}}
 		c.change(&f.Stores[1])
 		for _, row := range failureRows(f, true, c.columns)[:2] {
-			if slices.ContainsFunc(row.Cells, func(cell comparison.ScorecardCell) bool { return cell.Best }) != c.marked {
+			if slices.ContainsFunc(row.Cells, func(cell scorecard.Cell) bool { return cell.Best }) != c.marked {
 				t.Errorf("%s: %+v", name, row)
 			}
 		}
@@ -67,7 +68,7 @@ func TestAnUnmeasuredRepeatLeavesAnAdapterWithoutFigures(t *testing.T) {
 		store.Silence.Adapters = []*finding.Library{worst}
 		for _, silence := range []bool{false, true} {
 			row := failureRows(finding.LeaderFailures{Stores: []finding.FailingStore{store}}, silence, 1)[2]
-			if (row.Cells[0].State == comparison.ScorecardNotMeasured) != silence {
+			if (row.Cells[0].State == scorecard.NotMeasured) != silence {
 				t.Errorf("silence %v: the review has %+v", silence, row)
 			}
 			stored := libraryRows(store, silence)[1]

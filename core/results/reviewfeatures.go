@@ -20,7 +20,7 @@ func (b *reviewBuilder) addFeatures() {
 	b.group = "Features"
 	b.topic = ""
 	runs := make([][]*scorecard.Run, len(b.runs))
-	libraries := map[int]comparison.ScorecardCell{}
+	libraries := map[int]scorecard.Cell{}
 	for column, own := range b.runs {
 		var names []string
 		for _, r := range own {
@@ -34,10 +34,10 @@ func (b *reviewBuilder) addFeatures() {
 	}
 	columns := scorecard.ColumnsOf(runs)
 	for _, p := range slices.Concat(columns.Capabilities(nil), columns.ReadConsistency()) {
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for column, cell := range p.Cells {
 			if cell.State != scorecard.NotMeasured {
-				cells[column] = comparison.ScorecardCell{State: comparison.ScorecardState(cell.State), Text: cell.Text}
+				cells[column] = scorecard.Cell{State: scorecard.State(cell.State), Text: cell.Text}
 			}
 		}
 		b.addRow(minor, strings.ToLower(p.Name), cells)

@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 )
 
 // This file writes the first sentence of a review, which is also the title of its first slide. It only repeats cells.
@@ -46,7 +47,7 @@ func (b *reviewBuilder) stateFinding(p *reviewPart, rows []comparison.ScorecardR
 	}
 	for _, failure := range [][2]string{{topicSilence, "goes silent"}, {topicFreeze, "freezes"}, {topicCrash, "crashes"}} {
 		differs := func(row comparison.ScorecardRow) bool {
-			return row.Topic == failure[0] && slices.ContainsFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Best })
+			return row.Topic == failure[0] && slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
 		}
 		if slices.ContainsFunc(rows, differs) {
 			p.decides = failure[0]

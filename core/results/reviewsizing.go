@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
 
@@ -98,7 +99,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	for _, row := range b.Rows[first:] {
 		for column := range candidates {
 			cell := &row.Cells[column]
-			if cell.State != comparison.ScorecardMeasured {
+			if cell.State != scorecard.Measured {
 				continue
 			}
 			cell.Incomparable = phrase.If(!s.LikeForLike() && len(candidates) > 1, notLikeForLike)
@@ -180,7 +181,7 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *comparison.Sizing, ca
 		targets = append(targets, s.Target(m))
 	}
 	add := func(detail int, name string, text func(*comparison.Candidate) string) {
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for column, c := range shown {
 			cells[column] = measured(phrase.If(text(c) != "–", text(c)))
 		}

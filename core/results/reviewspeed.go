@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
@@ -149,7 +150,7 @@ func (s speedRows) omitLoneCells(first int) {
 
 func countMeasured(row comparison.ScorecardRow) (n int) {
 	for _, cell := range row.Cells {
-		if cell.State != comparison.ScorecardNotMeasured {
+		if cell.State != scorecard.NotMeasured {
 			n++
 		}
 	}
@@ -237,7 +238,7 @@ func (s speedRows) addResults(detail int, setup finding.Setup, connections strin
 	m := metric.Of(s.summary.Metric.Name)
 	for _, r := range setup.Results {
 		name := overtime.ValueHeading(m, overtime.Operation{Name: cmp.Or(r.Name, phrase.If(len(r.Operations) == 1, r.Operations[0].Name), "ops")})
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for store, column := range s.columns {
 			cells[column] = s.marked(s.cell(m, r, store), setup, store, r)
 		}
@@ -280,7 +281,7 @@ func (s speedRows) addOnlyStore() {
 			cell := measured(phrase.If(e.N > 0, m.Unit.Format(e.Value)))
 			cell.Estimate = e
 			name := overtime.ValueHeading(m, overtime.Operation{Name: part.Phase})
-			s.addRow(decisive, name, map[int]comparison.ScorecardCell{s.part.columns[series.Store]: cell})
+			s.addRow(decisive, name, map[int]scorecard.Cell{s.part.columns[series.Store]: cell})
 		}
 	}
 }
@@ -302,10 +303,10 @@ func (s speedRows) nameOwnConnections() string {
 }
 
 // cell gives the lead of a store that is clearly ahead of its rivals. It is the best only if those are all other stores of the experiment.
-func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) comparison.ScorecardCell {
+func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) scorecard.Cell {
 	e := r.Estimates[store]
 	if e.N == 0 {
-		return comparison.ScorecardCell{}
+		return scorecard.Cell{}
 	}
 	cell := measured(m.Unit.Format(e.Value))
 	cell.Estimate = e
@@ -330,7 +331,7 @@ func (s speedRows) cell(m metric.Metric, r finding.SetupResult, store int) compa
 }
 
 // marked adds to a store's cell whatever keeps some results of a setup from being read as the same work.
-func (s speedRows) marked(cell comparison.ScorecardCell, setup finding.Setup, store int, results ...finding.SetupResult) comparison.ScorecardCell {
+func (s speedRows) marked(cell scorecard.Cell, setup finding.Setup, store int, results ...finding.SetupResult) scorecard.Cell {
 	if cell.Text == "" {
 		return cell
 	}
@@ -378,7 +379,7 @@ func (s speedRows) addLatency(setup finding.Setup, ranked *finding.MainLatency) 
 		primary := slices.IndexFunc(setup.Results, func(own finding.SetupResult) bool { return slices.Contains(own.Operations, op) })
 		judged := r
 		judged.Case = cmp.Or(r.Case, setup.Results[primary].Case) // a p99 that is not ranked is as comparable as the primary metric
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for store, column := range s.columns {
 			cells[column] = s.marked(s.cell(p99, r, store), setup, store, judged)
 		}
@@ -411,7 +412,7 @@ func (s speedRows) addReplication() {
 		if slices.ContainsFunc(scaling.Pairs, func(p finding.Pair) bool { return p.Operation == finding.Writes }) {
 			operation = finding.Writes
 		}
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for _, p := range scaling.Pairs {
 			store := slices.Index(s.claim.Stores, p.At[finding.Stores])
 			column, known := s.columns[store]
@@ -429,7 +430,7 @@ func (s speedRows) addReplication() {
 }
 
 // cellOfSizes returns a cell on several cluster sizes, which is as comparable as the main setup.
-func (s speedRows) cellOfSizes(text string, store int) comparison.ScorecardCell {
+func (s speedRows) cellOfSizes(text string, store int) scorecard.Cell {
 	main := s.claim.MainSetup()
 	cell := measured(text)
 	cell.Incomparable = s.marked(cell, main, store, main.Results...).Incomparable
@@ -448,7 +449,7 @@ func (s speedRows) addSizes() {
 	s.group = "Replication: " + counts + ", with " + phrase.JoinNames(finding.Threads.Name(sizes.Threads), s.mainSettings())
 	s.topic = phrase.JoinNames(counts, s.mainSettings())
 	for _, result := range sizes.Results {
-		cells := map[int]comparison.ScorecardCell{}
+		cells := map[int]scorecard.Cell{}
 		for store, column := range s.columns {
 			var texts []string
 			for size := range sizes.Nodes {

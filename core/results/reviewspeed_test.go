@@ -4,9 +4,9 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -37,9 +37,9 @@ func TestEveryRowMarksTheStoresThatAreNotLikeForLike(t *testing.T) {
 				t.Fatalf("%s: got the rows %+v", name, rows)
 			}
 			for _, row := range rows {
-				isAlone := row.Cells[0].State != comparison.ScorecardMeasured && slices.Contains(c.marked, true) // b has lost its like
+				isAlone := row.Cells[0].State != scorecard.Measured && slices.Contains(c.marked, true) // b has lost its like
 				for column, cell := range row.Cells {
-					if (cell.Incomparable != "") != ((c.marked[column] || isAlone) && cell.State == comparison.ScorecardMeasured) {
+					if (cell.Incomparable != "") != ((c.marked[column] || isAlone) && cell.State == scorecard.Measured) {
 						t.Errorf("%s, %s: column %d has %+v", name, row.Name, column, cell)
 					}
 				}

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
@@ -138,7 +139,7 @@ func expectSeriesNamed(t *testing.T, l *conclusion.Workload, s *comparison.Serie
 		}
 	}
 	for _, row := range rows {
-		if slices.ContainsFunc(row.Cells, func(c comparison.ScorecardCell) bool { return c.Estimate.Value == writes.Throughput.Value }) {
+		if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Estimate.Value == writes.Throughput.Value }) {
 			expect("page", row.Group)
 			expect("first slide", row.Topic)
 		}

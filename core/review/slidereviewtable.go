@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reviewfacts"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/display"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -206,7 +207,7 @@ func tableFigure(r *conclusion.Review, rows []comparison.ScorecardRow) chart.Fig
 		texts := []string{row.Name + phrase.If(unlike != "", " ("+unlike+")")}
 		for _, c := range row.Cells {
 			c.Incomparable = phrase.If(unlike == "", c.Incomparable)
-			if c.Invalid || c.State == comparison.ScorecardFailed {
+			if c.Invalid || c.State == scorecard.Failed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
 			texts = append(texts, rename(cellText(c)))
@@ -219,7 +220,7 @@ func tableFigure(r *conclusion.Review, rows []comparison.ScorecardRow) chart.Fig
 // incomparableRow returns the mark of a row in which no value is comparable, or "". A slide says it once, after the row's name.
 func incomparableRow(row comparison.ScorecardRow) (mark string) {
 	for _, c := range row.Cells {
-		if c.State == comparison.ScorecardMeasured && c.Incomparable == "" {
+		if c.State == scorecard.Measured && c.Incomparable == "" {
 			return ""
 		}
 		mark = cmp.Or(mark, c.Incomparable)
@@ -228,7 +229,7 @@ func incomparableRow(row comparison.ScorecardRow) (mark string) {
 }
 
 // cellText rounds a count to three digits, and adds the cell's standing and its substitute for a native operation.
-func cellText(c comparison.ScorecardCell) string {
+func cellText(c scorecard.Cell) string {
 	text := c.Text
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(phrase.ThreeDigits(c.Estimate.Value))

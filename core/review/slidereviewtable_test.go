@@ -6,18 +6,19 @@ import (
 
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
-	plain := comparison.ScorecardCell{State: comparison.ScorecardMeasured, Text: "1"}
-	absent := comparison.ScorecardCell{State: comparison.ScorecardNotMeasured, Text: "–"}
+	plain := scorecard.Cell{State: scorecard.Measured, Text: "1"}
+	absent := scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
 	unlike := plain
 	unlike.Incomparable = "not like for like"
 	built := plain
 	built.Lead = "2×"
 	built.Caution = warning.BuiltByDriver.Code
-	for want, cells := range map[string][]comparison.ScorecardCell{
+	for want, cells := range map[string][]scorecard.Cell{
 		"row|1|1|–":                           {plain, plain, absent},
 		"row (not like for like)|1|1|–":       {unlike, unlike, absent},
 		"row|1|1|1 (not like for like)":       {plain, plain, unlike},

@@ -62,7 +62,7 @@ func (b Bisection) Figure() (chart.Figure, error) {
 		}
 	}
 	measured := slices.Concat(points...)
-	scale := scaleOf(metric.Unit(b.Metric.Unit))
+	scale := scaleOf(b.Metric.Unit)
 	scale.Log = spansWidely(heights([]curve{{points: measured}}))
 	claim, details := b.finding()
 	f := chart.Figure{

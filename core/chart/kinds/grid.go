@@ -325,18 +325,18 @@ func (g plane) leads(d *comparison.Differences, side int, compared []comparison.
 }
 
 // leadLabel formats a lead as a factor of at least 1, with its outcome.
-func leadLabel(lead comparison.Ratio) string {
+func leadLabel(lead finding.Ratio) string {
 	text := lead.Factor()
 	if lead.Value < 1 {
 		text = lead.Inverse().Factor()
 	}
-	if lead.Outcome == comparison.Equivalent {
+	if lead.Outcome == finding.Equivalent {
 		return "≈" + text
 	}
 	if lead.Value < 1 {
 		text = "reversed " + text
 	}
-	if lead.Outcome != comparison.Differs {
+	if lead.Outcome != finding.Differs {
 		return "(" + text + ")"
 	}
 	return text

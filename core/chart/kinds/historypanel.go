@@ -25,7 +25,7 @@ func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
 	}
 	first := lines[0]
 	cell := b.cells[first]
-	p := b.panel(cell, metric.Unit(first.Metric.Unit), tracks...)
+	p := b.panel(cell, first.Metric.Unit, tracks...)
 	if first.Ratios != nil {
 		return []chart.Panel{asRatios(p, chart.Parity{})}
 	}
@@ -39,7 +39,7 @@ func (b *historyChart) panelsOf(lines trend.Group) []chart.Panel {
 	}
 	cell.row = ratioRow
 	parity := chart.Parity{Above: b.names.Series(tracks[0].Series.Store) + " higher", Below: b.names.Series(tracks[1].Series.Store) + " higher"}
-	return []chart.Panel{p, asRatios(b.panel(cell, metric.Unit(first.Metric.Unit), ratio), parity)}
+	return []chart.Panel{p, asRatios(b.panel(cell, first.Metric.Unit, ratio), parity)}
 }
 
 func asRatios(p chart.Panel, parity chart.Parity) chart.Panel {

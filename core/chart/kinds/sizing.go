@@ -238,7 +238,7 @@ func eachBar[T any](layout barLayout, of func(*comparison.Candidate) T) [][]T {
 // barScale returns a linear axis. It cuts off bars that would squash the target and the other bars.
 func barScale(m comparison.CapacityMeasure, values chart.Estimates) chart.Scale {
 	const aboveTarget, aboveLowest = 3, 1.5
-	scale := chart.Scale{Unit: scaleOf(metric.Unit(m.Unit)).Unit}
+	scale := chart.Scale{Unit: scaleOf(m.Unit).Unit}
 	var drawn extremes
 	for _, e := range slices.Concat(values...) {
 		if e.N > 0 {

@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/storename"
 	"github.com/benchctl/benchctl/internal/values/warning"
@@ -157,7 +156,7 @@ func capacityPanel(searches []*comparison.Capacity, m comparison.CapacityMeasure
 		}
 		lines.Estimates, lines.Flags = append(lines.Estimates, estimates), append(lines.Flags, flags)
 	}
-	scale := scaleFor(metric.Unit(m.Unit), lines.Estimates)
+	scale := scaleFor(m.Unit, lines.Estimates)
 	panel := chart.Panel{Title: phrase.Capitalize(m.Name), Groups: values, X: axis, Y: scale, Marks: []chart.Mark{lines}}
 	if m.Limit != nil {
 		panel.Marks = append(panel.Marks, chart.Target{At: *m.Limit, Label: targetLabel + m.FormatLimit(), Short: "target"})

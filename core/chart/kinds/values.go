@@ -73,7 +73,7 @@ func definitionOf(l *conclusion.Workload, f workload.Figure) metric.Metric {
 		if m.Name == of.Name {
 			of.Label = m.Label()
 			of.Help = m.Help
-			of.Unit = metric.Unit(m.Unit)
+			of.Unit = m.Unit
 			of.Better = m.Better
 		}
 	}

@@ -182,12 +182,12 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 	if slices.ContainsFunc(d.Gaps, func(g comparison.Gap) bool { return g.Metric == table.Name }) {
 		return nil
 	}
-	equivalent := func(c comparison.Compared) bool { return c.Outcome == comparison.Equivalent && c.Incomparable() == "" }
+	equivalent := func(c comparison.Compared) bool { return c.Outcome == finding.Equivalent && c.Incomparable() == "" }
 	if len(d.Sides) == 2 && len(slices.DeleteFunc(slices.Clone(cells), equivalent)) == 0 {
 		return []string{phrase.Capitalize(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
 	}
 	leader, _ := aheadIn(cells[0])
-	var leads []comparison.Ratio
+	var leads []finding.Ratio
 	for _, c := range cells {
 		side, lead := aheadIn(c)
 		if side != leader || !isDecided(c) || !lead.Known() {
@@ -207,8 +207,8 @@ func sideTitles(d *comparison.Differences, cells []comparison.Compared) []string
 }
 
 // formatLeadRange gives both ends the precision of the lower, so that rounding cannot reverse them.
-func formatLeadRange(leads []comparison.Ratio) string {
-	least := slices.MinFunc(leads, func(a, b comparison.Ratio) int { return cmp.Compare(a.Value, b.Value) })
+func formatLeadRange(leads []finding.Ratio) string {
+	least := slices.MinFunc(leads, func(a, b finding.Ratio) int { return cmp.Compare(a.Value, b.Value) })
 	most := least
 	for _, lead := range leads {
 		most.Value = max(most.Value, lead.Value)
@@ -226,7 +226,7 @@ func differsFromBars(c comparison.Compared) bool {
 
 func leadOf(c comparison.Compared) finding.Ratio {
 	r := c.Ratio()
-	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: finding.Outcome(r.Outcome), Flaw: finding.Flaw(c.NoLead)}
+	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: r.Outcome, Flaw: finding.Flaw(c.NoLead)}
 }
 
 // changeDiffersFromBars is like differsFromBars, for a change in percent or in percentage points.
@@ -246,7 +246,7 @@ func isDecided(c comparison.Compared) bool {
 }
 
 // aheadIn returns the side that measured better, and its lead.
-func aheadIn(c comparison.Compared) (side int, lead comparison.Ratio) {
+func aheadIn(c comparison.Compared) (side int, lead finding.Ratio) {
 	if c.Ratio().Value < 1 {
 		return c.Side, c.Ratio().Inverse()
 	}
@@ -322,7 +322,7 @@ func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []s
 		if slices.ContainsFunc(cells, func(c comparison.Compared) bool { return c.AtCeiling }) {
 			return []string{noIntervals + "a rate search ended at its ceiling"}
 		}
-		if slices.ContainsFunc(cells, func(c comparison.Compared) bool { return c.Outcome != comparison.NotTested }) {
+		if slices.ContainsFunc(cells, func(c comparison.Compared) bool { return c.Outcome != finding.NotTested }) {
 			return []string{noIntervals + "there are too few repeats"}
 		}
 		return []string{noIntervals + "the request rate is fixed, so throughput is not tested"}
@@ -336,7 +336,7 @@ func intervalCaption(d *comparison.Differences, cells []comparison.Compared) []s
 // sidesPanel has a row for each result of one metric, and a bar for each side.
 func sidesPanel(d *comparison.Differences, cells []comparison.Compared) chart.Panel {
 	table := cells[0].Table
-	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: chart.Scale{Unit: scaleOf(metric.Unit(table.Unit)).Unit}}
+	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: chart.Scale{Unit: scaleOf(table.Unit).Unit}}
 	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
 	leads := make([][]string, len(d.Sides))
 	for i, c := range cells {

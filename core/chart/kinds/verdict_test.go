@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/chart"
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -90,9 +90,9 @@ func TestAStoreThatNeverLeadsIsNotMissing(t *testing.T) {
 }
 
 func TestRoundingDoesNotReverseTheRangeOfLeads(t *testing.T) {
-	vague := comparison.Ratio{Value: 2.66, Low: 2, High: 3}
+	vague := finding.Ratio{Value: 2.66, Low: 2, High: 3}
 	for value, want := range map[float64]string{2.68: "2.7×", 2.81: "2.7× to 2.8×"} {
-		got := formatLeadRange([]comparison.Ratio{{Value: value, Low: value, High: value}, vague})
+		got := formatLeadRange([]finding.Ratio{{Value: value, Low: value, High: value}, vague})
 		if got != want {
 			t.Errorf("2.66 to %v is %q, want %q", value, got, want)
 		}

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/values/storename"
 )
 
-// Kind is the subject of a fact. Some values are released as [conclusion.ReviewCondition.Kind].
+// Kind is the subject of a fact. Some values appear in JSON, as [conclusion.ReviewCondition.Kind].
 type Kind string
 
 // The kinds, each with an example.
@@ -228,16 +228,16 @@ func (s Statement) WithAdapters() Statement {
 	return s
 }
 
-// Released returns the facts that a review's notes and its JSON have.
-func (s Statement) Released() (all []conclusion.ReviewCondition) {
-	released := Statement{
+// InReview chooses and words the facts that a review's notes and its JSON have.
+func (s Statement) InReview() (all []conclusion.ReviewCondition) {
+	joined := Statement{
 		{Kind: Load, Text: s.Phrase(LoadName, Mix, Origin)},
 		{Kind: Values, Text: s.Phrase(Values)},
 		{Kind: Time, Text: s.Phrase(Time)},
 		{Kind: Machine, Text: cmp.Or(s.Phrase(Machine), "an unknown machine")},
 		{Kind: Disk, Text: s.Phrase(Memory, Disk)},
 	}
-	for _, f := range append(released, s.Only(Emulated, Guarantees, Failover, Options, Members)...) {
+	for _, f := range append(joined, s.Only(Emulated, Guarantees, Failover, Options, Members)...) {
 		if f.Text != "" {
 			all = append(all, conclusion.ReviewCondition{Kind: string(f.Kind), Store: f.Store, Text: f.String()})
 		}

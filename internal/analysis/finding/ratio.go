@@ -2,21 +2,22 @@ package finding
 
 import (
 	"cmp"
+	"encoding/json"
 	"math"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/format"
 )
 
-// Outcome is the conclusion that follows from the confidence interval of a ratio.
+// Outcome is the conclusion that follows from the confidence interval of a ratio or a difference.
 type Outcome string
 
 // The outcomes.
 const (
-	Differs      Outcome = "different"    // the interval excludes 1
-	Equivalent   Outcome = "equivalent"   // the interval includes 1 and lies within the margin
+	Differs      Outcome = "different"    // the interval excludes equality
+	Equivalent   Outcome = "equivalent"   // the interval includes equality and lies within the margin
 	Inconclusive Outcome = "inconclusive" // neither of the above, or there are too few repeats for an interval
-	NotTested    Outcome = "not tested"   // the workload fixes the metric
+	NotTested    Outcome = "not tested"   // the workload fixes the metric, so there is no interval
 )
 
 // Flaw is the reason why a side's value cannot give a lead. Its text is stored in JSON.
@@ -29,15 +30,37 @@ const (
 	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
 )
 
-// Ratio says how many times worse a side is than another. A value below 1 means that it is ahead.
+// Ratio says how many times worse a side is than another. A value of 2 means half the
+// throughput, or twice the latency. A value below 1 means that the side is ahead.
 type Ratio struct {
-	Value      float64 // 0, infinite or NaN if a side measured zero
-	Low, High  float64 // the confidence interval; 0 and infinite with too few repeats
-	Confidence float64
-	Outcome    Outcome
-	Repeats    int  // the estimated repeats that would decide an inconclusive ratio
-	AtCeiling  bool // a rate search ended at its ceiling
-	Flaw       Flaw // if set, the ratio is inconclusive and must not be shown
+	Value float64 `json:"value"` // 0, infinite or NaN if a side measured zero
+	// Low and High are the confidence interval. They are 0 and infinite with too few repeats.
+	Low        float64 `json:"low"`
+	High       float64 `json:"high"`
+	Confidence float64 `json:"confidence"`
+	Outcome    Outcome `json:"outcome"`
+
+	Repeats   int  `json:"-"` // the estimated repeats that would decide an inconclusive ratio
+	AtCeiling bool `json:"-"` // a rate search ended at its ceiling
+	Flaw      Flaw `json:"-"` // if set, the ratio is inconclusive and must not be shown
+}
+
+// MarshalJSON omits the numbers that are not finite.
+func (r Ratio) MarshalJSON() ([]byte, error) {
+	document := struct {
+		Value      float64 `json:"value,omitempty"`
+		Low        float64 `json:"low,omitempty"`
+		High       float64 `json:"high,omitempty"`
+		Confidence float64 `json:"confidence,omitempty"`
+		Outcome    Outcome `json:"outcome"`
+	}{Outcome: r.Outcome}
+	if r.Known() {
+		document.Value = r.Value
+	}
+	if r.Bounded() {
+		document.Low, document.High, document.Confidence = r.Low, r.High, r.Confidence
+	}
+	return json.Marshal(document)
 }
 
 // Inverse returns the ratio with its two sides exchanged.

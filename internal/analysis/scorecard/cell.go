@@ -5,14 +5,32 @@ import (
 
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/values/nativelock"
 )
 
-// Cell is a column's entry in a row, without a number.
+// Cell is one column's entry in a row.
 type Cell struct {
-	State State
-	Text  string
-	Runs  []int64 // the evidence; empty for declared properties
+	State    State          `json:"state"`
+	Text     string         `json:"text"` // the value or the state, formatted
+	Estimate stats.Estimate `json:"estimate,omitzero"`
+	// Best is set if no comparable cell of the row is shown to be better. If several cells
+	// are best, Tied is set too. If the tied cells are not shown to be equivalent,
+	// Inconclusive is set as well.
+	Best         bool `json:"best,omitempty"`
+	Tied         bool `json:"tied,omitempty"`
+	Inconclusive bool `json:"inconclusive,omitempty"`
+	// Lead is the factor by which the best cell of a review is ahead of the next, such as "1.9×". If the cell
+	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
+	Lead string `json:"lead,omitempty"`
+	// Undecided means that the cell is the first of a review's row, but has no clear lead.
+	Undecided bool `json:"-"`
+	// Incomparable is the reason why the cell cannot be ranked against the largest group
+	// of comparable cells in its row.
+	Incomparable string  `json:"incomparable,omitempty"`
+	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
+	Caution      string  `json:"caution,omitempty"` // the code of the first caution about this number in particular
+	Runs         []int64 `json:"runs,omitempty"`    // the evidence; empty for declared properties
 }
 
 // State says what is known about a cell.
@@ -21,8 +39,8 @@ type State string
 // The states of a cell.
 const (
 	Measured     State = "measured"
-	Declared     State = "declared"
-	Failed       State = "failed"
+	Declared     State = "declared" // by the plugin
+	Failed       State = "failed"   // the runs, their verification or the recovery failed
 	NotMeasured  State = "not measured"
 	NotSupported State = "not supported"
 )

@@ -15,7 +15,11 @@ const (
 )
 
 // Column is a store, or one of several setups of a store.
-type Column struct{ Name, Store, Version string }
+type Column struct {
+	Name    string `json:"name"`
+	Store   string `json:"store"`
+	Version string `json:"version,omitempty"`
+}
 
 // Columns holds the columns of a scorecard and their runs.
 type Columns struct {

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/trend"
-	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
 // Track is one line of a chart over time.
@@ -68,7 +67,7 @@ func OfLines(axis *Axis, series chart.Series, lines trend.Group, doubtful map[in
 		t.set(place, stats.Summarize(pooled))
 	}
 	if e := t.Values[0]; len(rows) == 1 && rows[0] != nil && e.N > 0 {
-		t.Levels = []chart.Level{{Value: e.Value, Label: metric.Unit(lines[0].Metric.Unit).Format(e.Value)}}
+		t.Levels = []chart.Level{{Value: e.Value, Label: lines[0].Metric.Unit.Format(e.Value)}}
 	}
 	return t
 }
