@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -29,7 +30,7 @@ func TestConsentFromFlags(t *testing.T) {
 		"faults with a target": {runFlags{faults: []string{"defragment:any@1s move-leader@2s"}}, []load.Effect{load.EffectDefragmentation, load.EffectLeaderTransfer}},
 		"another fault":        {runFlags{faults: []string{"delay=5ms:any@1s+1s"}}, nil},
 	} {
-		var terms experiment.Terms
+		var terms experimentplan.Terms
 		if err := c.flags.applyConsent(&terms); err != nil || !slices.Equal(terms.Allow, c.want) {
 			t.Errorf("%s: allowed %v (%v), want %v", name, terms.Allow, err, c.want)
 		}

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // ampleStorage raises the budget of every store.
@@ -27,7 +27,7 @@ func TestNamedStorageLimits(t *testing.T) {
 		"heap=1g,heap=2g":                   nil,
 		"disk=1g":                           nil,
 	} {
-		var terms experiment.Terms
+		var terms experimentplan.Terms
 		err := (&runFlags{storageLimit: text}).applyConsent(&terms)
 		if !maps.Equal(terms.NamedLimits, want) || (err == nil) != (want != nil) {
 			t.Errorf("%s: %v, %v; want %v", text, terms.NamedLimits, err, want)

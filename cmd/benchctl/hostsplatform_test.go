@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/launch"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -130,7 +131,7 @@ func TestPluginThatNeedsNewerLibc(t *testing.T) {
 }
 
 func TestLoadGetsItsOwnPods(t *testing.T) {
-	plan := &experiment.Plan{Runs: []experiment.Run{{NodeHosts: []string{"ssh:n1"}}, {NodeHosts: []string{"kube:1"}}}}
+	plan := &experiment.Plan{Runs: []experiment.Run{{Run: experimentplan.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: experimentplan.Run{NodeHosts: []string{"kube:1"}}}}}
 	plan.Hosts = []string{"local", "ssh:n1", "kube:1", "kube:2"}
 	want := []string{"local", "ssh:n1", "kube:1:load", "kube:2"}
 	for range 2 { // a printed command repeats the new names

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/nextcommand"
 )
 
@@ -124,7 +125,7 @@ func TestOnlyShippedAdaptersNeedNoTrust(t *testing.T) {
 		{"zookeeper", "java,mine,kazoo", 1},
 		{"zookeeper", "./kazoo,java,/bin/java", 2},
 	} {
-		plan := experiment.Plan{Runs: []experiment.Run{{Store: c.store, Libraries: strings.Split(c.list, ",")}}}
+		plan := experiment.Plan{Runs: []experiment.Run{{Run: experimentplan.Run{Store: c.store, Libraries: strings.Split(c.list, ",")}}}}
 		outside := plan.Outside()
 		if len(outside) != c.outside {
 			t.Errorf("%s with %s uses %q, want %d programs", c.store, c.list, outside, c.outside)

@@ -8,10 +8,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // checkReport checks that the report can be written, before the runs start.
-func (a *app) checkReport(terms experiment.Terms, f *runFlags) error {
+func (a *app) checkReport(terms experimentplan.Terms, f *runFlags) error {
 	switch k := terms.Kind(); {
 	case k.Slides && !k.OnePager:
 		return checkReportDirectory(f.report)

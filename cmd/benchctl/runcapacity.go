@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/commands/plotting"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // applyAxes applies --raise and --axis.
@@ -25,7 +26,7 @@ func (f *runFlags) applyAxes(spec *experiment.Spec, given func(flag string) bool
 		if spec.Capacity != nil || len(spec.Workloads) > 1 {
 			return usagef("--raise needs a single workload that has no `raise`")
 		}
-		spec.Raise(&spec.Workloads[0], experiment.Axis{Param: f.raise})
+		spec.Raise(&spec.Workloads[0], experimentplan.Axis{Param: f.raise})
 	}
 	switch {
 	case spec.Capacity != nil:

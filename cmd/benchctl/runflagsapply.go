@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/internal/commands/catalog"
 	"github.com/benchctl/benchctl/internal/commands/hosts"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/input"
 )
@@ -210,7 +211,7 @@ func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 // applyConsent allows the effects named in --allow, and those of the actions in --fault, and
 // applies the stated limits. An experiment file cannot give consent, because someone else may
 // have written it.
-func (f *runFlags) applyConsent(terms *experiment.Terms) error {
+func (f *runFlags) applyConsent(terms *experimentplan.Terms) error {
 	if strings.Contains(f.storageLimit, "=") {
 		named, err := quota.ParseNamed(f.storageLimit)
 		if err != nil {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // barLab moves a progress bar through runs that are each a round of their own.
@@ -20,7 +21,7 @@ type barLab struct {
 func newBarLab(t *testing.T, estimates ...experiment.RunEstimate) *barLab {
 	l := &barLab{t: t, now: time.Unix(0, 0)}
 	for i := range estimates {
-		l.runs = append(l.runs, experiment.Run{Position: i})
+		l.runs = append(l.runs, experiment.Run{Run: experimentplan.Run{Position: i}})
 	}
 	l.left.plan(l.runs, estimates)
 	l.bar = newProgressBar(l.now, l.left.at(l.now))
@@ -92,7 +93,7 @@ func TestTheBarIsSteadyOverUnequalRounds(t *testing.T) {
 func TestTheBarMakesRoomForAnotherRound(t *testing.T) {
 	l := newBarLab(t, lasting(180))
 	l.execute(l.runs[0], 3*time.Minute)
-	l.left.plan([]experiment.Run{{Position: 1}}, []experiment.RunEstimate{lasting(60)})
+	l.left.plan([]experiment.Run{{Run: experimentplan.Run{Position: 1}}}, []experiment.RunEstimate{lasting(60)})
 	l.bar.extend(l.now, l.left.at(l.now))
 	if got, want := l.drawn(), "████████████░░░░ 60 s left    "; got != want {
 		t.Errorf("%q, want %q", got, want)

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -14,7 +15,7 @@ func TestTimeLeftFollowsThePace(t *testing.T) {
 	var runs []experiment.Run
 	var estimates []experiment.RunEstimate
 	for i, minutes := range []time.Duration{1, 1, 1, 1, 6} {
-		runs, estimates = append(runs, experiment.Run{Position: i}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
+		runs, estimates = append(runs, experiment.Run{Run: experimentplan.Run{Position: i}}), append(estimates, experiment.RunEstimate{Typical: minutes * time.Minute})
 	}
 	var left timeLeft
 	now := time.Unix(0, 0)

@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -242,7 +243,7 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 	}
 
 	spec := experiment.Spec{Adaptable: &experiment.Adaptable{Threads: true}}
-	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{NodeHosts: []string{"ssh:n1"}}, {Endpoints: []string{"model"}}}}
+	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{Run: experimentplan.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: experimentplan.Run{Endpoints: []string{"model"}}}}}
 	if continuableSpec(plan, spec) != nil {
 		t.Error("the suite may add threads on an existing cluster")
 	}

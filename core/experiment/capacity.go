@@ -7,42 +7,24 @@ import (
 	"maps"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/spelling"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
-
-// Capacity makes an experiment a capacity search: the values of one parameter of each workload
-// are steps, which run in ascending order until one misses a target.
-type Capacity struct {
-	Axes []Axis `json:"axes"`
-	// Budget, unless it is 0, limits the time that each execution spends on one store.
-	Budget time.Duration `json:"time_limit_ns,omitempty"`
-}
-
-// Axis is the parameter that a capacity search raises in one workload.
-type Axis struct {
-	Name  string `json:"name"`
-	Param string `json:"param"`
-	Noun  string `json:"noun,omitempty"` // follows a value in a sentence, as in "400 Kubernetes nodes"
-	// Grow keeps the cluster for the next step, whose fill then adds only the missing keys.
-	Grow      bool `json:"grow,omitempty"`
-	OnRequest bool `json:"-"` // see [Spec.ChooseAxes]
-}
 
 // fewestDecidingRuns is how often a deciding step runs, unless the spec has more repeats.
 const fewestDecidingRuns = 2
 
 // Search is the steps of one axis for one store and setup.
 type Search struct {
-	Axis
+	experimentplan.Axis
 	Series string // the settings that distinguish it from the other searches of its store and axis
 	Steps  []Step // in ascending order
 }
@@ -55,7 +37,7 @@ type Step struct {
 
 // raise reads the field of that name: a parameter, or a mapping.
 func (p *reading) raise(w *Workload, e yamlfile.Entry) {
-	axis := Axis{}
+	axis := experimentplan.Axis{}
 	if yamlfile.IsMapping(e.Value) {
 		fields := p.Fields(e.Value, "raise", "param", "axis", "noun", "grow", "on_request")
 		if !p.Field(fields, "param", func(e yamlfile.Entry) { axis.Param = p.TextOf(e) }) && p.Errors() == 0 {
@@ -73,11 +55,11 @@ func (p *reading) raise(w *Workload, e yamlfile.Entry) {
 
 // Raise makes the spec a capacity search, in which one of its workloads has the given axis. The
 // axis is named after its parameter by default.
-func (s *Spec) Raise(w *Workload, axis Axis) {
+func (s *Spec) Raise(w *Workload, axis experimentplan.Axis) {
 	axis.Name = cmp.Or(axis.Name, axis.Param)
 	w.Axis = &axis
 	if s.Capacity == nil {
-		s.Capacity = &Capacity{}
+		s.Capacity = &experimentplan.Capacity{}
 	}
 }
 
@@ -153,7 +135,7 @@ func (s Spec) checkAxis(w Workload) error {
 // planSearches checks the combinations of a capacity search, and adds their runs to a new plan.
 // The plan lists the runs of each search together, in ascending order.
 func (p *Plan) planSearches(spec Spec, combinations []Run) error {
-	p.Capacity = &Capacity{Budget: spec.Capacity.Budget}
+	p.Capacity = &experimentplan.Capacity{Budget: spec.Capacity.Budget}
 	for _, w := range spec.Workloads {
 		p.Capacity.Axes = append(p.Capacity.Axes, *w.Axis)
 		if !w.Definition.HasTargets() && len(spec.Require) == 0 {
@@ -178,7 +160,7 @@ func (p *Plan) planSearches(spec Spec, combinations []Run) error {
 	return nil
 }
 
-func (p *Plan) checkStep(axis Axis, run Run) error {
+func (p *Plan) checkStep(axis experimentplan.Axis, run Run) error {
 	if axis.Grow && (run.load.GroupThreads() > 0 || !run.load.Phases[0].Fill) {
 		return fmt.Errorf("workload %s cannot `grow` a cluster: it must begin with a fill, and have no client groups", run.Workload)
 	}
@@ -200,13 +182,13 @@ func (p *Plan) stepEffects(run Run) []load.Effect {
 }
 
 // axisOf returns the axis of a run, or the zero Axis.
-func (p *Plan) axisOf(run Run) Axis {
+func (p *Plan) axisOf(run Run) experimentplan.Axis {
 	if p.Capacity != nil {
-		if i := slices.IndexFunc(p.Capacity.Axes, func(a Axis) bool { return a.Name == run.Axis }); i >= 0 {
+		if i := slices.IndexFunc(p.Capacity.Axes, func(a experimentplan.Axis) bool { return a.Name == run.Axis }); i >= 0 {
 			return p.Capacity.Axes[i]
 		}
 	}
-	return Axis{}
+	return experimentplan.Axis{}
 }
 
 // sizeOf returns the number that the raised parameter of a run stands for, or 0.

@@ -19,7 +19,7 @@ func (p *Plan) warnOfFewSamples(run Run) (warnings []string) {
 	if run.Params[sizing.MethodParam] != "" {
 		return p.shortages
 	}
-	for _, parsed := range p.targetsOf(run) {
+	for _, parsed := range run.targets(p.Require) {
 		if parsed.Metric.Percent == 0 {
 			continue
 		}

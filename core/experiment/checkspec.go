@@ -50,7 +50,7 @@ func (s Spec) check() error {
 
 // checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
 func (s Spec) checkKind() error {
-	return cmp.Or(s.toDesign().Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
+	return cmp.Or(s.Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
 }
 
 func checkNumber(of string, remedy hint.Remedy, n, most int) error {

@@ -11,11 +11,11 @@ import (
 
 // checkTargets rejects a target that cannot be judged for every run. In a capacity search, a
 // target needs to apply to only one axis.
-func (t Terms) checkTargets(runs []Run) error {
-	if t.Sizing != nil && len(t.Require) == 0 && !runs[0].definition.HasTargets() {
+func (s Spec) checkTargets(runs []Run) error {
+	if s.Sizing != nil && len(s.Require) == 0 && !runs[0].definition.HasTargets() {
 		return hint.With(hint.GiveTarget, errors.New("sizing needs a target, such as p99<50ms"))
 	}
-	for _, text := range t.Require {
+	for _, text := range s.Require {
 		parsed, err := parseTypedTarget(text)
 		if err != nil {
 			return err
@@ -26,7 +26,7 @@ func (t Terms) checkTargets(runs []Run) error {
 				misfits = append(misfits, fmt.Errorf("%s: %w", run.Workload, err))
 			}
 		}
-		if len(misfits) > 0 && (t.Capacity == nil || len(misfits) == len(runs)) {
+		if len(misfits) > 0 && (s.Capacity == nil || len(misfits) == len(runs)) {
 			return misfits[0]
 		}
 	}

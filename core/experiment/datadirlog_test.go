@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -41,7 +42,7 @@ func TestTheSiteDescribesTheDiskOfTheLog(t *testing.T) {
 		"data in memory": {memory, slow, warning.OnlyLogOnDisk.Code, false},
 	} {
 		s := site{writesAccurate: true}
-		if err := new(execution).addDisks(t.Context(), &s, Run{LogDir: "/log"}, logHost{disk: c.log}, "n1", c.data); err != nil {
+		if err := new(execution).addDisks(t.Context(), &s, Run{Run: experimentplan.Run{LogDir: "/log"}}, logHost{disk: c.log}, "n1", c.data); err != nil {
 			t.Fatal(err)
 		}
 		codes := ""
@@ -63,9 +64,9 @@ func TestLogDirIsRefusedUnlessCovered(t *testing.T) {
 		plugin  protocol.Description
 		refused bool
 	}{
-		"declared":   {Run{LogDir: "/log", load: &load.Load{}}, declares, false},
-		"undeclared": {Run{LogDir: "/log", load: &load.Load{}}, silent, true},
-		"disk fault": {Run{LogDir: "/log", load: faulty}, declares, true},
+		"declared":   {Run{Run: experimentplan.Run{LogDir: "/log"}, load: &load.Load{}}, declares, false},
+		"undeclared": {Run{Run: experimentplan.Run{LogDir: "/log"}, load: &load.Load{}}, silent, true},
+		"disk fault": {Run{Run: experimentplan.Run{LogDir: "/log"}, load: faulty}, declares, true},
 		"not given":  {Run{load: faulty}, silent, false},
 	} {
 		err := c.run.checkLogDir(c.plugin)

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/execution/coldstart"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -108,7 +109,7 @@ type deployments struct {
 	hosts    func(ctx context.Context, names []string) ([]host.Host, error)
 	deploy   func(context.Context, node.Deployment) (Cluster, error)
 	network  func(ctx context.Context, names []string) (Network, error)
-	terms    Terms
+	terms    experimentplan.Terms
 	kept     map[string]*deployment // for later runs, by Run.Deployment
 	// networks has a key for each Run.cluster that runs of the current round share. The value is nil
 	// until an emulated network has been created for it.

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
 
@@ -60,7 +61,7 @@ func (s Spec) included(combinations []Run) []Run {
 	excluded, _ := matchRuns(s.Exclude, combinations, s.Labels)
 	left := combinations[:0]
 	for i, run := range combinations {
-		if !excluded[i] && !slices.ContainsFunc(s.Skipped, func(skip Skip) bool { return skip.covers(run) }) {
+		if !excluded[i] && !slices.ContainsFunc(s.Skipped, func(skip experimentplan.Skip) bool { return skip.Covers(run.Run) }) {
 			left = append(left, run)
 		}
 	}

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/execution/members"
 	"github.com/benchctl/benchctl/internal/plugin/quota"
 	"github.com/benchctl/benchctl/internal/values/hint"
@@ -61,7 +62,7 @@ type Admission struct {
 	cluster protocol.Inspection
 	omitted []load.Effect
 	skipped []record.Warning // the optional phases that lack consent
-	terms   Terms
+	terms   experimentplan.Terms
 	names   quota.Names // of the plan's clusters; later admissions add to them
 	paired  bool
 	// oneConnection means that no session opens the connections of [driver.ConnectionLimit.PerWatch].

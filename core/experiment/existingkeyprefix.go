@@ -45,14 +45,14 @@ func ParseKeyPrefix(text string) (string, error) {
 
 // checkKeyPrefix rejects a prefix that is invalid or that gives a run's keys too many
 // parts.
-func (t Terms) checkKeyPrefix(runs []Run) error {
-	if t.KeyPrefix == "" {
+func checkKeyPrefix(keyPrefix string, runs []Run) error {
+	if keyPrefix == "" {
 		return nil
 	}
-	if prefix, err := ParseKeyPrefix(t.KeyPrefix); err != nil {
+	if prefix, err := ParseKeyPrefix(keyPrefix); err != nil {
 		return err
-	} else if prefix != t.KeyPrefix {
-		return fmt.Errorf("invalid key prefix %q: omit the trailing slash", t.KeyPrefix)
+	} else if prefix != keyPrefix {
+		return fmt.Errorf("invalid key prefix %q: omit the trailing slash", keyPrefix)
 	}
 	for _, run := range runs {
 		const fixed = 3 // the run, the key space and the key's name
@@ -60,9 +60,9 @@ func (t Terms) checkKeyPrefix(runs []Run) error {
 		for _, own := range run.load.Each() {
 			depth = max(depth, own.Keys.Depth)
 		}
-		if parts := strings.Count(t.KeyPrefix, "/") + fixed + depth; parts > maxKeyParts {
+		if parts := strings.Count(keyPrefix, "/") + fixed + depth; parts > maxKeyParts {
 			return fmt.Errorf("keys of workload %s would have %d parts below the key prefix %s, and the limit is %d: shorten the prefix or reduce \"depth\"",
-				run.Workload, parts, t.KeyPrefix, maxKeyParts)
+				run.Workload, parts, keyPrefix, maxKeyParts)
 		}
 	}
 	return nil

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hint"
 )
 
@@ -74,7 +75,7 @@ func TestStoragePolicyIsStated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			found := protocol.Inspection{Space: c.space, WriteCost: driver.WriteCost{Copies: 1}}
-			a := Admission{cluster: found, terms: Terms{StorageLimit: c.limit}}
+			a := Admission{cluster: found, terms: experimentplan.Terms{StorageLimit: c.limit}}
 			if !strings.Contains(a.storage(), c.size) {
 				t.Errorf("the review lacks %s: %s", c.size, a.storage())
 			}

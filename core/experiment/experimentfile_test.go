@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -57,7 +58,7 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantTerms := Terms{
+	wantTerms := experimentplan.Terms{
 		Name: "choice", Summary: "Which store for the lock service", Source: valid, Seed: 7,
 		Labels: map[string]string{"purpose": "review", "year": "2026"}, Timeout: 2 * time.Second, ReadyTimeout: time.Minute, Verify: load.VerifyReadBack,
 	}

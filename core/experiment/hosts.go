@@ -21,15 +21,15 @@ import (
 const Local = "local"
 
 // firstRemoteHost returns the first remote load generator host, or "".
-func (t Terms) firstRemoteHost() string {
-	if i := slices.IndexFunc(t.Hosts, func(host string) bool { return host != Local }); i >= 0 {
-		return t.Hosts[i]
+func (p *Plan) firstRemoteHost() string {
+	if i := slices.IndexFunc(p.Hosts, func(host string) bool { return host != Local }); i >= 0 {
+		return p.Hosts[i]
 	}
 	return ""
 }
 
 // loadIsLocal reports whether the load comes from one load generator on this machine.
-func (t Terms) loadIsLocal() bool { return len(t.Hosts) <= 1 && t.firstRemoteHost() == "" }
+func (p *Plan) loadIsLocal() bool { return len(p.Hosts) <= 1 && p.firstRemoteHost() == "" }
 
 // CheckReach rejects a run if any load generator cannot reach the store. That happens if
 // the store runs inside another load generator, or listens on another machine's loopback
@@ -40,7 +40,7 @@ func (p *Plan) CheckReach(r Run, g driver.Guarantees) error {
 	}
 	embedded := g.Connections == 0 && g.SharedConnections == 0
 	switch distant := p.firstRemoteHost(); {
-	case p.needsCoordinator() && embedded:
+	case needsCoordinator(p.Hosts) && embedded:
 		return hint.With(hint.SeparateNodes, refuse("%s runs inside the load generator, so other load generators cannot reach it", r.where()))
 	case distant != "" && embedded:
 		return hint.With(hint.SeparateNodes, refuse("%s runs inside the plugin on this machine, so %s cannot reach it", r.where(), distant))

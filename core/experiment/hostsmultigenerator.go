@@ -14,25 +14,25 @@ import (
 )
 
 // needsCoordinator reports whether there are several load generators.
-func (t Terms) needsCoordinator() bool {
-	if len(t.Hosts) != 1 {
-		return len(t.Hosts) > 1
+func needsCoordinator(hosts []string) bool {
+	if len(hosts) != 1 {
+		return len(hosts) > 1
 	}
-	number, arePods := strings.CutPrefix(t.Hosts[0], "kube:")
+	number, arePods := strings.CutPrefix(hosts[0], "kube:")
 	number, _, _ = strings.Cut(number, ":")
 	pods, _ := strconv.Atoi(number) // an invalid name is rejected when its hosts are reached
 	return arePods && pods > 1
 }
 
 // checkDivided rejects a run whose threads cannot be divided among the load generators.
-func (t Terms) checkDivided(r Run) error {
-	if !t.needsCoordinator() {
+func (s Spec) checkDivided(r Run) error {
+	if !needsCoordinator(s.Hosts) {
 		return nil
 	}
 	if why := r.load.Undivided(); why != "" {
 		return hint.With(hint.LocalLoad, errkind.Errorf(ErrHosts, "workload %s: %s", r.Workload, why))
 	}
-	return r.CheckGenerators(len(t.Hosts))
+	return r.CheckGenerators(len(s.Hosts))
 }
 
 // CheckGenerators rejects a run that has fewer threads than load generators. The number of

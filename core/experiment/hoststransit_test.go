@@ -101,7 +101,7 @@ func TestOnlySeveralGeneratorsNeedACoordinator(t *testing.T) {
 		true:  {{Local, Local}, {"ssh:a", "ssh:b"}, {"kube:2"}, {"kube:3:load"}},
 	} {
 		for _, hosts := range cases {
-			if got := (Terms{Hosts: hosts}).needsCoordinator(); got != want {
+			if got := needsCoordinator(hosts); got != want {
 				t.Errorf("%q: got %t", hosts, got)
 			}
 		}

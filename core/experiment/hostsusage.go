@@ -86,6 +86,6 @@ func (u *hostUsage) values(from, until time.Duration) map[string]float64 {
 }
 
 // usesController reports whether a node or a load generator of a run is on benchctl's own machine.
-func (t Terms) usesController(r Run) bool {
-	return len(t.Hosts) == 0 || slices.Contains(t.Hosts, Local) || slices.Contains(r.NodeHosts, Local)
+func (p *Plan) usesController(r Run) bool {
+	return len(p.Hosts) == 0 || slices.Contains(p.Hosts, Local) || slices.Contains(r.NodeHosts, Local)
 }

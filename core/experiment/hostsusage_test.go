@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -48,7 +49,7 @@ func TestOnlyAControllerThatTakesPartIsWatched(t *testing.T) {
 		load    []string
 		watched bool
 	}{{nil, true}, {[]string{"ssh:load", Local}, true}, {[]string{"ssh:load"}, false}} {
-		r := running{execution: &execution{executor: busy, plan: &Plan{Terms: Terms{Hosts: c.load}}}, deployment: &deployment{}}
+		r := running{execution: &execution{executor: busy, plan: &Plan{Terms: experimentplan.Terms{Hosts: c.load}}}, deployment: &deployment{}}
 		if got := r.watch()(); (got != nil) != c.watched {
 			t.Errorf("with load from %v, the controller's interference is %v", c.load, got)
 		}

@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 )
 
@@ -83,7 +84,7 @@ func TestQuotasAndTheLoadMustFitTheCores(t *testing.T) {
 		"a core for an unknown load": {"0.2", math.NaN(), true},
 		"less for an unknown load":   {"0.3", math.NaN(), false},
 	} {
-		warnings := Run{Nodes: 5, NodeCPU: c.quota}.quotaWarnings(c.load, 2)
+		warnings := Run{Run: experimentplan.Run{Nodes: 5, NodeCPU: c.quota}}.quotaWarnings(c.load, 2)
 		if (warnings == nil) != c.fits {
 			t.Errorf("%s: %v", name, warnings)
 		}

@@ -14,9 +14,6 @@ import (
 // each additional side increases the time between the slices of any two sides.
 var maxSides = limits.PairedSides.Int()
 
-// comparison returns a key that is equal for runs that are compared with each other.
-func (r Run) comparison() string { return r.toDesign().ComparisonKey() }
-
 // IsPaired reports whether a run of the plan is measured in slices.
 func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }
 
@@ -25,11 +22,11 @@ func (p *Plan) IsPaired(run Run) bool { return p.Paired || run.Paired }
 func (s Spec) settlePairing(combinations []Run) (all bool) {
 	sides := map[string]int{}
 	for _, run := range combinations {
-		sides[run.comparison()]++
+		sides[run.ComparisonKey()]++
 	}
 	all = true
 	for i, run := range combinations {
-		if s.SkipUnsupported && sides[run.comparison()] == 1 {
+		if s.SkipUnsupported && sides[run.ComparisonKey()] == 1 {
 			combinations[i].Paired = false
 		}
 		all = all && combinations[i].Paired
@@ -44,7 +41,7 @@ func (s Spec) settlePairing(combinations []Run) (all bool) {
 // so are the comparisons of each round. In a gate, unpaired sides are adjacent too, which leaves
 // the machine less time to drift between them.
 func (p *Plan) groupPairedSides(block []Run) []Run {
-	return p.groupPaired(p.groupPaired(block, Run.comparison), Run.round)
+	return p.groupPaired(p.groupPaired(block, Run.ComparisonKey), Run.round)
 }
 
 // groupPaired makes paired runs with the same key adjacent. They keep their relative order.
@@ -111,7 +108,7 @@ func (p *Plan) checkPaired(narrowed string) error {
 	switch {
 	case p.ReuseClusters:
 		return refuse("clusters are reused", "clusters cannot be reused, because rounds are independent repeats only on fresh clusters")
-	case p.needsCoordinator():
+	case needsCoordinator(p.Hosts):
 		return refuse("there are several load generators",
 			"the load must come from one load generator, because the time slices are too short to coordinate several")
 	}

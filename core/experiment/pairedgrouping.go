@@ -8,19 +8,10 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hardware"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 	"github.com/benchctl/benchctl/internal/values/target"
-)
-
-// Span says which settings may vary within a paired round, in addition to the store and the
-// setup. The empty span is a round of one comparison.
-type Span string
-
-// The spans of rounds that hold several comparisons.
-const (
-	SpanThreads Span = "threads"
-	SpanMatrix  Span = "threads+nodes"
 )
 
 const (
@@ -48,12 +39,12 @@ type Footprint struct {
 // are paired.
 func (r Run) round() string {
 	switch r.Span {
-	case SpanMatrix:
+	case experimentplan.SpanMatrix:
 		r.Threads, r.Nodes = 0, 0
-	case SpanThreads:
+	case experimentplan.SpanThreads:
 		r.Threads = 0
 	}
-	return r.comparison()
+	return r.ComparisonKey()
 }
 
 // loadKey returns a key that is equal for the runs of one workload with the same parameters.
@@ -138,7 +129,7 @@ func (f *fitter) fallBack(format string, args ...any) string {
 func (f *fitter) fit(runs []*Run) {
 	sizes := groupBy(runs, func(r *Run) string { return fmt.Sprint(r.Nodes) })
 	if len(sizes) > 1 {
-		why := f.join(runs, SpanMatrix)
+		why := f.join(runs, experimentplan.SpanMatrix)
 		if why == "" {
 			return
 		}
@@ -147,7 +138,7 @@ func (f *fitter) fit(runs []*Run) {
 	for _, size := range sizes {
 		if !slices.ContainsFunc(size, func(r *Run) bool { return r.Threads != size[0].Threads }) {
 			f.separate(size)
-		} else if why := f.join(size, SpanThreads); why != "" {
+		} else if why := f.join(size, experimentplan.SpanThreads); why != "" {
 			f.separate(size)
 			f.narrowed = f.fallBack("each thread count is measured in rounds of its own, because %s", why)
 		}
@@ -157,7 +148,7 @@ func (f *fitter) fit(runs []*Run) {
 // separate gives each comparison its own round. Only runs that differ in emulated latencies can
 // then share a cluster.
 func (f *fitter) separate(runs []*Run) {
-	for _, round := range groupBy(runs, (*Run).comparison) {
+	for _, round := range groupBy(runs, (*Run).ComparisonKey) {
 		if len(groupBy(round, (*Run).cluster)) < len(round) && f.join(round, "") == "" {
 			continue
 		}
@@ -168,7 +159,7 @@ func (f *fitter) separate(runs []*Run) {
 }
 
 // join makes the runs one round, or returns why that does not work.
-func (f *fitter) join(runs []*Run, span Span) (why string) {
+func (f *fitter) join(runs []*Run, span experimentplan.Span) (why string) {
 	switch {
 	case f.plan.Gate != nil:
 		return "a gate judges the resource usage of each run's own cluster"

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -249,7 +250,7 @@ func TestPlansThatCannotBePaired(t *testing.T) {
 }
 
 func TestSliceWarnings(t *testing.T) {
-	one := &side{running: &running{run: Run{Threads: 1}}}
+	one := &side{running: &running{run: Run{Run: experimentplan.Run{Threads: 1}}}}
 	for name, c := range map[string]struct {
 		tally tally
 		want  string

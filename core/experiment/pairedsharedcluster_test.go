@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -413,7 +414,7 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		short := Run{Guest: true, load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
+		short := Run{Run: experimentplan.Run{Guest: true}, load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
 		warm := short.Phases[0]
 		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Least: guestWarmUp}) {
 			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
@@ -430,7 +431,7 @@ func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := Run{Guest: true, load: l}.PlannedLoad().Phases[1].For
+	got := Run{Run: experimentplan.Run{Guest: true}, load: l}.PlannedLoad().Phases[1].For
 	if got != guestWarmUp {
 		t.Errorf("the guest warms up for %v", got)
 	}

@@ -8,105 +8,17 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
-
-// Terms are the settings shared by all runs of an experiment.
-type Terms struct {
-	Name    string            `json:"name,omitempty"`    // optional
-	Summary string            `json:"summary,omitempty"` // one line
-	Source  string            `json:"source,omitempty"`  // original text of the experiment file
-	Seed    uint64            `json:"seed"`              // seeds the run order; each run's seed is Seed plus its repeat number
-	Labels  map[string]string `json:"labels,omitempty"`
-	Timeout time.Duration     `json:"timeout_ns"` // per operation
-	// ReadyTimeout is how long a node may take to become ready. 0 means one minute.
-	ReadyTimeout time.Duration `json:"ready_timeout_ns,omitempty"`
-	// Verify selects how thoroughly acknowledged operations are verified.
-	Verify load.Verify `json:"verify,omitempty"`
-	// KeyPrefix is the prefix of the keys of all runs, as returned by ParseKeyPrefix. If
-	// it is empty, driver.DefaultKeyPrefix applies.
-	KeyPrefix string `json:"key_prefix,omitempty"`
-	// Allow lists the effects outside the key prefix that the user allows on an existing
-	// cluster: see [Plan.Admit].
-	Allow []load.Effect `json:"allow,omitempty"`
-	// NamedLimits holds the limits that existing clusters do not publish, and their usage, in
-	// bytes by names such as "quota-backend-bytes". Only these sizes can raise the storage budget.
-	// docs/guides/own-cluster.md lists the names.
-	NamedLimits map[string]int64 `json:"named_limits_bytes,omitempty"`
-	// StorageLimit limits the usage of the existing clusters in bytes, unless it is 0. If the usage
-	// is unknown, it limits benchctl's writes. It never raises the storage budget.
-	StorageLimit int64 `json:"storage_limit_bytes,omitempty"`
-	// FreeSpace is the free space of the existing clusters in bytes, or 0. benchctl uses at most
-	// half of it. It never raises the storage budget.
-	FreeSpace int64 `json:"free_space_bytes,omitempty"`
-	// ConnectionLimit is the number of connections that each server of an existing cluster
-	// accepts, or 0. It replaces a limit that the servers do not publish.
-	ConnectionLimit int `json:"connection_limit,omitempty"`
-	// DataDir is the directory for the nodes' data during a run. If it is empty, the
-	// system's temporary directory is used.
-	DataDir string `json:"data_dir,omitempty"`
-	// Hosts lists the load generator hosts. The threads are divided among these hosts. If
-	// the list is empty, there is one local load generator.
-	Hosts []string `json:"hosts,omitempty"`
-	// KeepData keeps the nodes' data and logs after a run.
-	KeepData bool `json:"keep_data,omitempty"`
-	// ReuseClusters deploys each store once for all runs with the same setup,
-	// instead of afresh for each run.
-	ReuseClusters bool `json:"reuse_clusters,omitempty"`
-	// UntilDecided is the margin, as a fraction, within which two results count as equal.
-	// Combinations are repeated until every pair is decided. If it is 0, all runs are
-	// executed.
-	UntilDecided float64 `json:"until_decided,omitempty"`
-	// Budget, unless it is 0, repeats the experiment only until its headline is decided, and only within
-	// this time: see [Plan.HeadlineRuns]. A gate and a capacity search have budgets of their own.
-	Budget time.Duration `json:"budget_ns,omitempty"`
-	// Precision, unless it is 0, also repeats such an experiment until the confidence intervals of its
-	// headline are within this fraction of their ratios.
-	Precision float64 `json:"precision,omitempty"`
-	// Paired deploys the sides of each comparison together. The sides then take turns
-	// running their measured phases in short time slices. In a Plan, this field is set
-	// only if every run is paired: see [Plan.IsPaired].
-	Paired bool `json:"paired,omitempty"`
-	// Require lists absolute targets, such as p99<50ms, in addition to those of the workloads.
-	Require []string `json:"require,omitempty"`
-	// Scorecard ends the experiment with a scorecard.
-	Scorecard bool `json:"scorecard,omitempty"`
-	// Gate ends the experiment with a verdict on its second setup. It may be nil.
-	Gate *Gate `json:"gate,omitempty"`
-	// Capacity makes the experiment a capacity search. It may be nil.
-	Capacity *Capacity `json:"capacity,omitempty"`
-	// Sizing, unless it is nil, makes the experiment a sizing experiment. It lists the multiples of
-	// the workload's rates at which the targets are judged.
-	Sizing []float64 `json:"sizing,omitempty"`
-	// Skipped lists the combinations that are omitted because they cannot run.
-	Skipped []Skip `json:"skipped,omitempty"`
-	// Suite is set if the experiment is a built-in suite.
-	Suite *Suite `json:"suite,omitempty"`
-	// Profile lists the kinds of profile to capture from the nodes in each measured phase, as
-	// returned by ParseProfile.
-	Profile []driver.ProfileKind `json:"profile,omitempty"`
-	// ScrapeUnderLoad reads server metrics every second, even in a kind of experiment that reads
-	// them only between phases.
-	ScrapeUnderLoad bool `json:"scrape_under_load,omitempty"`
-	// FairSettings would make the sides like for like, according to their plugins. It is nil if they
-	// are so already, or if no such settings are known.
-	FairSettings *Settings `json:"fair_settings,omitempty"`
-}
-
-// Settings are a read mode and options that replace those of a plan's runs.
-type Settings struct {
-	Reads   driver.Consistency `json:"reads,omitempty"`   // empty if the read mode stays
-	Options map[string]string  `json:"options,omitempty"` // by STORE.KEY
-}
 
 // Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
 // minus the exclusions.
 type Spec struct {
-	Terms
+	experimentplan.Terms
 	Stores    []string
 	Setups    []Setup
 	Workloads []Workload
@@ -200,7 +112,7 @@ type Workload struct {
 	// Unversioned means that the user gave only the workload's name, without a version.
 	Unversioned bool
 	// Axis is set by [Spec.Raise].
-	Axis *Axis
+	Axis *experimentplan.Axis
 
 	// Each of these fields, if it is not zero, overrides the corresponding setting of the
 	// Spec and its setups.
@@ -213,7 +125,7 @@ type Workload struct {
 
 // Plan is the ordered list of an experiment's runs.
 type Plan struct {
-	Terms
+	experimentplan.Terms
 	Runs []Run `json:"runs"`
 
 	plugins    map[string]protocol.Description // by store; see NotePlugin
@@ -265,7 +177,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err := spec.checkTargets(left); err != nil {
 		return nil, err
 	}
-	if err := spec.checkKeyPrefix(left); err != nil {
+	if err := checkKeyPrefix(spec.KeyPrefix, left); err != nil {
 		return nil, err
 	}
 	if err := checkTotalDuration(left); err != nil {
@@ -274,7 +186,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if err := checkUnmasked(left); err != nil {
 		return nil, err
 	}
-	plan := &Plan{Terms: spec.masked(), shortages: shortages}
+	plan := &Plan{Terms: maskTerms(spec.Terms), shortages: shortages}
 	plan.comparesSizes = spec.comparesSizes(pointersTo(left))
 	plan.Paired = spec.settlePairing(left)
 	if spec.Capacity == nil {
@@ -385,12 +297,12 @@ func (s Spec) deployed(store string) []Run {
 		for _, nodes := range setup.Nodes {
 			for _, reads := range setup.Reads {
 				for _, options := range products(setup.Options[store]) {
-					run := Run{
+					run := Run{Run: experimentplan.Run{
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,
 						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
 						NoServerMetrics: setup.NoServerMetrics,
 						Libraries:       setup.Libraries[store],
-					}
+					}}
 					runs = append(runs, setup.sweep(run)...)
 				}
 			}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -67,7 +68,7 @@ func TestEachRepeatShufflesAllCombinations(t *testing.T) {
 
 func TestGateRunsBothSidesInSuccession(t *testing.T) {
 	s := spec(t)
-	s.Stores, s.Repeat, s.Gate = []string{"a"}, 10, &Gate{Baseline: "old"}
+	s.Stores, s.Repeat, s.Gate = []string{"a"}, 10, &experimentplan.Gate{Baseline: "old"}
 	s.Setups = []Setup{s.Setups[0], s.Setups[0]}
 	s.Setups[0].Name, s.Setups[1].Name = "old", "new"
 	plan, err := NewPlan(s)
@@ -76,7 +77,7 @@ func TestGateRunsBothSidesInSuccession(t *testing.T) {
 	}
 	first := map[string]int{}
 	for pair := range slices.Chunk(plan.Runs, 2) {
-		if pair[0].comparison() != pair[1].comparison() || pair[0].Repeat != pair[1].Repeat {
+		if pair[0].ComparisonKey() != pair[1].ComparisonKey() || pair[0].Repeat != pair[1].Repeat {
 			t.Fatalf("%s is followed by %s", pair[0], pair[1])
 		}
 		first[pair[0].Setup]++

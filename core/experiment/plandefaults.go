@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // defaultTimeout returns the longest timeout that any of an experiment's workloads would have alone.
@@ -22,7 +23,7 @@ func defaultTimeout(workloads []Workload, usual time.Duration) (longest time.Dur
 // Defaults returns a Spec with the default settings and no stores or workloads.
 func Defaults() Spec {
 	return Spec{
-		Terms:   Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
+		Terms:   experimentplan.Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
 		Setups:  []Setup{{Nodes: []int{1, 3}, Reads: []driver.Consistency{driver.Linearizable}}},
 		Threads: []int{10},
 		Repeat:  1,

@@ -4,20 +4,16 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 )
 
-// This file carries the dimensions from a setup to its runs, their archived plan and their drivers.
+// This file carries the dimensions from a setup to its runs and their drivers.
 
 var (
 	setupDimensions = dimension.FieldsOf[Setup]()
 	runDimensions   = dimension.FieldsOf[Run]()
-
-	copyToDesign   = dimension.Copier[experimentplan.Run, Run]()
-	copyFromDesign = dimension.Copier[Run, experimentplan.Run]()
-	copyToDriver   = dimension.Copier[driver.Setup, Run]()
+	copyToDriver    = dimension.Copier[driver.Setup, Run]()
 )
 
 // checkDimensions rejects the values that a new run may not have.

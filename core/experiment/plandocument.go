@@ -21,7 +21,10 @@ import (
 // execute the runs except the workload definitions and the secrets.
 func (p *Plan) Document() ([]byte, error) {
 	cache := &secret.Cache{Set: secret.Input}
-	document := p.toDocument()
+	document := &experimentplan.Plan{Version: experimentplan.LatestVersion(), Terms: p.Terms, Unshuffled: p.unshuffledPositions()}
+	for _, run := range p.Runs {
+		document.Runs = append(document.Runs, run.Canonical())
+	}
 	if numbers, found := p.numberSecrets(cache); found {
 		document.Secrets = numbers
 	}
@@ -50,7 +53,10 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 		return nil, fmt.Errorf("read the plan: unsupported version %d (this benchctl supports version %d): upgrade benchctl",
 			read.Version, experimentplan.LatestVersion())
 	}
-	plan := planFromDocument(read)
+	plan := &Plan{Terms: read.Terms, secrets: read.Secrets, unshuffled: read.Unshuffled}
+	for _, run := range read.Runs {
+		plan.Runs = append(plan.Runs, Run{Run: run.Canonical()})
+	}
 	if plan.Timeout <= 0 || len(plan.Runs) == 0 {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: the runs or the timeout are missing")
 	}
@@ -74,7 +80,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 			return nil, fmt.Errorf("read the plan: run at position %d: %w", i, err)
 		}
 	}
-	if err := plan.checkKeyPrefix(plan.Runs); err != nil {
+	if err := checkKeyPrefix(plan.KeyPrefix, plan.Runs); err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if err := plan.checkSearches(); err != nil {
@@ -82,7 +88,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	}
 	plan.restoreSecrets()
 	plan.name()
-	plan.Terms = plan.masked()
+	plan.Terms = maskTerms(plan.Terms)
 	if err := plan.checkPaired(""); err != nil {
 		return nil, errkind.Errorf(ErrPlan, "read the plan: %w", err)
 	}
@@ -160,7 +166,7 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 		return errkind.Errorf(ErrPlan, "invalid store name %.40q", r.Store)
 	case r.Nodes < 1 || r.Threads < 1 || r.Repeat < 0:
 		return errkind.Errorf(ErrPlan, "invalid number of nodes, threads or repeats")
-	case r.Span != "" && r.Span != SpanThreads && r.Span != SpanMatrix:
+	case r.Span != "" && r.Span != experimentplan.SpanThreads && r.Span != experimentplan.SpanMatrix:
 		return errkind.Errorf(ErrPlan, "invalid round span %.40q", r.Span)
 	case r.Reads == "":
 		return errkind.Errorf(ErrPlan, "the read consistency is missing")

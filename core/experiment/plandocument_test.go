@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -28,15 +29,15 @@ func FuzzParsePlan(f *testing.F) {
 }
 
 func TestOutside(t *testing.T) {
-	plan := &Plan{Terms: Terms{DataDir: "/data"}, Runs: []Run{
-		{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}},
-		{Store: "etcd", Endpoints: []string{"10.0.0.1:2379"}, Options: map[string]string{"binary": "./x"}},
+	plan := &Plan{Terms: experimentplan.Terms{DataDir: "/data"}, Runs: []Run{
+		{Run: experimentplan.Run{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}}},
+		{Run: experimentplan.Run{Store: "etcd", Endpoints: []string{"10.0.0.1:2379"}, Options: map[string]string{"binary": "./x"}}},
 	}}
 	want := []string{"LD_PRELOAD=x.so in the environment of etcd", "etcd at 10.0.0.1:2379", "etcd.binary=./x", "the data directory /data"}
 	if diff := cmp.Diff(want, plan.Outside()); diff != "" {
 		t.Error(diff)
 	}
-	if got := (&Plan{Runs: []Run{{Store: "etcd", Options: map[string]string{"quota": "5"}}}}).Outside(); len(got) > 0 {
+	if got := (&Plan{Runs: []Run{{Run: experimentplan.Run{Store: "etcd", Options: map[string]string{"quota": "5"}}}}}).Outside(); len(got) > 0 {
 		t.Error(got)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -27,7 +28,7 @@ func TestAWorkloadSetsTheSessionTimeoutOfDeployedStores(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		run := Run{Endpoints: c.endpoints}
+		run := Run{Run: experimentplan.Run{Endpoints: c.endpoints}}
 		run.load, _, err = d.Bind(c.params)
 		if err != nil {
 			t.Fatal(err)

@@ -6,40 +6,11 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/limits"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
 )
-
-// Skip is a store, or one workload on a store, that an experiment omits.
-type Skip struct {
-	Store    string `json:"store"`
-	Workload string `json:"workload,omitempty"` // name@version; empty means all
-	Reason   string `json:"reason"`
-}
-
-// String says what is skipped, and why.
-func (s Skip) String() string {
-	what := s.Store
-	if s.Workload != "" {
-		what = s.Workload + " on " + s.Store
-	}
-	return fmt.Sprintf("skipped %s: %s", what, s.Reason)
-}
-
-func (s Skip) covers(run Run) bool {
-	return s.Store == run.Store && (s.Workload == "" || s.Workload == run.Workload)
-}
-
-// Suite identifies the built-in suite that an experiment comes from.
-type Suite struct {
-	Ref        string   `json:"ref"` // name@version
-	Form       string   `json:"form"`
-	SHA256     string   `json:"sha256"`
-	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
-	Adapted    []string `json:"adapted,omitempty"`    // how the suite changed its own defaults, and why
-	Continues  int64    `json:"continues,omitempty"`  // the experiment after which the suite went on with more threads, or 0
-}
 
 // workloadSettings reads the fields of a workload entry that override the experiment's
 // settings.
@@ -59,7 +30,7 @@ func (p *reading) workloadSettings(w *Workload, fields map[string]yamlfile.Entry
 			p.Fail(e.At, "fail_on needs two named setups: the baseline, then the candidate")
 		}
 		if p.Gate == nil {
-			p.Gate = &Gate{Baseline: p.Setups[0].Name, Candidate: p.Setups[1].Name, FailOn: map[string][]string{}}
+			p.Gate = &experimentplan.Gate{Baseline: p.Setups[0].Name, Candidate: p.Setups[1].Name, FailOn: map[string][]string{}}
 		}
 		ref := w.Definition.Ref()
 		if p.Gate.FailOn[ref] != nil {

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // electedCluster has the nodes a, b and c.
@@ -24,7 +25,7 @@ func (c electedCluster) Leader(context.Context) (string, error) { return c.leade
 func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 	for leader, want := range map[string][]string{"a": {"a", "b", "c"}, "b": {"b", "a", "c"}, "c": {"c", "a", "b"}} {
 		cluster := electedCluster{leader: leader}
-		r := &running{run: Run{Nodes: 3, load: &load.Load{}}, deployment: &deployment{cluster: cluster}}
+		r := &running{run: Run{Run: experimentplan.Run{Nodes: 3}, load: &load.Load{}}, deployment: &deployment{cluster: cluster}}
 		p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true, Endpoints: cluster.Names()}, guarantees: driver.Guarantees{Connections: 1}}
 		request := protocol.RunRequest{Setup: p.setup, Load: r.run.load}
 		names, err := r.placeClients(t.Context(), p, &request)
@@ -39,7 +40,7 @@ func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 
 func TestChosenPlacementNeedsALeader(t *testing.T) {
 	cause := errors.New("no probe")
-	r := &running{run: Run{Nodes: 3, Clients: "leader", load: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
+	r := &running{run: Run{Run: experimentplan.Run{Nodes: 3, Clients: "leader"}, load: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
 	p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true}, guarantees: driver.Guarantees{Connections: 1}}
 	if _, err := r.placeClients(t.Context(), p, &protocol.RunRequest{}); !errors.Is(err, cause) {
 		t.Errorf("got %v", err)
@@ -54,7 +55,7 @@ func TestChosenPlacementNeedsALeader(t *testing.T) {
 
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {
-		run := Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}, load: &load.Load{}}
+		run := Run{Run: experimentplan.Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, load: &load.Load{}}
 		_, own := Admission{Run: run}.connections()
 		run.Threads = 60
 		if _, need := (Admission{Run: run}).connections(); need-own != want {

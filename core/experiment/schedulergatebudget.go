@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/execution/experimentplan"
-	"github.com/benchctl/benchctl/internal/execution/kind"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/yamlfile"
@@ -20,12 +19,6 @@ type Scheduler interface {
 	// as they are: see [Plan.WithinBudget].
 	Needed(ctx context.Context, experiment int64, pending []Run) ([]Run, error)
 }
-
-// Adaptive reports whether the experiment is a gate with a time budget.
-func (t Terms) Adaptive() bool { return t.Kind() == kind.AdaptiveGate }
-
-// StopsEarly reports whether the results decide how many of the planned runs are executed.
-func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }
 
 // SetBudget makes the spec's gate adaptive, or gives it a fixed number of repeats if the budget is
 // 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.

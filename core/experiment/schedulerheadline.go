@@ -37,8 +37,8 @@ func (s Spec) checkHeadline() error {
 	return nil
 }
 
-// HeadlineRuns returns those of the pending runs that an experiment with [Terms.Budget] would execute
-// if its headline stayed decided, or undecided. With [Terms.Precision], a decided headline must also be precise.
+// HeadlineRuns returns those of the pending runs that an experiment with [experimentplan.Terms.Budget] would execute
+// if its headline stayed decided, or undecided. With [experimentplan.Terms.Precision], a decided headline must also be precise.
 //
 // A repeat in which a run has ended is always completed. Another begins only if it fits into the
 // budget even when it takes as long as the slowest so far. Unless a paired experiment has

@@ -99,7 +99,7 @@ func (p *Plan) compared() (groups [][]planned, keys []string) {
 	for _, named := range selection.GroupBy(first, keys...) {
 		slices.SortFunc(named.Rows, func(a, b planned) int { return cmp.Compare(a.combination(), b.combination()) })
 		for _, row := range named.Rows {
-			alike := row.comparison()
+			alike := row.ComparisonKey()
 			i, known := at[alike]
 			if !known {
 				i = len(groups)

@@ -9,6 +9,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
 
@@ -51,8 +52,8 @@ func (s Spec) rememberSecrets() {
 	}
 }
 
-// masked masks the terms. No plugin or server needs their secrets.
-func (t Terms) masked() Terms {
+// maskTerms masks the terms. No plugin or server needs their secrets.
+func maskTerms(t experimentplan.Terms) experimentplan.Terms {
 	t.Labels, t.Source, t.Skipped = secret.Input.Labels(t.Labels), secret.Input.YAML(t.Source), slices.Clone(t.Skipped)
 	for i := range t.Skipped {
 		t.Skipped[i].Reason = secret.Input.Hide(t.Skipped[i].Reason)

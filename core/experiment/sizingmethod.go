@@ -49,7 +49,7 @@ func (s Spec) fitMethod() (method sizing.Method, warnings []string, err error) {
 		method.Failovers = min(sharing, sizing.ConfirmingRuns)
 	}
 	first := runs[0]
-	method, shortages := target.FitMethod(method, first.load, first.Threads, sharing, s.targetsOf(first))
+	method, shortages := target.FitMethod(method, first.load, first.Threads, sharing, first.targets(s.Require))
 	existing := slices.IndexFunc(runs, func(r Run) bool { return len(r.Endpoints) > 0 })
 	for _, short := range shortages {
 		lack := fmt.Sprintf("at %.3g a second, the %s need a duration of %v for the target %s", short.Rate, short.Class, short.Needs, short.Target)
@@ -66,10 +66,11 @@ func (s Spec) fitMethod() (method sizing.Method, warnings []string, err error) {
 	return method, warnings, nil
 }
 
-// targetsOf returns the targets of a run. It omits malformed ones, which checkTargets and the workload report.
-func (t Terms) targetsOf(run Run) (targets []target.Target) {
-	own, _ := run.definition.Require(run.Params)
-	for _, text := range slices.Concat(t.Require, own) {
+// targets returns the required targets and those of the run's workload. It omits malformed ones, which
+// checkTargets and the workload report.
+func (r Run) targets(required []string) (targets []target.Target) {
+	own, _ := r.definition.Require(r.Params)
+	for _, text := range slices.Concat(required, own) {
 		parsed, err := target.Parse(text)
 		if err == nil {
 			targets = append(targets, parsed)
@@ -79,12 +80,12 @@ func (t Terms) targetsOf(run Run) (targets []target.Target) {
 }
 
 // withClimbLimits returns the load of a run, with the limits that end its ascent if it has one.
-func (t Terms) withClimbLimits(run Run) *load.Load {
+func (p *Plan) withClimbLimits(run Run) *load.Load {
 	if !slices.ContainsFunc(run.load.Phases, func(p load.Phase) bool { return p.Climbs }) {
 		return run.load
 	}
 	limited := *run.load
-	limited.ClimbLimits = target.ClimbLimits(run.load, run.Threads, t.targetsOf(run))
+	limited.ClimbLimits = target.ClimbLimits(run.load, run.Threads, run.targets(p.Require))
 	return &limited
 }
 

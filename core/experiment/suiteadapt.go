@@ -25,16 +25,6 @@ type Adaptable struct {
 	Budget   bool
 }
 
-// NoteAdaptation adds a clause to [Suite.Adapted]. Copies of the terms do not get it.
-func (t *Terms) NoteAdaptation(clause string) {
-	if t.Suite == nil || slices.Contains(t.Suite.Adapted, clause) {
-		return
-	}
-	suite := *t.Suite
-	suite.Adapted = append(slices.Clip(suite.Adapted), clause)
-	t.Suite = &suite
-}
-
 // Adapt returns the spec with those changes to its [Adaptable] settings that need no plugin. Adapting
 // the result again changes nothing. [NewPlan] reports the problems that remain.
 func (s Spec) Adapt() Spec {
@@ -48,7 +38,7 @@ func (s Spec) Adapt() Spec {
 	}
 	s.adaptToClients(loads)
 	existing := len(s.Setups[0].Endpoints) > 0
-	if s.needsCoordinator() || slices.ContainsFunc(loads, isUnsliceable) || existing && !s.usesOnlyExistingClusters() {
+	if needsCoordinator(s.Hosts) || slices.ContainsFunc(loads, isUnsliceable) || existing && !s.usesOnlyExistingClusters() {
 		s.keepMostThreads()
 	}
 	_, err = NewPlan(s)

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -43,7 +44,7 @@ func TestAdaptToExistingLowersOnlyDefaults(t *testing.T) {
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			spec := Defaults()
-			spec.Suite = &Suite{}
+			spec.Suite = &experimentplan.Suite{}
 			spec.Adaptable = &c.adaptable
 			spec.Stores = []string{"a"}
 			spec.Threads = all

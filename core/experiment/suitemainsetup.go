@@ -77,7 +77,7 @@ func pointersTo(runs []Run) []*Run {
 // mainSize returns the size of the setup that the headline of some runs will describe.
 func mainSize(runs []*Run) experimentplan.Size {
 	var sizes []experimentplan.Size
-	for _, own := range groupBy(runs, (*Run).comparison) {
+	for _, own := range groupBy(runs, (*Run).ComparisonKey) {
 		stores := groupBy(own, func(r *Run) string { return r.Store })
 		sizes = append(sizes, experimentplan.Size{Nodes: own[0].Nodes, Threads: own[0].Threads, Stores: len(stores)})
 	}

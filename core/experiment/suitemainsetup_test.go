@@ -162,7 +162,7 @@ func TestOtherSizes(t *testing.T) {
 
 func TestTheBudgetCoversAVerdictOnSeveralSizes(t *testing.T) {
 	plan := focusedPlan(t, func(s *Spec) {
-		s.Suite = &Suite{}
+		s.Suite = &experimentplan.Suite{}
 		s.Budget = time.Minute
 		s.OtherSizesFor = 3 * time.Second
 		s.Setups[0].Nodes = []int{1, 3, 5}

@@ -8,12 +8,13 @@ import (
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestFitWarmUp(t *testing.T) {
 	asked, compiled := load.Auto{Least: time.Second}, load.Auto{Least: 15 * time.Second, Ops: 500}
-	run := Run{Workload: "w@1", load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
+	run := Run{Run: experimentplan.Run{Workload: "w@1"}, load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
 		Capabilities: []driver.Capability{driver.CapabilityProvision},
 		MinWarmUp:    driver.WarmUp{Time: compiled.Least, Ops: compiled.Ops},
@@ -46,7 +47,7 @@ func TestFitWarmUp(t *testing.T) {
 
 func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	compiled := driver.WarmUp{Time: 15 * time.Second, Ops: 500}
-	plan := &Plan{Runs: []Run{{Store: "a"}, {Store: "b"}}}
+	plan := &Plan{Runs: []Run{{Run: experimentplan.Run{Store: "a"}}, {Run: experimentplan.Run{Store: "b"}}}}
 	mix := []load.Share{{Op: sample.OpSet}}
 	for name, c := range map[string]struct {
 		warmUp         time.Duration
@@ -63,7 +64,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	} {
 		phases := []load.Phase{{Name: "warm-up", Warmup: true, For: c.warmUp, Auto: c.auto, Mix: mix}, {Name: "writes", For: time.Second, Mix: mix}}
 		p := prepared{
-			run:         Run{Threads: 1, load: &load.Load{Phases: phases}},
+			run:         Run{Run: experimentplan.Run{Threads: 1}, load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: c.least},
 			setup:       driver.Setup{External: c.external},
 		}
@@ -76,7 +77,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 }
 
 func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
-	plan := &Plan{Runs: []Run{{Store: "a"}, {Store: "b"}}}
+	plan := &Plan{Runs: []Run{{Run: experimentplan.Run{Store: "a"}}, {Run: experimentplan.Run{Store: "b"}}}}
 	d := &deployment{}
 	for i, c := range []struct {
 		op   sample.Op
@@ -84,7 +85,7 @@ func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
 	}{{sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, false}, {sample.OpGet, true}} {
 		phases := []load.Phase{{Name: "load", For: 5 * time.Second, Mix: []load.Share{{Op: c.op}}}}
 		p := prepared{
-			run:         Run{Threads: 1, load: &load.Load{Phases: phases}},
+			run:         Run{Run: experimentplan.Run{Threads: 1}, load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: driver.WarmUp{Time: 15 * time.Second}},
 		}
 		p.warnIfCold(plan, d)

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/dimension"
 )
 
@@ -16,7 +17,7 @@ func TestLawExperimentsThatDifferInADimensionLookDifferent(t *testing.T) {
 			runDimensions.SetList(&run, d, strings.Split(spellings[0], ","))
 			var e Listed
 			// The runs of a capacity search are described without their workload.
-			e.describePlan(&experiment.Plan{Runs: []experiment.Run{run}, Terms: experiment.Terms{Capacity: &experiment.Capacity{}}})
+			e.describePlan(&experiment.Plan{Runs: []experiment.Run{run}, Terms: experimentplan.Terms{Capacity: &experimentplan.Capacity{}}})
 			subjects[e.Subject()] = true
 		}
 		if len(subjects) != len(d.Examples) {

@@ -10,12 +10,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // CriteriaOf parses the thresholds of a gate, which may be nil.
-func CriteriaOf(gate *experiment.Gate) (k comparison.Criteria, err error) {
+func CriteriaOf(gate *experimentplan.Gate) (k comparison.Criteria, err error) {
 	if gate == nil {
 		return k, nil
 	}

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/metric"
 )
 
@@ -125,7 +126,7 @@ func budgetPlan(t *testing.T) []byte {
 		budgetDocument = simulate(t, func(spec *experiment.Spec) {
 			spec.Stores, spec.Setups, spec.Repeat = []string{"a"}, slices.Repeat(spec.Setups, 2), gateRepeats
 			spec.Setups[0].Name, spec.Setups[1].Name = "baseline", "candidate"
-			spec.Gate = &experiment.Gate{Baseline: "baseline", Candidate: "candidate", FailOn: map[string][]string{"w@1": {"p50>+5%"}}, Budget: time.Hour}
+			spec.Gate = &experimentplan.Gate{Baseline: "baseline", Candidate: "candidate", FailOn: map[string][]string{"w@1": {"p50>+5%"}}, Budget: time.Hour}
 		}).document
 	}
 	return budgetDocument

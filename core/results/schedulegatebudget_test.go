@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/results"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -38,7 +39,7 @@ func simulateGate(t *testing.T, budget time.Duration) *gateSimulation {
 		setup := spec.Setups[0]
 		spec.Stores, spec.Setups, spec.Workloads, spec.Repeat = []string{"a"}, []experiment.Setup{setup, setup}, nil, gateRepeats
 		spec.Setups[0].Name, spec.Setups[1].Name = "baseline", "candidate"
-		spec.Gate = &experiment.Gate{Baseline: "baseline", Candidate: "candidate", FailOn: map[string][]string{}, Budget: budget}
+		spec.Gate = &experimentplan.Gate{Baseline: "baseline", Candidate: "candidate", FailOn: map[string][]string{}, Budget: budget}
 		for _, name := range []string{"w", "x", "y", "z"} {
 			source := strings.Replace(threeOps, "name: w", "name: "+name, 1)
 			definition, err := workload.Parse(name, []byte(source))

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 func TestLibrariesNeedLocalLoadAndADeployedCluster(t *testing.T) {
@@ -15,14 +16,14 @@ func TestLibrariesNeedLocalLoadAndADeployedCluster(t *testing.T) {
 		rejected bool
 	}{
 		"local generators": {hosts: []string{experiment.Local, experiment.Local}},
-		"emulated network": {run: experiment.Run{NodeHosts: []string{selection.OnNetwork}}},
-		"remote nodes":     {run: experiment.Run{NodeHosts: []string{"ssh:node"}}},
+		"emulated network": {run: experiment.Run{Run: experimentplan.Run{NodeHosts: []string{selection.OnNetwork}}}},
+		"remote nodes":     {run: experiment.Run{Run: experimentplan.Run{NodeHosts: []string{"ssh:node"}}}},
 		"remote load":      {hosts: []string{"ssh:load"}, rejected: true},
 		"load from pods":   {hosts: []string{"kube:1"}, rejected: true},
-		"existing cluster": {run: experiment.Run{Endpoints: []string{"node"}}, rejected: true},
+		"existing cluster": {run: experiment.Run{Run: experimentplan.Run{Endpoints: []string{"node"}}}, rejected: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			plan := &experiment.Plan{Terms: experiment.Terms{Hosts: c.hosts}, Runs: []experiment.Run{c.run}}
+			plan := &experiment.Plan{Terms: experimentplan.Terms{Hosts: c.hosts}, Runs: []experiment.Run{c.run}}
 			err := checkLibraryPlaces(plan)
 			if err != nil {
 				t.Errorf("without libraries: %v", err)

@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // maxVariants limits the sets of options that are tried on one store, because each costs a request
@@ -66,7 +67,7 @@ func (s *fairSearch) close() {
 }
 
 // findRemedy returns the smallest change that makes all sides like for like.
-func (s *fairSearch) findRemedy(ctx context.Context) (_ experiment.Settings, confirmed bool) {
+func (s *fairSearch) findRemedy(ctx context.Context) (_ experimentplan.Settings, confirmed bool) {
 	modes := []driver.Consistency{""}
 	if !slices.ContainsFunc(s.runs, func(run experiment.Run) bool { return run.Reads != s.runs[0].Reads }) {
 		modes = append(modes, driver.ReadConsistencies...)
@@ -85,7 +86,7 @@ func (s *fairSearch) findRemedy(ctx context.Context) (_ experiment.Settings, con
 
 // findFairest returns the settings that leave the fewest sides unranked. Among those, it prefers
 // stores outside the load generator, and then the strongest read mode that all stores provide.
-func (s *fairSearch) findFairest(ctx context.Context) experiment.Settings {
+func (s *fairSearch) findFairest(ctx context.Context) experimentplan.Settings {
 	modes := []driver.Consistency{""}
 	if slices.ContainsFunc(s.runs, s.freeReads) {
 		modes = driver.ReadConsistencies
@@ -358,8 +359,8 @@ func (c candidate) overridden() (n int) {
 	return n
 }
 
-func (c candidate) settings() experiment.Settings {
-	s := experiment.Settings{Reads: c.reads}
+func (c candidate) settings() experimentplan.Settings {
+	s := experimentplan.Settings{Reads: c.reads}
 	for _, v := range c.variants {
 		for _, name := range slices.Sorted(maps.Keys(v.options)) {
 			s.Options = withEntry(s.Options, v.store+"."+name, v.options[name])

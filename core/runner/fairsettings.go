@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/experiment"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 )
 
 // withFairSettings returns a spec with the read mode and the options that [experiment.Spec.Fair] asks
@@ -36,7 +37,7 @@ func (r Runner) withFairSettings(ctx context.Context, spec experiment.Spec, plan
 	return spec, nil
 }
 
-func describeSettings(s experiment.Settings) string {
+func describeSettings(s experimentplan.Settings) string {
 	var parts []string
 	if s.Reads != "" {
 		parts = append(parts, string(s.Reads)+" reads (the strongest mode that every store provides)")
@@ -48,7 +49,7 @@ func describeSettings(s experiment.Settings) string {
 }
 
 // applySettings changes a setup, but not the maps that it shares with the caller's spec.
-func applySettings(setup *experiment.Setup, s experiment.Settings) {
+func applySettings(setup *experiment.Setup, s experimentplan.Settings) {
 	if s.Reads != "" {
 		setup.Reads = []driver.Consistency{s.Reads}
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/secret"
@@ -29,7 +30,7 @@ type Resumption struct {
 	AllowChangedPlugin bool
 	// Amend, if set, may change the terms for the remaining runs, for example to allow an
 	// effect. The archived plan stays as it is.
-	Amend func(*experiment.Terms) error
+	Amend func(*experimentplan.Terms) error
 }
 
 // PrepareResume is like [Runner.Prepare], for the runs that an archived experiment lacks. These

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/internal/commands/launcher"
 	"github.com/benchctl/benchctl/internal/deployment/prereq"
+	"github.com/benchctl/benchctl/internal/execution/experimentplan"
 	"github.com/benchctl/benchctl/internal/values/errkind"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/internal/values/storename"
@@ -30,7 +31,7 @@ func (r Runner) withoutUnsupported(ctx context.Context, spec experiment.Spec, fu
 		case cause != nil && slices.Contains(spec.Required, store):
 			return nil, launcher.AsUsage(cause)
 		case cause != nil:
-			skips = []experiment.Skip{{Store: store, Reason: cause.Error()}}
+			skips = []experimentplan.Skip{{Store: store, Reason: cause.Error()}}
 			absent++
 		}
 		spec.Skipped = append(spec.Skipped, skips...)
@@ -51,7 +52,7 @@ func (r Runner) withoutUnsupported(ctx context.Context, spec experiment.Spec, fu
 // unsupported returns the workloads that a store does not support. If the store can run no
 // workload at all, `cause` gives the reason. Any other failure is returned as `err`, so
 // that a broken plugin is not silently skipped.
-func (j *Job) unsupported(ctx context.Context, store string) (skips []experiment.Skip, cause, err error) {
+func (j *Job) unsupported(ctx context.Context, store string) (skips []experimentplan.Skip, cause, err error) {
 	if !slices.Contains(j.plugins.Search.Names(), store) {
 		_, cause = j.plugins.Search.Find(storename.Driver(store))
 		return nil, cause, prereq.Cause(cause)
@@ -78,7 +79,7 @@ func (j *Job) unsupported(ctx context.Context, store string) (skips []experiment
 		switch {
 		case launcher.IsRejection(err):
 			reason, _, _ := strings.Cut(hint.Without(err).Error(), "; it supports ") // the list of supported features is too long for the report
-			skips, cause = append(skips, experiment.Skip{Store: store, Workload: p.workload, Reason: reason}), err
+			skips, cause = append(skips, experimentplan.Skip{Store: store, Workload: p.workload, Reason: reason}), err
 		case err != nil:
 			return nil, nil, err
 		}

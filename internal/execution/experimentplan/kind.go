@@ -15,3 +15,9 @@ func (t Terms) Fields() kind.Fields {
 
 // Kind returns the kind of the experiment.
 func (t Terms) Kind() *kind.Kind { return t.Fields().Kind() }
+
+// Adaptive reports whether the experiment is a gate with a time budget.
+func (t Terms) Adaptive() bool { return t.Kind() == kind.AdaptiveGate }
+
+// StopsEarly reports whether the results decide how many of the planned runs are executed.
+func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }

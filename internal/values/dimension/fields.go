@@ -12,7 +12,7 @@ import (
 // are public structs with a typed field for each dimension, such as NodeCores for node-cores. A
 // field is a string, an int or a time.Duration, or a slice of them.
 type Fields[T any] struct {
-	indexes []int // of each dimension's field
+	indexes [][]int // of each dimension's field
 }
 
 // FieldsOf finds the fields of T. It panics if one is missing, so call it when a package is initialized.
@@ -22,16 +22,16 @@ func FieldsOf[T any]() Fields[T] {
 	for _, d := range All {
 		want := strings.ReplaceAll(d.Key, "-", "")
 		field, found := holder.FieldByNameFunc(func(name string) bool { return strings.EqualFold(name, want) })
-		if !found || len(field.Index) != 1 {
+		if !found {
 			panic(fmt.Sprintf("%v has no field for the dimension %s", holder, d.Key))
 		}
-		f.indexes = append(f.indexes, field.Index[0])
+		f.indexes = append(f.indexes, field.Index)
 	}
 	return f
 }
 
 func (f Fields[T]) field(holder *T, d *Dimension) reflect.Value {
-	return reflect.ValueOf(holder).Elem().Field(f.indexes[d.index])
+	return reflect.ValueOf(holder).Elem().FieldByIndex(f.indexes[d.index])
 }
 
 // Value returns a dimension's value. The items of a list are joined by commas.
@@ -88,17 +88,24 @@ func (f Fields[T]) SetList(holder *T, d *Dimension, items []string) {
 	}
 }
 
+// OmitImplied unsets each dimension that has its implied default, so that equal setups have equal documents.
+func (f Fields[T]) OmitImplied(holder *T) {
+	for _, d := range All {
+		if d.Implied && f.Value(holder, d) == d.Default {
+			f.field(holder, d).SetZero()
+		}
+	}
+}
+
 // Copier returns a function that copies all dimensions between structs whose fields have equal types.
-// It omits an implied default, so that equal setups have equal documents.
+// It omits implied defaults.
 func Copier[To, From any]() func(*To, *From) {
 	target, source := FieldsOf[To](), FieldsOf[From]()
 	return func(to *To, from *From) {
 		for _, d := range All {
 			target.field(to, d).Set(source.field(from, d))
-			if d.Implied && source.Value(from, d) == d.Default {
-				target.field(to, d).SetZero()
-			}
 		}
+		target.OmitImplied(to)
 	}
 }
 
