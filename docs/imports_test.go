@@ -143,7 +143,7 @@ func TestWhatIsNotLinked(t *testing.T) {
 		"./plugins/...":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "core/archive", module + "core/launch", module + "core/experiment"},
 		"./core/driver":      {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "core/load"},
 		"./core/experiment":  {"github.com/anishathalye/porcupine", "github.com/mattn/go-sqlite3", "github.com/hashicorp/go-plugin"},
-		"./core/archive":     {"github.com/anishathalye/porcupine", "google.golang.org/grpc", "github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
+		"./core/archive":     {"github.com/anishathalye/porcupine", "google.golang.org/grpc"},
 		"./core/chart/...":   {"github.com/mattn/go-sqlite3", "google.golang.org/grpc"},
 		"./cmd/benchctl":     {module + "core/engine", module + "core/plugin", module + "core/driver/drivertest"},
 		"./core/load":        {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},

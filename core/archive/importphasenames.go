@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/execution/importphases"
 	"github.com/benchctl/benchctl/internal/execution/importrenames"
 )
 
@@ -70,9 +71,6 @@ func (r renamings) applyToAcceptance(a *record.Acceptance) {
 
 // readRenamings returns the renamings of the given runs, or of all runs.
 func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, error) {
-	if importrenames.Complete == nil {
-		return nil, nil
-	}
 	const doing = "read the phases of imported runs"
 	type run struct {
 		id               int64
@@ -105,7 +103,7 @@ func (a *Archive) readRenamings(ctx context.Context, ids ...int64) (renamings, e
 			continue
 		}
 		completed := slices.Clone(summaries)
-		importrenames.Complete(workloads[at], params, completed)
+		importphases.Complete(workloads[at], params, completed)
 		all[r.id] = importrenames.Renamings{}
 		for i, s := range summaries {
 			old := importrenames.Name{Phase: s.Phase, Op: s.Op}

@@ -10,7 +10,7 @@ import (
 	loads "github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/values/archivedload"
+	"github.com/benchctl/benchctl/core/workload"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -53,7 +53,11 @@ func cleaningGroups(w record.Workload, paramsJSON, name string) (groups []string
 	if json.Unmarshal([]byte(paramsJSON), &params) != nil {
 		return nil
 	}
-	l, err := archivedload.Read(w.Name, w.Source, w.SHA256, params)
+	definition, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
+	if err != nil {
+		return nil
+	}
+	l, _, err := definition.Bind(params)
 	if err != nil {
 		return nil
 	}

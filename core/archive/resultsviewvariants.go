@@ -20,8 +20,7 @@ import (
 //go:embed resultsviewvariants.sql
 var variantsTemplate string
 
-// These are the keys of package selection that can set runs apart. That package links YAML, which the archive must
-// not, so a test compares the lists.
+// These are the keys of package selection that can set runs apart. A test compares the lists.
 var observedKeys = []string{
 	"durability", "held-by", "promised", "store-version", "plugin-version", "plugin", "machine", "filesystem",
 	"generators", "hosts", "endpoints", "paired", "profile", "without", "origin",

@@ -11,12 +11,9 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/core/workload"
-	"github.com/benchctl/benchctl/internal/execution/importrenames"
 	"github.com/benchctl/benchctl/internal/values/memo"
 	"github.com/benchctl/benchctl/internal/values/phrase"
 )
-
-func init() { importrenames.Complete = Complete }
 
 // Complete renames each summary of a run that has only one name, which serves as its phase and its
 // operation, to the phase and operation that it has in the workload. It returns why it could not, by index.

@@ -1,12 +1,7 @@
-// Package importrenames lets the archive rename imported results without linking the YAML parser, which
-// is needed to read their workloads.
+// Package importrenames maps the stored names of imported results to their names in the workload.
 package importrenames
 
 import "github.com/benchctl/benchctl/core/record"
-
-// Complete is the function of that name in package importphases, which registers it. It is nil in a program
-// that neither imports nor compares results, and such a program reads the stored names.
-var Complete func(w record.Workload, params map[string]string, summaries []record.Summary) map[int]error
 
 // Name names a summary within its run.
 type Name struct{ Phase, Op string }

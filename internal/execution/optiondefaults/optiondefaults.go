@@ -129,7 +129,7 @@ func (s *store) bySimilarity(to run) []run {
 	return slices.Concat(sameLoad, sameNodes, others)
 }
 
-// plannedRun is a part of experimentplan.Run. That package links YAML, which the archive must not.
+// plannedRun is the only part of experimentplan.Run that must be decoded here.
 type plannedRun struct{ Options map[string]string }
 
 // planReader reads each plan at most once.
