@@ -12,7 +12,6 @@ import (
 	"sync/atomic"
 	"syscall"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/internal/values/secret"
 )
@@ -21,7 +20,6 @@ func main() { os.Exit(runProcess(os.Stdout, os.Stderr)) }
 
 // runProcess sets up the process, executes its command line and returns the exit code.
 func runProcess(stdout, stderr io.Writer) int {
-	disk.Main()
 	absoluteTemporary()
 	signals := shutdownSignals()
 	ctx, stop := signal.NotifyContext(context.Background(), signals...)

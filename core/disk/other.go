@@ -12,6 +12,3 @@ const service = "Disk"
 func attributes() (*syscall.SysProcAttr, bool, error) {
 	return nil, false, errors.New("disk faults need Linux")
 }
-
-// Main does nothing, because disk faults require Linux.
-func Main() {}

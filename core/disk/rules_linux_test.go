@@ -17,10 +17,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-// TestMain lets the test binary also act as a disk server, as the server's parent, and as
+// TestMain lets the test binary also act as a disk server's parent, and as
 // the runner of tryRules.
 func TestMain(m *testing.M) {
-	Main()
 	var err error
 	switch {
 	case os.Getenv("DISK_TEST_OWNER") != "":

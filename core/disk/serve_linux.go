@@ -14,10 +14,9 @@ import (
 
 const service = "Disk"
 
-// Main runs the disk server and then exits, if this process was started by [Start] or
-// [Command]. Otherwise it returns immediately. A program that serves disks must call Main
-// at the start of its main function.
-func Main() {
+// A process that was started by [Start] or [Command] runs the disk server and then exits. Any program
+// that imports this package can therefore serve disks, without a call in its main function.
+func init() {
 	if filepath.Base(os.Args[0]) != ProcessName {
 		return
 	}

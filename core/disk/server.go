@@ -31,8 +31,8 @@ type Server struct {
 	foreign bool   // the server has its own user namespace
 }
 
-// Start starts the given program as a server for the disks. The program's main function
-// must call [Main]. An empty program means the current executable. Users other than root
+// Start starts the given program as a server for the disks. The program must import
+// this package. An empty program means the current executable. Users other than root
 // need unprivileged user namespaces.
 func Start(program string, disks ...Options) (*Server, error) {
 	cmd := exec.Command(cmp.Or(program, "/proc/self/exe"))
@@ -60,8 +60,8 @@ func Start(program string, disks ...Options) (*Server, error) {
 
 // Command returns a command line that starts a server. It is for callers that start the
 // server themselves, for example on a host in a network namespace. The program must be
-// named [ProcessName] and call [Main]. The server accepts one client on the Unix socket at
-// the given address.
+// named [ProcessName] and import this package. The server accepts one client on the Unix
+// socket at the given address.
 func Command(program, address string) []string {
 	return []string{"unshare", "--mount", program, address}
 }

@@ -15,7 +15,6 @@ import (
 
 	"go.uber.org/goleak"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/host"
 	"github.com/benchctl/benchctl/core/record"
@@ -26,7 +25,6 @@ import (
 // as a controller that runs such a server. A server exits immediately if one of its
 // dependencies is unreachable.
 func TestMain(m *testing.M) {
-	disk.Main()
 	if address := os.Getenv("NODE_TEST_ADDRESS"); address != "" {
 		serve(address)
 	}

@@ -98,9 +98,6 @@ type powerless struct {
 
 func deployOnDisks(t *testing.T, d driver.Driver, setup driver.Setup) powerless {
 	t.Helper()
-	if !called {
-		t.Fatal("simulated disks run in the test binary: call drivertest.Commands(…) first in TestMain")
-	}
 	testenv.NeedFUSE(t)
 	return powerless{deploy(t, d, setup, true), d}
 }

@@ -18,7 +18,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/client"
 	"github.com/benchctl/benchctl/core/conformance"
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -121,10 +120,8 @@ func commandsCalled(nodes []driver.Node) error {
 // Commands runs a subcommand of a driver.Commander and exits, if the test binary was
 // started with that subcommand's name. Call Commands first in TestMain if the driver's
 // nodes run the plugin's own binary, because in a test they run the test binary instead.
-// Power loss tests also need this call.
 func Commands(d driver.Driver) {
 	called = true
-	disk.Main()
 	commander, ok := d.(driver.Commander)
 	if !ok || len(os.Args) < 2 {
 		return
