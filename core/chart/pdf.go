@@ -8,6 +8,7 @@ import (
 	"io"
 	"math"
 	"strings"
+	"time"
 	"unicode/utf16"
 
 	"codeberg.org/go-pdf/fpdf"
@@ -31,6 +32,11 @@ type pdfCanvas struct {
 func newPDF(theme Theme) *pdfCanvas {
 	size := fpdf.SizeType{Wd: theme.Width.Points(), Ht: theme.Height.Points()}
 	doc := fpdf.NewCustom(&fpdf.InitType{UnitStr: "pt", Size: size})
+	// Equal figures give equal files. By default, fpdf writes the fonts in a random order, and the
+	// current time. It cannot omit the dates.
+	doc.SetCatalogSort(true)
+	doc.SetCreationDate(time.Unix(0, 0).UTC())
+	doc.SetModificationDate(time.Unix(0, 0).UTC())
 	doc.SetMargins(0, 0, 0)
 	doc.SetAutoPageBreak(false, 0)
 	doc.AddPageFormat("P", size)
