@@ -13,6 +13,7 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func compiled(t *testing.T) *jsonschema.Schema {
@@ -57,7 +58,7 @@ func TestSchemaAccepts(t *testing.T) {
 	for _, d := range definitions {
 		sources[d.Ref()] = d.Text()
 	}
-	page, err := os.ReadFile("../docs/guides/writing-workloads.md")
+	page, err := os.ReadFile(testenv.Path("docs/guides/writing-workloads.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func writePartition(t *testing.T, text string) string {
@@ -63,7 +65,7 @@ func TestAPartitionThatCouldLoseTestsIsRejected(t *testing.T) {
 
 // A renamed test would otherwise move to the release check unnoticed.
 func TestEveryRuleNamesATest(t *testing.T) {
-	t.Chdir("../..")
+	t.Chdir(testenv.Path("."))
 	unused, err := readPartition(partsFile)
 	if err != nil {
 		t.Fatal(err)

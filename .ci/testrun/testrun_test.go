@@ -17,7 +17,7 @@ func TestEachTestRunsInOneTier(t *testing.T) {
 	testenv.Slow(t)
 	ran := filepath.Join(t.TempDir(), "ran")
 	t.Setenv("TESTRUN_RAN", ran)
-	t.Chdir("../..")
+	t.Chdir(testenv.Path("."))
 	dir, err := os.MkdirTemp(".ci/testrun/testdata", "binaries")
 	if err != nil {
 		t.Fatal(err)

@@ -11,6 +11,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // BenchmarkArchive10k runs the read-only commands on an archive with 10,000 runs.
@@ -89,7 +91,7 @@ func programs(b *testing.B) (bin, dir string) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	execute(b, "go", "build", "-o", filepath.Join(bin, "manyruns"), "../../core/archive/internal/manyruns/main.go")
+	execute(b, "go", "build", "-o", filepath.Join(bin, "manyruns"), testenv.Path("core/archive/internal/manyruns/main.go"))
 	return bin, b.TempDir()
 }
 

@@ -125,7 +125,7 @@ func TestAdviceOnTheHeapIsSafeWithEveryCollector(t *testing.T) {
 }
 
 func TestGuideHasThePrintedHeapCommands(t *testing.T) {
-	guide, err := os.ReadFile("../../docs/guides/own-cluster.md")
+	guide, err := os.ReadFile(testenv.Path("docs/guides/own-cluster.md"))
 	orFatal(t, err)
 	lookups := lookupCommand.FindAllStringSubmatch(quota.ResourceOf("zookeeper", nil).Advice(nil), -1)
 	if len(lookups) != 3 {

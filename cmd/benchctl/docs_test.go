@@ -10,11 +10,12 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/core/conformance"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func page(t *testing.T, path string) string {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/" + path)
+	text, err := os.ReadFile(testenv.Path("docs/" + path))
 	if err != nil {
 		t.Fatal(err)
 	}

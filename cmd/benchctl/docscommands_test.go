@@ -61,10 +61,10 @@ func commandLines(at, text string) []documented {
 func allDocumented(t *testing.T) []documented {
 	t.Helper()
 	var all []documented
-	pages := []string{"../../CONTRIBUTING.md"}
-	err := filepath.WalkDir("../../docs", func(path string, _ fs.DirEntry, err error) error {
+	pages := []string{testenv.Path("CONTRIBUTING.md")}
+	err := filepath.WalkDir(testenv.Path("docs"), func(path string, _ fs.DirEntry, err error) error {
 		// The command reference repeats the help texts, whose command lines are added below.
-		if strings.HasSuffix(path, ".md") && path != "../../"+referencePage {
+		if strings.HasSuffix(path, ".md") && path != testenv.Path(referencePage) {
 			pages = append(pages, path)
 		}
 		return err
@@ -79,7 +79,7 @@ func allDocumented(t *testing.T) []documented {
 		if err != nil {
 			t.Fatal(err)
 		}
-		all = append(all, commandLines(strings.TrimPrefix(path, "../../"), string(text))...)
+		all = append(all, commandLines(strings.TrimPrefix(path, testenv.Path(".")+"/"), string(text))...)
 	}
 	var look func(cmd *cobra.Command)
 	look = func(cmd *cobra.Command) {
@@ -134,7 +134,7 @@ const redisBenchmarkOutput = `"test","rps","avg_latency_ms","min_latency_ms","p5
 func documentedShell(t *testing.T) shell {
 	t.Helper()
 	dir := t.TempDir()
-	for name, to := range map[string]string{"bin": installed(t), "plugins": "../../plugins"} {
+	for name, to := range map[string]string{"bin": installed(t), "plugins": testenv.Path("plugins")} {
 		if to, err := filepath.Abs(to); err != nil || os.Symlink(to, filepath.Join(dir, name)) != nil {
 			t.Fatal(name, err)
 		}
@@ -155,7 +155,7 @@ func documentedShell(t *testing.T) shell {
 			t.Fatal(err)
 		}
 	}
-	mine, err := os.ReadFile("../../workloads/read-write.yaml")
+	mine, err := os.ReadFile(testenv.Path("workloads/read-write.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

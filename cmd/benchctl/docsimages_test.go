@@ -14,7 +14,7 @@ import (
 )
 
 const (
-	imagesDir    = "../../docs/images"
+	imagesDir    = "docs/images"
 	updateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide|Screenshot' ./cmd/benchctl"
 	// firstSlideImage is drawn by `benchctl report`.
 	firstSlideImage = "review.svg"
@@ -77,7 +77,7 @@ func expectFreshImage(t *testing.T, file, image string) {
 	drawn, err := os.ReadFile(file)
 	orFatal(t, err)
 	drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
-	path := filepath.Join(imagesDir, image)
+	path := filepath.Join(testenv.Path(imagesDir), image)
 	if os.Getenv("UPDATE") != "" {
 		orFatal(t, os.WriteFile(path, drawn, 0o644))
 	}
@@ -89,7 +89,7 @@ func expectFreshImage(t *testing.T, file, image string) {
 
 func TestEveryImageHasACommand(t *testing.T) {
 	t.Parallel()
-	orFatal(t, fs.WalkDir(os.DirFS(imagesDir), ".", func(path string, entry fs.DirEntry, err error) error {
+	orFatal(t, fs.WalkDir(os.DirFS(testenv.Path(imagesDir)), ".", func(path string, entry fs.DirEntry, err error) error {
 		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
 		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage && path != screenshot {
 			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)

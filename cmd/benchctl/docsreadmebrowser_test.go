@@ -9,6 +9,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // The pixels of a screenshot depend on the browser and its fonts, so the test compares the page's text.
@@ -28,7 +30,7 @@ func TestTheScreenshotIsFresh(t *testing.T) {
 	if os.Getenv("UPDATE") != "" {
 		picture, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
 		orFatal(t, err)
-		orFatal(t, os.WriteFile(filepath.Join(imagesDir, screenshot), picture, 0o644))
+		orFatal(t, os.WriteFile(filepath.Join(testenv.Path(imagesDir), screenshot), picture, 0o644))
 		orFatal(t, os.WriteFile(textFile, []byte(text), 0o644))
 	}
 	committed, err := os.ReadFile(textFile)

@@ -19,8 +19,7 @@ import (
 func newcomerShell(t *testing.T, script string) shell {
 	t.Helper()
 	dir := t.TempDir()
-	makefile, err := filepath.Abs("../../Makefile")
-	orFatal(t, err)
+	makefile := testenv.Path("Makefile")
 	s := shell{dir, append(os.Environ(),
 		"PATH="+filepath.Join(dir, "bin")+":"+os.Getenv("PATH"),
 		"REAL="+filepath.Join(installed(t), "benchctl"),

@@ -22,6 +22,8 @@ import (
 	"time"
 
 	"github.com/rogpeppe/go-internal/testscript"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // installed returns the directory with benchctl and the plugins. They are links to the test
@@ -43,7 +45,7 @@ var built = sync.OnceValues(func() (_ string, err error) {
 	if bin, err = os.MkdirTemp("", "benchctl-bin-*"); err != nil {
 		return "", err
 	}
-	out, err := exec.Command("go", "build", "-o", bin+"/", "../../cmd/...", "../../plugins/...").CombinedOutput()
+	out, err := exec.Command("go", "build", "-o", bin+"/", testenv.Path("cmd/..."), testenv.Path("plugins/...")).CombinedOutput()
 	if err != nil {
 		return "", fmt.Errorf("go build: %w\n%s", err, out)
 	}
@@ -81,9 +83,9 @@ func buildRealPrograms() error {
 	if err != nil {
 		return err
 	}
-	packages := []string{"../../plugins/memory/cmd/...", "../../plugins/raftembed/cmd/..."}
+	packages := []string{testenv.Path("plugins/memory/cmd/..."), testenv.Path("plugins/raftembed/cmd/...")}
 	if !testing.Short() && testing.CoverMode() == "" {
-		packages = []string{"../../plugins/.../cmd/...", "../benchctl-agent"}
+		packages = []string{testenv.Path("plugins/.../cmd/..."), testenv.Path("cmd/benchctl-agent")}
 	}
 	args := append([]string{"build", "-ldflags=-s -w", "-o", filepath.Dir(self) + "/"}, packages...)
 	out, err := exec.Command("go", args...).CombinedOutput()

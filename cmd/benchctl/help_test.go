@@ -13,6 +13,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // referencePage is generated from the command tree by TestCommandReference.
@@ -25,11 +27,11 @@ func TestCommandReference(t *testing.T) {
 	root, _ := newRoot(environment{getenv: func(string) string { return "" }})
 	want := commandReference(root)
 	if os.Getenv("UPDATE") != "" {
-		if err := os.WriteFile("../../"+referencePage, []byte(want), 0o644); err != nil {
+		if err := os.WriteFile(testenv.Path(referencePage), []byte(want), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
-	got, err := os.ReadFile("../../" + referencePage)
+	got, err := os.ReadFile(testenv.Path(referencePage))
 	if err != nil {
 		t.Fatal(err)
 	}

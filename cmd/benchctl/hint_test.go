@@ -19,6 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/experiment"
 	"github.com/benchctl/benchctl/core/machine"
 	"github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/hint"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -122,7 +123,7 @@ func TestCoreNamesNoFlags(t *testing.T) {
 		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
-		within, err := filepath.Rel("../..", path)
+		within, err := filepath.Rel(testenv.Path("."), path)
 		if err != nil || slices.ContainsFunc(flagsLeft, func(left string) bool { return within == left || strings.HasPrefix(within, left+"/") }) {
 			return err
 		}
@@ -139,7 +140,7 @@ func TestCoreNamesNoFlags(t *testing.T) {
 		})
 		return nil
 	}
-	for _, dir := range []string{"../../core", "../../internal"} {
+	for _, dir := range []string{testenv.Path("core"), testenv.Path("internal")} {
 		err := filepath.WalkDir(dir, check)
 		if err != nil {
 			t.Fatal(err)

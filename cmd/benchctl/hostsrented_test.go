@@ -71,7 +71,7 @@ func rentedBin(t *testing.T) string {
 	}
 	for _, build := range []*exec.Cmd{
 		exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", "."),
-		exec.CommandContext(t.Context(), "../../.ci/build-static", args...),
+		exec.CommandContext(t.Context(), testenv.Path(".ci/build-static"), args...),
 	} {
 		out, err := build.CombinedOutput()
 		if err != nil {

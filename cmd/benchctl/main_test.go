@@ -111,17 +111,9 @@ func TestScripts(t *testing.T) {
 			e.Setenv("GOGC", "400") // short commands then need no garbage collection
 			bin, _, _ := strings.Cut(e.Getenv("PATH"), string(filepath.ListSeparator))
 			e.Setenv("BIN", bin) // benchctl and the plugins
-			archives, err := filepath.Abs("../../core/archive/testdata")
-			if err != nil {
-				return err
-			}
-			e.Setenv("COMPAT", filepath.Join(archives, "../../../cmd/benchctl/testdata/compat"))
-			e.Setenv("ARCHIVES", archives) // written by older releases
-			plugins, err := filepath.Abs("../../plugins")
-			if err != nil {
-				return err
-			}
-			e.Setenv("PLUGINS", plugins)
+			e.Setenv("COMPAT", testenv.Fixture("compat"))
+			e.Setenv("ARCHIVES", testenv.ArchiveFixture(".")) // written by older releases
+			e.Setenv("PLUGINS", testenv.Path("plugins"))
 			e.Values[testKey{}] = e.T()
 			return os.Mkdir(filepath.Join(e.WorkDir, "tmp"), 0o700)
 		},

@@ -50,8 +50,7 @@ func TestNewPluginPrefersTheInstalledSource(t *testing.T) {
 	t.Parallel()
 	prefix := t.TempDir()
 	executable, installed := filepath.Join(prefix, "bin/benchctl"), filepath.Join(prefix, "share/benchctl/source")
-	checkout, err := filepath.Abs("../..")
-	orFatal(t, err)
+	checkout := testenv.Path(".")
 	if found, err := findSource(executable); found != checkout {
 		t.Errorf("without an installed source: %q, %v", found, err)
 	}

@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // tablesPage is relative to the manual, like every argument of page.
@@ -14,7 +16,7 @@ const tablesPage = "../migrations/README.md"
 
 func page(t *testing.T, name string) string {
 	t.Helper()
-	data, err := os.ReadFile("../../docs/" + name)
+	data, err := os.ReadFile(testenv.Path("docs/" + name))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -12,11 +12,12 @@ import (
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
 func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
-	definition, err := os.ReadFile("../../workloads/find-max-rate.yaml")
+	definition, err := os.ReadFile(testenv.Path("workloads/find-max-rate.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // sweep describes generated runs of the stores s0, s1 and so on. Each node count is an experiment of
@@ -177,7 +178,7 @@ func readMainSetup(s *comparison.Summary) (leaders, factors []string, undecided 
 }
 
 func TestGuaranteesCoverUnrankedSides(t *testing.T) {
-	definition, err := os.ReadFile("../../workloads/leader-kill.yaml")
+	definition, err := os.ReadFile(testenv.Path("workloads/leader-kill.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

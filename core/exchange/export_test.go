@@ -240,7 +240,7 @@ func TestDuckDBReadsParquetExport(t *testing.T) {
 	queries = append(queries, fmt.Sprintf(`select distinct labels ->> '$."Note 1"' from '%s'`, filepath.Join(dir, "summaries.parquet")))
 	wants = append(wants, `"`+strings.ReplaceAll(hostile, `"`, `""`)+"\"\n")
 	// The documented queries must run too.
-	page, err := os.ReadFile("../../docs/guides/queries.md")
+	page, err := os.ReadFile(testenv.Path("docs/guides/queries.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -128,7 +128,7 @@ func TestLawSeededSeriesLookDifferent(t *testing.T) {
 
 func TestLawRecordedSeriesLookDifferent(t *testing.T) {
 	testenv.Slow(t)
-	const testdata = "../../cmd/benchctl/testdata/"
+	testdata := testenv.Fixture(".") + "/"
 	packed, _ := filepath.Glob(testdata + "archives/*.db.gz")
 	released, _ := filepath.Glob(testdata + "compat/*/archive.db")
 	if len(packed) == 0 || len(released) == 0 {

@@ -9,13 +9,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
 // blocks returns the fenced code blocks of a docs page that have the given language tag.
 func blocks(t *testing.T, page, mark string) [][]byte {
 	t.Helper()
-	text, err := os.ReadFile("../../docs/" + page)
+	text, err := os.ReadFile(testenv.Path("docs/" + page))
 	if err != nil {
 		t.Fatal(err)
 	}

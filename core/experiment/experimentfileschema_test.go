@@ -12,6 +12,8 @@ import (
 
 	"github.com/goccy/go-yaml"
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestTheSchemaHasTheFields(t *testing.T) {
@@ -49,7 +51,7 @@ func TestSchemaAcceptsDocExamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	page, err := os.ReadFile("../../docs/measuring/experiments.md")
+	page, err := os.ReadFile(testenv.Path("docs/measuring/experiments.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

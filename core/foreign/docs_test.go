@@ -19,6 +19,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // vector is an example from plugins/pymap/frames.md: a request to the plugin, and its
@@ -31,7 +32,7 @@ type vector struct {
 // vectors reads the examples from plugins/pymap/frames.md, in order.
 func vectors(t testing.TB) []vector {
 	t.Helper()
-	page, err := os.ReadFile("../../plugins/pymap/frames.md")
+	page, err := os.ReadFile(testenv.Path("plugins/pymap/frames.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

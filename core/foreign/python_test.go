@@ -28,7 +28,7 @@ func python(t *testing.T) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.Command(program, "../../plugins/pymap/benchctl-plugin-pymap")
+	cmd := exec.Command(program, testenv.Path("plugins/pymap/benchctl-plugin-pymap"))
 	cmd.Env = append(os.Environ(), "BENCHCTL_PLUGIN=driver", "PLUGIN_UNIX_SOCKET_DIR="+dir)
 	cmd.Stderr = os.Stderr
 	out, err := cmd.StdoutPipe()

@@ -10,11 +10,12 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // Each example in core/protocol/README.md must decode as its type with no unknown fields.
 func TestProtocolDocExamples(t *testing.T) {
-	page, err := os.ReadFile("../protocol/README.md")
+	page, err := os.ReadFile(testenv.Path("core/protocol/README.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -17,6 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/archive"
 	"github.com/benchctl/benchctl/core/chart/kinds"
 	"github.com/benchctl/benchctl/core/pages"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // commands is a stub implementation of Commands.
@@ -43,7 +44,7 @@ func served(t testing.TB, token string) http.Handler {
 // copied returns a copy of one of core/archive's test archives.
 func copied(t testing.TB, name string) string {
 	t.Helper()
-	content, err := os.ReadFile("../archive/testdata/" + name)
+	content, err := os.ReadFile(testenv.ArchiveFixture(name))
 	if err != nil {
 		t.Fatal(err)
 	}

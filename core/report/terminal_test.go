@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -53,7 +54,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 }
 
 func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
-	search, err := os.ReadFile("../../workloads/find-max-rate.yaml")
+	search, err := os.ReadFile(testenv.Path("workloads/find-max-rate.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

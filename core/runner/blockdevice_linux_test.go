@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/testing/slowdevice"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/values/warning"
 )
 
@@ -45,11 +46,7 @@ const (
 // slow block devices, one for each node. The emulation gets only fio's mean on such a device. Each
 // iteration is a paired round. It needs the plugins that `make build` builds.
 func BenchmarkBlockDevice(b *testing.B) {
-	bin, err := filepath.Abs("../../bin")
-	if err != nil {
-		b.Fatal(err)
-	}
-	b.Setenv("BENCHCTL_PLUGIN_PATH", bin)
+	b.Setenv("BENCHCTL_PLUGIN_PATH", testenv.Path("bin"))
 	var devices []string
 	for range *deviceNodes {
 		devices = append(devices, slowdevice.Mount(b))

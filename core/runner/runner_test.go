@@ -24,7 +24,7 @@ func TestMain(m *testing.M) {
 		log.Fatal(err)
 	}
 	defer os.RemoveAll(dir)
-	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", dir+"/", "../../plugins/memory/cmd/...").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", dir+"/", testenv.Path("plugins/memory/cmd/...")).CombinedOutput(); err != nil {
 		log.Panicf("build the plugin: %v\n%s", err, out)
 	}
 	os.Setenv("BENCHCTL_PLUGIN_PATH", dir)

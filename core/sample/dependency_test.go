@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestEveryConstantHasARow reads the source, because a last constant without a row would
@@ -46,7 +48,7 @@ func TestDependenciesFollowFromWhatOperationsDo(t *testing.T) {
 }
 
 func TestStatisticsDocListsEveryDependency(t *testing.T) {
-	page, err := os.ReadFile("../../docs/guides/trust.md")
+	page, err := os.ReadFile(testenv.Path("docs/guides/trust.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,11 +9,12 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // TestExamplesInTheDocs parses and binds every example of docs/guides/writing-workloads.md.
 func TestExamplesInTheDocs(t *testing.T) {
-	page, err := os.ReadFile("../../docs/guides/writing-workloads.md")
+	page, err := os.ReadFile(testenv.Path("docs/guides/writing-workloads.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -36,7 +37,7 @@ func TestExamplesInTheDocs(t *testing.T) {
 // TestDocsNameEverything checks that the docs have a row for each field, choice and
 // operation.
 func TestDocsNameEverything(t *testing.T) {
-	page, err := os.ReadFile("../../docs/reference/workloads.md")
+	page, err := os.ReadFile(testenv.Path("docs/reference/workloads.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

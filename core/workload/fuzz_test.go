@@ -15,6 +15,8 @@ import (
 	"testing"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // corpus is the directory of FuzzParse's seed corpus.
@@ -100,7 +102,7 @@ func TestCorpus(t *testing.T) {
 func writeCorpus(t *testing.T, size int) {
 	t.Helper()
 	var sources []string
-	files, err := filepath.Glob("../../workloads/*.yaml")
+	files, err := filepath.Glob(testenv.Path("workloads/*.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -111,7 +113,7 @@ func writeCorpus(t *testing.T, size int) {
 		}
 		sources = append(sources, string(text))
 	}
-	page, err := os.ReadFile("../../docs/guides/writing-workloads.md")
+	page, err := os.ReadFile(testenv.Path("docs/guides/writing-workloads.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -199,7 +201,7 @@ func word(pattern string, with ...string) func(*rand.Rand, string) string {
 
 // TestSeveralMistakes checks that the parser copes with whatever its earlier errors leave.
 func TestSeveralMistakes(t *testing.T) {
-	files, err := filepath.Glob("../../workloads/*.yaml")
+	files, err := filepath.Glob(testenv.Path("workloads/*.yaml"))
 	if err != nil {
 		t.Fatal(err)
 	}

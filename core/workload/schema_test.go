@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // property is the JSON Schema of one field.
@@ -24,7 +25,7 @@ type property struct {
 // TestSchemaHasTheFields compares the JSON Schema for editors with the parser's field
 // tables.
 func TestSchemaHasTheFields(t *testing.T) {
-	document, err := os.ReadFile("../../workloads/schema.json")
+	document, err := os.ReadFile(testenv.Path("workloads/schema.json"))
 	if err != nil {
 		t.Fatal(err)
 	}

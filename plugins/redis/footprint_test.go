@@ -12,12 +12,13 @@ import (
 	"github.com/redis/rueidis"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // documentedUser returns the ACL SETUSER command from docs/stores/redis.md.
 func documentedUser(t *testing.T) string {
 	t.Helper()
-	page, err := os.ReadFile("../../docs/stores/redis.md")
+	page, err := os.ReadFile(testenv.Path("docs/stores/redis.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestRejectsInvalidNames(t *testing.T) {
@@ -66,7 +68,7 @@ func TestEveryOptionalInterfaceHasAStub(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	sources, err := filepath.Glob("../../core/driver/*.go")
+	sources, err := filepath.Glob(testenv.Path("core/driver/*.go"))
 	if err != nil || len(sources) == 0 {
 		t.Fatal(sources, err)
 	}
@@ -92,7 +94,7 @@ func TestEveryOptionalInterfaceHasAStub(t *testing.T) {
 
 // The generated module must require the same Go version as benchctl.
 func TestGoVersionMatches(t *testing.T) {
-	mine, err := os.ReadFile("../../go.mod")
+	mine, err := os.ReadFile(testenv.Path("go.mod"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -43,7 +43,7 @@ func (o sqlOracle) must(err error) {
 func openArchive(t *testing.T, name string) sqlOracle {
 	t.Helper()
 	o := sqlOracle{T: t}
-	original, err := os.Open("../../../cmd/benchctl/testdata/" + name)
+	original, err := os.Open(testenv.Fixture(name))
 	o.must(err)
 	defer original.Close()
 	var unpacked io.Reader = original

@@ -52,7 +52,7 @@ func namespace(t testing.TB) string {
 // documented returns the YAML block of docs/guides/hosts.md that starts with the given text.
 func documented(t testing.TB, beginning string) string {
 	t.Helper()
-	docs, err := os.ReadFile("../../../docs/guides/hosts.md")
+	docs, err := os.ReadFile(testenv.Path("docs/guides/hosts.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // complete returns the facts of a driver that fills every row.
@@ -135,7 +136,7 @@ func TestAnUncheckedInterfaceIsAGap(t *testing.T) {
 
 func TestEveryNameIsInTheSDKAndInTheManual(t *testing.T) {
 	read := func(pattern string) (text string) {
-		files, _ := filepath.Glob("../../../" + pattern)
+		files, _ := filepath.Glob(testenv.Path(pattern))
 		for _, file := range files {
 			content, err := os.ReadFile(file)
 			if err != nil {

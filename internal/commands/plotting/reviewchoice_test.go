@@ -14,7 +14,7 @@ import (
 // The archive of release 0.9.0 has comparison suites (5 to 9, of which 7 was interrupted), and sizings (2 and 10).
 func TestTheReviewAndASizingAnswerOnlyIfTheyAreChosen(t *testing.T) {
 	testenv.Slow(t)
-	content, err := os.ReadFile("../../../cmd/benchctl/testdata/compat/5cb01816/archive.db")
+	content, err := os.ReadFile(testenv.Fixture("compat/5cb01816/archive.db"))
 	orFatal(t, err)
 	file := filepath.Join(t.TempDir(), "a.db")
 	orFatal(t, os.WriteFile(file, content, 0o600))

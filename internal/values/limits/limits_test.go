@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"testing"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestMessages(t *testing.T) {
@@ -27,7 +29,7 @@ func TestMessages(t *testing.T) {
 }
 
 func TestDocsListEveryLimit(t *testing.T) {
-	page, err := os.ReadFile("../../../docs/reference/limits.md")
+	page, err := os.ReadFile(testenv.Path("docs/reference/limits.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestEveryMetricIsComplete(t *testing.T) {
@@ -84,7 +85,7 @@ func TestDocsListRegistry(t *testing.T) {
 	for _, row := range rows {
 		fmt.Fprintf(&want, "| %s | %s | %s |\n", strings.Join(names[row], ", "), row, strings.Join(units[row], ", "))
 	}
-	page, err := os.ReadFile("../../../docs/results/metrics.md")
+	page, err := os.ReadFile(testenv.Path("docs/results/metrics.md"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func TestNew(t *testing.T) {
@@ -99,8 +100,8 @@ func TestProducersMatchTheCatalogue(t *testing.T) {
 			return true
 		})
 	}
-	eachSource(t, "../../../core", check)
-	eachSource(t, "../..", check)
+	eachSource(t, testenv.Path("core"), check)
+	eachSource(t, testenv.Path("internal"), check)
 	for _, code := range Codes() {
 		if k := Lookup(code); !used[k] && !k.Retired || k.Meaning == "" || k.Effect == "" || k.Remedy == "" || Weight(k.Severity) == 0 {
 			t.Errorf("%s is unused or incomplete", code)

@@ -18,7 +18,6 @@ import (
 const (
 	modulePath = "github.com/benchctl/benchctl"
 	packageDir = "cmd/benchctl/internal/buildinfo"
-	root       = "../../../.."
 
 	// program stands in for benchctl, which takes too long to link once per case.
 	program = `package main
@@ -72,6 +71,7 @@ func commitAll(t *testing.T, dir string) string {
 func checkout(t *testing.T) (dir, commit string) {
 	t.Helper()
 	dir = t.TempDir()
+	root := testenv.Path(".")
 	for _, name := range []string{"go.sum", ".ci/ldflags", packageDir + "/.gitattributes", packageDir + "/archive.go", packageDir + "/buildinfo.go"} {
 		content, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {

@@ -19,11 +19,13 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/hashicorp/go-hclog"
 	"github.com/hashicorp/raft"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 func page(t *testing.T) string {
 	t.Helper()
-	data, err := os.ReadFile("../../protocol.md")
+	data, err := os.ReadFile(testenv.Path("plugins/raftembed/protocol.md"))
 	if err != nil {
 		t.Fatal(err)
 	}
