@@ -49,6 +49,8 @@ type countsValue struct {
 	pflag.SliceValue
 }
 
+var _ pflag.SliceValue = countsValue{}
+
 // acceptWrittenNumbers applies these types to the flags of a command and its subcommands.
 func acceptWrittenNumbers(cmd *cobra.Command) {
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {

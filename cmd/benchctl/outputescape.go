@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/values/input"
 	"github.com/benchctl/benchctl/internal/values/secret"
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 // output writes text that may contain untrusted data, such as names, errors, logs and
@@ -31,6 +32,8 @@ type output struct {
 	err     error
 	width   int // see Width
 }
+
+var _ document.Screen = (*output)(nil)
 
 // Width returns the columns to which tables and sentences are fitted, or 0 if there is no limit.
 func (o *output) Width() int { return o.width }

@@ -7,6 +7,8 @@ import (
 
 	"github.com/spf13/cobra"
 	"golang.org/x/term"
+
+	"github.com/benchctl/benchctl/internal/views/document"
 )
 
 const (
@@ -62,6 +64,8 @@ type screenOutput struct {
 	defaultWidth int // applies if the output has no width; 0 means usualWidth
 	height       int
 }
+
+var _ document.Page = screenOutput{}
 
 func (s screenOutput) Width() int { return cmp.Or(s.width, s.defaultWidth, usualWidth) }
 

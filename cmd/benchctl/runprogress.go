@@ -31,6 +31,13 @@ type progress struct {
 	at       time.Time // when the phase began
 }
 
+var (
+	_ experiment.AdviceObserver = (*progress)(nil)
+	_ experiment.DetailObserver = (*progress)(nil)
+	_ experiment.NoticeObserver = (*progress)(nil)
+	_ experiment.RoundObserver  = (*progress)(nil)
+)
+
 func newProgress(c *console, plan *experiment.Plan, archive string) *progress {
 	return &progress{console: c, plan: plan, archive: archive}
 }

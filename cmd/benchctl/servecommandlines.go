@@ -6,11 +6,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/chart/kinds"
+	"github.com/benchctl/benchctl/core/pages"
 	"github.com/benchctl/benchctl/internal/values/escape"
 )
 
 // commands builds the command lines that are equivalent to the web UI's pages.
 type commands struct{ *app }
+
+var _ pages.CommandLiner = commands{}
 
 func (c commands) line(words ...string) string {
 	line := "benchctl"

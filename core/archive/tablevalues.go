@@ -7,6 +7,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/benchctl/benchctl/core/archive/internal/rowbatch"
 	"github.com/benchctl/benchctl/core/record"
 )
 
@@ -169,6 +170,8 @@ func (d duration) Scan(value any) error {
 
 // latency stores a latency, or null if there were no operations. An imported result may state one without their number.
 type latency struct{ at, operations *int64 }
+
+var _ rowbatch.IntegerScanner = latency{}
 
 func (l latency) Value() (driver.Value, error) {
 	if *l.operations == 0 && *l.at == 0 {

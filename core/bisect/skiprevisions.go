@@ -196,6 +196,8 @@ type failureWatcher struct {
 	complete map[string]bool
 }
 
+var _ experiment.RoundObserver = (*failureWatcher)(nil)
+
 func (w *failureWatcher) RoundStarted(runs []experiment.Run) {
 	if o, ok := w.Observer.(experiment.RoundObserver); ok {
 		o.RoundStarted(runs)

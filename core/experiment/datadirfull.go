@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deployment/freespace"
@@ -19,6 +20,8 @@ import (
 type spaceWatcher interface {
 	WatchSpace(ctx context.Context) (stop func() []freespace.Low)
 }
+
+var _ spaceWatcher = (*node.Cluster)(nil)
 
 // spaceWatch watches a run's data directories until the first call of `stop`.
 type spaceWatch struct{ stop func() []freespace.Low }

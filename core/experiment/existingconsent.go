@@ -305,12 +305,12 @@ func (e *execution) announce(line string) {
 	}
 }
 
-// adviser is an Observer that can show a caveat together with the remedy that it carries.
-type adviser interface{ Advise(caveat error) }
+// AdviceObserver is an Observer that can show a caveat together with the remedy that it carries.
+type AdviceObserver interface{ Advise(caveat error) }
 
 // advise is like announce, for a caveat that carries a remedy.
 func (e *execution) advise(caveat error) {
-	observer, ok := e.executor.Observer.(adviser)
+	observer, ok := e.executor.Observer.(AdviceObserver)
 	if !ok {
 		e.announce(caveat.Error())
 	} else if _, shown := e.announced.LoadOrStore(caveat.Error(), true); !shown {

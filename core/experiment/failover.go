@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/plugin/failover"
@@ -51,10 +52,14 @@ func (f *faults) closeProbe(leader string) {
 	_ = f.probe(ctx, protocol.ProbeClosed, leader) // the outage is already measured
 }
 
+type packetDropper interface{ DropPackets(name string) error }
+
+var _ packetDropper = (*node.Cluster)(nil)
+
 // dropPackets turns a paused leader into one without power, and returns the fault's detail. Where that is
 // impossible, the detail has the cause, and the results speak of a frozen process.
 func (f *faults) dropPackets(leader string) string {
-	dropper, ok := f.store.cluster.(interface{ DropPackets(name string) error })
+	dropper, ok := f.store.cluster.(packetDropper)
 	if !ok {
 		return ""
 	}

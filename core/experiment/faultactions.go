@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 )
 
@@ -49,6 +50,8 @@ func (v faultTarget) runs(name string) bool {
 type processFinder interface {
 	FindProcesses(name string) error
 }
+
+var _ processFinder = (*node.Cluster)(nil)
 
 // finderFor returns the cluster's finder, or nil if it has none or the action needs none.
 func (v faultTarget) finderFor(action load.Action) processFinder {

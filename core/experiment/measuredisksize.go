@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/core/node"
 	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/internal/values/metric"
@@ -19,6 +20,8 @@ const (
 type diskSizer interface {
 	DiskSize(ctx context.Context) (int64, error)
 }
+
+var _ diskSizer = (*node.Cluster)(nil)
 
 // diskMeter archives the metric disk-size at the end of a stage.
 type diskMeter func(stage load.Stage, at time.Duration)

@@ -33,6 +33,8 @@ type cpuClocks interface {
 	CPUTimes(ctx context.Context) ([]node.CPUTime, error)
 }
 
+var _ cpuClocks = (*node.Cluster)(nil)
+
 // cpuState says what a run's cluster is doing for the run.
 type cpuState int
 

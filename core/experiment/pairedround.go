@@ -326,6 +326,8 @@ func (p *Plan) sideNames(runs []Run) []string {
 // [schedule], for all sides together.
 type sideObserver struct{ *side }
 
+var _ DetailObserver = sideObserver{}
+
 func (o sideObserver) Doing(what string) {
 	o.round.showing.Lock()
 	defer o.round.showing.Unlock()

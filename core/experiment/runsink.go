@@ -60,6 +60,12 @@ type sink struct {
 	unconfirmed *unconfirmedRate // see checkConfirmed
 }
 
+var (
+	_ protocol.FreshnessSink   = (*sink)(nil)
+	_ protocol.HoldSink        = (*sink)(nil)
+	_ protocol.LiveClientsSink = (*sink)(nil)
+)
+
 // Started archives the run start and starts the recorders whose times are relative to it.
 func (s *sink) Started(zero time.Time, storeVersion string) error {
 	if s.remoteStart != nil {

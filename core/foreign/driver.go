@@ -146,6 +146,12 @@ func (f *foreign) Open(ctx context.Context, setup driver.Setup) (driver.Store, e
 // provisioner is the driver of a process that knows how to deploy its store.
 type provisioner struct{ *foreign }
 
+var (
+	_ driver.Initiator      = provisioner{}
+	_ driver.NodeController = provisioner{}
+	_ driver.Provisioner    = provisioner{}
+)
+
 func (p provisioner) Ports(ctx context.Context, setup driver.Setup) (int, error) {
 	prepared, err := p.prepare(ctx, setup)
 	return prepared.Ports, err

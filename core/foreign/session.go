@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/engine"
 	"github.com/benchctl/benchctl/core/sample"
 )
 
@@ -23,6 +24,8 @@ type session struct {
 	closed bool
 	batch
 }
+
+var _ engine.Ahead = (*session)(nil)
 
 // Has reports whether the driver's sessions have a capability.
 func (s *session) Has(c driver.Capability) bool { return slices.Contains(s.able, c) }

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/engine"
 )
 
 // store is a store that the driver's process has opened. Each session has its own
@@ -29,6 +30,12 @@ type store struct {
 	fault func(error)
 	tell  func(driver.Incident)
 }
+
+var (
+	_ driver.Notifier  = (*store)(nil)
+	_ driver.Versioner = (*store)(nil)
+	_ engine.Distant   = (*store)(nil)
+)
 
 // Version returns the server version that the process reported.
 func (s *store) Version(context.Context) (string, error) { return s.version, nil }
@@ -113,6 +120,8 @@ const capabilityClean = driver.Capability("clean")
 
 // cleaner is the store of a process with capabilityClean.
 type cleaner struct{ *store }
+
+var _ driver.Cleaner = cleaner{}
 
 func (c cleaner) Clean(ctx context.Context, prefix []byte) error {
 	return c.own.ask(ctx, question{Ask: "clean", Prefix: string(prefix)}, &struct{}{})

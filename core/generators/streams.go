@@ -75,6 +75,12 @@ type stream struct {
 	member int
 }
 
+var (
+	_ protocol.FreshnessSink   = (*stream)(nil)
+	_ protocol.LiveClientsSink = (*stream)(nil)
+	_ protocol.StorageSink     = (*stream)(nil)
+)
+
 // Started forwards the run start chosen by the coordinator. It uses the local wall clock,
 // because the hosts' wall clocks are not compared.
 func (s *stream) Started(_ time.Time, storeVersion string) error {

@@ -44,6 +44,11 @@ type local struct {
 	}
 }
 
+var (
+	_ DiskSizer = (*local)(nil)
+	_ Surveyor  = (*local)(nil)
+)
+
 // NewLocal returns the local machine as a host with the given name and address.
 func NewLocal(about About) Host {
 	return &local{

@@ -17,6 +17,8 @@ type stepScheduler struct {
 	from *archive.Archive
 }
 
+var _ experiment.StepScheduler = stepScheduler{}
+
 // Factors of a forecast.
 const (
 	diskPerByte   = 3   // the database, its log, and a copy during a snapshot or defragmentation

@@ -90,6 +90,11 @@ type remotePreparer struct {
 	remote *launch.Plugin
 }
 
+var (
+	_ experiment.Inspector = (*remotePreparer)(nil)
+	_ metricsProvider      = (*remotePreparer)(nil)
+)
+
 func (p *remotePreparer) start(ctx context.Context) (err error) {
 	if p.remote == nil {
 		p.remote, err = p.job.startOnLoadHost(ctx, p.run)

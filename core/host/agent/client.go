@@ -36,6 +36,11 @@ type remote struct {
 	closed  error
 }
 
+var (
+	_ host.DiskSizer = (*remote)(nil)
+	_ host.Surveyor  = (*remote)(nil)
+)
+
 // Connect returns a host with the given name, backed by the agent at the other end of the
 // stream. If the stream has a Reason() string method, that method is used to explain a
 // lost connection. Closing the host closes the stream.

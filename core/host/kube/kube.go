@@ -128,6 +128,8 @@ type member struct {
 	err  error
 }
 
+var _ host.DiskSizer = (*member)(nil)
+
 func (m *member) About() host.About {
 	about := m.Host.About()
 	about.Made = "pods of Kubernetes"

@@ -45,6 +45,8 @@ type virtual struct {
 	on   *network.Host
 }
 
+var _ host.DiskSizer = (*virtual)(nil)
+
 func (v *virtual) About() host.About {
 	about := v.Host.About()
 	about.Here = true

@@ -178,11 +178,13 @@ func emulatesDisksInMemory(l *conclusion.Workload) bool {
 	})
 }
 
+type notesSource interface {
+	Notes(ctx context.Context, experiments ...int64) (map[int64]string, error)
+}
+
 // readNotes returns the notes of all experiments, if the source has any.
 func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string, error) {
-	source, ok := from.(interface {
-		Notes(ctx context.Context, experiments ...int64) (map[int64]string, error)
-	})
+	source, ok := from.(notesSource)
 	if !ok {
 		return nil, nil
 	}

@@ -60,6 +60,8 @@ func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env m
 
 type provisioner struct{ delegator }
 
+var _ experiment.StoreOpener = provisioner{}
+
 // OpenOnce opens the store and closes it again.
 func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {
 	store, err := p.Open(ctx, setup)

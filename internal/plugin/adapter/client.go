@@ -30,6 +30,8 @@ type client struct {
 	number  string
 }
 
+var _ driver.LibraryMember = client{}
+
 func (c client) Put(ctx context.Context, key string, value []byte) error {
 	return c.adapter.call(ctx, "put", c.number, key, string(value))
 }

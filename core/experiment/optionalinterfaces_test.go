@@ -1,0 +1,23 @@
+package experiment
+
+import (
+	"github.com/benchctl/benchctl/core/archive"
+	"github.com/benchctl/benchctl/core/client"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deployment/scrape"
+)
+
+// These interfaces are satisfied only through type assertions, which fail silently.
+var (
+	_ PhaseValueWriter    = (*archive.RunWriter)(nil)
+	_ WarningWriter       = (*archive.RunWriter)(nil)
+	_ guaranteesWriter    = (*archive.RunWriter)(nil)
+	_ profileWriter       = (*archive.RunWriter)(nil)
+	_ scrape.Writer       = (*archive.RunWriter)(nil)
+	_ Inspector           = (*client.Client)(nil)
+	_ TurnTaker           = (*client.Client)(nil)
+	_ driver.LeaderFinder = (*client.Client)(nil)
+	_ libraryLoader       = (*client.Client)(nil)
+	_ metricsLocator      = (*client.Client)(nil)
+	_ recoveryLoader      = (*client.Client)(nil)
+)

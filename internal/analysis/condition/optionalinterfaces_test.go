@@ -1,0 +1,11 @@
+package condition
+
+import (
+	"github.com/benchctl/benchctl/core/archive"
+)
+
+// The archive satisfies these interfaces only through type assertions, which fail silently.
+var (
+	_ notesSource   = (*archive.Archive)(nil)
+	_ testbedSource = (*archive.Archive)(nil)
+)
