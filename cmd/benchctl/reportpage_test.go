@@ -20,6 +20,7 @@ import (
 	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
@@ -76,7 +77,7 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 		}
 	}
 	c := comparisontest.Compare(t, records)
-	differences, err := comparison.Criteria{}.Split(c, nil, "")
+	differences, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

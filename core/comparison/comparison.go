@@ -21,7 +21,7 @@ type Comparison struct {
 	From        time.Time           `json:"from"`               // From and Until are the start times of the first and last selected runs
 	Until       time.Time           `json:"until"`
 	Interval    string              `json:"interval"` // names the interval that is shown with the values
-	Workloads   []*Workload         `json:"workloads"`
+	Workloads   []*Workload         `json:"-"`        // package conclusion prints them with their summaries
 	Setups      []Setup             `json:"setups"`
 	Guarantees  []string            `json:"guarantees"`
 	Verified    []string            `json:"verified,omitempty"`

@@ -37,7 +37,7 @@ func compareTwo(t *testing.T, op string, a, b premisedSide) (*conclusion.Workloa
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := comparison.Criteria{}.Split(c, nil, "")
+	all, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -56,7 +56,7 @@ func TestReservedMemoryIsNotRankedAgainstAnotherStore(t *testing.T) {
 					t.Errorf("the scorecard has %+v", row.Cells)
 				}
 			}
-			all, err := comparison.Criteria{}.Split(compared, nil, "")
+			all, err := comparison.Criteria{}.Split(compared.Comparison, nil, "")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -28,7 +28,7 @@ func TestDefaultComparisonKey(t *testing.T) {
 		if got := both.Workloads[0].Contrast(); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
-		all, err := comparison.Criteria{}.Split(both, nil, "")
+		all, err := comparison.Criteria{}.Split(both.Comparison, nil, "")
 		if err != nil || len(all) > 0 != (c.want != "") {
 			t.Errorf("%s: %d comparisons, %v", name, len(all), err)
 		}

@@ -97,7 +97,7 @@ func TestSummaryAgreesWithTables(t *testing.T) {
 				return speeds[[2]int{store, nodes}]
 			}}
 		c := comparisontest.Compare(t, s.records(random))
-		all, err := comparison.Criteria{}.Split(c, nil, "")
+		all, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 		if err != nil {
 			t.Fatal(err)
 		}

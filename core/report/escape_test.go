@@ -12,6 +12,7 @@ import (
 
 	"github.com/russross/blackfriday/v2"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/record"
@@ -45,7 +46,7 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 		{Run: 1, Store: "base", Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 4},
 		{Run: 2, Store: name, Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 5},
 	})
-	differences, err := comparison.Criteria{}.Split(c, nil, "base")
+	differences, err := comparison.Criteria{}.Split(c.Comparison, nil, "base")
 	if err != nil {
 		t.Fatal(err)
 	}

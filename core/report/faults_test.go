@@ -10,9 +10,9 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 // killed returns repeats of two stores whose leader is killed twice per run. One store slows
@@ -185,7 +185,7 @@ func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
 	}
 }
 
-func faultImpactTable(l *comparison.Workload) Table {
+func faultImpactTable(l *conclusion.Workload) Table {
 	g := detailedGrid(subject{Workload: l})
 	return g.named(g.faultMetrics()).Table
 }

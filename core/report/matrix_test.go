@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 )
 
 func TestPageShowsOneFactorForOneResult(t *testing.T) {
@@ -23,7 +24,7 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			}
 		}
 		c := comparisontest.Compare(t, records)
-		all, err := comparison.Criteria{}.Split(c, nil, "")
+		all, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -35,7 +36,7 @@ func TestPageShowsOneFactorForOneResult(t *testing.T) {
 			t.Errorf("%s: %+v\n%+v", name, conclusion, details)
 		}
 		for baseline, gate := range map[string]*comparison.Gate{"fast": nil, "slow": nil, "": {}} {
-			if all, err = (comparison.Criteria{}).Split(c, nil, baseline); err != nil {
+			if all, err = (comparison.Criteria{}).Split(c.Comparison, nil, baseline); err != nil {
 				t.Fatal(err)
 			}
 			if c.Verdict = nil; gate != nil {
@@ -67,7 +68,7 @@ func TestTerminalPrintsTheBasisOnce(t *testing.T) {
 func differenceTable(d *comparison.Differences, t comparison.Table) Table {
 	own := *d
 	own.Tables = []comparison.Table{t}
-	g := newGrid(subject{Workload: d.Workload, sides: &own}, false)
+	g := newGrid(subject{Workload: conclusion.OfWorkload(d.Workload), sides: &own}, false)
 	g.detailed = true
 	return g.named(g.only(workload.Figure(t.Name))).Table
 }

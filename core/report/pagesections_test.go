@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/record"
@@ -49,7 +50,7 @@ func measured(repeats int, sides ...side) []comparisontest.Record {
 func pageOf(t *testing.T, records []comparisontest.Record) string {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
-	differences, err := comparison.Criteria{}.Split(c, nil, "")
+	differences, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

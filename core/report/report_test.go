@@ -14,11 +14,11 @@ import (
 	prettytable "github.com/jedib0t/go-pretty/v6/table"
 	"github.com/jedib0t/go-pretty/v6/text"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/values/metric"
 	"github.com/benchctl/benchctl/internal/views/answer"
 )
@@ -367,7 +367,9 @@ get | 1,000 ± 0 % | 5.00 ms ± 0 %`},
 				})
 			}
 		}
-		t.Run(name, func(t *testing.T) { checkColumns(t, answersTable(comparisontest.Workload(t, records)), c.want) })
+		t.Run(name, func(t *testing.T) {
+			checkColumns(t, answersTable(comparisontest.Workload(t, records)), c.want)
+		})
 	}
 }
 
@@ -403,6 +405,6 @@ func pretty(t Table) prettytable.Writer {
 	return w
 }
 
-func answersTable(l *comparison.Workload) Table {
+func answersTable(l *conclusion.Workload) Table {
 	return detailedGrid(subject{Workload: l}).resultsTable().Table
 }

@@ -36,7 +36,11 @@ func (p OnePager) verdict() *comparison.FinalVerdict {
 	case p.Gate == nil:
 		return nil
 	}
-	v := comparison.Judgement{Title: p.Title, Comparison: p.Comparison.Comparison, Gate: p.Gate, Attempts: p.attempts()}.Verdict()
+	j := comparison.Judgement{Title: p.Title, Gate: p.Gate, Attempts: p.attempts()}
+	if p.Comparison != nil {
+		j.Comparison = p.Comparison.Comparison
+	}
+	v := j.Verdict()
 	v.Evidence = p.Evidence
 	return v
 }

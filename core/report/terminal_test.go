@@ -25,7 +25,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 			r.Warnings, r.WarningDetails = append(r.Warnings, w.Text), []record.Warning{w}
 		}
 	}))
-	all, err := comparison.Criteria{}.Split(c, nil, "")
+	all, err := comparison.Criteria{}.Split(c.Comparison, nil, "")
 	if err != nil {
 		t.Fatal(err)
 	}

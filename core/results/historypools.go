@@ -13,6 +13,8 @@ import (
 // withHistories is an archive whose comparisons pool no runs across a change that [HistoryOf] lists.
 type withHistories struct{ *withoutSearches }
 
+var _ comparison.HistorySource = withHistories{}
+
 // History reads the runs again, so that their changes do not depend on the metrics that a command needs.
 func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*comparison.History, error) {
 	e = newResultReader(a.Archive, e).selection

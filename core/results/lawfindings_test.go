@@ -224,7 +224,7 @@ func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
 	lawtest.Check(t, lawInputs, func(r *rapid.T) {
 		c := drawContest(r, 2)
 		against := func(baseline string) *comparison.Differences {
-			all, err := comparison.Criteria{}.Split(c.compare(t), nil, baseline)
+			all, err := comparison.Criteria{}.Split(c.compare(t).Comparison, nil, baseline)
 			check(t, err)
 			return all[0]
 		}

@@ -31,6 +31,8 @@ type withoutSearches struct {
 	overTime  overtime.Answer
 }
 
+var _ comparison.OverTimeSource = (*withoutSearches)(nil)
+
 // OverTime returns the tables whose marks a history of the runs gets.
 func (a *withoutSearches) OverTime() overtime.Answer { return a.overTime }
 

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/core/comparison/comparisontest"
 	"github.com/benchctl/benchctl/core/report"
 	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -113,7 +114,7 @@ func renderViews(t *testing.T, seed uint64, records []comparisontest.Record, key
 	c.Summarize(nil, nil)
 	add("screen", func(b *strings.Builder) error { return report.Terminal{More: "--all"}.Print(b, c) })
 	add("text", func(b *strings.Builder) error { return report.Terminal{}.Print(b, c) })
-	noCharts := func(*comparison.Workload, string) ([]report.Figure, error) { return nil, nil }
+	noCharts := func(*conclusion.Workload, string) ([]report.Figure, error) { return nil, nil }
 	page, err := report.NewPage(report.Review{Comparison: c, Draw: noCharts})
 	if err != nil {
 		t.Fatal(err)
