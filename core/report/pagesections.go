@@ -70,8 +70,8 @@ func (r Review) page() (Page, error) {
 	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l, ""}] = page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, targetsInReview(r.Comparison)))
-			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l, ""}]
+			evidence[evidenceOf{l.Workload, ""}] = page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, targetsInReview(r.Comparison)))
+			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l.Workload, ""}]
 		}
 		if err := r.results(&page, l, evidence); err != nil {
 			return page, err
@@ -89,7 +89,7 @@ func (r Review) page() (Page, error) {
 			if row.Workload == nil && row.Ref != "" { // every run of the workload failed
 				return failures
 			}
-			return cmp.Or(evidence[evidenceOf{r.About(row.Workload), metric.Of(row.Metric).Group}], evidence[evidenceOf{r.About(row.Workload), ""}])
+			return cmp.Or(evidence[evidenceOf{row.Workload, metric.Of(row.Metric).Group}], evidence[evidenceOf{row.Workload, ""}])
 		}
 	}
 	page.add(Section{Title: "Method", Groups: []Group{{Notes: r.method()}}})
@@ -110,7 +110,7 @@ func (r Review) environmentSection() Section {
 // is unset, it identifies the workload's conclusion. If `workload` is nil, it identifies
 // the section on guarantees.
 type evidenceOf struct {
-	workload *conclusion.Workload
+	workload *comparison.Workload
 	group    metric.Group
 }
 
@@ -198,17 +198,17 @@ func (r Review) results(page *Page, l *conclusion.Workload, evidence map[evidenc
 	}
 	page.addLinked(results)
 	if len(l.Faults) > 0 {
-		evidence[evidenceOf{l, metric.Faults}] = page.addLinked(tableSection("Faults", g.named(g.faultMetrics())))
+		evidence[evidenceOf{l.Workload, metric.Faults}] = page.addLinked(tableSection("Faults", g.named(g.faultMetrics())))
 	}
 	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
 	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
 	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := g.named(g.only(workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax))
-	evidence[evidenceOf{l, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
+	evidence[evidenceOf{l.Workload, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
 		"The percentiles of the latency of each run's successful operations.")
 	usage := g.named(g.only("cpu", metric.Memory, "written", metric.NodeCPU))
-	evidence[evidenceOf{l, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
+	evidence[evidenceOf{l.Workload, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
 		"Resource usage of the servers over the whole seconds of the phase: "+
 			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
