@@ -31,30 +31,30 @@ linters:
       rules:
         leaves:
           list-mode: lax
-          files: ["**/core/sample/*.go", "**/core/record/*.go", "**/core/format/*.go", "**/core/published/*.go", "**/core/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/internal/values/errkind/*.go", "**/core/engine/internal/keysample/*.go", "**/core/clock/*.go", "**/core/disk/*.go", "**/internal/plugin/safetext/*.go", "!$test"]
+          files: ["**/core/sample/*.go", "**/internal/model/record/*.go", "**/internal/text/format/*.go", "**/internal/archive/published/*.go", "**/internal/text/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/loadgen/protocol/*.go", "**/internal/deploy/emulate/disk/*.go", "**/internal/text/escape/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
         files:
           list-mode: lax
-          files: ["**/internal/values/yamlfile/*.go", "!$test"]
+          files: ["**/internal/text/yamlfile/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/spelling$, github.com/benchctl/benchctl/internal/values/input$, github.com/benchctl/benchctl/internal/values/limits$, github.com/benchctl/benchctl/internal/values/secret$]
+          allow: [github.com/benchctl/benchctl/internal/text/spelling$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/limits$, github.com/benchctl/benchctl/internal/text/secret$]
         network:
           list-mode: lax
-          files: ["**/core/network/*.go", "!$test"]
+          files: ["**/internal/deploy/emulate/network/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/internal/values/errkind$, github.com/benchctl/benchctl/internal/deployment/prereq$]
+          allow: [github.com/benchctl/benchctl/internal/text/usererr$, github.com/benchctl/benchctl/internal/deploy/prereq$]
         links:
           list-mode: lax
-          files: ["**/*.go", "!**/core/network/*.go", "!$test"]
+          files: ["**/*.go", "!**/internal/deploy/emulate/network/*.go", "!$test"]
           deny:
-            - {pkg: github.com/vishvananda/netlink, desc: only core/network changes the kernel's network}
-            - {pkg: github.com/google/nftables, desc: only core/network changes the kernel's network}
+            - {pkg: github.com/vishvananda/netlink, desc: only internal/deploy/emulate/network changes the kernel's network}
+            - {pkg: github.com/google/nftables, desc: only internal/deploy/emulate/network changes the kernel's network}
         load:
           list-mode: lax
-          files: ["**/core/load/*.go", "!$test"]
+          files: ["**/internal/model/load/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
@@ -62,32 +62,32 @@ linters:
           allow: [github.com/benchctl/benchctl/core/sample$]
         recovery:
           list-mode: lax
-          files: ["**/core/recovery/*.go", "!$test"]
+          files: ["**/internal/archive/recovery/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/core/stats$]
+          allow: [github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/model/stats$]
         driver:
           list-mode: lax
           files: ["**/core/driver/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "an author reads this package, and nothing beneath it but core/sample"}
-          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/core/spelling$]
+          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/spelling$]
         protocol:
           list-mode: lax
-          files: ["**/core/protocol/*.go", "!$test"]
+          files: ["**/internal/loadgen/protocol/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/safetext$, github.com/benchctl/benchctl/internal/values/recipetimeout$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/escape$, github.com/benchctl/benchctl/internal/model/load$]
         engine:
           list-mode: lax
-          files: ["**/core/engine/*.go", "**/core/engine/**/*.go", "!$test"]
+          files: ["**/internal/loadgen/engine/*.go", "**/internal/loadgen/engine/**/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine/internal/keysample$, github.com/benchctl/benchctl/core/engine/internal/freshness$, github.com/benchctl/benchctl/core/engine/internal/ophistory$, github.com/benchctl/benchctl/core/engine/internal/journal$, github.com/benchctl/benchctl/core/engine/internal/ledger$, github.com/benchctl/benchctl/core/format$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/plugin/heartbeatkey$, github.com/benchctl/benchctl/internal/plugin/quota$, github.com/benchctl/benchctl/internal/values/warning$, github.com/benchctl/benchctl/internal/values/nativelock$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/loadgen/verify/keysample$, github.com/benchctl/benchctl/internal/loadgen/verify/freshness$, github.com/benchctl/benchctl/internal/loadgen/verify/ophistory$, github.com/benchctl/benchctl/internal/loadgen/verify/journal$, github.com/benchctl/benchctl/internal/loadgen/verify/ledger$, github.com/benchctl/benchctl/internal/text/format$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/loadgen/quota$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/internal/loadgen/protocol$]
         plugin:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]
@@ -95,32 +95,32 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/internal/plugin/failover$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$]
+          allow: [github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/loadgen/engine$, github.com/benchctl/benchctl/internal/loadgen/failover$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$]
         foreign:
           list-mode: lax
-          files: ["**/core/foreign/*.go", "!$test"]
+          files: ["**/internal/loadgen/foreign/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/engine$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/sample$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/loadgen/engine$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/sample$]
         client:
           list-mode: lax
-          files: ["**/core/client/*.go", "!$test"]
+          files: ["**/internal/deploy/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/clock$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/upsert$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deployment/storeprobe$, github.com/benchctl/benchctl/internal/deployment/envvars$, github.com/benchctl/benchctl/internal/values/serverenv$, github.com/benchctl/benchctl/internal/values/transport$, github.com/benchctl/benchctl/internal/values/secret$]
+          allow: [github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/internal/deploy/process$, github.com/benchctl/benchctl/internal/model/storeoption$, github.com/benchctl/benchctl/internal/model/dimension$, github.com/benchctl/benchctl/internal/text/secret$]
         conformance:
           list-mode: lax
-          files: ["**/core/conformance/*.go", "!$test"]
+          files: ["**/internal/deploy/conformance/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: testing, desc: "benchctl runs the suite too"}
-          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/load$, github.com/benchctl/benchctl/core/node$, github.com/benchctl/benchctl/core/protocol$, github.com/benchctl/benchctl/core/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/core/spelling$]
+          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/spelling$]
         drivertest:
           list-mode: lax
           files: ["**/core/driver/drivertest/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/core/client$, github.com/benchctl/benchctl/core/conformance$, github.com/benchctl/benchctl/core/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deployment/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testing/testenv$]
+          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/internal/deploy/conformance$, github.com/benchctl/benchctl/internal/deploy/emulate/disk$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/execute/scrape$, github.com/benchctl/benchctl/core/plugin$, github.com/benchctl/benchctl/internal/testing/testenv$]
         plugins:
           list-mode: lax
           files: ["**/plugins/**/*.go", "!$test"]
@@ -137,13 +137,13 @@ linters:
           list-mode: lax
           files: ["**/cmd/**/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl/internal/analysis, desc: "a command displays the verdict of core/results, and judges nothing itself"}
+            - {pkg: github.com/benchctl/benchctl/internal/analysis, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
         sqlite:
           list-mode: lax
-          files: ["**/*.go", "!**/core/archive/**", "!$test"]
+          files: ["**/*.go", "!**/internal/archive/**", "!$test"]
           deny:
-            - {pkg: github.com/mattn/go-sqlite3, desc: only core/archive knows SQLite}
-            - {pkg: database/sql, desc: only core/archive knows SQL}
+            - {pkg: github.com/mattn/go-sqlite3, desc: only internal/archive knows SQLite}
+            - {pkg: database/sql, desc: only internal/archive knows SQL}
   exclusions:
     generated: lax
     presets: [std-error-handling]

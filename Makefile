@@ -66,8 +66,8 @@ demo: build
 # them as soon as its code or its tests start a goroutine, or use a channel or a lock.
 PACKAGES = ./... ./.ci/testrun
 SHARING  = ^[[:space:]]*go |<-|"sync|/sync/|AfterFunc|httptest|\.Parallel
-RACING   = ./core/driver/... ./core/protocol ./core/engine/... ./core/plugin ./core/client ./core/launch ./core/host/... \
-	./core/node ./core/machine ./core/network ./core/experiment ./core/archive \
+RACING   = ./core/driver/... ./internal/loadgen/protocol ./internal/loadgen/engine/... ./core/plugin ./internal/deploy/client ./internal/deploy/launch ./internal/deploy/host/... \
+	./internal/deploy/node ./internal/deploy/machine ./internal/deploy/emulate/network ./internal/plan/experiment ./internal/archive \
 	$(sort $(dir $(shell grep -rlE --include='*.go' '$(SHARING)' ./internal))) \
 	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
 TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(if $(PART),-part '$(PART)') $(TESTFLAGS)
@@ -107,15 +107,15 @@ stress:
 # The long forms of tests: more kills, corruptions, power losses and simulated trials, and
 # checks of power loss against real filesystems and of outages against an independent client.
 endure:
-	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./core/archive
-	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./core/disk ./plugins/...
-	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./cmd/benchctl
-	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./cmd/benchctl
-	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./cmd/benchctl
-	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./cmd/benchctl
-	STATS_TEST_LONG=1 go test -v -timeout 30m ./core/stats
-	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./core/results
-	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./core/comparison
+	ARCHIVE_TEST_LONG=1 go test -v -timeout 30m -run 'Killed|AllAtOnce|LockedArchive|NothingDamaged' ./internal/archive
+	POWER_TEST_LONG=1 go test -v -timeout 60m -tags endure -run 'TestPowerLoss|TestRealFilesystems' ./internal/deploy/emulate/disk ./plugins/...
+	KILLED_TEST_LONG=1 go test -v -timeout 30m -run TestNothingIsLeftOfRunsWithFaults ./internal/cli
+	go test -v -tags endure -timeout 30m -run 'AgainstAnIndependentClient|TestFailovers' ./internal/cli
+	.ci/kubernetes go test -v -tags endure -timeout 3h -run TestDefaultSuitesInPods ./internal/cli
+	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./internal/cli
+	STATS_TEST_LONG=1 go test -v -timeout 30m ./internal/model/stats
+	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./internal/analysis/results
+	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/comparison
 
 # Format, lint with the import rules, the controller's types on macOS, go.mod tidy,
 # generated code fresh. The linter and the compiler that it calls would spend much of their time collecting garbage.
@@ -134,17 +134,17 @@ check: $(TOOLS)/tools
 # The measurements of benchctl's overhead in docs/measurements.md. The last benchmarks compare the
 # load generator with other tools, in pairs, and take several minutes.
 bench: build
-	go test -run '^$$' -bench . ./core/sample ./core/load ./core/engine/... ./core/archive
-	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./cmd/benchctl
-	go test -run '^$$' -bench 'ChartsPage|Import' -benchtime 1x ./cmd/benchctl
-	go test -run '^$$' -bench BlockDevice -benchtime 3x -timeout 20m -p 1 ./internal/deployment/syncdelay ./core/runner
-	go test -run '^$$' -bench LongRun -benchtime 1x ./cmd/benchctl
-	go test -run '^$$' -bench Providers -benchtime 7x ./cmd/benchctl
-	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./cmd/benchctl
+	go test -run '^$$' -bench . ./core/sample ./internal/model/load ./internal/loadgen/engine/... ./internal/archive
+	go test -run '^$$' -bench Archive -benchtime 3x -timeout 40m ./internal/cli
+	go test -run '^$$' -bench 'ChartsPage|Import' -benchtime 1x ./internal/cli
+	go test -run '^$$' -bench BlockDevice -benchtime 3x -timeout 20m -p 1 ./internal/deploy/emulate/syncdelay ./internal/app/runner
+	go test -run '^$$' -bench LongRun -benchtime 1x ./internal/cli
+	go test -run '^$$' -bench Providers -benchtime 7x ./internal/cli
+	go test -run '^$$' -bench Against -benchtime 11x -timeout 40m ./internal/cli
 
 # Error rates of comparisons and histories on this machine, against a store with known behaviour.
 verdicts:
-	go test -run '^$$' -bench 'Verdicts|Changes' -benchtime 20x -timeout 60m ./cmd/benchctl
+	go test -run '^$$' -bench 'Verdicts|Changes' -benchtime 20x -timeout 60m ./internal/cli
 
 generate: $(TOOLS)/tools
 	PATH="$(TOOLS):$$PATH" $(TOOLS)/buf generate

@@ -8,12 +8,12 @@
 //
 // A program that measures or reads results needs some of these:
 //
-//   - [github.com/benchctl/benchctl/core/experiment] describes an experiment.
-//   - [github.com/benchctl/benchctl/core/runner] executes it into an archive.
-//   - [github.com/benchctl/benchctl/core/archive] opens an archive, and runs SQL on it.
-//   - [github.com/benchctl/benchctl/core/selection] selects runs.
-//   - [github.com/benchctl/benchctl/core/results] judges them.
-//   - [github.com/benchctl/benchctl/core/report] prints the result.
+//   - [github.com/benchctl/benchctl/internal/plan/experiment] describes an experiment.
+//   - [github.com/benchctl/benchctl/internal/app/runner] executes it into an archive.
+//   - [github.com/benchctl/benchctl/internal/archive] opens an archive, and runs SQL on it.
+//   - [github.com/benchctl/benchctl/internal/workload/selection] selects runs.
+//   - [github.com/benchctl/benchctl/internal/analysis/results] judges them.
+//   - [github.com/benchctl/benchctl/internal/view/terminal] prints the result.
 //
 // The other packages hold the types that these return, or are parts of benchctl itself. Their released names keep
 // working, but you should not need to import them to begin with.

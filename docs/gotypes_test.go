@@ -19,7 +19,7 @@ type goType struct {
 	expr ast.Expr
 }
 
-// goSource holds declarations by qualified name, such as comparison.Cell.
+// goSource holds declarations by qualified name, such as difference.Cell.
 type goSource struct {
 	types     map[string]goType
 	constants map[string]ast.Expr

@@ -122,12 +122,12 @@ func TestTheRuleOfLayers(t *testing.T) {
 		from, to string
 		allowed  bool
 	}{
-		{"core/report", "internal/analysis/gate", true},
-		{"core/results", "core/comparison", true},
-		{"core/workload", "internal/analysis/gate", false},
-		{"core/engine/internal/journal", "core/host/ssh", false},
-		{"cmd/benchctl", "core/host/ssh/sshtest", false},
-		{"core/driver/drivertest", "core/client", true},
+		{"internal/view/terminal", "internal/analysis/judge", true},
+		{"internal/analysis/results", "internal/analysis/comparison", true},
+		{"internal/workload", "internal/analysis/judge", false},
+		{"internal/loadgen/verify/journal", "internal/deploy/host/ssh", false},
+		{"cmd/benchctl", "internal/testing/sshtest", false},
+		{"core/driver/drivertest", "internal/deploy/client", true},
 	} {
 		got := table.allows(table.of(c.from), table.of(c.to))
 		if got != c.allowed {
@@ -140,15 +140,15 @@ func TestTheRuleOfLayers(t *testing.T) {
 func TestWhatIsNotLinked(t *testing.T) {
 	testenv.Slow(t)
 	for of, never := range map[string][]string{
-		"./plugins/...":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "core/archive", module + "core/launch", module + "core/experiment"},
-		"./core/driver":      {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "core/load"},
-		"./core/experiment":  {"github.com/anishathalye/porcupine", "github.com/mattn/go-sqlite3", "github.com/hashicorp/go-plugin"},
-		"./core/archive":     {"github.com/anishathalye/porcupine", "google.golang.org/grpc"},
-		"./core/chart/...":   {"github.com/mattn/go-sqlite3", "google.golang.org/grpc"},
-		"./cmd/benchctl":     {module + "core/engine", module + "core/plugin", module + "core/driver/drivertest"},
-		"./core/load":        {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
-		"./core/conformance": {"testing"},
-		"./core/engine":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
+		"./plugins/...":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "internal/archive", module + "internal/deploy/launch", module + "internal/plan/experiment"},
+		"./core/driver":      {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "internal/model/load"},
+		"./internal/plan/experiment":  {"github.com/anishathalye/porcupine", "github.com/mattn/go-sqlite3", "github.com/hashicorp/go-plugin"},
+		"./internal/archive":     {"github.com/anishathalye/porcupine", "google.golang.org/grpc"},
+		"./internal/view/chart/...":   {"github.com/mattn/go-sqlite3", "google.golang.org/grpc"},
+		"./cmd/benchctl":     {module + "internal/loadgen/engine", module + "core/plugin", module + "core/driver/drivertest"},
+		"./internal/model/load":        {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
+		"./internal/deploy/conformance": {"testing"},
+		"./internal/loadgen/engine":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
 	} {
 		command := exec.Command("go", "list", "-deps", of)
 		command.Dir = ".."

@@ -8,12 +8,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
 // TestWarningsPage checks that warnings.md has every code as the catalogue describes it.
 func TestWarningsPage(t *testing.T) {
-	const marker = "<!-- The rest is generated from internal/values/warning: see CONTRIBUTING.md. -->\n"
+	const marker = "<!-- The rest is generated from internal/model/warning: see CONTRIBUTING.md. -->\n"
 	head, got, found := strings.Cut(read(t, "warnings.md"), marker)
 	if !found {
 		t.Fatalf("warnings.md lacks %q", marker)

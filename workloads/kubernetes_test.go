@@ -5,7 +5,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/load"
+	"github.com/benchctl/benchctl/internal/model/load"
 )
 
 // kubernetesLoad returns a version's load for a cluster, and its measured phase.

@@ -10,8 +10,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/spelling"
-	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 //go:embed *.yaml

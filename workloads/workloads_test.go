@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 func TestShippedDefinitions(t *testing.T) {

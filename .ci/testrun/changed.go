@@ -10,7 +10,7 @@ import (
 )
 
 // scriptPackage is the directory of the package whose TestScripts runs testdata/*.txtar.
-const scriptPackage = "cmd/benchctl"
+const scriptPackage = "internal/cli"
 
 // repeatChanged runs the tests that differ between a commit and the working tree, in rounds.
 func (r *runner) repeatChanged(ctx context.Context, commit string, patterns []string) error {

@@ -6,8 +6,8 @@ package main
 import (
 	"os"
 
-	"github.com/benchctl/benchctl/core/host/agent"
-	"github.com/benchctl/benchctl/core/network"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/deploy/host/agent"
 )
 
 func main() {

@@ -2,6 +2,6 @@
 // benchctl starts it as a separate process alongside such a plugin.
 package main
 
-import "github.com/benchctl/benchctl/core/foreign"
+import "github.com/benchctl/benchctl/internal/loadgen/foreign"
 
 func main() { foreign.Serve() }

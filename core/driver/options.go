@@ -14,7 +14,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/core/spelling"
+	"github.com/benchctl/benchctl/internal/text/spelling"
 )
 
 // OptionType is the type of an option's value.

@@ -13,10 +13,10 @@ import (
 	"google.golang.org/grpc/status"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/engine"
-	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/protocol"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
+	"github.com/benchctl/benchctl/internal/loadgen/engine"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
 )
 
 // Register registers all of a plugin's gRPC services for a driver. Plugins call Serve

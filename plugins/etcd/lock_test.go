@@ -10,8 +10,8 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 

@@ -12,7 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	servers "github.com/benchctl/benchctl/core/node"
+	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -24,7 +24,7 @@ func TestMain(m *testing.M) {
 
 // rig is a cluster under test.
 type rig struct {
-	*servers.Cluster
+	*node.Cluster
 	t      testing.TB
 	driver driver.Driver
 	setup  driver.Setup
@@ -63,7 +63,7 @@ func deploy(t testing.TB, nodes int, options ...string) *rig {
 	if err != nil {
 		t.Fatal(err)
 	}
-	places, err := servers.Places(dir, nodes, ports)
+	places, err := node.Places(dir, nodes, ports)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -71,7 +71,7 @@ func deploy(t testing.TB, nodes int, options ...string) *rig {
 	if err != nil {
 		t.Fatal(err)
 	}
-	cluster, err := servers.NewCluster(dir, specs, places, d.(servers.Controller), func(servers.Event) {})
+	cluster, err := node.NewCluster(dir, specs, places, d.(node.Controller), func(node.Event) {})
 	if err != nil {
 		t.Fatal(err)
 	}

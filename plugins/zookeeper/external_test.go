@@ -13,9 +13,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/deploy/conformance"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper/zookeepertest"
 )

@@ -15,10 +15,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/core/load"
-	"github.com/benchctl/benchctl/core/protocol"
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 

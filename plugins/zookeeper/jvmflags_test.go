@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/values/serverenv"
+	"github.com/benchctl/benchctl/internal/model/storeoption"
 )
 
 // setupWith returns a setup with options and variables that are written as NAME=VALUE.
@@ -20,7 +20,7 @@ func setupWith(t *testing.T, options ...string) driver.Setup {
 		key, value, _ := strings.Cut(option, "=")
 		given[key] = value
 	}
-	own, env := serverenv.Split(nil, given)
+	own, env := storeoption.SplitEnv(nil, given)
 	filled, err := driver.FillOptions(name, Driver().Info().Options, own)
 	if err != nil {
 		t.Fatal(err)

@@ -5,9 +5,9 @@ import (
 	"runtime"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/deploy/conformance"
 )
 
 func TestFlightRecordings(t *testing.T) {

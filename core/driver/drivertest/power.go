@@ -11,8 +11,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/core/disk"
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/disk"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 

@@ -1,5 +1,5 @@
 // Package drivertest provides helpers for testing a driver. It deploys the driver's store,
-// serves the driver over the plugin protocol, and runs the suite of core/conformance.
+// serves the driver over the plugin protocol, and runs the suite of internal/deploy/conformance.
 package drivertest
 
 import (
@@ -16,10 +16,10 @@ import (
 	"google.golang.org/grpc/credentials/insecure"
 	"google.golang.org/grpc/test/bufconn"
 
-	"github.com/benchctl/benchctl/core/client"
-	"github.com/benchctl/benchctl/core/conformance"
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/plugin"
+	"github.com/benchctl/benchctl/internal/deploy/client"
+	"github.com/benchctl/benchctl/internal/deploy/conformance"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -28,7 +28,7 @@ import (
 // After Close, Logs returns the end of the nodes' output. Setup has the endpoints filled
 // in.
 //
-//	deployed := drivertest.Deploy(t, mystore.Driver(), driver.Setup{Nodes: 3})
+//	deployed := Deploy(t, mystore.Driver(), driver.Setup{Nodes: 3})
 //	store, err := mystore.Driver().Open(t.Context(), deployed.Setup)
 //	…
 //	err = deployed.KillNode(t.Context(), deployed.Names()[0])

@@ -6,10 +6,15 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // Comparison holds the aggregated results of the selected runs, and what has been concluded from them.
@@ -20,7 +25,7 @@ type Comparison struct {
 	// OmittedSearches lists the selected capacity searches and sizing experiments whose runs were left out.
 	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
 	// Verdict is set if thresholds or targets apply to the runs.
-	Verdict *comparison.FinalVerdict `json:"verdict,omitempty"`
+	Verdict *verdict.Verdict `json:"verdict,omitempty"`
 	// Review is set for a report, if the runs include the comparison suite or a sizing.
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments.
@@ -29,7 +34,7 @@ type Comparison struct {
 	// Its tables then end with that execution.
 	OverTimeOfSuite bool `json:"-"`
 	// OverTimeHistory has the changes that OverTime describes. It is nil until they have been searched.
-	OverTimeHistory *comparison.History `json:"-"`
+	OverTimeHistory *historygate.History `json:"-"`
 	// ExperimentNotes holds the texts from `archive note` by the selected experiment's number.
 	ExperimentNotes map[int64]string `json:"experiment_notes,omitempty"`
 }
@@ -94,7 +99,7 @@ func (c *Comparison) About(results *comparison.Workload) *Workload {
 // differences, the summary is computed from them. Otherwise it comes from
 // [Workload.Summarize]. `experiments` supplies Summary.Command and may be nil. Call it again
 // after setting a Verdict that is not a pass, which can make a warning more severe.
-func (c *Comparison) Summarize(judged []*comparison.Differences, experiments []record.Experiment) {
+func (c *Comparison) Summarize(judged []*difference.Differences, experiments []record.Experiment) {
 	outdated := c.RestoreSeverities(c.Verdict.Rejected())
 	if len(outdated) > 0 {
 		for _, d := range judged {
@@ -105,9 +110,9 @@ func (c *Comparison) Summarize(judged []*comparison.Differences, experiments []r
 		if outdated[l.Workload] {
 			l.Summary = nil
 		}
-		given := comparison.Circumstances{Experiments: experiments, Unfinished: l.Unfinished, Extension: l.extension, Previous: l.Summary}
-		if i := slices.IndexFunc(judged, func(d *comparison.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
-			l.Summary = judged[i].Summarize()
+		given := summary.Circumstances{Experiments: experiments, Unfinished: l.Unfinished, Extension: l.extension, Previous: l.Summary}
+		if i := slices.IndexFunc(judged, func(d *difference.Differences) bool { return d.Workload == l.Workload }); i >= 0 {
+			l.Summary = summary.OfDifferences(judged[i])
 		} else {
 			l.Summary = l.Summarize()
 		}
@@ -115,24 +120,24 @@ func (c *Comparison) Summarize(judged []*comparison.Differences, experiments []r
 	}
 }
 
-// Scorecard compares the stores or setups across the workloads, as [comparison.Comparison.ScorecardOf] does.
+// Scorecard compares the stores or setups across the workloads, as [scorecard.Of] does.
 // It returns nil unless there are several workloads. Call it after [Comparison.Summarize].
-func (c *Comparison) Scorecard() *comparison.Scorecard {
+func (c *Comparison) Scorecard() *scorecard.Scorecard {
 	if len(c.Workloads) < 2 {
 		return nil
 	}
-	summaries := map[*comparison.Workload]*comparison.Summary{}
+	summaries := map[*comparison.Workload]*summary.Summary{}
 	for _, l := range c.Workloads {
 		summaries[l.Workload] = l.Summarize()
 	}
-	return c.ScorecardOf(summaries)
+	return scorecard.Of(c.Comparison, summaries)
 }
 
 // MarkedHistory returns the history of the selected runs with the changes that OverTime proposes, and without a verdict.
 // The comparison must have been read with the criteria's Needs.
-func (c *Comparison) MarkedHistory(k comparison.Criteria) *comparison.History {
+func (c *Comparison) MarkedHistory(k difference.Criteria) *historygate.History {
 	if h := c.OverTimeHistory; h != nil && h.Margin == cmp.Or(k.Margin, stats.DefaultMargin) {
 		return h
 	}
-	return k.HistoryIn(c.Comparison, c.OverTime, c.OmittedSearches)
+	return historygate.Marked(k, c.Comparison, c.OverTime, c.OmittedSearches)
 }

@@ -3,12 +3,14 @@ package conclusion
 import (
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 )
 
 // Review is the scorecard with which a report begins.
 type Review struct {
-	comparison.Scorecard
+	scorecard.Scorecard
 	Title string `json:"title"`
 	// Finding says who meets the target, or else it is the first sentence of the comparison's answer. A violated
 	// guarantee or an invalid result takes its place.
@@ -29,18 +31,18 @@ type Review struct {
 	// Listed means that the selection lists its experiments or runs by number.
 	Listed bool `json:"-"`
 	// Unfinished is set if one of these experiments has runs left.
-	Unfinished *comparison.Unfinished `json:"unfinished,omitempty"`
+	Unfinished *summary.Unfinished `json:"unfinished,omitempty"`
 	// Command adds the rows that nothing has measured. Its words in capitals are placeholders.
 	Command string `json:"command,omitempty"`
 }
 
 // ReviewSource is the result of one experiment and workload, which gives a review some rows and slides.
 type ReviewSource struct {
-	Experiment int64             `json:"experiment"`
-	Suite      string            `json:"suite,omitempty"` // name@version
-	Started    time.Time         `json:"started"`
-	Sizing     bool              `json:"sizing,omitempty"` // otherwise it is a comparison
-	Status     comparison.Status `json:"status,omitempty"` // of the experiment's verdict, if it has one
+	Experiment int64          `json:"experiment"`
+	Suite      string         `json:"suite,omitempty"` // name@version
+	Started    time.Time      `json:"started"`
+	Sizing     bool           `json:"sizing,omitempty"` // otherwise it is a comparison
+	Status     verdict.Status `json:"status,omitempty"` // of the experiment's verdict, if it has one
 	// Conditions says what the rows depend on.
 	Conditions []ReviewCondition `json:"conditions,omitempty"`
 	// Distrust holds the review's Doubts that name a violation or an invalid result of this source.

@@ -3,9 +3,11 @@ package conclusion
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file makes the verdict of a capacity search or a sizing experiment the conclusion of its
@@ -13,7 +15,7 @@ import (
 
 // JudgeSearches gives the workloads the verdicts of the experiments that are searches. It removes the
 // results of targets on their steps, unless the user has selected steps.
-func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment int64) (*comparison.FinalVerdict, error)) error {
+func (c *Comparison) JudgeSearches(searches []int64, verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
 	if len(searches) == 0 {
 		return nil
 	}
@@ -60,7 +62,7 @@ func (l *Workload) selectsSteps() bool {
 }
 
 // SearchVerdict returns the verdict of the search that is the workload's conclusion, or nil.
-func (l *Workload) SearchVerdict() *comparison.FinalVerdict {
+func (l *Workload) SearchVerdict() *verdict.Verdict {
 	switch {
 	case l.selectsSteps():
 		return nil
@@ -71,7 +73,7 @@ func (l *Workload) SearchVerdict() *comparison.FinalVerdict {
 }
 
 // Conclusion is like [Workload.Summarize], but its sentences are those of the [Workload.SearchVerdict], if there is one.
-func (l *Workload) Conclusion() *comparison.Summary {
+func (l *Workload) Conclusion() *summary.Summary {
 	v := l.SearchVerdict()
 	if v == nil {
 		return l.Summarize()

@@ -3,17 +3,19 @@ package conclusion
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file finds the sizing experiments among the selected runs. Their verdicts replace a workload's
 // summary, which would rank the stores across steps that are overloaded on purpose.
 
 // JudgeSizings sets the workload's [Workload.Sizings], given a source of each experiment's verdict.
-func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*comparison.FinalVerdict, error)) error {
+func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*verdict.Verdict, error)) error {
 	runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !r.OfSizing() })
 	l.sizings = nil
 	for _, id := range slices.Backward(slices.Sorted(slices.Values(comparison.ExperimentsOf(runs)))) {
@@ -26,10 +28,10 @@ func (l *Workload) JudgeSizings(verdictOf func(experiment int64) (*comparison.Fi
 		}
 	}
 	if len(l.sizings) > 1 {
-		first := slices.MaxFunc(l.sizings, func(a, b *comparison.FinalVerdict) int {
+		first := slices.MaxFunc(l.sizings, func(a, b *verdict.Verdict) int {
 			return l.countNamed(a.Experiment) - l.countNamed(b.Experiment)
 		})
-		others := slices.DeleteFunc(l.sizings, func(v *comparison.FinalVerdict) bool { return v == first })
+		others := slices.DeleteFunc(l.sizings, func(v *verdict.Verdict) bool { return v == first })
 		l.sizings = slices.Insert(others, 0, first)
 	}
 	return nil
@@ -49,7 +51,7 @@ func (l *Workload) countNamed(experiment int64) (n int) {
 // Sizings returns the verdicts of the sizing experiments that have a selected run of the workload,
 // the newest first. An older one leads if it has more of the stores or settings that the selection names.
 // Each covers only the selected candidates.
-func (l *Workload) Sizings() []*comparison.FinalVerdict { return l.sizings }
+func (l *Workload) Sizings() []*verdict.Verdict { return l.sizings }
 
 // AboutSizing reports whether the workload's conclusion is the verdict of a sizing experiment. It is
 // not if the user has selected steps.
@@ -81,7 +83,7 @@ func (l *Workload) OmittedFromSizing() string {
 	}
 	v := l.sizings[0]
 	omitted := slices.DeleteFunc(slices.Clone(l.wantedStores), func(store string) bool {
-		return slices.ContainsFunc(v.Sizing.Candidates, func(c *comparison.Candidate) bool { return c.Store == store })
+		return slices.ContainsFunc(v.Sizing.Candidates, func(c *sizing.Candidate) bool { return c.Store == store })
 	})
 	if len(omitted) == 0 {
 		return ""

@@ -4,7 +4,10 @@ import (
 	"iter"
 	"sync"
 
-	"github.com/benchctl/benchctl/core/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 )
 
 // Workload holds the results of a workload, and what has been concluded from them.
@@ -12,14 +15,14 @@ type Workload struct {
 	*comparison.Workload
 
 	// Unfinished is set if the conclusion rests on an experiment that has runs left.
-	Unfinished *comparison.Unfinished   `json:"unfinished,omitempty"`
-	Summary    *comparison.Summary      `json:"summary,omitempty"` // set by Comparison.Summarize
-	Verdict    *comparison.FinalVerdict `json:"-"`                 // of the gate or search that all runs belong to
+	Unfinished *summary.Unfinished `json:"unfinished,omitempty"`
+	Summary    *summary.Summary    `json:"summary,omitempty"` // set by Comparison.Summarize
+	Verdict    *verdict.Verdict    `json:"-"`                 // of the gate or search that all runs belong to
 
-	extension    *comparison.Extension      // see AdviseExtension
-	sizings      []*comparison.FinalVerdict // see Sizings
-	capacity     *comparison.FinalVerdict   // of the newest capacity search in the basis
-	wantedStores []string                   // the stores that a chart of a sizing experiment should have
+	extension    *difference.Extension // see AdviseExtension
+	sizings      []*verdict.Verdict    // see Sizings
+	capacity     *verdict.Verdict      // of the newest capacity search in the basis
+	wantedStores []string              // the stores that a chart of a sizing experiment should have
 
 	parts *parts
 }
@@ -69,10 +72,10 @@ func (l *Workload) Selected() *Workload { return l.Part(l.Workload.Selected()) }
 // Current returns the [Workload.Part] for [comparison.Workload.Current].
 func (l *Workload) Current() *Workload { return l.Part(l.Workload.Current()) }
 
-// Alternatives yields the parts of [comparison.Workload.Alternatives]. The summary of each covers all of its runs.
+// Alternatives yields the parts of [difference.Alternatives]. The summary of each covers all of its runs.
 func (l *Workload) Alternatives(keys []string, base string) iter.Seq[*Workload] {
 	return func(yield func(*Workload) bool) {
-		for results := range l.Workload.Alternatives(keys, base) {
+		for results := range difference.Alternatives(l.Workload, keys, base) {
 			part := l.Part(results)
 			if part.Basis() != part {
 				part = part.with(results.Undivided())
@@ -97,23 +100,23 @@ func (l *Workload) WithoutTargets() *Workload {
 }
 
 // Summarize returns the workload's Summary if it is set, and otherwise computes the default summary.
-func (l *Workload) Summarize() *comparison.Summary {
+func (l *Workload) Summarize() *summary.Summary {
 	if l.Summary != nil {
 		return l.Summary
 	}
-	return l.DefaultSummary()
+	return summary.Of(l.Workload)
 }
 
 // SummaryOf returns the summary of judged differences. That is the workload's own, which has advice, if it is about them.
-func (l *Workload) SummaryOf(d *comparison.Differences) *comparison.Summary {
+func (l *Workload) SummaryOf(d *difference.Differences) *summary.Summary {
 	if s := l.Part(d.Workload).Summary; s != nil && (s.Asked() == d || s.Differences == d) {
 		return s
 	}
-	return d.Summarize()
+	return summary.OfDifferences(d)
 }
 
-// AdviseExtension applies [comparison.Summary.AdviseExtension] to the workload's summary, and to those that replace it.
-func (l *Workload) AdviseExtension(e comparison.Extension) {
+// AdviseExtension applies [summary.Summary.AdviseExtension] to the workload's summary, and to those that replace it.
+func (l *Workload) AdviseExtension(e difference.Extension) {
 	l.extension = &e
 	if l.Summary != nil {
 		l.Summary.AdviseExtension(l.Workload, e)

@@ -4,13 +4,12 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/load"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file states the numbers that define a load. It takes them from the workload's phases, because a parameter
@@ -52,7 +51,7 @@ func (all loads) common(describe func(*load.Load) string) string {
 		return ""
 	}
 	text := describe(all[0])
-	return phrase.If(!slices.ContainsFunc(all[1:], func(l *load.Load) bool { return describe(l) != text }), text)
+	return format.If(!slices.ContainsFunc(all[1:], func(l *load.Load) bool { return describe(l) != text }), text)
 }
 
 // count states the highest number of something in any phase, if that is the same in all loads and not 0.
@@ -62,7 +61,7 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 		for _, phase := range l.Phases {
 			most = max(most, in(l, phase))
 		}
-		return phrase.If(most > 0, format.Count(most, noun))
+		return format.If(most > 0, format.Count(most, noun))
 	})
 }
 
@@ -70,13 +69,13 @@ func (all loads) count(noun string, in func(*load.Load, load.Phase) int) string 
 func describeCoordination(l *conclusion.Workload, all loads) string {
 	stored := all.count("key", func(l *load.Load, _ load.Phase) int { return l.Keys.Count })
 	listed := all.count("key", listedKeys)
-	return phrase.JoinNames(
+	return format.JoinNames(
 		all.count("active thread", activeThreads),
 		all.count("watcher", watchers),
 		all.count("lock", locks),
 		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
-		phrase.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
-		phrase.If(l.Answers.Has(metric.DiskSize), stored),
+		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
+		format.If(l.Answers.Has(metric.DiskSize), stored),
 	)
 }
 
@@ -151,7 +150,7 @@ func describeGroups(l *load.Load) string {
 			texts = append(texts, group.Name+" "+pace)
 		}
 	}
-	return phrase.JoinNames(texts...)
+	return format.JoinNames(texts...)
 }
 
 // describeFaults names the faults with their sizes and durations, which bound an outage. It returns "" if none has either.
@@ -160,16 +159,16 @@ func describeFaults(l *load.Load) string {
 	sized := false
 	for _, phase := range l.Phases {
 		for _, f := range phase.Faults {
-			size := phrase.If(f.By != (load.Amount{}), " by "+f.By.String())
-			size += phrase.If(f.For > 0 && phase.UntilRecovered == 0, " for "+format.Duration(f.For))
+			size := format.If(f.By != (load.Amount{}), " by "+f.By.String())
+			size += format.If(f.For > 0 && phase.UntilRecovered == 0, " for "+format.Duration(f.For))
 			sized = sized || size != ""
-			text := string(f.Do) + phrase.If(f.To != "", ":"+string(f.To)) + size
+			text := string(f.Do) + format.If(f.To != "", ":"+string(f.To)) + size
 			if !slices.Contains(texts, text) {
 				texts = append(texts, text)
 			}
 		}
 	}
-	return phrase.If(sized && len(texts) <= mostListed, "with "+finding.List(texts))
+	return format.If(sized && len(texts) <= mostListed, "with "+finding.List(texts))
 }
 
 // describeWrites returns the percentage of writes in the mix of a load's only phase, or "".
@@ -184,5 +183,5 @@ func describeWrites(l *load.Load) string {
 			writes += s.Weight
 		}
 	}
-	return phrase.If(all > 0, format.Exact(math.Round(1e4*writes/all)/100)+" %")
+	return format.If(all > 0, format.Exact(math.Round(1e4*writes/all)/100)+" %")
 }

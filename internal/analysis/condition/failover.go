@@ -4,14 +4,13 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/execution/provenance"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // StateFailover returns the sentences of the [Failover] facts of some runs, or "". They belong beside a result and
@@ -36,7 +35,7 @@ func StateFailoverOfReview(r *conclusion.Review) string {
 }
 
 func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) {
-	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !provenance.NoFailover(r.Run, r.Setup, r.Guarantees) })
+	declared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return !published.NoFailover(r.Run, r.Setup, r.Guarantees) })
 	for _, store := range selection.ValuesOf(declared, "store") {
 		s = append(s, Fact{Kind: Failover, Store: store, Name: names.Name(store), Text: finding.NoFailover})
 	}
@@ -45,9 +44,9 @@ func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) 
 
 // describeTuning states an election timeout that is not the store's own default, because it decides the outage.
 func describeTuning(runs []*comparison.Run) string {
-	usual := provenance.UntunedElection(runs[0].Store)
+	usual := published.UntunedElection(runs[0].Store)
 	timeouts := Distinct(runs, func(r *comparison.Run) string {
-		return phrase.If(r.Guarantees.FailureTimeout > 0, format.ExactDuration(r.Guarantees.FailureTimeout))
+		return format.If(r.Guarantees.FailureTimeout > 0, format.ExactDuration(r.Guarantees.FailureTimeout))
 	})
 	used := strings.Join(timeouts, " or ")
 	if usual == 0 || used == "" || used == format.ExactDuration(usual) {

@@ -4,16 +4,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/values/display"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // IsAxis is [runchoice.IsAxis].
@@ -70,14 +69,14 @@ func Heading(l *conclusion.Workload) string {
 		Reads:   ReadMode(l.Runs) == "",
 	}
 	all = slices.DeleteFunc(all, func(f Fact) bool { return varied[f.Kind] })
-	subject := finding.List(all.Texts(Version, Settings)) + phrase.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
-	rest := phrase.JoinNames(
+	subject := finding.List(all.Texts(Version, Settings)) + format.If(all.Only(Nodes) != nil, " on "+all.Phrase(Nodes))
+	rest := format.JoinNames(
 		withoutUnknownVersions(l.Ref()),
 		all.Phrase(Threads, Connections, Coordination, Mix, Values, Faults),
-		phrase.If(writesWithFsync(l), "writes with fsync"),
+		format.If(writesWithFsync(l), "writes with fsync"),
 		all.Phrase(Reads, Emulated, Memory, Members, Origin),
 	)
-	return subject + phrase.If(rest != "", ": "+rest)
+	return subject + format.If(rest != "", ": "+rest)
 }
 
 func nameExperiments(runs []*comparison.Run) string {
@@ -89,7 +88,7 @@ func nameExperiments(runs []*comparison.Run) string {
 	if len(ids) > mostNamed {
 		return format.Count(len(ids), "experiment")
 	}
-	return "experiment" + phrase.If(len(ids) > 1, "s") + " " + finding.List(ids)
+	return "experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids)
 }
 
 func writesWithFsync(l *conclusion.Workload) bool {
@@ -116,5 +115,5 @@ func withUnits(l *conclusion.Workload) *conclusion.Workload {
 
 // groupByStore returns the runs of each store, in the order in which the stores are shown.
 func groupByStore(runs []*comparison.Run) []selection.Group[*comparison.Run] {
-	return display.ByStore(display.Of(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.Run]) string { return g.Values[0] })
+	return storename.ByStore(storename.SidesOf(runs), selection.GroupBy(runs, "store"), func(g selection.Group[*comparison.Run]) string { return g.Values[0] })
 }

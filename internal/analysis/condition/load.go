@@ -6,15 +6,14 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/workload"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/sizing"
-	"github.com/benchctl/benchctl/internal/values/target"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
 const sizeParam = "size"
@@ -42,7 +41,7 @@ func describeParams(l *conclusion.Workload) string {
 		key := selection.ParamPrefix + name
 		varies := selection.Varies(l.Runs, key)
 		switch {
-		case sizing.IsParam(name), name == target.LimitParam, name == target.NoOutageParam:
+		case ramp.IsParam(name), name == target.LimitParam, name == target.NoOutageParam:
 		case name == "warmup" && strings.HasPrefix(l.Runs[0].Params[name], "auto"): // it lasts until the load is steady
 		case name == sizeParam, name == "duration", describeShare(l, name) != "":
 		case slices.Contains(methodParams, name) && (varies || defaults == nil):
@@ -50,7 +49,7 @@ func describeParams(l *conclusion.Workload) string {
 			changed = append(changed, describeSetting(l.Runs, key))
 		}
 	}
-	return phrase.If(len(changed) > 0, " with "+phrase.JoinNames(changed...))
+	return format.If(len(changed) > 0, " with "+format.JoinNames(changed...))
 }
 
 // defaultsOf returns nil if the defaults are unknown, so that every parameter is stated.
@@ -68,7 +67,7 @@ func defaultsOf(definition *workload.Definition) map[string]string {
 // describeMix states the parameters that set the mix or the rate. The client groups stand for their rates, and the
 // writes of the mix for a parameter of that name, which may be the share of each of several operations.
 func describeMix(l *conclusion.Workload, bound loads) string {
-	groups := phrase.If(!l.AboutSizing(), bound.common(describeGroups))
+	groups := format.If(!l.AboutSizing(), bound.common(describeGroups))
 	texts := []string{groups}
 	for _, name := range slices.Sorted(maps.Keys(l.Runs[0].Params)) {
 		text := describeShare(l, name)
@@ -80,7 +79,7 @@ func describeMix(l *conclusion.Workload, bound loads) string {
 		}
 		texts = append(texts, text)
 	}
-	return phrase.JoinNames(texts...)
+	return format.JoinNames(texts...)
 }
 
 // describeShare states a parameter that sets the mix or the rate of all runs, even if it has its default. It
@@ -94,7 +93,7 @@ func describeShare(l *conclusion.Workload, name string) string {
 	case unit == workload.UnitPercent:
 		return value + " " + name
 	}
-	return phrase.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
+	return format.If(unit == workload.UnitWeight || unit == workload.UnitRate, name+"="+value)
 }
 
 // offersInTotal reports whether a rate is that of all threads together, and not of each thread or of a client group.
@@ -136,7 +135,7 @@ func definedSize(definition *workload.Definition, runs []*comparison.Run) string
 		}
 		bound, _, err := definition.Bind(r.Params)
 		if err == nil && bound.Values.Largest() > 0 && len(bound.Groups) == 0 { // each group has its own values
-			size = phrase.If(bound.Values.Size != bound.Values.Largest(), "up to ") + format.ExactSize(float64(bound.Values.Largest()))
+			size = format.If(bound.Values.Size != bound.Values.Largest(), "up to ") + format.ExactSize(float64(bound.Values.Largest()))
 		}
 		sizes[id] = size
 		return size

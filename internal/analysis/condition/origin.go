@@ -5,13 +5,12 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/calendar"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // sourcesOf returns the sources of the runs that were published, and of the other imported runs.
@@ -75,7 +74,7 @@ func StateOrigin(runs []*comparison.Run) string {
 		}
 	}
 	if measured == nil {
-		return phrase.Capitalize(origin) + " figures, which benchctl did not measure."
+		return format.Capitalize(origin) + " figures, which benchctl did not measure."
 	}
 	for i, store := range foreign {
 		if slices.Contains(measured, store) {
@@ -119,14 +118,14 @@ func readUndated(ctx context.Context, from testbedSource, runs []*comparison.Run
 // Dates returns the days of a workload's runs in local time, after [Read]. It returns "" unless all of them are known.
 func Dates(l *conclusion.Workload) string {
 	isUndated := func(r *comparison.Run) bool {
-		onlyYear := r.Origin != nil && r.Origin.Kind == record.Published && calendar.IsDate(r.StartedAt) && r.StartedAt.UTC().YearDay() == 1
+		onlyYear := r.Origin != nil && r.Origin.Kind == record.Published && format.IsDate(r.StartedAt) && r.StartedAt.UTC().YearDay() == 1
 		return onlyYear || l.Details.Undated[r.ID]
 	}
 	if l.From.IsZero() || slices.ContainsFunc(l.Runs, isUndated) {
 		return ""
 	}
-	first := calendar.Local(l.From).Format(time.DateOnly)
-	last := calendar.Local(l.Until).Format(time.DateOnly)
+	first := format.LocalTime(l.From).Format(time.DateOnly)
+	last := format.LocalTime(l.Until).Format(time.DateOnly)
 	if first == last {
 		return first
 	}

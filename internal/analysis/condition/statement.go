@@ -8,13 +8,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Kind is the subject of a fact. Some values appear in JSON, as [conclusion.ReviewCondition.Kind].
@@ -118,9 +117,9 @@ func Of(l *conclusion.Workload, others ...*comparison.Run) (s Statement) {
 	add(Threads, countOf(l.Runs, "threads"))
 	add(Connections, commonSharing(l.Runs))
 	add(Coordination, describeCoordination(l, bound))
-	add(Faults, phrase.If(!l.AboutSizing(), bound.common(describeFaults)))
+	add(Faults, format.If(!l.AboutSizing(), bound.common(describeFaults)))
 	add(Clients, describeClients(l.Runs))
-	add(Time, phrase.If(len(l.Series) > 0, describeTime(l)))
+	add(Time, format.If(len(l.Series) > 0, describeTime(l)))
 	add(Emulated, describeEmulation(l))
 	add(Placement, describePlacement(l))
 	add(Machine, describeMachine(l))
@@ -188,12 +187,12 @@ func (s Statement) LoadBeyond(stated ...Kind) []string {
 // Footer returns the sentences that a slide never omits. Its subtitle states some kinds of facts about the load.
 func (s Statement) Footer(stated ...Kind) (sentences []string) {
 	for _, text := range s.Texts(Origin) {
-		sentences = append(sentences, phrase.Capitalize(text)+".")
+		sentences = append(sentences, format.Capitalize(text)+".")
 	}
 	load := s.LoadBeyond(stated...)
 	reads := strings.Join(s.Only(Reads).merged().Texts(Reads), "; ")
 	if len(s.Only(Reads)) == 1 && s.Only(Reads)[0].Store == "" {
-		reads = phrase.Capitalize(reads)
+		reads = format.Capitalize(reads)
 	}
 	stores := strings.Join(s.Texts(Version, Settings, Members, Clients), "; ")
 	if s.Only(Settings, Members) == nil && s.Only(Version) != nil && s.Only(Clients) != nil {
@@ -204,11 +203,11 @@ func (s Statement) Footer(stated ...Kind) (sentences []string) {
 		stores = "" // the labels have the bare names
 	}
 	for _, text := range []string{
-		phrase.Capitalize(s.Phrase(Placement, Memory)),
+		format.Capitalize(s.Phrase(Placement, Memory)),
 		reads,
 		stores,
 		strings.Join(s.Texts(Tuning), "; "),
-		phrase.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),
+		format.If(len(load) > 0, "Workload: "+strings.Join(load, ", ")),
 	} {
 		if text != "" {
 			sentences = append(sentences, text+".")

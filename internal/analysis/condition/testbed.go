@@ -8,17 +8,17 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/machine"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/execution/experimentplan"
-	"github.com/benchctl/benchctl/internal/values/dimension"
-	"github.com/benchctl/benchctl/internal/values/hardware"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // testbedSource is a source that knows the plans and the machines of its runs.
@@ -29,7 +29,7 @@ type testbedSource interface {
 
 // Read reads the machines of a workload's runs and the options that were set. A run's setup
 // includes the defaults, so only its plan can tell them apart.
-func Read(ctx context.Context, from comparison.Detailed, l *conclusion.Workload) error {
+func Read(ctx context.Context, from sizing.Detailed, l *conclusion.Workload) error {
 	source, ok := from.(testbedSource)
 	if !ok || l.Details.Environments != nil {
 		return nil
@@ -40,7 +40,7 @@ func Read(ctx context.Context, from comparison.Detailed, l *conclusion.Workload)
 	}
 	// One plan is enough for all runs with the same options.
 	given := map[string][]string{}
-	plans := map[int64][]experimentplan.Run{}
+	plans := map[int64][]design.Run{}
 	for _, r := range l.Runs {
 		if _, known := given[optionsID(r)]; known || len(r.Setup.Options) == 0 || r.Origin != nil {
 			continue
@@ -65,12 +65,12 @@ func Read(ctx context.Context, from comparison.Detailed, l *conclusion.Workload)
 	return err
 }
 
-func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]experimentplan.Run, error) {
+func readPlannedRuns(ctx context.Context, from testbedSource, experiment int64) ([]design.Run, error) {
 	found, err := from.Experiments(ctx, experiment)
 	if err != nil || len(found) == 0 {
 		return nil, err
 	}
-	plan, err := experimentplan.Decode(found[0].Plan)
+	plan, err := design.Decode(found[0].Plan)
 	if err != nil {
 		return nil, fmt.Errorf("read the plan of experiment %d: %w", experiment, err)
 	}
@@ -108,7 +108,7 @@ func describeMemory(l *conclusion.Workload) string {
 	}
 	onDisk := func(r *comparison.Run) bool { return !inMemory(r) }
 	onlyLogs := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return inMemory(r) && r.Setup.LogDir == "" })
-	return phrase.If(onlyLogs, "log ") + "data in memory" + phrase.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
+	return format.If(onlyLogs, "log ") + "data in memory" + format.If(slices.ContainsFunc(l.Runs, onDisk), " in some runs")
 }
 
 func inMemory(r *comparison.Run) bool {
@@ -123,7 +123,7 @@ func machinesOf(l *conclusion.Workload) []string {
 	}
 	return Distinct(l.Runs, func(r *comparison.Run) string {
 		e := byID[r.Environment]
-		return phrase.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
+		return format.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
 	})
 }
 
@@ -164,7 +164,7 @@ func describeDisk(l *conclusion.Workload) string {
 		return ""
 	}
 	emulated := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.Disk != "" || r.Setup.Fsync != "" })
-	return phrase.If(emulated, "real ") + fsyncs
+	return format.If(emulated, "real ") + fsyncs
 }
 
 // emulatesDisksInMemory reports whether every run had an emulated disk on a filesystem in memory.
@@ -183,7 +183,7 @@ type notesSource interface {
 }
 
 // readNotes returns the notes of all experiments, if the source has any.
-func readNotes(ctx context.Context, from comparison.Detailed) (map[int64]string, error) {
+func readNotes(ctx context.Context, from sizing.Detailed) (map[int64]string, error) {
 	source, ok := from.(notesSource)
 	if !ok {
 		return nil, nil
@@ -202,5 +202,5 @@ func describeEmulation(l *conclusion.Workload) string {
 	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" }) {
 		texts = append(texts, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
 	}
-	return phrase.JoinNames(texts...)
+	return format.JoinNames(texts...)
 }

@@ -3,9 +3,9 @@ package condition
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Interference hits the sides of a paired run alike. A comparison therefore only cautions of it, although the runs' own values are invalid.

@@ -7,9 +7,9 @@
 package explain
 
 import (
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/execution/profiles"
+	"github.com/benchctl/benchctl/internal/model/profiles"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // Run is one measured phase of one run.

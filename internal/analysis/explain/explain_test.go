@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/execution/profiles"
+	"github.com/benchctl/benchctl/internal/model/profiles"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 // server is a model of a store under two seconds of writes from ten threads.

@@ -9,9 +9,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // kind says how a signal is derived from a run.

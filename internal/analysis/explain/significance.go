@@ -7,7 +7,7 @@ import (
 
 	moremath "github.com/aclements/go-moremath/stats"
 
-	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // leastSpread is the minimum standard deviation assumed for logarithms, because a few

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Concerns are the findings that a claim would otherwise hide.
@@ -74,7 +74,7 @@ func (s *Summary) StateConcerns() string {
 	w := s.writer()
 	w.medians = true
 	text := w.stateConcerns(s.Concerns.Regressions)
-	return phrase.If(text != "", text+".")
+	return format.If(text != "", text+".")
 }
 
 func (w writer) stateConcerns(regressions []Regression) string {
@@ -107,9 +107,9 @@ func (w writer) describeConcerns(regressions []Regression, bothSides bool) strin
 // side is worse.
 func (w writer) describeRegressions(all []Regression) string {
 	r := all[0]
-	text := fmt.Sprintf("%s is %sworse on %s", r.Result, phrase.If(r.Ratio.Known(), r.Ratio.Factor()+" "), w.Sides[r.Worse])
-	text += phrase.If(len(w.Sides) > 2, " than on "+w.Sides[r.Better]) + w.formatInterval(r.Ratio)
-	text += phrase.If(w.medians && r.Medians != "", " ("+r.Medians+")")
+	text := fmt.Sprintf("%s is %sworse on %s", r.Result, format.If(r.Ratio.Known(), r.Ratio.Factor()+" "), w.Sides[r.Worse])
+	text += format.If(len(w.Sides) > 2, " than on "+w.Sides[r.Better]) + w.formatInterval(r.Ratio)
+	text += format.If(w.medians && r.Medians != "", " ("+r.Medians+")")
 	var others []string
 	for _, o := range all[1:] {
 		if o.Worse == r.Worse && o.Noun != r.Noun && !slices.Contains(others, o.Noun) {
@@ -125,7 +125,7 @@ func (w writer) describeRegressions(all []Regression) string {
 // StateAnomalies returns a sentence on each anomaly that occurred, or that the workload looked for.
 func (s *Summary) StateAnomalies() (sentences []string) {
 	for _, a := range slices.Concat(s.Concerns.Anomalies, s.Absent) {
-		sentences = append(sentences, phrase.Capitalize(a.clause(false))+".")
+		sentences = append(sentences, format.Capitalize(a.clause(false))+".")
 	}
 	return sentences
 }

@@ -7,9 +7,8 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Wait is the time from a leader's failure until something had recovered.
@@ -38,7 +37,7 @@ func (w Wait) String() string {
 	if w.Time < 950*time.Millisecond {
 		digits = 2
 	}
-	return phrase.If(w.AtLeast, "> ") + strconv.FormatFloat(w.Time.Seconds(), 'f', digits, 64) + " s"
+	return format.If(w.AtLeast, "> ") + strconv.FormatFloat(w.Time.Seconds(), 'f', digits, 64) + " s"
 }
 
 // Brief returns the seconds for a narrow column, as in "1.2" or ">30".

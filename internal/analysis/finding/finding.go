@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/stats"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // Case ranks the sides in one row of a table. Sides are indexes in Summary.Sides.

@@ -6,7 +6,7 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/format"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Outcome is the conclusion that follows from the confidence interval of a ratio or a difference.

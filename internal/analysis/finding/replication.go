@@ -3,9 +3,9 @@ package finding
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Replication has each store's results on every cluster size, with the main setup's threads and settings.
@@ -120,5 +120,5 @@ func (r *Replication) Explanation() string {
 
 // StateRounds says that some rounds were omitted, or returns "". It has no full stop.
 func (r *Replication) StateRounds() string {
-	return phrase.If(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
+	return format.If(slices.ContainsFunc(r.Results, func(s SizeResults) bool { return s.Narrowed }), SameRounds("sizes"))
 }

@@ -3,8 +3,8 @@ package finding
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 func TestTheTitleOnReplicationHoldsForEveryStore(t *testing.T) {

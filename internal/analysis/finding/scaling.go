@@ -7,10 +7,9 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Scaling compares the main setup with one that differs only in its count of nodes or threads.
@@ -32,7 +31,7 @@ type Scaling struct {
 
 // Title states the finding without confidence intervals or a full stop.
 func (s Scaling) Title(of *Summary) string {
-	return phrase.Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks(of.StoreNames))
+	return format.Capitalize(s.clause(of.writer().withoutIntervals()) + s.stateSharedCores() + s.statePeaks(of.StoreNames))
 }
 
 // stateOrder says for the only store which of the two counts does better. The next sentence has the ratios.
@@ -42,14 +41,14 @@ func (s Scaling) stateOrder(w writer, store string) string {
 	if len(decided) == 0 || !every(decided, decided[0].Matches) || !every(decided, func(p Pair) bool { return p.Incomparable == "" }) {
 		return "the table compares " + store + " with " + counts
 	}
-	verb := cmp.Or(phrase.If(w.Metric.Additive, "is faster"), "has better "+w.words.Noun)
+	verb := cmp.Or(format.If(w.Metric.Additive, "is faster"), "has better "+w.words.Noun)
 	var operations []string
 	for _, p := range decided {
 		operations = append(operations, p.Operation)
 	}
 	text := join(" ", store, verb, s.Dimension.Place(decided[0].Ahead), "than", s.Dimension.Place(decided[0].Behind))
-	text += phrase.If(len(decided) < len(s.Pairs), " for "+List(operations))
-	return join(", ", phrase.If(s.SharedCores > 0, "on shared cores"), text)
+	text += format.If(len(decided) < len(s.Pairs), " for "+List(operations))
+	return join(", ", format.If(s.SharedCores > 0, "on shared cores"), text)
 }
 
 // gain returns a pair's metric at the higher count relative to the lower.
@@ -106,11 +105,11 @@ func (s Scaling) stateWritesAndReads(w writer, writes, reads []Pair) string {
 	undecided := s.noteUndecided(w, writes) != "" && s.noteUndecided(w, reads) != ""
 	scope := func(pairs []Pair) string {
 		partial := len(pairs) < len(storesOf(s.Pairs))
-		stores := phrase.If(partial, " on "+List(w.StoreNames.Each(storesOf(pairs))))
-		return " for " + pairs[0].Operation + stores + phrase.If(!undecided, s.noteUndecided(w, pairs))
+		stores := format.If(partial, " on "+List(w.StoreNames.Each(storesOf(pairs))))
+		return " for " + pairs[0].Operation + stores + format.If(!undecided, s.noteUndecided(w, pairs))
 	}
 	first := s.stateAmount(w, s.formatShortRange(w, writes)) + scope(writes)
-	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + phrase.If(undecided, " (both inconclusive)")
+	return first + " and " + s.formatShortRange(w, reads) + scope(reads) + format.If(undecided, " (both inconclusive)")
 }
 
 func (s Scaling) pairsOf(operation string) []Pair {
@@ -147,28 +146,28 @@ func (s Scaling) formatRange(w writer) string {
 func (s Scaling) formatShortRange(w writer, pairs []Pair) string {
 	least, most := s.extremes(w.Summary, pairs)
 	low, high := s.formatEnds(w.Summary, least, most)
-	return phrase.If(low != high, strings.TrimRight(low, " %×")+"–") + high
+	return format.If(low != high, strings.TrimRight(low, " %×")+"–") + high
 }
 
 func (s Scaling) noteUndecided(w writer, pairs []Pair) string {
 	least, most := s.extremes(w.Summary, pairs)
-	return phrase.If(least.Ratio.Undecided() && most.Ratio.Undecided(), " (inconclusive)")
+	return format.If(least.Ratio.Undecided() && most.Ratio.Undecided(), " (inconclusive)")
 }
 
 // nameOperations names the operation of all pairs, or else the subject of the setups.
 func (s Scaling) nameOperations() string {
 	first := s.Pairs[0].Operation
-	return cmp.Or(phrase.If(len(s.pairsOf(first)) == len(s.Pairs), first), s.Setups[0].Subject)
+	return cmp.Or(format.If(len(s.pairsOf(first)) == len(s.Pairs), first), s.Setups[0].Subject)
 }
 
 // distinguish names a pair by its store, unless the other pair has the same, and by its operation.
 func (w writer) distinguish(p, other Pair) string {
-	return join(" ", phrase.If(p.At != other.At, w.StoreNames.Name(p.At[Stores])), p.Operation)
+	return join(" ", format.If(p.At != other.At, w.StoreNames.Name(p.At[Stores])), p.Operation)
 }
 
 // nameStores names the stores that the finding covers, unless it covers all.
 func (s Scaling) nameStores(w writer) string {
-	return phrase.If(s.Partial, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
+	return format.If(s.Partial, Stores.Place(w.StoreNames.Each(storesOf(s.Pairs))...))
 }
 
 func storesOf(pairs []Pair) (stores []string) {
@@ -195,7 +194,7 @@ func (s Scaling) statePeaks(names storename.Names) string {
 			operation = "for some operations"
 		}
 	}
-	return "; " + join(" ", listOrCount(stores, "store"), "peak"+phrase.If(len(stores) == 1, "s"), count, operation)
+	return "; " + join(" ", listOrCount(stores, "store"), "peak"+format.If(len(stores) == 1, "s"), count, operation)
 }
 
 // formatFraction formats a ratio in percent, without rounding a small loss to 100 % or a small

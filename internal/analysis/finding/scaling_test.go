@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
 )
 
 func TestAScalingNamesItsOperations(t *testing.T) {

@@ -3,8 +3,8 @@ package finding
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
 )
 
 // Setups is the claim that compares the stores in each setup separately. It leads with the main

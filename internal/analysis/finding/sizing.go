@@ -6,14 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Sizing is the finding of a sizing experiment, apart from who meets the targets: see [Targets].
 type Sizing struct {
-	Status        gate.Status
+	Status        judge.Status
 	Targets       int // their number
 	Writes, Reads float64
 	Candidates    []SizedCandidate
@@ -26,7 +25,7 @@ type SizedCandidate struct {
 	Store          string // with the settings other than its size
 	Nodes          int
 	Survives       bool // a failed node
-	Status         gate.Status
+	Status         judge.Status
 	Headroom       float64 // the largest multiple of the load that passed, or 0
 	MachineLimited bool    // the next multiple was not judged because of this machine
 }
@@ -46,7 +45,7 @@ func StateMultiple(multiple float64) string {
 
 // StateLoad returns a load in words, such as "100 writes and 1,000 reads per second".
 func StateLoad(writes, reads float64) string {
-	return join(" and ", phrase.If(writes > 0, stateRate(writes, "write")), phrase.If(reads > 0, stateRate(reads, "read"))) + " per second"
+	return join(" and ", format.If(writes > 0, stateRate(writes, "write")), format.If(reads > 0, stateRate(reads, "read"))) + " per second"
 }
 
 func stateRate(rate float64, noun string) string {
@@ -54,22 +53,22 @@ func stateRate(rate float64, noun string) string {
 	if rate >= 10 {
 		number = format.Integer(int64(rate + 0.5))
 	}
-	return number + " " + noun + phrase.If(number != "1", "s")
+	return number + " " + noun + format.If(number != "1", "s")
 }
 
 // Headline names the candidates that meet the targets.
 func (s Sizing) Headline() string {
 	who, met := s.name(SizedCandidate.passed)
 	others, open := s.name(SizedCandidate.open)
-	meets := " meet" + phrase.If(met == 1, "s") + " "
+	meets := " meet" + format.If(met == 1, "s") + " "
 	all := len(s.Candidates)
 	targets := s.nameTargets()
 	at := " at " + StateLoad(s.Writes, s.Reads)
 	var text string
 	switch {
-	case s.Status == gate.Violated || s.Status == gate.Incomplete:
+	case s.Status == judge.Violated || s.Status == judge.Incomplete:
 		return verdictOpenings[s.Status] + ": sizing" + at + "."
-	case s.Status == gate.TargetNotJudged:
+	case s.Status == judge.TargetNotJudged:
 		text = "No candidate is known to meet " + targets + at
 	case met == 0:
 		text = "No candidate meets " + targets + at
@@ -102,8 +101,8 @@ func (s Sizing) nameTargets() string {
 // Limited returns a sentence on the candidates for which the test bed cannot carry the stated load, if there are any.
 func (s Sizing) Limited() []string {
 	who, n := s.name(func(c SizedCandidate) bool { return c.MachineLimited && c.Headroom < 1 })
-	testbed := phrase.Capitalize(NameTestbed(s.Remote))
-	return nonEmpty(phrase.If(n > 0, testbed+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
+	testbed := format.Capitalize(NameTestbed(s.Remote))
+	return nonEmpty(format.If(n > 0, testbed+" is the limit for "+strings.Replace(who, allCandidates, "all candidates", 1)+"."))
 }
 
 // NameTestbed names the machines of an experiment.

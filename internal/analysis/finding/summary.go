@@ -6,24 +6,24 @@
 //
 // # Map of the files
 //
-//   - summary.go, finding.go, ratio*, matrixposition.go: the types of findings
-//   - firstsentence.go, rankedcases.go, leadtext.go, unrankedtext.go: stating a ranking, or results without one
-//   - setups*, sharedconnections.go, scaling.go, replication.go, hardwaretext.go: stores compared setup by setup
-//   - concerns.go, anomalytext.go, likeforliketext.go, bottlenecktext.go, memorytext.go, precision.go: what qualifies a claim
-//   - usedrunstext.go, leftouttext.go: the runs that a conclusion uses and omits
-//   - verdictheadline.go, whomeetstarget.go: the sentences on gates and targets
+//   - summary.go, finding.go, ratio*, matrix_position.go: the types of findings
+//   - first_sentence.go, ranked_cases.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
+//   - setups*, shared_connections.go, scaling.go, replication.go, hardware_text.go: stores compared setup by setup
+//   - concerns.go, anomaly_text.go, like_for_like_text.go, bottleneck_text.go, memory_text.go, precision.go: what qualifies a claim
+//   - used_runs_text.go, left_out_text.go: the runs that a conclusion uses and omits
+//   - verdict_headline.go, who_meets_target.go: the sentences on gates and targets
 //   - sizing*, failover*: the answer of a sizing, and its failures of the leader
 //   - slidetitles*: the titles of slides
-//   - signedchange.go, wordlists.go, writesorreads.go: small parts of sentences
+//   - signed_change.go, word_lists.go, writes_or_reads.go: small parts of sentences
 package finding
 
 import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Summary is everything that was found about one workload.
@@ -135,7 +135,7 @@ func (s *Summary) Statements() []Statement {
 		all[0].Text = s.noteMemory(all[0].Text)
 	}
 	for _, a := range s.Absent {
-		all = append(all, Statement{Text: phrase.Capitalize(a.clause(false))})
+		all = append(all, Statement{Text: format.Capitalize(a.clause(false))})
 	}
 	if s.Stopping != nil {
 		all = append(all, Statement{Text: s.Stopping.Sentence()})
@@ -184,7 +184,7 @@ const notLikeForLike = " (not like for like)"
 func (s *Summary) Title(headline string) string {
 	switch {
 	case s.Undecided() && !s.NamesLeader(): // such a headline does not name the metric
-		return phrase.Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
+		return format.Capitalize(s.Metric.Phrasing().ChartNoun) + ": " + lowerUnlessNamed(headline, s.names())
 	case s.Incomparable:
 		return headline + notLikeForLike
 	}
@@ -218,5 +218,5 @@ func (w writer) sentence(clause string) string {
 	if beginsWithName(clause, w.names()) {
 		return clause
 	}
-	return phrase.Capitalize(clause)
+	return format.Capitalize(clause)
 }

@@ -4,8 +4,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 func TestTitleFollowsTheClaimAndNotItsWords(t *testing.T) {

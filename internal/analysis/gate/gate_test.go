@@ -1,131 +1,118 @@
-package gate
+package gate_test
 
 import (
-	"slices"
+	"math"
+	"math/rand/v2"
+	"strings"
 	"testing"
+	"time"
 
-	"pgregory.net/rapid"
-
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/internal/testing/lawtest"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/warning"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
-var steal = []record.Warning{warning.CPUSteal.New(warning.Fraction(0.9))}
-
-func lostLeases(baseline, candidate float64) []Pooled {
-	return []Pooled{{Limit: Limit{0.4, true}, Unit: metric.Fraction, Baseline: baseline, Candidate: candidate}}
-}
-
-// obstacles add one reason each not to judge a result.
-var obstacles = []func(*Evidence){
-	func(e *Evidence) { e.Unlike = []string{"durability"} },
-	func(e *Evidence) { e.Confounder = GeneratorLimit(warning.GeneratorStalled.New()) },
-	func(e *Evidence) { e.Missing = "no p99" },
-	func(e *Evidence) { e.AtCeiling = true },
-	func(e *Evidence) { e.SkippedRow = "line 3" },
-	func(e *Evidence) { e.Pooled = lostLeases(0.33, 1) },
-	func(e *Evidence) { e.TooFew = "2 of 3" },
-	func(e *Evidence) { e.Invalid = steal },
-	func(e *Evidence) { e.Failures = []Failures{{"set", 0.02}} },
-	func(e *Evidence) { e.Unsettled = "it was a regression" },
-	func(e *Evidence) { e.Rising = "the median rose" },
-}
-
-type example struct {
-	evidence Evidence
-	want     Status
-}
-
-func examples() []example {
-	all := []example{
-		{Evidence{}, NotJudged},
-		{Evidence{Position: Within}, Passed},
-		{Evidence{Position: Across}, Inconclusive},
-		{Evidence{Position: Across, ClearLoss: true}, Regressed},
-		{Evidence{Position: Across, ClearLoss: true, Invalid: steal}, NotJudged},
-		{Evidence{Position: Beyond}, Regressed},
-		{Evidence{Position: Beyond, Invalid: steal}, Regressed},
-		{Evidence{Position: Beyond, Unlike: []string{"reads"}}, NotJudged},
-		{Evidence{Position: Beyond, Absolute: true}, TargetMissed},
-		{Evidence{Position: Across, Absolute: true}, TargetNotJudged},
-		{Evidence{Position: Within, SharedLoad: steal}, Passed},
-		{Evidence{Position: Across, SharedLoad: steal}, NotJudged},
-		{Evidence{Position: Within, Pooled: lostLeases(0.33, 0.75)}, Passed},
-		{Evidence{Position: Within, Failures: []Failures{{"set", 0.01}}}, Passed},
-		{Evidence{Implied: true, TooFew: "2 of 4"}, Skipped},
-		{Evidence{UnusedOp: "wait"}, Skipped},
-		{Evidence{Implied: true, TooFew: "2 of 4", Pooled: lostLeases(0, 1)}, NotJudged},
-	}
-	for _, add := range obstacles {
-		e := Evidence{Position: Within}
-		add(&e)
-		all = append(all, example{e, NotJudged})
-	}
-	return all
-}
-
-func TestRules(t *testing.T) {
-	for _, c := range examples() {
-		if got := Judge(c.evidence); got.Status != c.want {
-			t.Errorf("%+v: got %+v, want the status %d", c.evidence, got, c.want)
-		}
-	}
-}
-
-func TestRemovingAnyRuleFailsAnExample(t *testing.T) {
-	for i, r := range rules {
-		others := slices.Delete(slices.Clone(rules), i, i+1)
-		if !slices.ContainsFunc(examples(), func(c example) bool { return judgeBy(others, c.evidence).Status != c.want }) {
-			t.Errorf("no example needs the rule %q", r.name)
-		}
-	}
-}
-
-// This law covers every judge, present or future, because they all call Judge and Tally.Status.
-func TestLawAnObstacleAlwaysFailsAndNamesItsRemedy(t *testing.T) {
-	lawtest.Check(t, 500, func(t *rapid.T) {
-		e := Evidence{
-			Position: Position(rapid.IntRange(int(Unknown), int(Beyond)).Draw(t, "position")),
-			Absolute: rapid.Bool().Draw(t, "absolute"), OverTime: rapid.Bool().Draw(t, "over time"),
-		}
-		for _, i := range rapid.SliceOfN(rapid.IntRange(0, len(obstacles)-1), 1, 3).Draw(t, "obstacles") {
-			obstacles[i](&e)
-		}
-		d := Judge(e)
-		if d.Rule != BeyondLimit && (d.Reason == "" || d.Remedy == "") {
-			t.Fatalf("%+v lacks its reason or remedy", d)
-		}
-		tally := Tally{Results: []Decision{d}}
-		for _, other := range rapid.SliceOf(rapid.SampledFrom(examples())).Draw(t, "other results") {
-			tally.Results = append(tally.Results, Judge(other.evidence))
-		}
-		if !tally.Status().Fails() {
-			t.Fatalf("%+v has the status %d", e, tally.Status())
-		}
-	})
-}
-
-func TestStatusOfAVerdict(t *testing.T) {
-	passed, open := Decision{Status: Passed}, Decision{Status: Inconclusive}
-	for name, c := range map[string]struct {
-		tally Tally
-		want  Status
+func TestGateStatus(t *testing.T) {
+	for _, c := range []struct {
+		name      string
+		factor    float64
+		threshold string
+		want      gate.Status
 	}{
-		"nothing":                    {Tally{}, NotJudged},
-		"only an unused operation":   {Tally{Results: []Decision{Judge(Evidence{UnusedOp: "wait"})}}, NotJudged},
-		"nothing passed":             {Tally{Results: []Decision{open}}, Inconclusive},
-		"only a default passed":      {Tally{Results: []Decision{open, {Status: Passed, Implied: true}}}, Inconclusive},
-		"one passed":                 {Tally{Results: []Decision{open, passed}}, Passed},
-		"an estimate is beyond":      {Tally{Results: []Decision{passed, {Status: Inconclusive, EstimateBeyond: true}}}, Inconclusive},
-		"strict":                     {Tally{Results: []Decision{open, passed}, FailOnInconclusive: true}, FailedInconclusive},
-		"a run is missing":           {Tally{Results: []Decision{passed}, Unusable: 1}, Incomplete},
-		"data loss":                  {Tally{Results: []Decision{passed}, Unusable: 1, Violated: 1}, Violated},
-		"a regression and data loss": {Tally{Results: []Decision{{Status: Regressed, Implied: true}}, Violated: 1}, Regressed},
+		{"equal", 1, "throughput<-5%", gate.Passed},
+		{"faster", 2, "throughput<-5%", gate.Passed},
+		{"slower within the threshold", 0.98, "throughput<-5%", gate.Passed},
+		{"at the threshold", 0.95, "throughput<-5%", gate.Inconclusive},
+		{"lower throughput", 0.8, "throughput<-5%", gate.Regressed},
+		{"higher latency", 0.5, "set p99>+25%", gate.Regressed},
 	} {
-		if got := c.tally.Status(); got != c.want {
-			t.Errorf("%s: got %d, want %d", name, got, c.want)
+		t.Run(c.name, func(t *testing.T) {
+			g := comparisontest.GateOf(t, comparisontest.Blocks(6, c.factor), c.threshold)
+			if len(g.Results) != 1 || g.Results[0].Status != c.want || len(g.Unjudged) > 0 {
+				t.Errorf("got %v, not judged %q; want one %s", g.Results, g.Unjudged, c.want)
+			}
+		})
+	}
+}
+
+// Each interval includes the threshold.
+func TestAClearLossIsARegression(t *testing.T) {
+	for name, c := range map[string]struct {
+		candidate []float64
+		want      gate.Status
+	}{
+		"significant and beyond":      {[]float64{2400, 2100, 3700, 2000}, gate.Regressed},
+		"beyond, but not significant": {[]float64{2400, 2100, 4200, 2000}, gate.Inconclusive},
+		"significant, but within":     {[]float64{3700, 3750, 3650, 3720}, gate.Inconclusive},
+	} {
+		values := map[string][]float64{"etcd": {4000, 4300, 3800, 4100}, "zookeeper": c.candidate}
+		records := comparisontest.Blocks(4, 1, func(r *comparisontest.Made) {
+			r.Throughput = values[r.Store][r.Repeat]
+			if r.Store == "zookeeper" {
+				r.Experiment = 2
+			}
+		})
+		g := comparisontest.GateOf(t, records, "throughput<-10%")
+		r := g.Results[0]
+		if unsure := len(g.Checked[0].Unsure) > 0; unsure != (r.Difference.High > 0) {
+			t.Errorf("%s: %+v", name, g.Checked[0])
 		}
+		if r.Status != c.want || r.Difference.Low > -0.1 || r.Difference.High < -0.1 {
+			t.Errorf("%s: %s is %s, want %s", name, r, r.Status, c.want)
+		}
+	}
+}
+
+func TestGateSuspectsOnlySignificantChangesTowardsTheThreshold(t *testing.T) {
+	for factor, want := range map[float64]bool{0.95: true, 0.8: false, 1: false, 1.05: false} {
+		if r := comparisontest.GateOf(t, comparisontest.Blocks(6, factor), "throughput<-5%").Results[0]; r.Suspect() != want {
+			t.Errorf("%s: suspect is %v", r, !want)
+		}
+	}
+}
+
+// The values are p99 latencies in milliseconds, measured during compactions of two etcd
+// releases. In two of the eight baseline runs, the server had to read its data from disk.
+func TestGateFindsARegressionDespiteOutliers(t *testing.T) {
+	p99 := map[string][]time.Duration{"etcd": {20, 25, 23, 23, 328, 29, 336, 21}, "zookeeper": {107, 199, 427, 179, 199, 106, 453, 166}}
+	for _, repeats := range []int{8, 16} {
+		records := comparisontest.Blocks(repeats, 1, func(r *comparisontest.Made) {
+			r.P99 = p99[r.Store][r.Repeat%8]*time.Millisecond + time.Duration(r.Repeat)*time.Microsecond
+		})
+		if r := comparisontest.GateOf(t, records, "p99>+100%").Results[0]; r.Status != gate.Regressed {
+			t.Errorf("%d repeats: %s is %s", repeats, r, r.Status)
+		}
+	}
+}
+
+func TestGateReportsMissingResults(t *testing.T) {
+	if g := comparisontest.GateOf(t, comparisontest.Blocks(2, 0.5), "throughput<-5%"); len(g.Results) > 0 || len(g.Unjudged) != 1 {
+		t.Errorf("two repeats: got %v, not judged %q", g.Results, g.Unjudged)
+	}
+	if g := comparisontest.GateOf(t, comparisontest.Blocks(6, 1), "throughput<-5%", "absent@1"); len(g.Unjudged) != 1 || !strings.HasPrefix(g.Unjudged[0], "absent@1") {
+		t.Errorf("absent workload: not judged %q", g.Unjudged)
+	}
+}
+
+// With a threshold of zero, only the correction prevents false alarms. Without it, about one
+// in four of these gates would fail.
+func TestGateControlsFalseAlarmsOverAllWorkloads(t *testing.T) {
+	const gates = 60
+	noise, alarms := rand.New(rand.NewPCG(1, 2)), 0
+	for range gates {
+		var records []comparisontest.Made
+		for _, name := range strings.Split("abcdefghijkl", "") {
+			records = append(records, comparisontest.Blocks(8, 1, func(r *comparisontest.Made) {
+				r.Workload = name
+				r.Throughput *= math.Exp(0.2 * noise.NormFloat64())
+			})...)
+		}
+		g := comparisontest.GateOf(t, records, "throughput<-0%")
+		if want := 1 - 0.1/12; len(g.Results) != 12 || math.Abs(g.Confidence-want) > 1e-9 {
+			t.Fatalf("%d results at confidence %v, want 12 at %v", len(g.Results), g.Confidence, want)
+		}
+		alarms += min(1, len(g.With(gate.Regressed)))
+	}
+	if alarms > gates/10 {
+		t.Errorf("%d of %d gates failed for identical stores", alarms, gates)
 	}
 }

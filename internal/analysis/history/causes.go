@@ -7,12 +7,11 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/execution/testbed"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/testbed"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Event is a recorded difference between a point and the one before it.
@@ -131,10 +130,10 @@ func HostOf(e record.Environment) *Host {
 		if memory > gibibyte {
 			memory = int64(math.Round(float64(memory)/gibibyte)) * gibibyte
 		}
-		w.hardware = phrase.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
+		w.hardware = format.JoinNames(format.Machine(e.CPU, e.Cores, memory), format.Limits(e.CPULimit, e.MemoryLimitBytes), e.Virtualization)
 	}
 	if e.OS != "" && e.Kernel != "" {
-		w.kernel += " (" + phrase.JoinNames(e.OS, e.ClockSource) + ")"
+		w.kernel += " (" + format.JoinNames(e.OS, e.ClockSource) + ")"
 	}
 	return w
 }
@@ -184,7 +183,7 @@ func (e Event) withText(store string) Event {
 		subject, unset = store, "an unknown version"
 	case endpointsKey:
 		subject, unset = store, "a cluster that benchctl deployed"
-		from, to = phrase.If(from != "", "the running cluster at "+from), phrase.If(to != "", "the running cluster at "+to)
+		from, to = format.If(from != "", "the running cluster at "+from), format.If(to != "", "the running cluster at "+to)
 	case WorkloadKey:
 		subject = "the workload"
 	case HardwareKey:
@@ -240,7 +239,7 @@ func (e Event) Label(store string) string {
 	case e.Key == endpointsKey:
 		return store + " on other endpoints"
 	}
-	return phrase.If(KindOf(e.Key) == EventSetup || KindOf(e.Key) == EventPlugin, store+" ") + selection.Short(e.Key) + " " + cmp.Or(e.To, "unset")
+	return format.If(KindOf(e.Key) == EventSetup || KindOf(e.Key) == EventPlugin, store+" ") + selection.Short(e.Key) + " " + cmp.Or(e.To, "unset")
 }
 
 // classifyEvents marks the routine events, and sets the breaks.

@@ -7,11 +7,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/opname"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Claim is the wording of one effect of a change. Every view prints these words.
@@ -116,13 +114,13 @@ func (h *History) claimOf(e Effect, when string, events []Event) Claim {
 	c.Clause = c.What + size
 	scoped := c.Clause + h.scopeOf(e)
 	cause := nameEvents(events)
-	c.What += phrase.If(s.Rate != 0, " gradually")
+	c.What += format.If(s.Rate != 0, " gradually")
 	var against string
 	c.Others, against = h.stateOthers(e)
 	ending, ended := h.stateEnd(e)
 	c.Title = scoped + ending
-	c.Detail = phrase.JoinNames(c.When, phrase.If(cause != "", "when "+cause), against) + ending + ended + phrase.If(s.Doubt() != "", " ("+s.Doubt()+")")
-	c.Sentence = scoped + phrase.If(s.End > 0, ",") + " " + c.Detail
+	c.Detail = format.JoinNames(c.When, format.If(cause != "", "when "+cause), against) + ending + ended + format.If(s.Doubt() != "", " ("+s.Doubt()+")")
+	c.Sentence = scoped + format.If(s.End > 0, ",") + " " + c.Detail
 	return c
 }
 
@@ -170,7 +168,7 @@ func (e Effect) predicate() (verb, size string) {
 	if s.Line.Relative {
 		size += " relative to " + s.Line.Series.Baseline.Side
 	}
-	return verb, size + phrase.If(s.Change.Conditions, " under new conditions")
+	return verb, size + format.If(s.Change.Conditions, " under new conditions")
 }
 
 // movementOf words the range of some shifts, as "fell" and " by 8 % to 70 %".
@@ -187,7 +185,7 @@ func movementOf(shifts []*Shift) (verb, size string) {
 	case slices.ContainsFunc(shifts, func(s *Shift) bool { return math.IsInf(s.Effect, 0) }):
 		return verb, " by " + low + " or more"
 	}
-	return verb, " by " + low + phrase.If(high != low, " to "+high)
+	return verb, " by " + low + format.If(high != low, " to "+high)
 }
 
 // scopeOf counts the setups of an effect among those in which its stores have a history, and names a single one. The count is a lower
@@ -209,8 +207,8 @@ func (h *History) scopeOf(e Effect) string {
 	if len(all) <= 1 {
 		return ""
 	}
-	which := phrase.If(len(listed) == 1, " ("+e.Typical.Line.Series.setupInWords+")")
-	return fmt.Sprintf(" in %s%d of %d setups%s", phrase.If(further, "at least "), len(listed), len(all), which)
+	which := format.If(len(listed) == 1, " ("+e.Typical.Line.Series.setupInWords+")")
+	return fmt.Sprintf(" in %s%d of %d setups%s", format.If(further, "at least "), len(listed), len(all), which)
 }
 
 // stateOthers returns the movement of the other stores in the setup of the largest shift, and a clause on all setups.
@@ -234,9 +232,9 @@ func (h *History) stateOthers(e Effect) (moved, clause string) {
 		alike = alike && (!own.isTotal() || h.sharedThroughout(own))
 	}
 	if len(others) > 0 {
-		clause = phrase.If(s.leftOthers(), "with "+formatRange(e.Shifts)+" ") + "against " + formatRange(others) + " for " + finding.List(SidesOf(others))
+		clause = format.If(s.leftOthers(), "with "+formatRange(e.Shifts)+" ") + "against " + formatRange(others) + " for " + finding.List(SidesOf(others))
 	}
-	return moved, phrase.JoinNames(clause, phrase.If(alike && len(sides)+len(others) > 1, mayBeTheMachine))
+	return moved, format.JoinNames(clause, format.If(alike && len(sides)+len(others) > 1, mayBeTheMachine))
 }
 
 const mayBeTheMachine = "which may be the machine"
@@ -282,7 +280,7 @@ func (h *History) stateEnd(e Effect) (clause, date string) {
 	default:
 		clause = ", and went back"
 	}
-	return clause + phrase.If(len(undone) < len(e.Shifts), " in "+countSeries(len(undone))), " " + h.when(s.Line, s.Undone)
+	return clause + format.If(len(undone) < len(e.Shifts), " in "+countSeries(len(undone))), " " + h.when(s.Line, s.Undone)
 }
 
 // Doubt says that the levels are invalid, or counts the results of the newest or the first level if they are too few to
@@ -294,7 +292,7 @@ func (s *Shift) Doubt() string {
 	if after := s.Line.Segments.Known(s.At, len(s.Line.Values)); after < FewestInLevel {
 		return "only " + format.Count(after, "result") + " so far"
 	}
-	return phrase.If(s.End == 0 && s.Line.Segments.Known(0, s.At) == 1, "only 1 result before")
+	return format.If(s.End == 0 && s.Line.Segments.Known(0, s.At) == 1, "only 1 result before")
 }
 
 // Label gives the size of a listed shift for a chart or a table.
@@ -335,13 +333,13 @@ func FormatChange(change float64) string {
 func formatRange(shifts []*Shift) string {
 	byEffect := func(a, b *Shift) int { return cmp.Compare(a.Effect, b.Effect) }
 	low, high := slices.MinFunc(shifts, byEffect).Signed(), slices.MaxFunc(shifts, byEffect).Signed()
-	return low + phrase.If(high != low, " to "+high)
+	return low + format.If(high != low, " to "+high)
 }
 
 // Operation names the line's part. It is "writes" or "reads" if the series has only one operation of that kind.
 // A throughput is named by what it counts, such as "locks".
 func (l *Line) Operation() string {
-	if plural := opname.Plural(l.Part.Name); plural != "" && l.Metric.Name == "throughput" {
+	if plural := metric.OpPlural(l.Part.Name); plural != "" && l.Metric.Name == "throughput" {
 		return plural
 	}
 	access := finding.AccessOf(l.Part.Op)

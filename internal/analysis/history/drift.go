@@ -5,8 +5,8 @@ import (
 	"math"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // driftRule says when a gradual change replaces steps.

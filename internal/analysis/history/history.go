@@ -16,8 +16,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/metric"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // History is series over time, and their changes. The caller sets the selection, the period, the margin, the series and the

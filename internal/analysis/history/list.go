@@ -7,11 +7,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/core/format"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/values/metric"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // List is the list of changes, as far as it concerns some lines.
@@ -51,7 +50,7 @@ func (h *History) List(keep func(*Line) bool) *List {
 		list.Outliers = append(list.Outliers, l.outliers...)
 	}
 	list.Ignored = h.describeIgnored(list.Lines)
-	list.Title = "Too few " + phrase.If(list.Ignored != "", "valid ") + "results to find a change"
+	list.Title = "Too few " + format.If(list.Ignored != "", "valid ") + "results to find a change"
 	list.Headline = list.Title
 	results, dates := h.countResults(list.Lines)
 	if results == "" {
@@ -68,7 +67,7 @@ func (h *History) List(keep func(*Line) bool) *List {
 	}
 	list.Ends = endsOf(list.Lines)
 	if list.Ends != nil {
-		list.Title = "No clear change" + phrase.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + results
+		list.Title = "No clear change" + format.If(h.Small > 0, " of "+percent(h.Margin)+" or more") + " in " + results
 		list.Detail = h.describeEnds(list.Ends)
 		list.Headline = list.Title + "," + dates + ". " + list.Detail
 	}
@@ -109,8 +108,8 @@ func (h *History) countResults(lines []*Line) (results, dates string) {
 	}
 	side := func(l *Line) string { return l.Series.Side }
 	sides := distinct(compared, side)
-	results = phrase.If(fewest < most, format.Integer(fewest)+" to ") + format.Count(most, "valid result")
-	return results + phrase.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
+	results = format.If(fewest < most, format.Integer(fewest)+" to ") + format.Count(most, "valid result")
+	return results + format.If(len(sides) > 0 && len(sides) < len(distinct(lines, side)), " of "+finding.List(sides)), dates
 }
 
 // endsOf returns the differences in each series' first metric, and in those that the user named.
@@ -169,12 +168,12 @@ func (h *History) describeEnds(ends []*Shift) string {
 		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
 		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
 	}
-	subject := "The newest" + phrase.If(ignored, " valid ones")
+	subject := "The newest" + format.If(ignored, " valid ones")
 	if otherLoads {
-		subject = "Within one version of the workload, the last" + phrase.If(ignored, " valid ones")
+		subject = "Within one version of the workload, the last" + format.If(ignored, " valid ones")
 	}
-	return subject + " differ from the first by " + finding.List(ranges) + phrase.If(alike, ", in all stores alike, "+mayBeTheMachine) +
-		phrase.If(invalid, ", but some of them are invalid") + phrase.If(len(events) > 0, ". In between, "+nameEvents(events))
+	return subject + " differ from the first by " + finding.List(ranges) + format.If(alike, ", in all stores alike, "+mayBeTheMachine) +
+		format.If(invalid, ", but some of them are invalid") + format.If(len(events) > 0, ". In between, "+nameEvents(events))
 }
 
 // nameEvents lists the first few events. It omits routine events that follow a rare one, and those that follow from another.

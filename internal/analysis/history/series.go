@@ -6,13 +6,13 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/hardware"
-	"github.com/benchctl/benchctl/internal/values/phrase"
-	"github.com/benchctl/benchctl/internal/values/storename"
-	"github.com/benchctl/benchctl/internal/values/transport"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Setup is the runs of one occasion that agree in every key. A history works on setups,
@@ -58,7 +58,7 @@ func SeriesOf(setups []*Setup, grouped bool) (all []*Series) {
 				values[i] = newest.Value(key)
 			}
 			s := &Series{
-				Name:     phrase.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
+				Name:     format.JoinNames(append([]string{selection.Name(fixed, values)}, lane.names...)...),
 				Workload: newest.Workload, Store: newest.Store, Keys: fixed, Concurrent: lane.keys, Lanes: lane.names,
 			}
 			s.nameSide(newest, settings)
@@ -77,16 +77,16 @@ func (s *Series) nameSide(newest *Setup, settings []string) {
 	size := cmp.Or(newest.Value("nodes"), "?") + " × " + cmp.Or(newest.Value("threads"), "?")
 	s.Setup = size
 	for _, key := range settings {
-		s.Setup = phrase.JoinNames(s.Setup, selection.Name([]string{key}, []string{newest.Value(key)}))
+		s.Setup = format.JoinNames(s.Setup, selection.Name([]string{key}, []string{newest.Value(key)}))
 	}
 	for i, key := range s.Concurrent {
 		if key == setupLabel {
 			s.Side = strings.TrimSpace(s.Side + " " + newest.Value(key))
-		} else if key != transport.SharingKey || newest.Value(key) != transport.NoSharing {
-			s.Setup = phrase.JoinNames(s.Setup, s.Lanes[i])
+		} else if key != dimension.SharingKey || newest.Value(key) != dimension.NoSharing {
+			s.Setup = format.JoinNames(s.Setup, s.Lanes[i])
 		}
 	}
-	s.setupInWords = phrase.JoinNames(countOf(newest, "nodes"), countOf(newest, "threads"), strings.TrimPrefix(s.Setup[len(size):], ", "))
+	s.setupInWords = format.JoinNames(countOf(newest, "nodes"), countOf(newest, "threads"), strings.TrimPrefix(s.Setup[len(size):], ", "))
 }
 
 // countOf returns a setup's nodes or threads, as in "1 node", or "" if they are unknown.

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math"
 
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 func (t *Table) Comparisons() []*OldAndNew { return t.comparisons }
@@ -28,5 +28,5 @@ func (t *Table) MainMark() string {
 		verb = "fell"
 	}
 	return fmt.Sprintf("%s of %s's %s %s%s by %.0f %% against %v%s",
-		cell.Metric, o.Side, line.Name, verb, phrase.If(cell.relative, " relative"), 100*math.Abs(*cell.Change), o.Controls, stateCause(o.Changed))
+		cell.Metric, o.Side, line.Name, verb, format.If(cell.relative, " relative"), 100*math.Abs(*cell.Change), o.Controls, stateCause(o.Changed))
 }

@@ -10,13 +10,13 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/core/stats"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/values/phrase"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // measuredRun holds the selection keys of an invented run.
@@ -114,7 +114,7 @@ func TestLawTheFirstSentenceNamesWhatWasPlanted(t *testing.T) {
 			for seed := range uint64(seeds) {
 				results, at := s.tell(rand.New(rand.NewPCG(seed, 1)), size.results, size.setups)
 				h, _ := analyze(results)
-				text := h.Headline + phrase.If(len(h.Changes) == 0, h.List(nil).Unusual)
+				text := h.Headline + format.If(len(h.Changes) == 0, h.List(nil).Unusual)
 				if !regexp.MustCompile(strings.Replace(s.says, "DATE", h.Date(results[at].Started), 1)).MatchString(text) {
 					wrong = append(wrong, text)
 				}

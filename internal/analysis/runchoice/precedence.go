@@ -6,7 +6,7 @@ import (
 	"strconv"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execution/experimentplan"
+	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
 // sortComparisons puts the best evidence first, then the largest comparison, and then the newest. A third
@@ -54,10 +54,10 @@ func (s Setups) mainOf(choice Choice) int {
 		n, _ := strconv.Atoi(s.project(m.setup(), s.indexes(name))) // 0 if the key does not vary
 		return n
 	}
-	size := func(m member) experimentplan.Size {
-		return experimentplan.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")}
+	size := func(m member) design.Size {
+		return design.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")}
 	}
-	return slices.MinFunc(choice, func(a, b member) int { return experimentplan.MainFirst(size(a), size(b)) }).setup()
+	return slices.MinFunc(choice, func(a, b member) int { return design.MainFirst(size(a), size(b)) }).setup()
 }
 
 // Weight describes the evidence of a comparison.

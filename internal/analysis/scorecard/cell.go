@@ -3,10 +3,10 @@ package scorecard
 import (
 	"slices"
 
-	"github.com/benchctl/benchctl/core/record"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/core/stats"
-	"github.com/benchctl/benchctl/internal/values/nativelock"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
 // Cell is one column's entry in a row.
@@ -66,7 +66,7 @@ func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) 
 			if err != nil || op == sample.OpPut { // a store without put can execute most workloads that have it
 				continue
 			}
-			native := nativelock.Capability(op)
+			native := protocol.NativeLockCapability(op)
 			if (native == "" || c.lacks(column)(native)) && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
 				return Empty(NotSupported)
 			}

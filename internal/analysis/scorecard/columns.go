@@ -5,8 +5,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/selection"
-	"github.com/benchctl/benchctl/internal/values/display"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 const (
@@ -96,7 +96,7 @@ func (c *Columns) nameColumns(runs []*Run, keys, seriesKeys []string) {
 		c.keys = append(c.keys, "nodes")
 		groups = c.groups(runs)
 	}
-	groups = display.ByStore(display.Of(runs), groups, func(g selection.Group[*Run]) string { return g.Values[0] })
+	groups = storename.ByStore(storename.SidesOf(runs), groups, func(g selection.Group[*Run]) string { return g.Values[0] })
 	c.runs = make([][]*Run, len(groups))
 	varies := map[[2]string]bool{} // by store and key
 	for _, store := range stores {

@@ -4,11 +4,10 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/values/phrase"
-
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execution/provenance"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file describes the stores themselves. No cell depends on the order of the runs.
@@ -152,7 +151,7 @@ func (f feature) supportIn(runs []*Run) driver.Support {
 	return ""
 }
 
-func (r *Run) features() driver.Features { return provenance.Features(r.Run, r.Guarantees.Features) }
+func (r *Run) features() driver.Features { return published.Features(r.Run, r.Guarantees.Features) }
 
 // DeclaresReads reports whether the run has a value for both of the first rows of [Columns.ReadConsistency].
 func (r *Run) DeclaresReads() bool {
@@ -177,7 +176,7 @@ func (c *Columns) ReadConsistency() []Property {
 			alone := slices.ContainsFunc(c.runs[column], func(r *Run) bool {
 				return r.Guarantees.Reads == driver.Linearizable && weakness(r.features().StrongestReads) > 0
 			})
-			return Cell{State: Declared, Text: phrase.If(alone, without) + strings.Join(all, " or ") + phrase.If(alone, " if set up for failover")}
+			return Cell{State: Declared, Text: format.If(alone, without) + strings.Join(all, " or ") + format.If(alone, " if set up for failover")}
 		})
 	}
 	rows := slices.Concat(

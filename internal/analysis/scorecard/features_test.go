@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 func runOf(store string, g driver.Guarantees, capabilities ...string) *Run {

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/record"
-	"github.com/benchctl/benchctl/core/selection"
 	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Scope limits what is compared in a list, because another workload has other parameters, and another store other options.

@@ -4,11 +4,12 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/core/comparison"
-	"github.com/benchctl/benchctl/core/format"
-	"github.com/benchctl/benchctl/core/selection"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/values/storename"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 const (
@@ -17,7 +18,7 @@ const (
 )
 
 // Of returns what differs between the sides of a comparison. It omits the keys that distinguish the rows of its tables.
-func Of(d *comparison.Differences) []Row {
+func Of(d *difference.Differences) []Row {
 	runOf := map[string]*comparison.Run{}
 	for _, s := range d.Workload.Series {
 		if len(s.Rows) > 0 {

@@ -30,7 +30,7 @@ var repository = sync.OnceValue(func() string {
 func Path(name string) string { return filepath.Join(repository(), name) }
 
 // Fixture is like [Path], for the test data of the benchctl command.
-func Fixture(name string) string { return Path("cmd/benchctl/testdata/" + name) }
+func Fixture(name string) string { return Path("internal/cli/testdata/" + name) }
 
 // ArchiveFixture is like [Path], for the test data of package archive.
-func ArchiveFixture(name string) string { return Path("core/archive/testdata/" + name) }
+func ArchiveFixture(name string) string { return Path("internal/archive/testdata/" + name) }

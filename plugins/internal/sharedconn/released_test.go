@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/protocol"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/plugins/etcd"
 	"github.com/benchctl/benchctl/plugins/kine"
 	"github.com/benchctl/benchctl/plugins/nats"

@@ -1,7 +1,0 @@
-package protocol
-
-import "github.com/benchctl/benchctl/internal/plugin/safetext"
-
-// Line sanitizes arbitrary text from a store or driver. The result is one short line of
-// valid UTF-8 without control characters.
-func Line(text string) string { return safetext.Line(text) }

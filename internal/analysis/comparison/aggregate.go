@@ -1,0 +1,476 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/archive/imported"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Measured is the input of a comparison.
+type Measured struct {
+	Runs         []record.Run // the selected runs
+	Verified     map[int64]record.Result
+	Sampled      map[int64]record.Coverage // runs in which read-back checked only a sample
+	Unsettled    map[int64]bool            // runs that were not measured at steady state
+	Summaries    []record.Summary          // not necessarily grouped by run
+	Failures     []record.Failure
+	Environments map[int64]record.Environment    // all environments in the archive
+	Definitions  map[string]*workload.Definition // by SHA-256; omits definitions that cannot be parsed
+	Offered      map[int64]map[string]record.Offered
+	Faults       []record.Fault                   // in order of injection
+	Costs        map[int64]map[string]record.Cost // by run and phase, if requested
+	Latency      bool                             // the summaries have percentiles
+	Metrics      []string                         // compared in addition to the default ones
+	Keep         func(*Row) bool                  // a filter for operations; nil keeps all
+	Lost         bool                             // also compare runs that lost nodes
+	Whatever     bool                             // compare runs in any state
+	Alike        bool                             // merge workloads that differ only in their faults
+	Damaged      []string                         // further warnings, about selected runs that are missing from the Runs field
+
+	// Groups holds the client groups by run and phase. The Summaries of such a run are those
+	// of its groups.
+	Groups map[int64]map[string][]record.Group
+	// Values holds the per-phase values by run, if a metric needs them.
+	Values map[int64][]record.PhaseValue
+	// Acceptances holds the levels that users accepted in a history, the oldest first.
+	Acceptances []record.Acceptance
+	// Invocations holds the commands of all experiments in the archive, the oldest first.
+	Invocations []record.Invocation
+	// RemoteHosts holds the hosts of all runs in the archive that used a remote host, by run.
+	RemoteHosts map[int64][]record.Host
+
+	ShownAs  *storename.Sides
+	Corrupt  []CorruptRun
+	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
+	NodeCPU  map[int64][]record.PhaseValue // by run, recorded or derived; if nil, Values is used
+	Servers  serverReadings
+	Designs  map[int64]RunDesign // by run
+	Required *Requirements       // nil if no target is required
+	// impliedOptions holds the result of storeoption.Implied.
+	impliedOptions map[int64]map[string]string
+	// Renamings holds the names of old imported results, by run.
+	Renamings map[int64]imported.Renamings
+	// UsedBefore holds the skipped rows whose operation has an earlier result, by run.
+	UsedBefore map[int64]bool
+	// leaderChanges holds the readings of that server metric, by run.
+	leaderChanges map[int64]record.ServerReadings
+	// Unaggregated omits series, estimates and caveats. A history forms its own series.
+	Unaggregated bool
+	OverTime     overtime.Answer // proposes dates to a history
+	Requested    runchoice.Request
+	UserOrder    UserOrder
+	Gated        bool // the thresholds of a query apply
+	// TwoSelections means that package results adds no history, so the survey checks whether a contradiction is a listed change.
+	TwoSelections bool
+	// JobScope and setupScope are those of a history gate's selection, for the keys of history.NamesJob
+	// and history.NamesSetup.
+	JobScope, SetupScope history.Scope
+	// FindChanges finds the changes in a workload whose runs belong to several experiments.
+	FindChanges func(*Workload) LevelChanges
+}
+
+// Aggregate groups runs into workloads and series.
+func Aggregate(m Measured) (*Comparison, error) {
+	m.Runs = alignPublished(m.Runs)
+	m.alignMixes()
+	runs := make([]*Run, len(m.Runs))
+	at := make(map[int64]*Run, len(runs))
+	environments := withoutBootNoise(m.Environments)
+	decoder, machines, configured := NewDecoder(), machineNumbers(environments), configurations{}
+	unknownHost := &history.Host{}
+	hosts := make(map[int64]*history.Host, len(environments))
+	for id, e := range environments {
+		hosts[id] = history.HostOf(e)
+	}
+	beds := m.testbeds(machines)
+	servers := DefineServerMetrics(m.Metrics, m.Servers)
+	for i := range m.Runs {
+		r := &m.Runs[i]
+		run, err := decoder.Run(r, m.Verified[r.ID])
+		if err != nil {
+			return nil, err
+		}
+		run.Machine, run.Offered, run.Costs = machines[r.Environment], m.Offered[r.ID], m.Costs[r.ID]
+		run.shown = m.ShownAs
+		run.controller = run.Machine
+		run.Unsettled, run.groups, run.Servers = m.Unsettled[r.ID], m.Groups[r.ID], servers
+		run.PhaseValues = m.Values[r.ID]
+		run.nodeCPU = m.NodeCPU[r.ID]
+		run.impliedOptions = m.impliedOptions[r.ID]
+		run.Renamings = m.Renamings[r.ID]
+		run.leaderChanges = m.leaderChanges[r.ID]
+		if run.evidence = m.evidence[r.ID]; m.evidence == nil {
+			run.evidence = run.PhaseValues
+		}
+		run.Host = cmp.Or(hosts[r.Environment], unknownHost)
+		run.cores = usableCores(m.Environments[r.Environment])
+		beds.assign(run)
+		run.noteDesign(m.Designs[r.ID])
+		if coverage, ok := m.Sampled[r.ID]; ok {
+			run.noteSample(coverage)
+		}
+		if r.Fsync > 0 || r.Origin != nil { // an import can name a filesystem without its fsync time
+			run.Filesystem = m.Environments[r.Environment].Filesystem
+		}
+		run.mount = run.recordedMount()
+		configured.assign(run)
+		runs[i] = run
+		at[r.ID] = run
+	}
+	if !m.Gated && !m.Unaggregated && m.Required == nil { // the disks of CI jobs may be mounted anywhere
+		separateDisks(runs)
+	}
+	m.markCeilings(runs)
+	m.assignInvocations(runs)
+	for _, a := range m.Acceptances {
+		if run := at[a.Run]; run != nil && a.WithdrawnAt.IsZero() {
+			run.Acceptances = append(run.Acceptances, a)
+		}
+	}
+	for _, f := range m.Faults {
+		if run := at[f.RunID]; run != nil {
+			run.Faults = append(run.Faults, f)
+		}
+	}
+	for _, f := range m.Failures {
+		if run := at[f.RunID]; run != nil {
+			run.noteTimeout(f)
+		}
+	}
+	// Group the runs rather than the rows, because there are far fewer runs.
+	workloads := m.workloads(runs)
+	for i, g := range workloads {
+		for _, run := range g.Rows {
+			run.GroupIndex = i
+		}
+	}
+	rows, used, ops := make([][]*Row, len(workloads)), make([]Usage, len(workloads)), usages{}
+	all := make([]Row, 0, len(m.Summaries)) // one allocation for all rows
+	counts := make([]int, len(workloads))
+	m.notePhases(at)
+	var run *Run
+	for i := range m.Summaries {
+		s := &m.Summaries[i]
+		if run == nil || run.ID != s.RunID {
+			run = at[s.RunID]
+		}
+		if run == nil || s.Warmup || !m.compares(run) {
+			continue
+		}
+		s = run.NoteGroup(s)
+		used[run.GroupIndex] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
+		run.measured = true
+		run.noteThroughput(s)
+		run.groupTimes.note(s)
+		if all = append(all, Row{run, s}); m.Keep == nil || m.Keep(&all[len(all)-1]) {
+			counts[run.GroupIndex]++
+		} else {
+			all = all[:len(all)-1]
+		}
+	}
+	for i := range all {
+		own := &rows[all[i].GroupIndex]
+		if *own == nil {
+			*own = make([]*Row, 0, counts[all[i].GroupIndex])
+		}
+		*own = append(*own, &all[i])
+	}
+	notePeers(runs, &selectedResults{Rows: all, ops: ops, usedBefore: m.UsedBefore})
+	for i, g := range workloads {
+		NarrowGuarantees(g.Rows, used[i])
+	}
+	lost := slices.Concat(WarnMemoryKills(runs), m.warnLostNodes(runs))
+	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(Messages(lost), "; "), SelectedRuns: runs, Definitions: m.Definitions}
+	c.Required = m.Required
+	if m.Gated {
+		c.GateInput = &m
+	}
+	c.From, c.Until = span(runs)
+	loads, counted := m.loadsOf(rows)
+	var intervals repeats
+	var compared []*Run
+	for i, g := range workloads {
+		left := slices.Concat(WarnMemoryKills(g.Rows), m.incomplete(g.Rows), m.warnLostNodes(g.Rows))
+		if len(rows[i]) == 0 {
+			if !slices.ContainsFunc(g.Rows, m.compares) {
+				c.NoteExcluded(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), Messages(left))
+			}
+			if !slices.ContainsFunc(g.Rows, func(r *Run) bool { return r.State != record.Failed }) {
+				c.Failed = append(c.Failed, g.Rows)
+			}
+			continue
+		}
+		load := loads[i]
+		load.SelectedRuns = g.Rows
+		load.named = m.Requested.Named
+		load.UserOrder = m.UserOrder
+		if load.united == "" && load.mixesExperiments() {
+			load.Experiments = newMixture(&m, load)
+		}
+		load.LeftOut = Messages(left)
+		load.computed = Ranked(unsettled(load), warnClimbing(load), warnCold(load), load.computed, left)
+		intervals = intervals.and(counted[i])
+		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
+			c.Workloads[n-1].namesake, load.namesake = true, true
+		}
+		c.Workloads = append(c.Workloads, load)
+		compared = append(compared, load.Runs...)
+	}
+	if m.Unaggregated {
+		return c, nil
+	}
+	c.Compared, c.Interval = len(compared), intervals.name()
+	shown := compared
+	if len(compared) == 0 {
+		c.Absent, c.Caveats = nil, lost // [Comparison.Nothing] explains this for all workloads
+		shown = runs                    // the runs' warnings explain why there is nothing to compare
+	}
+	c.Setups, c.Machines = setups(shown), machineNotes(shown, m.Environments)
+	c.addCaveats(shown, m.CorruptCaveats())
+	if len(c.Workloads) == 1 {
+		c.Guarantees, c.Verified = c.Workloads[0].Guarantees, c.Workloads[0].Verified
+	} else {
+		c.Guarantees, c.Verified = Guarantees(compared), verified(compared)
+	}
+	return c, nil
+}
+
+// workloads groups runs by workload.
+func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
+	if !m.Alike {
+		return selection.GroupBy(runs, "workload", "workload-version", WorkloadHash)
+	}
+	loads := map[string]string{} // by SHA-256 of the definition
+	for _, run := range runs {
+		of, known := loads[run.WorkloadSHA256]
+		if !known {
+			of = run.WorkloadSHA256
+			if d := m.Definitions[of]; d != nil {
+				of = d.WithoutFaults()
+			}
+			loads[run.WorkloadSHA256] = of
+		}
+		run.load = of
+	}
+	return selection.GroupBy(runs, loadKey)
+}
+
+// mergeFaultVariants merges workloads that differ only in their faults.
+func (l *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
+	var names, refs []string
+	for _, g := range several {
+		names, refs = append(names, g.Values[0]), append(refs, g.Values[0]+"@"+g.Values[1])
+	}
+	l.Name, l.SHA256, l.Question, l.united = strings.Join(names, ", "), "", "", strings.Join(refs, ", ")
+	// Some parameters, such as a fault's duration, exist in only some of the merged
+	// workloads. Such a parameter splits series only if it varies within one workload.
+	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
+		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
+		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
+	})
+}
+
+// NoteExcluded records why a workload is not compared, if any of its runs were excluded.
+func (c *Comparison) NoteExcluded(workload string, left []string) {
+	if len(left) > 0 {
+		c.NoteSkipped(warning.WorkloadNotCompared.New(
+			warning.String("workload", workload), warning.String("sides", ""), warning.String("reason", strings.Join(left, "; "))))
+	}
+}
+
+// loadsOf aggregates each workload that has rows. Workloads share no runs, so they are
+// aggregated concurrently.
+func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
+	loads, counted, failures := make([]*Workload, len(rows)), make([]repeats, len(rows)), indexFailures(m.Failures)
+	var computing sync.WaitGroup
+	for i := range rows {
+		if len(rows[i]) > 0 {
+			computing.Go(func() { loads[i], counted[i] = m.loadOf(rows[i], failures) })
+		}
+	}
+	computing.Wait()
+	return loads, counted
+}
+
+// loadOf aggregates the rows of one workload.
+func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats) {
+	runs := RunsOf(rows)
+	l := &Workload{
+		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
+		Phases: phases(rows), Requested: m.Metrics,
+	}
+	l.From, l.Until = span(runs)
+	l.Parts = partsOf(rows, l.Phases)
+	l.Faults = faultsOf(runs, l.Phases)
+	l.Answers = withKnownThroughput(m.answers(l), l.Rows)
+	if m.Unaggregated {
+		for _, run := range runs {
+			run.ComparedIn = l
+		}
+		return l, repeats{}
+	}
+	l.leadWith(m.Required)
+	l.Keys, l.Guarantees, l.Verified = SeriesKeysOf(runs), Guarantees(runs), verified(runs)
+	if d := m.Definitions[l.SHA256]; d != nil {
+		l.Question = d.Summary
+		l.Definition = d
+		l.Details.Definition = d
+	}
+	l.Bound = m.bound(l)
+	l.Pipelining = m.pipelining(l)
+	if several := selection.GroupBy(OnePerConfiguration(runs), "workload", "workload-version"); len(several) > 1 {
+		l.mergeFaultVariants(several)
+	}
+	series := selection.GroupBy(runs, l.Keys...)
+	slices.SortStableFunc(series, func(a, b selection.Group[*Run]) int { return l.Order(l.Keys, a.Values, b.Values) })
+	for i, g := range series {
+		name := selection.Name(l.Keys, g.Values)
+		for _, run := range g.Rows {
+			run.GroupIndex, run.ComparedIn, run.Series = i, l, name
+		}
+		l.Series = append(l.Series, &Series{Name: name, Store: g.Values[0], Values: g.Values, Runs: len(g.Rows)})
+	}
+	counts := make([]int, len(l.Series))
+	for _, r := range rows {
+		counts[r.GroupIndex]++
+	}
+	for i, s := range l.Series {
+		s.Rows = make([]*Row, 0, counts[i])
+	}
+	for _, r := range rows {
+		s := l.Series[r.GroupIndex]
+		s.Rows = append(s.Rows, r)
+	}
+	for _, s := range l.Series {
+		s.Summarize(l.Phases, m.Latency)
+	}
+	if l.Mixed() {
+		l.totals = Totals(rows)
+		totals := make([][]*Row, len(l.Series))
+		for _, r := range l.totals {
+			totals[r.GroupIndex] = append(totals[r.GroupIndex], r)
+		}
+		for i, s := range l.Series {
+			s.All = new(operation(Part{}, totals[i], false))
+		}
+	}
+	l.addFaults()
+	distinct := OnePerConfiguration(runs)
+	counted := repeatsOf(l)
+	fewRepeats := counted.warnings(l)
+	mixture := warnPooledExperiments(l)
+	l.Interval, l.FewRepeats, l.Mixture = counted.name(), Lines(fewRepeats), Lines(mixture)
+	l.computed = slices.Concat(
+		fewRepeats,
+		warnNoRateFound(l),
+		ceilingWarnings(l),
+		warnUnrecovered(l),
+		timeoutOutages(l),
+		warnOfNoFailover(l),
+		failed(l, failures),
+		unequal(distinct),
+		mixedTransports(distinct),
+		mixedTLS(distinct),
+		unequalPremises(l),
+		unequalEffects(distinct),
+		unlikeWork(l),
+		mixture,
+		drift(l),
+		m.warnShortPhases(l),
+		reusedClusters(l),
+		stoppedEarly(l),
+		sparseTails(l),
+		runs[0].Servers.Caveats(),
+	)
+	return l, counted
+}
+
+// phases returns the phase names in order of first appearance.
+func phases(rows []*Row) []string {
+	var names []string
+	seen := map[string]bool{}
+	for _, r := range rows {
+		if !seen[r.Phase] {
+			seen[r.Phase] = true
+			names = append(names, r.Phase)
+		}
+	}
+	return names
+}
+
+// span returns the earliest and latest start times of the runs.
+func span(runs []*Run) (first, last time.Time) {
+	for i, r := range runs {
+		if i == 0 || r.StartedAt.Before(first) {
+			first = r.StartedAt
+		}
+		if i == 0 || r.StartedAt.After(last) {
+			last = r.StartedAt
+		}
+	}
+	return first, last
+}
+
+// ReadScopes finds the experiments that a selection omits on purpose, whatever their command.
+func (m *Measured) ReadScopes(ctx context.Context, from Source, e *selection.Expression) (err error) {
+	m.JobScope, err = history.ScopeOf(ctx, from, e, history.NamesJob)
+	if err != nil {
+		return err
+	}
+	m.SetupScope, err = history.ScopeOf(ctx, from, e, history.NamesSetup)
+	return err
+}
+
+func (m *Measured) assignInvocations(runs []*Run) {
+	byExperiment := make(map[int64]*record.Invocation, len(m.Invocations))
+	for i, v := range m.Invocations {
+		byExperiment[v.Experiment] = &m.Invocations[i]
+	}
+	for _, r := range runs {
+		r.Invocation = byExperiment[r.Experiment]
+	}
+}
+
+func (r *Run) InHistory() history.Run {
+	return history.Run{Row: r, Run: r.Run, Invocation: r.Invocation, GroupsEndApart: r.groupTimes.apart}
+}
+
+// UserOrder records the order in which the user gave the values of keys.
+type UserOrder struct {
+	Selections  []*selection.Expression
+	Experiments map[int64]record.Experiment // with their commands and plans
+}
+
+// stoppedEarly notes that some runs of a workload come from a sequential experiment.
+func stoppedEarly(l *Workload) []Caveat {
+	blocks := map[*PlannedSide]int{}
+	for _, r := range l.Runs {
+		if r.Planned != nil {
+			blocks[r.Planned] = max(blocks[r.Planned], r.Repeat+1)
+		}
+	}
+	if len(blocks) == 0 {
+		return nil
+	}
+	most := 0
+	for side := range blocks {
+		most = max(most, side.Test.Most)
+	}
+	return NewCaveat(warning.StoppedEarly.New(warning.String("repeats", finding.CountRange(slices.Collect(maps.Values(blocks)))), warning.Int("most", most)))
+}

@@ -1,0 +1,157 @@
+package comparison
+
+import (
+	"cmp"
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file supplies the evidence from which package hardware names limits.
+
+// mostWithEvidence is the number of runs whose evidence is read. Older runs have unknown limits.
+const mostWithEvidence = 2000
+
+// ReadEvidence reads the per-phase values of the newest runs, unless those of all have been read.
+func (m *Measured) ReadEvidence(ctx context.Context, from Source) error {
+	if m.Values != nil || m.Unaggregated {
+		return nil
+	}
+	var ids []int64
+	for _, r := range m.Runs {
+		if r.Origin == nil {
+			ids = append(ids, r.ID)
+		}
+	}
+	if len(ids) == 0 {
+		return nil
+	}
+	slices.Sort(ids)
+	var newest Measured
+	err := newest.ReadPhaseValues(ctx, from, ids[max(0, len(ids)-mostWithEvidence):])
+	m.evidence = newest.Values
+	return err
+}
+
+// evidenceOf returns a value of a phase, or NaN.
+func (r *Run) evidenceOf(phase, name string) float64 {
+	if i := slices.IndexFunc(r.evidence, func(v record.PhaseValue) bool { return v.Phase == phase && v.Name == name }); i >= 0 {
+		return r.evidence[i].Value
+	}
+	return math.NaN()
+}
+
+// MeanEvidence returns the mean of a value over the phases that have it, or NaN.
+func (r *Run) MeanEvidence(name string) float64 {
+	var sum, n float64
+	for _, v := range r.evidence {
+		if v.Name == name {
+			sum, n = sum+v.Value, n+1
+		}
+	}
+	return sum / n
+}
+
+// Limit names the resource that limited most phases of the series: "cores", "CPU quota", "disk",
+// "network", "load generator" or "unknown". It returns "" if no phase has the measurements that could tell, or
+// if the series kept up with a fixed rate on cores that had time to spare.
+func (s *Series) Limit() string {
+	limits, measured := LimitsOf(s.Rows)
+	return format.If(measured, string(hardware.Prevailing(limits)))
+}
+
+// LimitsOf returns the limit of each phase of each run, and whether any has the measurements that could tell.
+func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
+	type phase struct {
+		run  *Run
+		name string
+	}
+	throughput := map[phase]float64{}
+	for _, r := range rows {
+		at := phase{r.Run, r.Phase}
+		switch {
+		case Watched(r.Op) || r.HasFaultsIn(r.Phase):
+		case r.FixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase):
+			throughput[at] += r.Throughput
+		case hardware.DelaysRequests(r.evidenceOf(r.Phase, metric.CPUThrottled)): // the latency is the result
+			limits = append(limits, hardware.Quota)
+			measured = true
+		}
+	}
+	for p, ops := range throughput {
+		of := func(name string) float64 { return p.run.evidenceOf(p.name, name) }
+		e := hardware.Evidence{CPU: of(metric.CPUBusy), Generator: of(metric.GeneratorBusy), Disk: of(metric.DiskBusy),
+			Sync: of(metric.FsyncTime), RoundTrip: p.run.longestRoundTrip(p.name), Latency: float64(p.run.Threads) / ops * float64(time.Second),
+			Cores: p.run.nodesCores(), Throttled: of(metric.CPUThrottled)}
+		saturated := func(w record.Warning) bool { return w.Code == warning.GeneratorSaturated.Code }
+		// Earlier releases have only the warning.
+		if math.IsNaN(e.Generator) && len(p.run.Setup.Hosts) > 0 && slices.ContainsFunc(p.run.WarningDetails, saturated) {
+			e.Generator = 1
+		}
+		measured = measured || e.CPU >= 0 || e.Generator >= 0 || e.Disk >= 0
+		limit := e.Limit()
+		if limit == hardware.Network && p.run.Setup.External { // its round trip is only an upper bound
+			limit = hardware.Unknown
+		}
+		limits = append(limits, limit)
+	}
+	return limits, measured
+}
+
+// nodesCores returns the number of cores that the nodes could use together, or NaN.
+func (r *Run) nodesCores() float64 {
+	return cmp.Or(float64(r.Setup.NodeCores*r.Nodes), float64(r.cores), math.NaN())
+}
+
+// overloadedIn reports whether a phase fell behind its fixed rate, or saturated the cores.
+func (r *Run) overloadedIn(phase string) bool {
+	fellBehind := func(w record.Warning) bool { return warning.FellBehind(w, phase) }
+	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
+}
+
+// DataInMemory reports whether some node kept its data on a filesystem in memory.
+func (r *Run) DataInMemory() bool { return r.Warned(warning.DataInMemory.Code).Code != "" }
+
+// HasEvidence reports whether some run has per-phase values, which large archives mostly lack.
+func (l *Workload) HasEvidence() bool {
+	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.evidence != nil })
+}
+
+// SaturatesCores reports whether the cores limited at least half of the series with the most nodes.
+func (l *Workload) SaturatesCores() bool {
+	if !l.HasEvidence() {
+		return false
+	}
+	most, all, limited := l.MostNodes(), 0, 0
+	for _, s := range l.Series {
+		if s.Rows[0].Nodes != most {
+			continue
+		}
+		all++
+		if s.Limit() == string(hardware.CPU) {
+			limited++
+		}
+	}
+	return 2*limited >= all
+}
+
+func (l *Workload) MostNodes() int {
+	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
+}
+
+// Warned returns the run's first warning with one of the codes, or the zero Warning.
+func (r *Run) Warned(codes ...string) record.Warning {
+	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return slices.Contains(codes, w.Code) }); i >= 0 {
+		return r.WarningDetails[i]
+	}
+	return record.Warning{}
+}
+
+func (r *Run) FilledDataDir() bool { return r.Warned(warning.DataDirFull.Code).Code != "" }

@@ -1,0 +1,102 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// recordedMount returns the value of hardware.MountKey that the archive has.
+func (r *Run) recordedMount() string {
+	return r.Guarantees.DataMount + format.If(r.Guarantees.LogMount != "", "+"+r.Guarantees.LogMount)
+}
+
+// separateDisks marks the runs that could be pooled or compared although they are known to have used different disks.
+// A run without a recorded mount point matches any disk, so it joins the one that was used first, by its store if possible.
+func separateDisks(runs []*Run) {
+	type subject struct {
+		machine                             int64
+		filesystem, logDir, workload, store string
+	}
+	subjectOf := func(r *Run, store string) subject {
+		return subject{r.Machine, r.Filesystem, r.Setup.LogDir, r.WorkloadSHA256, store}
+	}
+	const anyStore = ""
+	first := map[subject]*Run{}
+	several := map[subject]bool{}
+	for _, r := range runs {
+		if r.mount == "" {
+			continue
+		}
+		for _, of := range [...]subject{subjectOf(r, anyStore), subjectOf(r, r.Store)} {
+			earlier := first[of]
+			if earlier != nil && earlier.mount != r.mount {
+				several[of] = true
+			}
+			if earlier == nil || r.StartedAt.Before(earlier.StartedAt) {
+				first[of] = r
+			}
+		}
+	}
+	for _, r := range runs {
+		if len(several) > 0 && r.Origin == nil && several[subjectOf(r, anyStore)] {
+			r.severalMounts = true
+			r.mount = cmp.Or(r.mount, cmp.Or(first[subjectOf(r, r.Store)], first[subjectOf(r, anyStore)]).mount)
+		}
+	}
+}
+
+// diskUse holds the fsync times of the runs that had their data and their log on the same disks.
+type diskUse struct {
+	data   string // empty unless the runs have several disks to tell apart
+	log    string // empty if the log was with the data
+	fsyncs []time.Duration
+}
+
+// disksOf groups the runs that have an fsync time.
+func disksOf(runs []*Run) (disks []*diskUse) {
+	var known []string
+	for _, r := range OnePerConfiguration(runs) {
+		if mount := r.Guarantees.DataMount; mount != "" && !slices.Contains(known, mount) {
+			known = append(known, mount)
+		}
+	}
+	for _, r := range runs {
+		if r.Fsync == 0 {
+			continue
+		}
+		data := format.If(len(known) > 1, cmp.Or(r.Guarantees.DataMount, "an unknown disk"))
+		log := cmp.Or(r.Guarantees.LogMount, r.Setup.LogDir)
+		i := slices.IndexFunc(disks, func(d *diskUse) bool { return d.data == data && d.log == log })
+		if i < 0 {
+			i = len(disks)
+			disks = append(disks, &diskUse{data: data, log: log})
+		}
+		disks[i].fsyncs = append(disks[i].fsyncs, r.Fsync)
+	}
+	slices.SortFunc(disks, func(a, b *diskUse) int { return cmp.Or(cmp.Compare(a.log, b.log), cmp.Compare(a.data, b.data)) })
+	return disks
+}
+
+// Fsyncs briefly gives the median fsync time of each disk that held the logs, as in "fsync 157 µs". It
+// names the disks if there are several, and returns "" if no time is known.
+func (l *Workload) Fsyncs() string { return describeFsyncs(l.Runs) }
+
+func describeFsyncs(runs []*Run) string {
+	var parts []string
+	for _, d := range disksOf(runs) {
+		slices.Sort(d.fsyncs)
+		n := len(d.fsyncs)
+		text := format.Duration((d.fsyncs[(n-1)/2] + d.fsyncs[n/2]) / 2)
+		if d.log != "" {
+			text += " with the log on " + d.log + format.If(d.data != "", " and the data on "+d.data)
+		} else if d.data != "" {
+			text += " on " + d.data
+		}
+		parts = append(parts, text)
+	}
+	return format.If(len(parts) > 0, "fsync "+strings.Join(parts, ", or "))
+}

@@ -1,0 +1,93 @@
+package comparison
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// SampleSource is a Source that knows in which runs verification read only a sample of the values.
+type SampleSource interface {
+	Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error)
+}
+
+// ReadVerified reads the verification results of the runs with these ids, or of all runs
+// if ids is empty.
+func (m *Measured) ReadVerified(ctx context.Context, from Source, ids []int64) (err error) {
+	if m.Verified, err = from.Verified(ctx, ids...); err != nil {
+		return err
+	}
+	if s, ok := from.(SampleSource); ok {
+		m.Sampled, err = s.Sampled(ctx, ids...)
+	}
+	return err
+}
+
+// noteSample notes that the run's read-back checked only a sample. Releases up to 0.7.0 archived a run as
+// complete even if that sample was empty.
+func (r *Run) noteSample(c record.Coverage) {
+	r.Sample = &c
+	if c.Checked > 0 || r.State != record.Complete {
+		return
+	}
+	archived := *r.Run
+	warning.Add(&archived, warning.Unverified.New(warning.String("property", "read-back"), warning.Detail("checked "+format.Coverage(c.Checked, c.Of))))
+	r.Run = &archived
+}
+
+// IsSampled reports whether the run's read-back checked some values, but not all.
+func (r *Run) IsSampled() bool { return r.Sample != nil && r.Sample.Checked > 0 }
+
+// LostNoWrite reports whether the workload had faults and lasting writes, and every run passed a full verification.
+func (l *Workload) LostNoWrite() bool {
+	lasts := func(p Part) bool {
+		op, err := sample.ParseOp(p.Op)
+		return err == nil && op.Effect() != sample.EffectNone
+	}
+	isDoubtful := func(r *Run) bool { return r.Verified != record.Held || r.IsSampled() }
+	return len(l.Faults) > 0 && len(l.LeftOut) == 0 && slices.ContainsFunc(l.Parts, lasts) && !slices.ContainsFunc(l.Runs, isDoubtful)
+}
+
+// verified returns a line with the number of runs that passed verification, or nil if no run was
+// verified. A sampled check does not count as a pass.
+func verified(runs []*Run) []string {
+	counts := map[record.Result]int{}
+	var sampled int
+	var coverage record.Coverage
+	totalKnown := true
+	for _, r := range runs {
+		if !r.IsSampled() || r.Verified != record.Held && r.Verified != record.Undecided {
+			counts[r.Verified]++
+			continue
+		}
+		sampled++
+		coverage.Checked += r.Sample.Checked
+		coverage.Of += r.Sample.Of
+		totalKnown = totalKnown && r.Sample.Of > 0
+	}
+	if len(runs) == counts[""] {
+		return nil
+	}
+	line := fmt.Sprintf("verification passed in %s of %s", format.Integer(counts[record.Held]), format.Count(len(runs), "run"))
+	if n := counts[record.Violated]; n > 0 {
+		line += fmt.Sprintf("; in %s it failed", format.Integer(n))
+	}
+	if sampled > 0 {
+		if !totalKnown {
+			coverage.Of = 0
+		}
+		line += fmt.Sprintf("; in %s only a sample was checked (%s)", format.Integer(sampled), format.Coverage(coverage.Checked, coverage.Of))
+	}
+	if n := counts[record.Undecided]; n > 0 {
+		line += fmt.Sprintf("; in %s it was undecided", format.Integer(n))
+	}
+	if n := counts[""]; n > 0 {
+		line += fmt.Sprintf("; in %s it was skipped or interrupted", format.Integer(n))
+	}
+	return []string{line}
+}

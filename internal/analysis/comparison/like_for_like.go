@@ -1,0 +1,151 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+// DifferentTransports is the result of difference.Cell.Incomparable in two cases: one side is called
+// in-process and the other over sockets, or only one side uses TLS.
+const DifferentTransports = "different transports"
+
+// Usage is the set of guarantees that operations depend on.
+type Usage = sample.Dependency
+
+const (
+	UsesWrites = sample.OnWrites
+	UsesReads  = sample.OnReads
+)
+
+// UsageOf returns the guarantees that an operation depends on. An imported operation that
+// benchctl does not know may depend on all of them.
+func UsageOf(name string) Usage {
+	op, err := sample.ParseOp(name)
+	if err != nil {
+		return UsesWrites | UsesReads
+	}
+	return op.DependsOn()
+}
+
+// UsageOfLoad returns the guarantees that the measured operations of a load depend on.
+func UsageOfLoad(l *load.Load) (used Usage) {
+	for _, clients := range target.ClientsOf(l, 1) {
+		for _, op := range clients.Ops {
+			used |= UsageOf(op)
+		}
+	}
+	return used
+}
+
+// usages caches usageOf, which is needed for every summary of an archive.
+type usages map[string]Usage
+
+func (u usages) of(op string) Usage {
+	if u[op] == 0 {
+		u[op] = UsageOf(op)
+	}
+	return u[op]
+}
+
+// usedGuarantees describes the run's guarantees, limited to the ones that its workload
+// depends on. It also reports whether all of these guarantees are known.
+func (r *Run) usedGuarantees(used Usage) (words string, known bool) {
+	g := *r.Guarantees
+	g.Reads = r.comparedReads()
+	writes, reads := g.PromiseParts()
+	// If only the read or only the write guarantees are used, replace the others with
+	// known values, so that g.Known checks only the used ones.
+	switch used {
+	case UsesWrites:
+		g.Reads = driver.Linearizable
+		return writes, g.Known()
+	case UsesReads:
+		g.Durability, g.HeldBy = driver.DurableFsync, driver.Majority
+		return reads, g.Known()
+	}
+	return g.Promise(), g.Known()
+}
+
+// comparedReads returns the read guarantee under which a run is compared. A single node has no replica
+// that could lag, so some drivers declare its sequential reads linearizable. That costs the store
+// nothing, and must not set it apart from the others that were asked for the same mode.
+func (r *Run) comparedReads() driver.Consistency {
+	single := r.Setup.Nodes == 1 && !r.Setup.External
+	if single && r.Setup.Reads == driver.Sequential && r.Reads() == driver.Linearizable {
+		return driver.Sequential
+	}
+	return r.Reads()
+}
+
+// NarrowGuarantees restricts each run's guarantees to those that the workload depends on,
+// so that unused guarantees do not affect the comparison.
+func NarrowGuarantees(runs []*Run, used Usage) {
+	first := map[declaration]*Run{}
+	for _, r := range runs {
+		r.Used = used
+		both := declaration{r.Setup, r.Guarantees}
+		if same := first[both]; same != nil {
+			r.Promise, r.known = same.Promise, same.known
+			continue
+		}
+		r.Promise, r.known = r.usedGuarantees(used)
+		first[both] = r
+	}
+}
+
+// InProcess reports whether the store is called inside the load generator, without a network.
+func (r *Run) InProcess() bool {
+	return dimension.InProcess(r.Guarantees)
+}
+
+// Encrypted reports whether the store is reached over TLS. Not every driver declares TLS, so
+// the options and endpoints of an existing cluster count too.
+func (r *Run) Encrypted() bool {
+	return dimension.Encrypted(r.Setup, r.Guarantees)
+}
+
+// Conditions holds the transports of a set of runs, and the guarantees that their workload
+// depends on.
+type Conditions struct {
+	Promises                []string // sorted
+	Drivers                 []string // nil for a setup that is only declared
+	Unknown, Unsettled      bool
+	InProcess, Sockets, Tls bool // sockets means without TLS
+}
+
+func (c *Conditions) Add(r *Run) {
+	if i, found := slices.BinarySearch(c.Promises, r.Promise); !found {
+		c.Promises = slices.Insert(c.Promises, i, r.Promise)
+	}
+	if r.Run != nil && !slices.Contains(c.Drivers, storename.Driver(r.Store)) {
+		c.Drivers = append(c.Drivers, storename.Driver(r.Store))
+	}
+	c.Unknown, c.Unsettled = c.Unknown || !r.known, c.Unsettled || r.Unsettled
+	c.InProcess, c.Sockets = c.InProcess || r.InProcess(), c.Sockets || !r.InProcess() && !r.Encrypted()
+	c.Tls = c.Tls || r.Encrypted()
+}
+
+// Differ reports whether two sides differ in their guarantees, and whether they differ in
+// their transports. Unknown guarantees differ, unless both sides are the same store.
+func (c Conditions) Differ(other Conditions) (guarantees, transports bool) {
+	oneStore := len(c.Drivers) == 1 && slices.Equal(c.Drivers, other.Drivers)
+	return (c.Unknown || other.Unknown) && !oneStore || !slices.Equal(c.Promises, other.Promises),
+		c.InProcess != other.InProcess || c.Sockets != other.Sockets || c.Tls != other.Tls
+}
+
+// Incomparable returns the reason why neither side can be called better, or "".
+func Incomparable(guarantees, transports bool) string {
+	switch {
+	case guarantees:
+		return UnequalGuarantees
+	case transports:
+		return DifferentTransports
+	}
+	return ""
+}

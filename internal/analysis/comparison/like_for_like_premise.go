@@ -1,0 +1,222 @@
+package comparison
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// The values of difference.Cell.SetBy.
+const (
+	UnequalTimeouts    = "unequal session timeouts"
+	unequalLockStorage = "unequal lock storage"
+)
+
+// Premise holds the settings that decide one result, apart from the guarantees of its whole workload. A
+// field is empty if the result does not depend on it, or if its value is unknown.
+type Premise struct {
+	Driver  string
+	Timeout time.Duration // of a session
+	Locks   driver.LockStorage
+}
+
+// Against returns the reason why two results are not like for like, or "". Within one store, a user
+// varies these settings in order to measure their effect.
+func (p Premise) Against(other Premise) string {
+	switch {
+	case p.Driver == other.Driver:
+		return ""
+	case p.Timeout != 0 && other.Timeout != 0 && p.Timeout != other.Timeout:
+		return UnequalTimeouts
+	case p.Locks != "" && other.Locks != "" && p.Locks != other.Locks:
+		return unequalLockStorage
+	}
+	return ""
+}
+
+// Premise returns the premise of a metric over some operations of the run. A sizing judges each store alone.
+func (r *Run) Premise(m Metric, parts ...Part) (p Premise) {
+	expires := m.Name == metric.LostLeases
+	if m.Fault || m.Phase && m.Definition().Group != metric.Search {
+		parts = nil // the result describes the cluster, and not an operation
+	}
+	for _, part := range parts {
+		op, err := sample.ParseOp(part.Op)
+		if err != nil {
+			continue
+		}
+		expires = expires || op.Expires()
+		if op.Locks() && p.Locks != driver.LocksInMemory {
+			p.Locks = r.lockStorage(op, part)
+		}
+	}
+	if expires {
+		p.Timeout = r.Setup.Duration(driver.OptionSessionTimeout)
+	}
+	if p == (Premise{}) || r.OfSizing() {
+		return Premise{}
+	}
+	p.Driver = storename.Driver(r.Store)
+	return p
+}
+
+// PremiseOf returns the premise of one side's result. A row without an operation is a total.
+func PremiseOf(m Metric, rows []*Row) Premise {
+	if len(rows) == 0 {
+		return Premise{}
+	}
+	first := rows[0]
+	part := first.Part()
+	if part.Op != "" && !m.Phase || first.ComparedIn == nil {
+		return first.Premise(m, part)
+	}
+	var parts []Part
+	for _, p := range first.ComparedIn.Parts {
+		if p.Phase == part.Phase && (m.Phase || part.Group == "" || p.Group == part.Group) {
+			parts = append(parts, p)
+		}
+	}
+	return first.Premise(m, parts...)
+}
+
+// lockStorage returns where the locks of an operation were kept. Those of the recipe are ordinary keys.
+func (r *Run) lockStorage(op sample.Op, part Part) driver.LockStorage {
+	switch r.lockSupport(op, part) {
+	case driver.BuiltIn:
+		return published.NativeLocks(r.Run, r.Guarantees)
+	case driver.ByDriver:
+		return driver.LocksStored
+	}
+	return ""
+}
+
+func IsOfPremise(c Caveat) bool { return warning.UnequalPremise(c.Code) }
+
+// Premised is a measured result that has a premise.
+type Premised struct {
+	Premise
+	Store  string
+	series string
+	part   Part // has no operation for the lost leases of a phase
+}
+
+// UnlikeResults returns the results that a reason sets apart from the same result of another store.
+func (l *Workload) UnlikeResults(reason string) (unlike []Premised) {
+	byPart := map[Part][]Premised{}
+	var parts []Part
+	add := func(s *Series, m Metric, part Part) {
+		p := s.Rows[0].Premise(m, part)
+		if p == (Premise{}) {
+			return
+		}
+		if byPart[part] == nil {
+			parts = append(parts, part)
+		}
+		byPart[part] = append(byPart[part], Premised{p, s.Rows[0].Store, s.Name, part})
+	}
+	throughput := MetricOf(workload.FigureThroughput)
+	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.Requested, metric.LostLeases)
+	for _, s := range l.Series {
+		for _, o := range s.Operations {
+			add(s, throughput, Part{Phase: o.Phase, Group: o.Group, Op: o.Op})
+		}
+		for _, phase := range l.Phases {
+			if showsLeases && s.Answer(metric.LostLeases, Part{Phase: phase}).N > 0 {
+				add(s, MetricOf(metric.LostLeases), Part{Phase: phase})
+			}
+		}
+	}
+	for _, part := range parts {
+		for _, own := range byPart[part] {
+			if slices.ContainsFunc(byPart[part], func(other Premised) bool { return own.Against(other.Premise) == reason }) {
+				unlike = append(unlike, own)
+			}
+		}
+	}
+	return unlike
+}
+
+// unequalPremises warns of the results that the session timeouts or the storage of locks set apart.
+func unequalPremises(l *Workload) []Caveat {
+	if !selection.Varies(l.Runs, "store") {
+		return nil
+	}
+	return WarnOfPremises(l.UnlikeResults(UnequalTimeouts), l.UnlikeResults(unequalLockStorage))
+}
+
+// WarnOfPremises takes the results whose session timeouts differ, and those whose locks are kept differently.
+func WarnOfPremises(timed, locked []Premised) (caveats []Caveat) {
+	if len(timed) > 0 {
+		timeouts := listByStore(timed, func(p Premise) string { return format.ExactDuration(p.Timeout) })
+		onlyLeases := !slices.ContainsFunc(timed, func(r Premised) bool { return r.part.Op != "" })
+		w := warning.UnequalSessionTimeouts.New(warning.String("timeouts", timeouts), warning.String("metric", format.If(onlyLeases, metric.LostLeases)))
+		caveats = NewCaveat(w, affectedBy(timed)...)
+	}
+	if len(locked) > 0 {
+		words := map[driver.LockStorage]string{driver.LocksStored: "stored like a write", driver.LocksInMemory: "only in memory"}
+		storage := listByStore(locked, func(p Premise) string { return words[p.Locks] })
+		caveats = append(caveats, NewCaveat(warning.UnequalLockStorage.New(warning.String("storage", storage)), affectedBy(locked)...)...)
+	}
+	return caveats
+}
+
+func affectedBy(results []Premised) (affects []Affected) {
+	for _, r := range results {
+		affects = append(affects, Affected{Series: r.series, Phase: r.part.Phase, Group: r.part.Group, Op: r.part.Op})
+	}
+	return affects
+}
+
+// listByStore lists a setting of each store, as in "etcd: 5 s; zookeeper: 10 s".
+func listByStore(results []Premised, describe func(Premise) string) string {
+	var stores []string
+	values := map[string][]string{}
+	for _, r := range results {
+		store := r.Store
+		if values[store] == nil {
+			stores = append(stores, store)
+		}
+		if !slices.Contains(values[store], describe(r.Premise)) {
+			values[store] = append(values[store], describe(r.Premise))
+		}
+	}
+	var texts []string
+	for _, store := range stores {
+		texts = append(texts, store+": "+strings.Join(values[store], " or "))
+	}
+	return strings.Join(texts, "; ")
+}
+
+// EqualTimeouts returns the options, by STORE.KEY, that give all stores the same session timeout. That is the
+// longest, because servers refuse short ones. It returns none if a store's timeout was varied on purpose.
+func EqualTimeouts(unlike []Premised) map[string]string {
+	if len(unlike) == 0 {
+		return nil
+	}
+	longest := slices.MaxFunc(unlike, func(a, b Premised) int { return cmp.Compare(a.Timeout, b.Timeout) })
+	options := map[string]string{}
+	for _, r := range unlike {
+		if slices.ContainsFunc(unlike, func(other Premised) bool { return other.Driver == r.Driver && other.Timeout != r.Timeout }) {
+			return nil
+		}
+		if r.Timeout != longest.Timeout {
+			options[r.Driver+"."+driver.OptionSessionTimeout] = longest.Timeout.String()
+		}
+	}
+	return options
+}
+
+// OfSizing reports whether a run belongs to a sizing experiment.
+func (r *Run) OfSizing() bool { return r.Params[ramp.Param] != "" }

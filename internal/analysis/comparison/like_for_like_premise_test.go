@@ -1,0 +1,133 @@
+package comparison_test
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+)
+
+// premisedSide is a store that runs one operation. `declares` is a member of its guarantees in JSON.
+type premisedSide struct{ store, timeout, note, declares string }
+
+// compareTwo compares a side with one that is twice as fast.
+func compareTwo(t *testing.T, op string, a, b premisedSide) (*conclusion.Workload, []*difference.Differences) {
+	t.Helper()
+	var runs comparisontest.ScoredRuns
+	sides := []premisedSide{a, b}
+	for i, side := range sides {
+		runs.Add("w", side.store, float64(1000*(i+1)), func(r *comparisontest.Record) {
+			r.Op = op
+			r.Notes = []string{side.note}
+			r.Options = map[string]string{"session-timeout": side.timeout}
+		})
+	}
+	measured := comparisontest.Measured(t, runs)
+	for i := range measured.Runs {
+		run := &measured.Runs[i]
+		side := sides[i*len(sides)/len(runs)]
+		if side.declares != "" {
+			run.Guarantees = append([]byte("{"+side.declares+","), run.Guarantees[1:]...)
+		}
+	}
+	c, err := conclusion.OfRead(reader.Of(measured))
+	if err != nil {
+		t.Fatal(err)
+	}
+	all, err := difference.Criteria{}.Split(c.Comparison, nil, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return c.Workloads[0], all
+}
+
+func firstCompared(all []*difference.Differences) difference.Compared {
+	compared := all[0].Compared()
+	return compared[slices.IndexFunc(compared, func(c difference.Compared) bool { return c.Primary })]
+}
+
+func TestAPremiseSetsOnlyDifferentStoresApartAndNoGate(t *testing.T) {
+	native := warning.NativeNote("lock")
+	recipe := premisedSide{store: "b", note: warning.RecipeNote("lock")}
+	inMemory := premisedSide{store: "a", note: native, declares: `"native_locks":"memory"`}
+	short := premisedSide{store: "a", timeout: "5s"}
+	for name, c := range map[string]struct {
+		op   string
+		a, b premisedSide
+		want *warning.Kind
+	}{
+		"other timeouts":            {"expire", short, premisedSide{store: "b", timeout: "10s"}, warning.UnequalSessionTimeouts},
+		"another spelling":          {"expire", short, premisedSide{store: "b", timeout: "5000ms"}, nil},
+		"an unknown timeout":        {"expire", short, premisedSide{store: "b"}, nil},
+		"one store":                 {"expire", short, premisedSide{store: "a", timeout: "10s"}, nil},
+		"nothing expires":           {"create-ephemeral", short, premisedSide{store: "b", timeout: "10s"}, nil},
+		"memory and the recipe":     {"lock", inMemory, recipe, warning.UnequalLockStorage},
+		"memory and an older etcd":  {"lock", inMemory, premisedSide{store: "etcd", note: native}, warning.UnequalLockStorage},
+		"memory and an undeclared":  {"lock", inMemory, premisedSide{store: "b", note: native}, nil},
+		"both in memory":            {"lock", inMemory, premisedSide{store: "b", note: native, declares: inMemory.declares}, nil},
+		"the native lock is unused": {"lock", premisedSide{store: "a", note: recipe.note, declares: inMemory.declares}, recipe, nil},
+		"stored and the recipe":     {"lock", premisedSide{store: "a", note: native, declares: `"native_locks":"stored"`}, recipe, nil},
+		"nothing is locked":         {"set", inMemory, recipe, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l, all := compareTwo(t, c.op, c.a, c.b)
+			difference.Criteria{}.Judge(all)
+			unlike := c.want != nil
+			cell := firstCompared(all)
+			if (cell.SetBy != "") != unlike || (cell.Verdict == difference.Different) != unlike || l.Summarize().LikeForLike() == unlike {
+				t.Errorf("set by %q, verdict %q, like for like %t", cell.SetBy, cell.Verdict, l.Summarize().LikeForLike())
+			}
+			i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return warning.UnequalPremise(c.Code) })
+			if (i >= 0) != unlike || unlike && l.Caveats[i].Code != c.want.Code {
+				t.Errorf("caveats: %v", l.Caveats)
+			}
+			threshold, err := difference.ParseThreshold("throughput<-10%")
+			if err != nil {
+				t.Fatal(err)
+			}
+			g := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
+			g.Judge(all)
+			if cell.SetBy != "" || cell.Verdict == difference.Different || len(gate.Of(g, all).Unjudged) > 0 {
+				t.Errorf("in a gate: set by %q, verdict %q", cell.SetBy, cell.Verdict)
+			}
+		})
+	}
+}
+
+func TestASubstituteIsMarkedAndStillRanked(t *testing.T) {
+	const (
+		built  = `"features":{"sequential_keys":"by-driver"}`
+		native = `"features":{"sequential_keys":"built-in"}`
+	)
+	for name, c := range map[string]struct {
+		op, a, b string
+		marked   bool
+	}{
+		"built and native":  {"create-sequential", built, native, true},
+		"both built":        {"create-sequential", built, built, false},
+		"built and unknown": {"create-sequential", built, "", false},
+		"another operation": {"create", built, native, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			l, all := compareTwo(t, c.op, premisedSide{store: "a", declares: c.a}, premisedSide{store: "b", declares: c.b})
+			difference.Criteria{}.Judge(all)
+			if firstCompared(all).Verdict == difference.Different || !l.Summarize().LikeForLike() {
+				t.Error("the mark changed the verdict")
+			}
+			for _, s := range l.Series {
+				marks := func(w comparison.Caveat) bool {
+					return w.Code == warning.BuiltByDriver.Code && w.SeverityFor("", s.Name, l.Parts[0]) != ""
+				}
+				if slices.ContainsFunc(l.Caveats, marks) != (c.marked && s.Store == "a") {
+					t.Errorf("%s: caveats %v", s.Name, l.Caveats)
+				}
+			}
+		})
+	}
+}

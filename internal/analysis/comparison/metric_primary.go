@@ -1,0 +1,140 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// Primary returns the workload's primary metric, which is the first of its `answers`. If
+// the workload fixes the request rate, throughput is predetermined, so the first latency
+// metric is used instead. Watch delay is judged by p99. Client groups can differ in their
+// primary metric; Primary then returns the first latency metric among them. The metric of a
+// required target takes precedence over all of these.
+func (l *Workload) Primary() Metric {
+	if l.Lead.Figure != "" {
+		return MetricOf(l.Lead.Figure)
+	}
+	if _, used := l.GroupPrimaries(); len(used) > 0 {
+		return MetricOf(used[0])
+	}
+	figures := l.Answers.Figures
+	if len(figures) > 0 && !l.Ranks(string(figures[0])) {
+		figures = figures[1:]
+	}
+	if len(figures) == 0 {
+		return MetricOf(workload.FigureThroughput)
+	}
+	// Watch delay counts from the write's acknowledgement, so its median is often zero.
+	if figures[0] == workload.FigureP50 && l.Answers.Has(workload.FigureP99) && slices.Equal(l.Answers.Ops, []sample.Op{sample.OpWatch}) {
+		return MetricOf(workload.FigureP99)
+	}
+	offered := l.Answers.Has(workload.FigureOffered)
+	if !offered {
+		first := MetricOf(figures[0])
+		closedLoop := func(r *Row) bool { return l.Answers.Of(r.Phase, r.Op) && r.FixedRate(r.Phase, r.Group) == 0 }
+		if first.Name != string(workload.FigureThroughput) || slices.ContainsFunc(l.Rows, closedLoop) {
+			return first
+		}
+	}
+	if i := slices.IndexFunc(figures, workload.Figure.OfLatency); i >= 0 {
+		return MetricOf(figures[i])
+	}
+	return MetricOf(workload.FigureThroughput)
+}
+
+// PrimaryFigure returns the primary metric as the workload's result table shows it.
+func (l *Workload) PrimaryFigure() workload.Figure {
+	if l.Lead.Figure != "" {
+		return l.Lead.Figure
+	}
+	f := workload.Figure(l.Primary().Name)
+	if f == workload.FigureThroughput && l.Answers.Has(workload.FigurePerThread) {
+		return workload.FigurePerThread
+	}
+	return f
+}
+
+// MetricOf returns the metric used to compare f. Both sides have the same thread count, so total
+// throughput stands in for throughput per thread.
+func MetricOf(f workload.Figure) Metric {
+	if f == workload.FigurePerThread {
+		f = workload.FigureThroughput
+	}
+	m, _ := FindMetric(string(f))
+	return m
+}
+
+// CoversPart returns a function that reports whether the workload's primary metrics cover a
+// part.
+func (l *Workload) CoversPart(m Metric) func(Part) bool {
+	key := func(p Part) Part {
+		if m.Phase || m.Fault {
+			return Part{Phase: p.Phase}
+		}
+		return p.Key()
+	}
+	asked := map[Part]bool{}
+	for _, p := range l.RankedParts() {
+		asked[key(p)] = true
+	}
+	return func(p Part) bool { return asked[key(p)] }
+}
+
+// FixedRate returns the request rate that the workload prescribes for a phase or for a
+// client group in it, or 0. A rate found by a search is measured, not prescribed, so it gives 0.
+func (r *Run) FixedRate(phase, group string) float64 {
+	if group != "" {
+		g, _ := r.Clients(phase, group)
+		return g.OfferedRate
+	}
+	if o := r.Offered[phase]; o.Bound == "" {
+		return o.Rate
+	}
+	return 0
+}
+
+// noteThroughput adds up the operations of a fixed-rate phase or group, whether selected or not.
+func (r *Run) noteThroughput(s *record.Summary) {
+	if r.FixedRate(s.Phase, s.Group) == 0 || !metric.OpInTotal(s.Op) {
+		return
+	}
+	if r.achieved == nil {
+		r.achieved = map[Part]float64{}
+	}
+	r.achieved[Part{Phase: s.Phase, Group: s.Group}] += s.Throughput
+}
+
+// KeptRate reports whether the phase or client group of a part ran at a fixed rate, and achieved it.
+// No run may have the warning that the phase fell behind.
+func (s *Series) KeptRate(of Part) bool {
+	rows := slices.DeleteFunc(slices.Clone(s.InPhase(of.Phase)), func(r *Row) bool { return r.Group != of.Group })
+	fellBehind := func(r *Row) bool {
+		return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return warning.FellBehind(w, r.Phase) })
+	}
+	return len(rows) > 0 && AchievedRate(rows) && !slices.ContainsFunc(rows, fellBehind)
+}
+
+// AchievedRate reports whether the rows ran at a fixed rate and the median run achieved that
+// rate. If a store falls behind, its throughput is a real result and must be tested.
+func AchievedRate(rows []*Row) bool {
+	const enough = 0.95 // random arrivals vary by a few percent
+	var fractions []float64
+	for _, r := range rows {
+		rate := r.FixedRate(r.Phase, r.Group)
+		if rate == 0 {
+			return false
+		}
+		achieved := r.achieved[Part{Phase: r.Phase, Group: r.Group}]
+		if r.Group != "" {
+			achieved += slack(rate, r.Seconds)
+		}
+		fractions = append(fractions, achieved/rate)
+	}
+	return stats.Summarize(fractions).Value >= enough
+}

@@ -1,0 +1,48 @@
+package comparison
+
+import (
+	"crypto/sha256"
+
+	"github.com/benchctl/benchctl/internal/model/memo"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// This file parses each archived document once, because many experiments share it. The results must not be modified.
+
+// ParsedPlan is a plan with the series key of each run.
+type ParsedPlan struct {
+	*design.Plan
+	Series []string
+	Err    error
+}
+
+var (
+	parsedPlans     = memo.Table[[sha256.Size]byte, ParsedPlan]{Most: 128}
+	parsedWorkloads = memo.Table[[3]string, *workload.Definition]{Most: 128}
+)
+
+func ParsePlan(document []byte) ParsedPlan {
+	return parsedPlans.Get(sha256.Sum256(document), func() (p ParsedPlan) {
+		p.Plan, p.Err = design.Decode(document)
+		if p.Err != nil {
+			return p
+		}
+		for position := range p.Runs {
+			p.Series = append(p.Series, p.SeriesKey(position))
+		}
+		return p
+	})
+}
+
+// ParseWorkload returns nil if the workload cannot be parsed.
+func ParseWorkload(w record.Workload) *workload.Definition {
+	return parsedWorkloads.Get([3]string{w.Name, w.Source, w.SHA256}, func() *workload.Definition {
+		d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
+		if err != nil {
+			return nil
+		}
+		return d
+	})
+}

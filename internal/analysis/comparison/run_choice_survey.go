@@ -1,0 +1,309 @@
+package comparison
+
+import (
+	"cmp"
+	"maps"
+	"math"
+	"slices"
+	"strconv"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// mixture holds what a workload with runs of several experiments needs to aggregate some of those
+// runs again. Package runchoice chooses them.
+type mixture struct {
+	Input  *Measured
+	All    *Workload // with every selected run
+	Survey func() *survey
+	// History returns the changes of all runs. The survey calls it at most once.
+	History func() LevelChanges
+
+	mutex   sync.Mutex
+	subsets map[string]*Workload
+}
+
+// survey describes the experiments of a workload.
+type survey struct {
+	*runchoice.Candidates
+	Metric      Metric
+	Setups      []*surveyedSetup
+	Settings    runchoice.Setups // of the same setups
+	Experiments []*runchoice.Experiment
+	Runs        map[*Run]*surveyedRun
+	Changed     bool // the history was needed, and lists a change
+}
+
+type surveyedSetup struct {
+	number  int
+	Series  *Series
+	Parts   []Part // of runchoice.Cell.Results
+	indexes map[surveyedPart]int
+}
+
+type surveyedPart struct {
+	metric string
+	Part
+}
+
+// LevelChanges is all that the choice of runs needs from a history.
+type LevelChanges struct {
+	Listed  bool                     // the history lists a change
+	Periods map[int64]history.Period // no pool spans two of them
+}
+
+func newMixture(input *Measured, l *Workload) *mixture {
+	m := &mixture{Input: input, All: l, subsets: map[string]*Workload{}}
+	m.History = func() LevelChanges { return input.FindChanges(l) }
+	m.Survey = sync.OnceValue(m.surveyExperiments)
+	return m
+}
+
+// Basis returns the part of the workload that a conclusion rests on: the largest comparison by the
+// keys, or by any key if there are none, with every value that the selection names. It returns the
+// workload itself if those are all of its runs. docs/reference/selections.md has the rules.
+func (l *Workload) Basis(keys ...string) *Workload {
+	return l.BasisFor(runchoice.Question{By: keys})
+}
+
+// NamedKeys returns the keys whose values the selection names.
+func (l *Workload) NamedKeys() []string { return l.named }
+
+// Selected returns the workload with all selected runs, including those that a newer experiment has
+// superseded. A history needs these.
+func (l *Workload) Selected() *Workload {
+	if l.Experiments == nil {
+		return l
+	}
+	return l.Experiments.All
+}
+
+// Current returns the workload with all runs that no newer experiment has superseded, except for try-outs
+// of a sweep. Its summary covers all of them.
+func (l *Workload) Current() *Workload {
+	if l.Experiments == nil {
+		return l
+	}
+	return l.Experiments.Chosen(l.Experiments.Survey().WithoutTryOuts())
+}
+
+// Undivided returns a copy of the workload that is its own basis, so that its default summary covers all of its runs.
+func (l *Workload) Undivided() *Workload {
+	whole := *l
+	whole.Experiments = nil
+	return &whole
+}
+
+func (l *Workload) BasisFor(q runchoice.Question) *Workload {
+	if l.Experiments == nil || !runchoice.AreSettings(q.By) { // sides such as two experiments name their runs themselves
+		return l.Selected()
+	}
+	choice := l.Experiments.Survey().Choose(q)
+	if choice.Count() == len(l.Runs) && !slices.ContainsFunc(l.Runs, notIn(choice.Runs())) {
+		return l
+	}
+	return l.Experiments.Chosen(choice)
+}
+
+func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
+
+// surveyExperiments describes the workload's runs to package runchoice.
+func (m *mixture) surveyExperiments() *survey {
+	l := m.All
+	found := l.DescribeExperiments(nil)
+	l.SurveyResults(found.Metric, found.Runs, func(r *Row) bool { return found.Metric.Fault || l.Answers.Of(r.Phase, r.Op) })
+	for _, r := range l.Rows {
+		if (r.Errors > 0 || len(r.Warnings) > 0) && r.IsInvalid() {
+			found.Runs[r.Run].cell.Invalid = true
+		}
+	}
+	found.Runs = nil
+	stopped := map[int64]bool{}
+	for _, r := range l.SelectedRuns {
+		if !design.HasResult(r.State) && !r.Replaced && !r.Cancelled {
+			stopped[r.Experiment] = true
+		}
+	}
+	for _, e := range found.Experiments {
+		e.Stopped = stopped[e.ID]
+	}
+	request := m.Input.Requested
+	request.Periods = sync.OnceValue(func() map[int64]history.Period {
+		changes := m.History()
+		found.Changed = changes.Listed
+		return changes.Periods
+	})
+	found.Candidates = runchoice.New(found.Settings, found.Experiments, request)
+	if m.Input.TwoSelections && !request.Pooled && len(found.Changes()) > 0 {
+		request.Periods()
+	}
+	return found
+}
+
+// DescribeExperiments returns a survey without results. If `side` is not nil, each side has its own setups.
+func (l *Workload) DescribeExperiments(side func(run int64) int) *survey {
+	distinct := OnePerConfiguration(l.Runs)
+	var setups runchoice.Setups
+	irrelevant := func(key string) bool { return !runchoice.IsSetting(key) || !selection.Varies(distinct, key) }
+	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
+	found := &survey{Metric: l.Primary()}
+	groups := selection.GroupBy(distinct, setups.Keys...)
+	groupOf := map[*Run]int{}
+	for i, g := range groups {
+		setups.Values = append(setups.Values, g.Values)
+		found.Setups = append(found.Setups, &surveyedSetup{number: i, Series: l.Series[g.Rows[0].GroupIndex], indexes: map[surveyedPart]int{}})
+		for _, r := range g.Rows {
+			groupOf[r.Configured()] = i
+		}
+	}
+	setupOf := func(r *Run) *surveyedSetup { return found.Setups[groupOf[r.Configured()]] }
+	if side != nil {
+		setups = runchoice.Setups{Keys: append(setups.Keys, runchoice.SideKey)}
+		known := map[[3]int]*surveyedSetup{}
+		repeated := map[int]time.Time{} // the newest run of each group that its plan repeats
+		for _, r := range l.Runs {
+			if group := groupOf[r.Configured()]; !r.Once && r.StartedAt.After(repeated[group]) {
+				repeated[group] = r.StartedAt
+			}
+		}
+		setupOf = func(r *Run) *surveyedSetup {
+			id := [3]int{groupOf[r.Configured()], side(r.ID)}
+			if r.Once && r.StartedAt.After(repeated[id[0]]) {
+				id[2] = 1 // a gate excuses this run, so it must not supersede a result that can be judged
+			}
+			if known[id] == nil {
+				known[id] = &surveyedSetup{number: len(known), indexes: map[surveyedPart]int{}}
+				setups.Values = append(setups.Values, append(slices.Clone(groups[id[0]].Values), strconv.Itoa(id[1])))
+			}
+			return known[id]
+		}
+	}
+	type place struct {
+		experiment *runchoice.Experiment
+		setup      *surveyedSetup
+	}
+	var experiments []*runchoice.Experiment
+	cells := map[place]*runchoice.Cell{}
+	runs := make(map[*Run]*surveyedRun, len(l.Runs))
+	ordered := InSessionOrder(l.Runs)
+	for i, r := range ordered {
+		if i == 0 || !r.Continues(ordered[i-1]) {
+			next := &runchoice.Experiment{ID: r.Experiment, Imported: r.Origin != nil, Paired: r.Setup.Paired}
+			next.FewestRepeats = design.FewestRounds(r.Setup.Paired && r.Budget > 0)
+			experiments = append(experiments, next)
+		}
+		e := experiments[len(experiments)-1]
+		e.Invalid = e.Invalid || r.isInvalid()
+		if r.StartedAt.After(e.Newest) {
+			e.Newest = r.StartedAt
+		}
+		at := place{e, setupOf(r)}
+		cell := cells[at]
+		if cell == nil {
+			cell = &runchoice.Cell{Setup: at.setup.number}
+			cells[at] = cell
+			e.Cells = append(e.Cells, cell)
+		}
+		cell.Runs = append(cell.Runs, r.ID)
+		runs[r] = &surveyedRun{r.ID, cell, at.setup}
+	}
+	found.Settings = setups
+	found.Experiments = experiments
+	found.Runs = runs
+	return found
+}
+
+func InSessionOrder(runs []*Run) []*Run {
+	return slices.SortedStableFunc(slices.Values(runs), func(a, b *Run) int {
+		return cmp.Or(cmp.Compare(a.Experiment, b.Experiment), a.StartedAt.Compare(b.StartedAt))
+	})
+}
+
+// Continues reports whether a run belongs to the experiment, or the session of an import, of the run before it.
+func (r *Run) Continues(previous *Run) bool {
+	return r.Experiment == previous.Experiment && (r.Origin == nil || !history.StartsSession(previous.StartedAt, r.StartedAt))
+}
+
+// mixesExperiments reports whether the runs come from several experiments. The sessions of an import
+// count as experiments if it has repeats of several stores.
+func (l *Workload) mixesExperiments() bool {
+	if l.Runs[0].Origin == nil || selection.Varies(l.Runs, "experiment") {
+		return selection.Varies(l.Runs, "experiment")
+	}
+	return history.StartsSession(l.From, l.Until) && len(l.Stores()) > 1 && len(l.Runs) > len(l.Series)
+}
+
+type surveyedRun struct {
+	ID    int64
+	cell  *runchoice.Cell
+	setup *surveyedSetup
+}
+
+// SurveyResults adds a metric's values in some rows to the cells.
+func (l *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts func(*Row) bool) {
+	rows := l.Rows
+	switch {
+	case m.Of == nil:
+		return
+	case m.Fault:
+		_, rows = OfFaults(l, [][]*Run{l.Runs})
+	}
+	var run *surveyedRun
+	var previous Part
+	for _, r := range rows {
+		value, known := m.Of(r)
+		if !known || value <= 0 || !counts(r) {
+			continue
+		}
+		part := r.Part()
+		if m.Phase {
+			part = Part{Phase: r.Phase}
+		}
+		if run == nil || run.ID != r.ID {
+			run = runs[r.Run]
+		} else if part == previous { // the operations of a phase share its value
+			continue
+		}
+		previous = part
+		run.add(surveyedPart{m.Name, part}, math.Log(value))
+	}
+}
+
+func (r *surveyedRun) add(part surveyedPart, value float64) {
+	i, known := r.setup.indexes[part]
+	if !known {
+		i = len(r.setup.Parts)
+		r.setup.indexes[part] = i
+		r.setup.Parts = append(r.setup.Parts, part.Part)
+	}
+	if i >= len(r.cell.Results) {
+		r.cell.Results = append(r.cell.Results, make([]runchoice.Moments, len(r.setup.Parts)-len(r.cell.Results))...)
+	}
+	r.cell.Results[i].Add(value)
+}
+
+// isInvalid reports whether one of the run's warnings invalidates comparisons with it.
+func (r *Run) isInvalid() bool {
+	return len(r.Warnings) > 0 && slices.ContainsFunc(warning.Join(r.Warnings, r.WarningDetails), func(w record.Warning) bool {
+		return r.InComparison(w).Severity == record.SeverityInvalid
+	})
+}
+
+// ExperimentsOf returns the sorted ids of the experiments of some runs.
+func ExperimentsOf(runs []*Run) []int64 {
+	found := map[int64]bool{}
+	for _, r := range runs {
+		found[r.Experiment] = true
+	}
+	return slices.Sorted(maps.Keys(found))
+}
+
+// Stores returns the sorted names of the stores that have results.
+func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }

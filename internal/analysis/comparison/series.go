@@ -1,0 +1,224 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Series is a group of runs that differ only in when they ran.
+type Series struct {
+	Name       string      `json:"name"`
+	Store      string      `json:"store"`
+	Values     []string    `json:"values"` // one for each of Workload.Keys
+	Runs       int         `json:"runs"`
+	Operations []Operation `json:"operations"`
+	All        *Operation  `json:"all,omitempty"` // the sum over a mixed phase; it has no latency
+	Phases     []Phase     `json:"phases,omitempty"`
+	Groups     []Phase     `json:"groups,omitempty"` // the phases, split by client group
+	Faults     []Fault     `json:"faults,omitempty"`
+	Rows       []*Row      `json:"-"`
+
+	index seriesIndex
+}
+
+// Phase is the result of one measured phase of a series, over all operations.
+type Phase struct {
+	Name       string         `json:"phase"`
+	Group      string         `json:"group,omitempty"` // set in Series.Groups
+	Throughput stats.Estimate `json:"throughput"`
+	Offered    stats.Estimate `json:"offered"` // arrivals per second in an open loop
+	Rate       stats.Estimate `json:"rate"`    // the rate search's result; 0 if no rate met the latency target
+	Searches   int            `json:"searches,omitempty"`
+	Found      int            `json:"found,omitempty"`      // the number of searches that found a rate
+	AtCeiling  int            `json:"at_ceiling,omitempty"` // the number of searches that never missed the target
+	Slack      float64        `json:"-"`                    // how far a client group's Throughput can be below Offered by chance
+}
+
+// Operation is the result of one operation in a series, averaged over its runs.
+type Operation struct {
+	Phase      string         `json:"phase,omitempty"`
+	Group      string         `json:"group,omitempty"` // the client group
+	Op         string         `json:"op,omitempty"`
+	Ops        int64          `json:"ops"`    // successful operations in all runs
+	Errors     int64          `json:"errors"` // failed operations in all runs
+	Throughput stats.Estimate `json:"throughput"`
+	PerThread  stats.Estimate `json:"throughput_per_thread"`
+	Latency    *Latency       `json:"latency,omitempty"` // nil unless requested and some operation succeeded
+	Rows       []*Row         `json:"-"`
+}
+
+// Succeeded reports whether any operation succeeded. Imported runs may have a throughput but no
+// count.
+func (o *Operation) Succeeded() bool {
+	return o.Ops > 0 || slices.ContainsFunc(o.Rows, func(r *Row) bool { return r.Origin != nil && r.Throughput > 0 })
+}
+
+// Latency holds the averages of per-run latency percentiles of successful operations, in
+// nanoseconds, and the largest maximum. A percentile is empty if any run has too few samples for it.
+type Latency struct {
+	P50  stats.Estimate `json:"p50_ns"`
+	P90  stats.Estimate `json:"p90_ns"`
+	P99  stats.Estimate `json:"p99_ns"`
+	P999 stats.Estimate `json:"p999_ns"`
+	Max  stats.Estimate `json:"max_ns"`
+}
+
+// of returns the estimate for f, and whether Latency has a field for it. A nil Latency has empty
+// estimates.
+func (l *Latency) of(f workload.Figure) (stats.Estimate, bool) {
+	if l == nil {
+		l = &Latency{}
+	}
+	e, ok := map[workload.Figure]stats.Estimate{
+		workload.FigureP50: l.P50, workload.FigureP90: l.P90, workload.FigureP99: l.P99, workload.FigureP999: l.P999, workload.FigureMax: l.Max,
+	}[f]
+	return e, ok
+}
+
+// Operation returns an operation of the series, or nil.
+func (s *Series) Operation(of Part) *Operation {
+	if len(s.index.operations) == len(s.Operations) {
+		i, known := s.index.operations[of.Key()]
+		if !known {
+			return nil
+		}
+		if o := &s.Operations[i]; o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op {
+			return o
+		}
+	}
+	if i := slices.IndexFunc(s.Operations, func(o Operation) bool { return o.Phase == of.Phase && o.Group == of.Group && o.Op == of.Op }); i >= 0 {
+		return &s.Operations[i]
+	}
+	return nil
+}
+
+func operation(of Part, rows []*Row, latency bool) Operation {
+	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, Throughput), PerThread: estimatePerThread(rows), Rows: rows}
+	for _, r := range rows {
+		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
+	}
+	if latency && (o.Ops > 0 || slices.ContainsFunc(rows, statesLatency)) {
+		at := func(f workload.Figure) stats.Estimate { return MetricOf(f).Estimate(rows) }
+		o.Latency = &Latency{at(workload.FigureP50), at(workload.FigureP90), at(workload.FigureP99), at(workload.FigureP999), at(workload.FigureMax)}
+	}
+	return o
+}
+
+// statesLatency reports whether a row was imported with a latency, but without a number of operations.
+func statesLatency(r *Row) bool {
+	return r.Run != nil && metric.Uncounted(r.Run.Run, r.Summary) && max(r.MeanNS, r.P50NS, r.P90NS, r.P95NS, r.P99NS, r.P999NS, r.MaxNS) > 0
+}
+
+// IsUncounted reports whether a metric is a latency that one of the rows states without a number of operations.
+func (m Metric) IsUncounted(rows []*Row) bool {
+	return slices.ContainsFunc(rows, statesLatency) && m.Definition().NeedsCount()
+}
+
+// Throughput returns the successful operations per second of all threads.
+func Throughput(r *Row) float64 { return r.Throughput }
+
+func countedRows(rows []*Row) []*Row {
+	return metric.CountedOps(rows, func(r *Row) string { return r.Op })
+}
+
+// Totals sums the operation counts and throughputs within each phase of each run. It excludes watch
+// deliveries, and counts a lock and its unlock once: see [sample.Op.InTotal]. A failed unlock is still an error.
+// A total has no latency and no operation name.
+func Totals(rows []*Row) []*Row {
+	omitsEnds := len(countedRows(rows)) < len(rows)
+	type total struct {
+		row Row
+		sum record.Summary
+	}
+	phases := runPhasesOf(rows)
+	var totals []*Row
+	var free []total // allocated in blocks
+	for _, r := range rows {
+		if Watched(r.Op) {
+			continue
+		}
+		i, first := phases.of(r)
+		if first {
+			if len(free) == 0 {
+				free = make([]total, max(phases.runs, 1))
+				totals = slices.Grow(totals, len(free))
+			}
+			t := &free[0]
+			t.row, t.sum = Row{r.Run, &t.sum}, record.Summary{RunID: r.RunID, Phase: r.Phase, Seconds: r.Seconds}
+			totals, free = append(totals, &t.row), free[1:]
+		}
+		t := totals[i]
+		t.Errors += r.Errors
+		if !omitsEnds || !metric.OpEnds(r.Op) {
+			t.Ops += r.Ops
+			t.Throughput += r.Throughput
+		}
+	}
+	return totals
+}
+
+// totalThroughput is Estimate(Totals(rows), Throughput), without a summary for each total.
+func totalThroughput(rows []*Row) stats.Estimate {
+	if slices.ContainsFunc(rows, ReusedCluster) {
+		return Estimate(Totals(rows), Throughput)
+	}
+	rows = countedRows(rows)
+	phases := runPhasesOf(rows)
+	sums := make([]float64, 0, phases.runs)
+	for _, r := range rows {
+		if Watched(r.Op) {
+			continue
+		}
+		i, first := phases.of(r)
+		if first {
+			sums = append(sums, 0)
+		}
+		sums[i] += r.Throughput
+	}
+	return stats.Average(sums, usesGeometricMean(rows))
+}
+
+// seriesIndex finds the parts of a series without a linear search, because imported
+// benchmarks can have thousands of parts. The fields of [Series] are exported, so the
+// methods of Series fall back to a search if a caller has built or changed the series.
+type seriesIndex struct {
+	operations map[Part]int // by Part.Key
+	phases     map[string]int
+	rows       map[string][]*Row // by phase
+	rowCount   int
+}
+
+// Summarize computes the operations and the phases of a series from its rows.
+func (s *Series) Summarize(phases []string, latency bool) {
+	s.index = seriesIndex{map[Part]int{}, map[string]int{}, rowsByPhase(s.Rows), len(s.Rows)}
+	for i, of := range selection.GroupBy(s.Rows, "phase", selection.ClientGroup, "op") {
+		s.index.operations[of.Rows[0].Part()] = i
+		s.Operations = append(s.Operations, operation(of.Rows[0].Part(), of.Rows, latency))
+	}
+	for i, phase := range phases {
+		s.index.phases[phase] = i
+		s.Phases = append(s.Phases, phaseOf(phase, s.index.rows[phase]))
+		s.Groups = append(s.Groups, groupsOf(phase, s.index.rows[phase])...)
+	}
+}
+
+// InPhase returns the rows of one phase.
+func (s *Series) InPhase(phase string) []*Row {
+	if s.index.rowCount != len(s.Rows) {
+		return rowsByPhase(s.Rows)[phase]
+	}
+	return s.index.rows[phase]
+}
+
+func rowsByPhase(rows []*Row) map[string][]*Row {
+	of := map[string][]*Row{}
+	for _, g := range selection.GroupBy(rows, "phase") {
+		of[g.Values[0]] = g.Rows
+	}
+	return of
+}

@@ -1,0 +1,176 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// Caveat is a warning about a comparison. A caveat is either computed from the results, or
+// is a group of similar warnings from individual runs. A group has the severity and values
+// of its worst member.
+type Caveat struct {
+	record.Warning
+	Workload string     `json:"workload,omitempty"` // name@version; empty if it is not about one workload
+	Runs     int        `json:"runs,omitempty"`     // the number of runs in a group; 0 for a computed caveat
+	Affects  []Affected `json:"affects,omitempty"`  // empty if it is about no particular result
+}
+
+// Affected names results that a caveat applies to. An empty field matches everything.
+type Affected struct {
+	Workload string          `json:"workload,omitempty"`
+	Series   string          `json:"series,omitempty"` // see Series.Name
+	Phase    string          `json:"phase,omitempty"`
+	Group    string          `json:"group,omitempty"` // the client group
+	Op       string          `json:"op,omitempty"`
+	Severity record.Severity `json:"severity"` // the severity for these results, which may be lower than the caveat's severity
+}
+
+// String returns the caveat as it is printed, with its severity and code.
+func (c Caveat) String() string { return warning.Line(c.Warning) }
+
+// SeverityFor returns the caveat's severity for one result, or "" if the caveat does not
+// affect that result. An empty Op in the part stands for all operations of the phase
+// together.
+func (c Caveat) SeverityFor(workload, series string, part Part) record.Severity {
+	matches := func(field, value string) bool { return field == "" || value == "" || field == value }
+	var worst record.Severity
+	for _, a := range c.Affects {
+		inSeries := matches(a.Workload, workload) && matches(a.Series, series)
+		inPart := matches(a.Phase, part.Phase) && matches(a.Group, part.Group) && matches(a.Op, part.Op)
+		if inSeries && inPart && warning.Weight(a.Severity) > warning.Weight(worst) {
+			worst = a.Severity
+		}
+	}
+	return worst
+}
+
+// NewCaveat wraps a computed warning. An affected result that has no severity inherits the
+// severity of the warning.
+func NewCaveat(w record.Warning, affects ...Affected) []Caveat {
+	for i := range affects {
+		if affects[i].Severity == "" {
+			affects[i].Severity = w.Severity
+		}
+	}
+	return []Caveat{{Warning: w, Affects: affects}}
+}
+
+// Everything is the [Affected] value that matches all results of a workload.
+var Everything = Affected{}
+
+// Own attributes computed caveats to the workload.
+func (l *Workload) Own(caveats []Caveat) []Caveat {
+	for i := range caveats {
+		caveats[i].Workload = l.Ref()
+		for j := range caveats[i].Affects {
+			caveats[i].Affects[j].Workload = l.Ref()
+		}
+	}
+	return caveats
+}
+
+// Ranked joins lists of caveats and sorts them, the most severe first. Caveats of equal
+// severity keep their order.
+func Ranked(lists ...[]Caveat) []Caveat {
+	// A cold store comes first within its severity, because it certainly biases one side.
+	var cold, others []Caveat
+	for _, c := range slices.Concat(lists...) {
+		if c.Code == warning.ColdStore.Code {
+			cold = append(cold, c)
+		} else {
+			others = append(others, c)
+		}
+	}
+	all := slices.Concat(cold, others)
+	slices.SortStableFunc(all, func(a, b Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
+	return all
+}
+
+func Lines(caveats []Caveat) []string {
+	var all []string
+	for _, c := range caveats {
+		all = append(all, c.String())
+	}
+	return all
+}
+
+func Messages(caveats []Caveat) []string {
+	var all []string
+	for _, c := range caveats {
+		all = append(all, c.Message)
+	}
+	return all
+}
+
+// NoteSkipped adds warnings about workloads that are not compared.
+func (c *Comparison) NoteSkipped(warnings ...record.Warning) {
+	for _, w := range warnings {
+		c.Absent, c.Caveats = append(c.Absent, warning.Line(w)), Ranked(c.Caveats, NewCaveat(w))
+	}
+}
+
+// addCaveats fills in the warnings of the comparison and its workloads. The workloads'
+// names must be final.
+func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
+	all := RunCaveats(runs, c.Workloads...)
+	for _, l := range c.Workloads {
+		own := all
+		if len(c.Workloads) > 1 {
+			own = RunCaveats(l.Runs, l)
+		}
+		l.Warnings, l.RunWarnings = Lines(l.Own(l.computed)), runWarningLines(own)
+		l.Caveats = Ranked(l.computed, own)
+		c.Caveats = append(c.Caveats, l.computed...)
+	}
+	c.Corrupt = corrupt
+	c.RunWarnings = slices.Concat(Lines(corrupt), runWarningLines(all))
+	c.Caveats = Ranked(c.Caveats, corrupt, all)
+}
+
+// CorruptRun is a selected run that could not be read.
+type CorruptRun struct {
+	Id      int64
+	Archive string // empty unless two archives are compared
+}
+
+func (m Measured) CorruptCaveats() (caveats []Caveat) {
+	for _, run := range m.Corrupt {
+		caveats = append(caveats, NewCaveat(warning.RunCorrupt.New(warning.String("archive", run.Archive), warning.ID("run", run.Id)))...)
+	}
+	for _, text := range m.Damaged {
+		caveats = append(caveats, NewCaveat(warning.FromText(text))...)
+	}
+	return caveats
+}
+
+// SeriesCaveat is a caveat that finds the results of a series without reading all of Affects,
+// which can name thousands of series.
+type SeriesCaveat struct {
+	Caveat
+	BySeries map[string][]Affected // by Affected.Series
+}
+
+func BySeries(caveats []Caveat) []SeriesCaveat {
+	all := make([]SeriesCaveat, len(caveats))
+	for i, c := range caveats {
+		all[i] = SeriesCaveat{c, map[string][]Affected{}}
+		for _, a := range c.Affects {
+			all[i].BySeries[a.Series] = append(all[i].BySeries[a.Series], a)
+		}
+	}
+	return all
+}
+
+// SeverityOf is [Caveat.SeverityFor].
+func (c SeriesCaveat) SeverityOf(workload, series string, part Part) record.Severity {
+	if series == "" {
+		return c.SeverityFor(workload, series, part)
+	}
+	own, general := Caveat{Affects: c.BySeries[series]}.SeverityFor(workload, series, part), Caveat{Affects: c.BySeries[""]}.SeverityFor(workload, series, part)
+	if warning.Weight(general) > warning.Weight(own) {
+		return general
+	}
+	return own
+}

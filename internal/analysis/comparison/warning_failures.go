@@ -1,0 +1,219 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// failed warns of failed operations. It returns one warning per series and operation, or a
+// single warning if there would be too many. The warning for the worst case includes the
+// most frequent error.
+func failed(l *Workload, why failureIndex) []Caveat {
+	const few = 6
+	type of struct {
+		series *Series
+		op     *Operation
+		share  float64
+	}
+	var all []of
+	worst := 0
+	for _, s := range l.Series {
+		for i := range s.Operations {
+			o := &s.Operations[i]
+			if o.Errors == 0 {
+				continue
+			}
+			all = append(all, of{s, o, float64(o.Errors) / float64(o.Ops+o.Errors)})
+			if all[len(all)-1].share > all[worst].share {
+				worst = len(all) - 1
+			}
+		}
+	}
+	var caveats []Caveat
+	var affects []Affected
+	for i, f := range all {
+		var reason string
+		var count int64
+		if i == worst {
+			reason, count = why.mostFrequent(f.op.Rows)
+		}
+		w := warning.OperationsFailed.New(
+			warning.Phase(f.op.Phase),
+			warning.Ops(f.op.Rows[0].Part().Label()),
+			warning.Int("failed", f.op.Errors),
+			warning.Int("total", f.op.Ops+f.op.Errors),
+			warning.Fraction(f.share),
+			warning.Int("most_common", count),
+			warning.Detail(reason),
+			warning.Int("cases", len(all)).If(len(all) > few),
+		)
+		// A phase with `until-recovered` consists mostly of its outage.
+		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.EndsPhase }) {
+			w.Severity = record.SeverityNote
+		}
+		if l.AboutAnomalies() && f.op.Rows[0].HasFaultsIn(f.op.Phase) && metric.Of(l.Answers.Figures[0]).Anomaly {
+			w.Severity = record.SeverityNote // the operations only keep the store busy
+		}
+		if w.Severity == record.SeverityInvalid && f.series.recoveredIn(f.op.Phase) {
+			w.Severity = record.SeverityCaution
+		}
+		at := Affected{Series: f.series.Name, Phase: f.op.Phase, Group: f.op.Group, Op: f.op.Op, Severity: w.Severity}
+		caveats, affects = append(caveats, NewCaveat(warning.Named(f.series.Name, w), at)...), append(affects, at)
+	}
+	if len(all) > few {
+		return NewCaveat(caveats[worst].Warning, affects...)
+	}
+	return caveats
+}
+
+// failureIndex indexes errors by run, phase and operation.
+type failureIndex map[failing][]record.Failure
+
+type failing struct {
+	run       int64
+	phase, op string
+}
+
+func indexFailures(failures []record.Failure) failureIndex {
+	r := failureIndex{}
+	for _, f := range failures {
+		of := failing{f.RunID, f.Phase, f.Op}
+		r[of] = append(r[of], f)
+	}
+	return r
+}
+
+// mostFrequent returns the most common error of rows and its count, or "" if none is known.
+func (r failureIndex) mostFrequent(rows []*Row) (reason string, count int64) {
+	counts := map[string]int64{}
+	most := ""
+	for _, row := range rows {
+		if row.Group != "" && r.total(row) != row.Errors {
+			return "", 0 // errors are not archived by client group, and this operation also failed in another group
+		}
+		for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
+			said := f.Said()
+			counts[said] += f.Count
+			if n := counts[said]; n > counts[most] || n == counts[most] && said < most {
+				most = said
+			}
+		}
+	}
+	return most, counts[most]
+}
+
+// total counts the failures of a row's operation in all client groups.
+func (r failureIndex) total(row *Row) (n int64) {
+	for _, f := range r[failing{row.RunID, row.Phase, row.Op}] {
+		n += f.Count
+	}
+	return n
+}
+
+// compares reports whether a run is compared.
+func (m *Measured) compares(run *Run) bool {
+	return m.Whatever || run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
+}
+
+// incomplete warns of runs that are excluded because they did not complete. A run that was merely
+// interrupted and then repeated says nothing about the store, and leaves no result missing.
+func (m *Measured) incomplete(runs []*Run) []Caveat {
+	byExperiment := map[int64][]*Run{}
+	for _, run := range runs {
+		byExperiment[run.Experiment] = append(byExperiment[run.Experiment], run)
+	}
+	wasRepeated := func(run *Run) bool {
+		repeats := func(other *Run) bool { return other.Position == run.Position && other.ID > run.ID && m.compares(other) }
+		return run.Position >= 0 && slices.ContainsFunc(byExperiment[run.Experiment], repeats)
+	}
+	counts := map[record.State]int{}
+	n, broken, first := 0, 0, ""
+	for _, run := range runs {
+		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
+			continue
+		}
+		explained := run.KilledForMemory() && run.Verified != record.Violated // see warnMemoryKills
+		if run.State != record.Complete && !m.compares(run) && !explained {
+			counts[run.State]++
+			n++
+			if run.Verified != record.Violated {
+				continue
+			}
+			if broken++; broken == 1 {
+				first = fmt.Sprintf("run %d of %s", run.ID, run.Store)
+			}
+		}
+	}
+	if n == 0 {
+		return nil
+	}
+	var states []string
+	for _, state := range []record.State{record.Failed, record.Interrupted, record.Running} {
+		if counts[state] > 0 {
+			states = append(states, fmt.Sprintf("%d %s", counts[state], state))
+		}
+	}
+	return NewCaveat(warning.RunsIncomplete.New(warning.Count("runs", len(runs), "selected run"), warning.String("states", strings.Join(states, ", ")),
+		warning.Int("violations", broken), warning.String("first", first)))
+}
+
+// warnLostNodes warns of complete runs that are excluded because they lost a node.
+func (m *Measured) warnLostNodes(runs []*Run) []Caveat {
+	lost := 0
+	for _, run := range runs {
+		if run.State == record.Complete && run.LostNodes > 0 && !m.compares(run) {
+			lost++
+		}
+	}
+	if lost == 0 {
+		return nil
+	}
+	return NewCaveat(warning.RunsLostNodes.New(warning.Count("runs", lost, "run")))
+}
+
+// WarnMemoryKills names each store and memory limit at which a node was killed, the highest limit first.
+func WarnMemoryKills(runs []*Run) []Caveat {
+	if !slices.ContainsFunc(runs, (*Run).KilledForMemory) {
+		return nil
+	}
+	var kills []string
+	for _, store := range selection.GroupBy(runs, "store") {
+		var limits []string
+		for _, g := range slices.Backward(selection.GroupBy(store.Rows, dimension.NodeMemory.Key)) {
+			survived := slices.DeleteFunc(slices.Clone(g.Rows), (*Run).KilledForMemory)
+			killed := len(g.Rows) - len(survived)
+			if killed > 0 {
+				limits = append(limits, fmt.Sprintf("%s (%d of %s)", g.Values[0], killed, format.Count(len(g.Rows), "run")))
+			}
+		}
+		if limits != nil {
+			kills = append(kills, store.Values[0]+" at "+finding.List(limits))
+		}
+	}
+	return NewCaveat(warning.RunsOutOfMemory.New(warning.String("kills", strings.Join(kills, "; "))))
+}
+
+// MemoryKills returns the message of warnMemoryKills for the selected runs, or "".
+func (c *Comparison) MemoryKills() string {
+	return strings.Join(Messages(WarnMemoryKills(c.SelectedRuns)), "")
+}
+
+// Nothing explains why there is nothing to compare.
+func (c *Comparison) Nothing() string {
+	switch {
+	case c.LeftOut != "":
+		return c.LeftOut
+	case c.Selected == 1:
+		return "the selected run is not complete: `benchctl runs` shows its state"
+	}
+	return fmt.Sprintf("none of the %s is complete: `benchctl runs` shows their states", format.Count(c.Selected, "selected run"))
+}

@@ -1,0 +1,33 @@
+package comparison
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+// OmittedPhases returns a warning for each optional phase that the run's store or setup could
+// not execute, in the order of the phases. The warning's Phase is the name of the phase, and its
+// Strings["reason"] is a clause such as "the plugin does not support defragment". An omitted
+// phase has no results and no targets.
+func (r *Run) OmittedPhases() []record.Warning {
+	return slices.DeleteFunc(slices.Clone(r.WarningDetails), func(w record.Warning) bool { return w.Code != warning.PhaseOmitted.Code })
+}
+
+// Executed returns the clients of the phases that the run did not omit.
+func (r *Run) Executed(clients []target.Clients) []target.Clients {
+	omitted := r.OmittedPhases()
+	return slices.DeleteFunc(slices.Clone(clients), func(c target.Clients) bool {
+		return slices.ContainsFunc(omitted, func(w record.Warning) bool { return w.Phase == c.Phase })
+	})
+}
+
+// Unfilled returns the message of the warning that a fill did not create all keys, or "".
+func (r *Run) Unfilled() string {
+	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.FillIncomplete.Code }); i >= 0 {
+		return r.WarningDetails[i].Message
+	}
+	return ""
+}

@@ -1,0 +1,75 @@
+package comparison
+
+import (
+	"fmt"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// shortPhaseLimit is the duration below which a phase is short. The texts of [warning.ShortPhase] state it too,
+// as does its sentence in internal/view/plot/warnings_text.go.
+const shortPhaseLimit = time.Second
+
+// warnShortPhases warns of measured phases that, in most runs, were too short to check for warm-up or
+// background load.
+func (m Measured) warnShortPhases(l *Workload) []Caveat {
+	planned := m.plannedDurations()
+	var affects []Affected
+	var phases []string
+	type count struct{ short, all int }
+	counts := map[string]*count{}
+	for _, phase := range l.Phases {
+		counts[phase] = &count{}
+	}
+	for _, r := range l.Rows {
+		c := counts[r.Phase]
+		c.all++
+		if r.Seconds < shortPhaseLimit.Seconds() && r.Origin == nil && planned(r) < shortPhaseLimit {
+			c.short++
+		}
+	}
+	for _, phase := range l.Phases {
+		if c := counts[phase]; 2*c.short > c.all {
+			phases = append(phases, `"`+phase+`"`)
+			affects = append(affects, Affected{Phase: phase})
+		}
+	}
+	if len(phases) == 0 {
+		return nil
+	}
+	noun := "phase "
+	if len(phases) > 1 {
+		noun = "phases "
+	}
+	return NewCaveat(warning.ShortPhase.New(warning.String("phases", noun+JoinFew(phases, ", "))), affects...)
+}
+
+// plannedDurations returns a function that gives the configured duration (`for`) of a
+// row's phase in a complete run, or 0. A row's own duration ends with the last operation,
+// which in an open loop can be well before the end of the phase.
+func (m Measured) plannedDurations() func(*Row) time.Duration {
+	byParams := map[string]map[string]time.Duration{} // many runs share the same parameters
+	byConfiguration := map[*Run]map[string]time.Duration{}
+	return func(r *Row) time.Duration {
+		if r.State != record.Complete {
+			return 0
+		}
+		durations, known := byConfiguration[r.Configured()]
+		if !known {
+			id := fmt.Sprint(r.WorkloadSHA256, r.Params)
+			if d := m.Definitions[r.WorkloadSHA256]; d != nil && byParams[id] == nil {
+				byParams[id] = map[string]time.Duration{}
+				if bound, _, err := d.Bind(r.Params); err == nil { // binding fails if the definition is for another version of the workload language
+					for _, p := range bound.Phases {
+						byParams[id][p.Name] = p.For
+					}
+				}
+			}
+			durations = byParams[id]
+			byConfiguration[r.Configured()] = durations
+		}
+		return durations[r.Phase]
+	}
+}

@@ -1,0 +1,160 @@
+package comparison
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// unlikeWork warns of series that send other requests for an operation than the series that
+// they are compared with. Equal guarantees do not rule that out.
+func unlikeWork(l *Workload) []Caveat {
+	reads := func(op string) bool { return UsageOf(op)&UsesReads != 0 }
+	var caveats []Caveat
+	if stores, affects := l.onlySome(driver.NoteSyncedReads, reads); len(affects) > 0 {
+		caveats = NewCaveat(warning.SyncedReads.New(warning.String("stores", stores)), affects...)
+	}
+	return append(caveats, substitutes(l)...)
+}
+
+// substitutes warns of the operations that a driver or the recipe builds, if another series has them natively.
+func substitutes(l *Workload) (caveats []Caveat) {
+	type provision struct {
+		locks         bool
+		native, built []string // stores
+		affects       []Affected
+	}
+	var features []string
+	provisions := map[string]*provision{}
+	for _, part := range l.Parts {
+		op, err := sample.ParseOp(part.Op)
+		if err != nil {
+			continue
+		}
+		var feature string
+		bySupport := map[driver.Support][]*Series{}
+		for _, s := range l.Series {
+			var support driver.Support
+			feature, support = s.Rows[0].featureOf(op, part)
+			if support != "" && s.Operation(part) != nil {
+				bySupport[support] = append(bySupport[support], s)
+			}
+		}
+		if len(bySupport[driver.BuiltIn]) == 0 || len(bySupport[driver.ByDriver]) == 0 {
+			continue
+		}
+		if provisions[feature] == nil {
+			features = append(features, feature)
+			provisions[feature] = &provision{locks: op.Locks()}
+		}
+		p := provisions[feature]
+		for _, s := range bySupport[driver.BuiltIn] {
+			p.native = append(p.native, s.Rows[0].Store)
+		}
+		for _, s := range bySupport[driver.ByDriver] {
+			p.built = append(p.built, s.Rows[0].Store)
+			p.affects = append(p.affects, Affected{Series: s.Name, Phase: part.Phase, Group: part.Group, Op: part.Op})
+		}
+	}
+	list := func(stores []string) string {
+		return finding.List(slices.Compact(slices.Sorted(slices.Values(stores))))
+	}
+	for _, feature := range features {
+		p := provisions[feature]
+		w := warning.BuiltByDriver.New(warning.String("feature", feature), warning.String("stores", list(p.built)))
+		if p.locks {
+			w = warning.NativeLock.New(warning.String("primitive", feature), warning.String("stores", list(p.native)), warning.String("others", list(p.built)))
+		}
+		caveats = append(caveats, NewCaveat(w, p.affects...)...)
+	}
+	return caveats
+}
+
+// featureOf names the feature that an operation measures, and says who provided it in the run.
+func (r *Run) featureOf(op sample.Op, part Part) (string, driver.Support) {
+	if op.Locks() {
+		return primitiveOf(op), r.lockSupport(op, part)
+	}
+	return published.FeatureOf(op, published.Features(r.Run, r.Guarantees.Features))
+}
+
+// primitiveOf returns the name of the operation that takes the lock which `op` takes or releases.
+func primitiveOf(op sample.Op) string {
+	if op.Ends() {
+		op = sample.OpLock
+	}
+	return op.String()
+}
+
+// lockSupport says whether a lock or an election was native or the recipe. Runs from before the notes
+// could only use the recipe, but an imported result may have used anything.
+func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
+	native := slices.Contains(r.Guarantees.Notes, warning.NativeNote(primitiveOf(op)))
+	recipe := slices.Contains(r.Guarantees.Notes, warning.RecipeNote(primitiveOf(op)))
+	switch {
+	case native && recipe:
+		return r.lockSupportIn(part)
+	case native:
+		return driver.BuiltIn
+	case recipe || r.Origin == nil:
+		return driver.ByDriver
+	}
+	return ""
+}
+
+// lockSupportIn asks the workload's definition, for a run that used both kinds of locks.
+func (r *Run) lockSupportIn(part Part) driver.Support {
+	if r.ComparedIn == nil || r.ComparedIn.Definition == nil {
+		return ""
+	}
+	bound, _, err := r.ComparedIn.Definition.Bind(r.Params)
+	if err != nil {
+		return ""
+	}
+	i := slices.IndexFunc(bound.Phases, func(p load.Phase) bool { return p.Name == part.Phase })
+	switch {
+	case i < 0:
+		return ""
+	case bound.Phases[i].Native:
+		return driver.BuiltIn
+	}
+	return driver.ByDriver
+}
+
+// onlySome returns the stores whose runs have a note in their guarantees, and their results
+// for the matching operations. It returns no results if all runs have the note, or none.
+func (l *Workload) onlySome(note string, matches func(op string) bool) (stores string, affects []Affected) {
+	lacks := func(r *Run) bool { return !slices.Contains(r.Guarantees.Notes, note) }
+	noted := slices.ContainsFunc(l.Runs, func(r *Run) bool { return !lacks(r) })
+	if !noted || !slices.ContainsFunc(l.Runs, lacks) {
+		return "", nil
+	}
+	for _, s := range l.Series {
+		for _, o := range s.Operations {
+			if matches(o.Op) && slices.ContainsFunc(o.Rows, func(r *Row) bool { return !lacks(r.Run) }) {
+				affects = append(affects, Affected{Series: s.Name, Phase: o.Phase, Group: o.Group, Op: o.Op})
+			}
+		}
+	}
+	var names []string
+	for _, store := range selection.GroupBy(l.Runs, "store") {
+		name := store.Values[0]
+		own := slices.DeleteFunc(slices.Clone(store.Rows), lacks)
+		if len(own) == 0 {
+			continue
+		}
+		if which := distinction(own, store.Rows, func(r *Run) string { return strconv.FormatBool(lacks(r)) }); which != "" {
+			name += " (" + which + ")"
+		}
+		names = append(names, name)
+	}
+	return strings.Join(names, ", "), affects
+}

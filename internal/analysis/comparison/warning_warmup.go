@@ -1,0 +1,115 @@
+package comparison
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// SteadySource is a Source that knows which runs were not measured at steady state.
+type SteadySource interface {
+	Unsettled(ctx context.Context, ids ...int64) (map[int64]bool, error)
+}
+
+func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) (err error) {
+	if s, ok := from.(SteadySource); ok {
+		m.Unsettled, err = s.Unsettled(ctx, ids...)
+	}
+	return err
+}
+
+func CountUnsettled(runs []*Run) (n int) {
+	for _, r := range runs {
+		if r.Unsettled {
+			n++
+		}
+	}
+	return n
+}
+
+// laterRise says in how many runs throughput rose while it was measured. Their warm-ups may have
+// been announced as steady.
+func laterRise(runs []*Run) string {
+	n := 0
+	for _, r := range runs {
+		if slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return w.Code == warning.ThroughputRising.Code }) {
+			n++
+		}
+	}
+	return format.If(n > 0, ": throughput rose after the warm-up in "+format.Integer(n))
+}
+
+// unsettled warns of each series in which some runs had not reached steady state.
+func unsettled(l *Workload) []Caveat {
+	if CountUnsettled(l.Runs) == 0 {
+		return nil
+	}
+	var series []string
+	var affects []Affected
+	for _, g := range selection.GroupBy(l.Runs, l.Keys...) {
+		if n := CountUnsettled(g.Rows); n > 0 {
+			seriesName := selection.Name(l.Keys, g.Values)
+			series = append(series, fmt.Sprintf("%s (%s of %s%s)", seriesName, format.Integer(n), format.Count(len(g.Rows), "run"), laterRise(g.Rows)))
+			affects = append(affects, Affected{Series: seriesName})
+		}
+	}
+	return NewCaveat(warning.NotSteady.New(warning.String("series", JoinFew(series, "; "))), affects...)
+}
+
+// warnCold warns of each JIT-compiled store that was measured cold in an experiment of its own. Its runs have
+// no such warning, because nothing was compared with them then.
+func warnCold(l *Workload) (caveats []Caveat) {
+	if l.Definition == nil || !selection.Varies(l.Runs, "store") {
+		return nil
+	}
+	alone := map[int64]bool{}
+	for _, g := range selection.GroupBy(l.Runs, "experiment") {
+		alone[g.Rows[0].Experiment] = !selection.Varies(g.Rows, "store")
+	}
+	unwarned := func(r *Row) bool {
+		return alone[r.Experiment] && r.Warned(warning.ColdStore.Code).Code == ""
+	}
+	for _, store := range selection.GroupBy(OnePerConfiguration(l.Runs), "store") {
+		var affects []Affected
+		var least driver.WarmUp
+		for _, s := range l.Series {
+			i := slices.IndexFunc(s.Rows, unwarned)
+			if s.Store == store.Values[0] && i >= 0 && l.wasCold(s.Rows[i].Run) {
+				affects = append(affects, Affected{Series: s.Name})
+				least = published.MinWarmUp(s.Rows[i].Run.Run, s.Rows[i].Setup)
+			}
+		}
+		if affects != nil {
+			caveats = append(caveats, NewCaveat(experiment.ColdStartWarning(store.Values[0], least), affects...)...)
+		}
+	}
+	return caveats
+}
+
+// wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
+func (l *Workload) wasCold(r *Run) bool {
+	least := published.MinWarmUp(r.Run, r.Setup)
+	if least == (driver.WarmUp{}) {
+		return false
+	}
+	var history experiment.ColdStartHistory
+	for _, earlier := range l.Runs {
+		if r.Cluster == 0 || earlier.Cluster != r.Cluster || earlier.ID >= r.ID {
+			continue
+		}
+		bound, _, err := l.Definition.Bind(earlier.Params)
+		if err == nil {
+			history = history.With(bound.WithMinimumWarmUp(least.Time, least.Ops))
+		}
+	}
+	bound, _, err := l.Definition.Bind(r.Params)
+	return err == nil && history.LeavesCold(bound.WithMinimumWarmUp(least.Time, least.Ops), r.Threads, least)
+}

@@ -1,0 +1,176 @@
+package comparison
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.
+func (l *Workload) CountsOneOf(total Part) bool {
+	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != total.Phase || p.Group != total.Group })
+	return len(parts) > 1 && len(CountedParts(parts)) == 1
+}
+
+// PhaseTotals returns Totals(l.Rows).
+func (l *Workload) PhaseTotals() []*Row {
+	if l.totals == nil {
+		return Totals(l.Rows)
+	}
+	return l.totals
+}
+
+// SoleOperationIn returns the part of a phase with one ranked operation, or else a part for the whole phase.
+func (l *Workload) SoleOperationIn(phase string) Part {
+	parts := slices.DeleteFunc(slices.Clone(l.RankedParts()), func(p Part) bool { return p.Phase != phase })
+	if len(parts) == 1 {
+		return parts[0]
+	}
+	return Part{Phase: phase}
+}
+
+// SharedSize returns the node and thread counts that all runs share.
+func (l *Workload) SharedSize() (size finding.Position) {
+	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
+		key := finding.MatrixKeys[dim]
+		if value := l.Runs[0].Value(key); value != "0" && !selection.Varies(l.Runs, key) {
+			size[dim] = value
+		}
+	}
+	return size
+}
+
+// Workload holds the results of one workload version. Results of different versions are not
+// comparable.
+type Workload struct {
+	Name        string           `json:"workload"`
+	Version     int              `json:"version"`
+	SHA256      string           `json:"sha256"`
+	Compared    int              `json:"compared"` // number of runs
+	From        time.Time        `json:"from"`     // From and Until are the start times of the first and last runs
+	Until       time.Time        `json:"until"`
+	Interval    string           `json:"interval"`
+	Keys        []string         `json:"keys"`            // the keys that distinguish the series
+	Question    string           `json:"-"`               // the workload's summary, if its definition can be parsed
+	Answers     workload.Answers `json:"answers"`         // the primary metrics
+	Bound       string           `json:"bound,omitempty"` // the rate search's latency target, if equal in all runs
+	Parts       []Part           `json:"parts"`
+	Phases      []string         `json:"phases"`
+	Faults      []Part           `json:"faults,omitempty"` // injected faults; Part.Op is ACTION:TARGET
+	Series      []*Series        `json:"series"`
+	Guarantees  []string         `json:"guarantees"`
+	Verified    []string         `json:"verified,omitempty"`
+	Warnings    []string         `json:"warnings,omitempty"`     // computed from the results
+	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
+	Caveats     []Caveat         `json:"caveats,omitempty"`      // Warnings and RunWarnings in structured form, the most severe first
+	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
+	Mixture     []string         `json:"-"`                      // the Warnings about pooled experiments
+	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
+	Runs        []*Run           `json:"-"`                      // the compared runs
+	Rows        []*Row           `json:"-"`
+	Params      map[string]Param `json:"params,omitempty"` // set only on request: see difference.Needs.Params
+
+	// Pipelining describes the requests in flight per session, if threads shared sessions.
+	Pipelining string `json:"pipelining,omitempty"`
+
+	Details Details `json:"-"` // filled in by Detail
+
+	computed      []Caveat    // Warnings in structured form
+	SelectedRuns  []*Run      `json:"-"` // all selected runs, complete or not
+	Requested     []string    `json:"-"` // metrics; see difference.Needs.Metrics
+	Thresholds    []Threshold `json:"-"` // in a history, these give a direction to metrics that have none
+	InHistoryGate bool        `json:"-"`
+	NoScaling     bool        `json:"-"` // see difference.Needs.NoScaling
+	namesake      bool        // another workload has the same name and version
+	united        string      // the joined references of merged workloads; see unite
+
+	Definition *workload.Definition `json:"-"` // nil if it cannot be parsed
+
+	Experiments *mixture         `json:"-"` // nil unless the runs belong to several experiments; see Workload.Basis
+	Source      *mixture         `json:"-"` // set if the workload has only some of the selected runs, or is reconciled
+	Choice      runchoice.Choice `json:"-"` // those runs, if package runchoice chose them
+
+	GatedResults map[int64]int `json:"-"` // nil unless a query's thresholds apply; see runchoice.ForGate
+
+	Lead targetLead `json:"-"` // empty unless targets are required
+
+	totals    []*Row    // see Workload.PhaseTotals
+	named     []string  // the keys whose values the selection names
+	UserOrder UserOrder `json:"-"`
+}
+
+// Part identifies one operation in one measured phase, or in one client group of that phase.
+type Part struct {
+	Phase string `json:"phase"`
+	Group string `json:"group,omitempty"` // the client group
+	Op    string `json:"op"`
+	Name  string `json:"name"` // see Label; prefixed with its phase if it occurs in several
+}
+
+// Answering returns the parts that the workload's primary metrics cover.
+func (l *Workload) Answering() []Part {
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.Answers.Of(p.Phase, p.Op) })
+}
+
+// AnsweringOf returns the parts (fault kinds or operations) to which a primary metric
+// applies.
+func (l *Workload) AnsweringOf(f workload.Figure) []Part {
+	if !f.OfFaults() {
+		return l.Answering()
+	}
+	of := func(p Part) bool { return len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, p.Phase) }
+	if !slices.ContainsFunc(l.Suffered(), of) { // the listed phases are meant for the other metrics
+		return l.Suffered()
+	}
+	return slices.DeleteFunc(l.FaultsWith(string(f), l.Suffered()), func(p Part) bool { return !of(p) })
+}
+
+// Executed returns the parts that threads executed. It excludes watch deliveries, which have no
+// per-thread throughput.
+func (l *Workload) Executed() []Part {
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return Watched(p.Op) })
+}
+
+// Counted returns the parts that [Totals] adds up.
+func (l *Workload) Counted() []Part { return CountedParts(l.Executed()) }
+
+func CountedParts(parts []Part) []Part {
+	return metric.CountedOps(parts, func(p Part) string { return p.Op })
+}
+
+// Ref returns name@version. It appends the hash if another workload in the comparison has
+// the same name and version.
+func (l *Workload) Ref() string {
+	if l.united != "" {
+		return l.united
+	}
+	if l.namesake {
+		return fmt.Sprintf("%s@%d (sha256 %.8s…)", l.Name, l.Version, l.SHA256)
+	}
+	return fmt.Sprintf("%s@%d", l.Name, l.Version)
+}
+
+// FileName returns a name for the workload that is unique in the comparison and safe to use in a
+// file name, even if the workload was imported.
+func (l *Workload) FileName() string {
+	name := format.FileName(l.Name)
+	if l.namesake || name != l.Name {
+		return fmt.Sprintf("%s-%d-%s", name, l.Version, format.FileName(fmt.Sprintf("%.8s", l.SHA256)))
+	}
+	return fmt.Sprintf("%s-%d", name, l.Version)
+}
+
+// Mixed reports whether the workload is a single phase with several operations, whose
+// throughputs can be summed. The throughputs of different client groups are not summed.
+func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 && !l.Grouped() }
+
+// Watched reports whether op is a watch delivery, which no thread executes.
+func Watched(op string) bool { return op == sample.OpWatch.String() }

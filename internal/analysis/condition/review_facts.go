@@ -1,0 +1,90 @@
+package condition
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file answers the questions that the views of a review have about it.
+
+// ReviewSource returns the newest sizing or comparison of a workload in a review, or nil. The review may be nil.
+func ReviewSource(r *conclusion.Review, l *conclusion.Workload, sizing bool) *conclusion.ReviewSource {
+	if r == nil {
+		return nil
+	}
+	for _, source := range r.Sources {
+		if source.Sizing == sizing && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+			return source
+		}
+	}
+	return nil
+}
+
+// ReviewListsExperiments reports whether a selection names its experiments or runs by number.
+func ReviewListsExperiments(e *selection.Expression) bool {
+	return slices.ContainsFunc(e.Terms(), func(term *selection.Expression) bool {
+		keys := term.Keys()
+		return (slices.Contains(keys, "experiment") || slices.Contains(keys, "run")) && !strings.HasPrefix(term.String(), "NOT ")
+	})
+}
+
+// ReviewRows returns the rows that are printed.
+func ReviewRows(r *conclusion.Review) []scorecard.Row {
+	return slices.DeleteFunc(slices.Clone(r.Rows), func(row scorecard.Row) bool { return row.Omitted })
+}
+
+// ReviewDoubts returns the doubts, apart from one that a sentence above them states.
+func ReviewDoubts(r *conclusion.Review, stated string) []string {
+	return slices.DeleteFunc(slices.Clone(r.Doubts), func(doubt string) bool { return doubt == stated })
+}
+
+// ReviewNotes splits the notes into the conditions of the rows and the rest.
+func ReviewNotes(r *conclusion.Review) (conditions, others []string) {
+	n := len(r.Sources)
+	if len(SharedInReview(r)) > 0 {
+		n++
+	}
+	n = min(n, len(r.Notes))
+	return r.Notes[:n], r.Notes[n:]
+}
+
+// SharedInReview returns the conditions that several sources all have.
+func SharedInReview(r *conclusion.Review) []conclusion.ReviewCondition {
+	if len(r.Sources) < 2 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(r.Sources[0].Conditions), func(c conclusion.ReviewCondition) bool {
+		return slices.ContainsFunc(r.Sources, func(s *conclusion.ReviewSource) bool { return !slices.Contains(s.Conditions, c) })
+	})
+}
+
+// ReviewNames returns the names of a review's stores.
+func ReviewNames(r *conclusion.Review) storename.Names {
+	var runs []*comparison.Run
+	for _, source := range r.Sources {
+		if source.Workload != nil {
+			runs = append(runs, source.Workload.Runs...)
+		}
+	}
+	names := storename.Of(runs)
+	for _, c := range r.Columns {
+		if names.Versions(c.Store) == nil { // all its runs may have failed
+			names.Add(c.Store, c.Version, false)
+		}
+	}
+	return names
+}
+
+// ReviewSubject names the rows of a source.
+func ReviewSubject(source *conclusion.ReviewSource) string {
+	if source.Sizing {
+		return "Load and failures"
+	}
+	return "Speed"
+}

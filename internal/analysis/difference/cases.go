@@ -1,0 +1,281 @@
+package difference
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// SideRows holds the rows behind one cell of a table. The tables of all metrics share it.
+type SideRows struct {
+	Rows   []*comparison.Row
+	blocks []int32 // of each row
+	under  comparison.Conditions
+}
+
+func (s *SideRows) Add(r *comparison.Row, block int32) {
+	if len(s.Rows) == 0 || r.Unsettled || s.Rows[len(s.Rows)-1].Configured() != r.Configured() {
+		s.under.Add(r.Run)
+	}
+	s.Rows, s.blocks = append(s.Rows, r), append(s.blocks, block)
+}
+
+// caseKey identifies a row of a table.
+type caseKey struct {
+	series int32           // an index in caseIndex.series
+	part   comparison.Part // see comparison.Part.Key; only the phase for a per-phase metric
+}
+
+// cases holds the rows of each case, by side.
+type cases map[caseKey][]SideRows
+
+// runPlace locates a run in a comparison of sides.
+type runPlace struct{ Side, Block, Series int32 }
+
+// caseIndex splits the rows of a workload into the cases of its tables.
+type caseIndex struct {
+	workload      *comparison.Workload
+	sides         []*Side
+	Places        map[*comparison.Run]runPlace
+	series        [][]string // the values of Differences.Keys, in order
+	Rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
+	byOp, byPhase cases      // computed on demand
+	totals        cases
+}
+
+// NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
+func NewCaseIndex(l *comparison.Workload, sides []*Side, keys []string) *caseIndex {
+	x := &caseIndex{workload: l, sides: sides, Places: PlacesOf(sides)}
+	var distinct []*comparison.Run
+	for _, s := range sides {
+		distinct = append(distinct, comparison.OnePerConfiguration(s.RunList)...)
+	}
+	seriesOf := map[*comparison.Run]int32{}
+	for i, g := range selection.GroupBy(distinct, keys...) {
+		x.series = append(x.series, g.Values)
+		for _, r := range g.Rows {
+			seriesOf[r.Configured()] = int32(i)
+		}
+	}
+	for _, s := range sides {
+		for _, r := range s.RunList {
+			at := x.Places[r]
+			at.Series = seriesOf[r.Configured()]
+			x.Places[r] = at
+		}
+	}
+	return x
+}
+
+// Block is one repeat of an experiment: its runs were measured close together, in random order.
+type Block struct {
+	experiment int64
+	repeat     int
+	imported   *comparison.Run
+}
+
+// BlockOf returns the run's block. An imported run is alone in its block, because its experiment
+// only records which runs were imported together.
+func BlockOf(r *comparison.Run) Block {
+	if r.Origin != nil {
+		return Block{imported: r}
+	}
+	return Block{experiment: r.Experiment, repeat: r.Repeat}
+}
+
+func inRunOrder(runs []*comparison.Run) []*comparison.Run {
+	byID := func(a, b *comparison.Run) int { return cmp.Compare(a.ID, b.ID) }
+	if slices.IsSortedFunc(runs, byID) {
+		return runs
+	}
+	return slices.SortedFunc(slices.Values(runs), byID)
+}
+
+// PlacesOf assigns a side and a block number to each run, and sets Side.Blocks.
+func PlacesOf(sides []*Side) map[*comparison.Run]runPlace {
+	numbers, places := map[Block]int32{}, make(map[*comparison.Run]runPlace, CountRuns(sides))
+	var lastSide []int // by block of the baseline
+	for i, s := range sides {
+		s.Blocks = 0
+		// A gate with a budget replays its looks in the order of the blocks.
+		for _, r := range inRunOrder(s.RunList) {
+			of := BlockOf(r)
+			block, known := numbers[of]
+			if !known {
+				block = int32(len(numbers))
+				numbers[of] = block
+			}
+			places[r] = runPlace{Side: int32(i), Block: block}
+			if int(block) < len(lastSide) && lastSide[block] != i {
+				lastSide[block] = i
+				s.Blocks++
+			}
+		}
+		if i == 0 {
+			lastSide = make([]int, len(numbers))
+		}
+	}
+	return places
+}
+
+// CasesOf returns the parts of a metric's table, and the cases in which to look them up.
+func (x *caseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
+	l := x.workload
+	switch {
+	case m.Fault:
+		runs := make([][]*comparison.Run, len(x.sides))
+		for i, s := range x.sides {
+			runs[i] = s.RunList
+		}
+		parts, rows := comparison.OfFaults(l, runs)
+		return l.FaultsWith(m.Name, parts), []cases{x.split(rows, m.Phase)}
+	case m.Phase:
+		if x.byPhase == nil {
+			x.byPhase = x.split(l.Rows, true)
+		}
+		return m.Parts(l), []cases{x.byPhase}
+	case x.byOp == nil:
+		x.byOp = x.split(l.Rows, false)
+	}
+	parts := m.Parts(l)
+	switch {
+	case m.Name != string(workload.FigureThroughput):
+	case l.Mixed():
+		if x.totals == nil {
+			x.totals = x.split(l.PhaseTotals(), false)
+		}
+		return append(slices.Clone(parts), comparison.Part{Phase: l.Phases[0], Name: "all"}), []cases{x.byOp, x.totals}
+	case l.Grouped():
+		parts, totals := comparison.GroupTotals(parts, l.Rows)
+		return parts, []cases{x.byOp, x.split(totals, false)}
+	}
+	return parts, []cases{x.byOp}
+}
+
+// split sorts rows into cases. It skips the runs that belong to no side.
+func (x *caseIndex) split(rows []*comparison.Row, byPhase bool) cases {
+	type placed struct{ cell, block int32 }
+	numbers, places := map[caseKey]int32{}, make([]placed, len(rows))
+	var counts []int // by cell
+	var at runPlace
+	var sided bool
+	for i, r := range rows {
+		if i == 0 || r.Run != rows[i-1].Run {
+			at, sided = x.Places[r.Run]
+		}
+		if !sided {
+			places[i].cell = -1
+			continue
+		}
+		key := caseKey{at.Series, comparison.Part{Phase: r.Phase}}
+		if !byPhase {
+			key.part = r.Part()
+		}
+		first, known := numbers[key]
+		if !known {
+			first = int32(len(counts))
+			numbers[key], counts = first, append(counts, make([]int, len(x.sides))...)
+		}
+		places[i] = placed{first + at.Side, at.Block}
+		counts[first+at.Side]++
+	}
+	cells := make([]SideRows, len(counts))
+	for i, n := range counts {
+		if n > 0 {
+			cells[i].Rows, cells[i].blocks = make([]*comparison.Row, 0, n), make([]int32, 0, n)
+		}
+	}
+	for i, p := range places {
+		if p.cell >= 0 {
+			cells[p.cell].Add(rows[i], p.block)
+		}
+	}
+	all := make(cases, len(numbers))
+	for key, first := range numbers {
+		all[key] = cells[first:][:len(x.sides)]
+	}
+	return all
+}
+
+// SidesIn returns the rows that each side has of a series and part, or nil.
+func SidesIn(all []cases, series int32, part comparison.Part, byPhase bool) []SideRows {
+	key := caseKey{series, part.Key()}
+	if byPhase {
+		key.part = comparison.Part{Phase: part.Phase}
+	}
+	for _, c := range all {
+		if c[key] != nil {
+			return c[key]
+		}
+	}
+	return nil
+}
+
+// sidesOf is like sidesIn, for a row of the tables.
+func (x *caseIndex) sidesOf(all []cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
+	if x.Rows == nil {
+		return SidesIn(all, int32(row), part, byPhase)
+	}
+	for side, series := range x.Rows[row] {
+		own := SidesIn(all, series, part, byPhase)
+		if own == nil {
+			continue
+		}
+		if sides == nil {
+			sides = make([]SideRows, len(x.sides))
+		}
+		sides[side] = own[side]
+	}
+	return sides
+}
+
+// AddTables compares the sides in each metric.
+func (d *Differences) AddTables(metrics []comparison.Metric) {
+	type table struct {
+		Table
+		parts   []comparison.Part
+		cases   []cases
+		primary func(comparison.Part) bool
+		all     []*Cells // including the rows in which nothing was measured
+	}
+	tables := make([]table, len(metrics))
+	for i, m := range metrics {
+		t := &tables[i]
+		t.Metric, t.primary = m, d.Workload.PrimaryFor(m)
+		t.parts, t.cases = d.Index.CasesOf(m)
+	}
+	// The series are the outer loop, so that their rows stay in the CPU's cache.
+	for series, values := range d.Index.series {
+		for i := range tables {
+			t := &tables[i]
+			for _, part := range t.parts {
+				sides := d.Index.sidesOf(t.cases, series, part, t.Phase)
+				if sides == nil {
+					continue
+				}
+				c := &Cells{Values: append([]string{}, values...), Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name}
+				if c.Fill(t.Metric, sides) {
+					t.Rows = append(t.Rows, c)
+				}
+				if part.Op == "" && t.Name == string(workload.FigureThroughput) {
+					c.repeatsOp = d.Workload.CountsOneOf(part)
+				}
+				for side := 1; side < len(c.Cells); side++ {
+					c.Cells[side].Primary = t.primary(part)
+				}
+				t.all = append(t.all, c)
+			}
+		}
+	}
+	for _, t := range tables {
+		for _, c := range t.all {
+			d.noteGaps(t.Metric, c)
+		}
+		if len(t.Rows) > 0 {
+			d.Tables = append(d.Tables, t.Table)
+		}
+	}
+}

@@ -1,0 +1,213 @@
+package difference
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+)
+
+// EndsOfExperiments returns for each run when the last run of its experiment started.
+func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
+	ends := make(map[*comparison.Run]time.Time, len(runs))
+	ordered := comparison.InSessionOrder(runs)
+	for i, r := range slices.Backward(ordered) {
+		ends[r] = r.StartedAt
+		if i+1 < len(ordered) && ordered[i+1].Continues(r) {
+			ends[r] = ends[ordered[i+1]]
+		}
+	}
+	return ends
+}
+
+// This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
+
+// Originals returns the ID in the baseline's archive of each run that the candidate shares with it.
+func Originals(c *comparison.Comparison) map[int64]int64 {
+	baseline := map[string]*comparison.Run{}
+	for _, r := range c.SelectedRuns {
+		if SideOf(r.ID) == 0 && r.UID != "" {
+			baseline[r.UID] = r
+		}
+	}
+	originals := map[int64]int64{}
+	for _, r := range c.SelectedRuns {
+		original := baseline[r.UID]
+		// Imported rows without a time can be equal by chance.
+		if SideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
+			originals[r.ID] = original.ID
+		}
+	}
+	return originals
+}
+
+// CopiedRuns returns both IDs of each run that two archives share, if the candidate has measured one of
+// the baseline's benchmarks since. Such a run is no evidence for the newer build.
+func CopiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]bool {
+	workloads := map[string]bool{}
+	for _, r := range c.SelectedRuns {
+		if SideOf(r.ID) == 0 && r.UID != "" {
+			workloads[r.Workload] = true
+		}
+	}
+	var shared, own []*comparison.Run
+	for _, r := range c.SelectedRuns {
+		switch {
+		case SideOf(r.ID) == 0:
+		case originals[r.ID] != 0:
+			shared = append(shared, r)
+		case workloads[r.Workload]:
+			own = append(own, r)
+		}
+	}
+	if len(own) == 0 {
+		return nil
+	}
+	ends := EndsOfExperiments(slices.Concat(shared, own))
+	order := func(a, b *comparison.Run) int { return OlderFirst(ends, a, b) }
+	newest := slices.MaxFunc(own, order)
+	repeated := map[*comparison.Run]bool{}
+	for _, r := range own {
+		repeated[r.Configured()] = true
+	}
+	copied := map[int64]bool{}
+	for _, r := range shared {
+		if age := order(r, newest); age < 0 || age == 0 && repeated[r.Configured()] {
+			copied[r.ID] = true
+			copied[originals[r.ID]] = true
+		}
+	}
+	return copied
+}
+
+// OlderFirst orders runs by their experiments, whose ends are those of [EndsOfExperiments].
+func OlderFirst(ends map[*comparison.Run]time.Time, a, b *comparison.Run) int {
+	return cmp.Or(ends[a].Compare(ends[b]), cmp.Compare(a.Experiment, b.Experiment))
+}
+
+// pairBuilds gives a baseline to the results that lack one only because they are of another build. Of the
+// builds that meet one result of the baseline, it takes the newest.
+func (p *resultPairs) pairBuilds() {
+	x := p.Index
+	baselines := map[string][]int32{}
+	for i, r := range p.results {
+		if r.side == 0 {
+			settings := p.settingsOf(r)
+			baselines[settings] = append(baselines[settings], int32(i))
+		}
+	}
+	var unpaired []int32
+	for i, r := range p.results {
+		if r.side > 0 && !p.isCopy(r) && p.counterpart(int32(i), 0) < 0 {
+			unpaired = append(unpaired, int32(i))
+		}
+	}
+	p.noteParts()
+	ends := EndsOfExperiments(p.Workload.Runs)
+	order := func(a, b int32) int { return OlderFirst(ends, p.results[a].newest, p.results[b].newest) }
+	slices.SortStableFunc(unpaired, order)
+	for _, i := range slices.Backward(unpaired) {
+		own := p.results[i]
+		baseline := p.closestBuild(own, baselines[p.settingsOf(own)])
+		hasNewer := func(row []int32) bool {
+			other := row[own.side]
+			return row[0] == baseline && other >= 0 && order(other, i) > 0 && p.canReplace(p.results[other], own)
+		}
+		if baseline >= 0 && !slices.ContainsFunc(x.Rows, hasNewer) {
+			p.place(i, baseline)
+		}
+	}
+	p.dropIdleRows()
+}
+
+func (p *resultPairs) noteParts() {
+	for _, r := range p.Workload.Rows {
+		at, sided := p.Index.Places[r.Run]
+		if sided && !p.results[at.Series].has(r.Part()) {
+			p.results[at.Series].parts = append(p.results[at.Series].parts, r.Part())
+		}
+	}
+}
+
+func (r sideResult) has(part comparison.Part) bool { return slices.Contains(r.parts, part) }
+
+// canReplace reports whether a newer build has measured all that an older one has, and often enough.
+func (p *resultPairs) canReplace(newer, older sideResult) bool {
+	lacksPart := slices.ContainsFunc(older.parts, func(part comparison.Part) bool { return !newer.has(part) })
+	return !lacksPart && (p.isRepeated(newer) || !p.isRepeated(older))
+}
+
+// settingsOf is like [resultPairs.caseOf], but is equal for all builds.
+func (p *resultPairs) settingsOf(r sideResult) string {
+	return p.caseOf(r.newest, slices.DeleteFunc(slices.Clone(p.Keys), runchoice.NamesBuild))
+}
+
+func (p *resultPairs) isCopy(r sideResult) bool { return r.side > 0 && r.newest.Copied }
+
+// isRepeated reports whether a result has enough repeats for a verdict.
+func (p *resultPairs) isRepeated(r sideResult) bool { return p.Workload.GatedResults[r.newest.ID] > 0 }
+
+// closestBuild returns the baseline for a result, or -1. It prefers those that have enough repeats.
+func (p *resultPairs) closestBuild(own sideResult, baselines []int32) int32 {
+	settings := slices.DeleteFunc(slices.Clone(p.owned), runchoice.NamesBuild)
+	baselines = slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool {
+		return !p.comparable(own, p.results[i], settings) || !slices.ContainsFunc(own.parts, p.results[i].has)
+	})
+	repeated := slices.DeleteFunc(slices.Clone(baselines), func(i int32) bool { return !p.isRepeated(p.results[i]) })
+	if len(repeated) > 0 {
+		return p.closest(own, repeated)
+	}
+	return p.closest(own, baselines)
+}
+
+// place moves a result into a row of a baseline.
+func (p *resultPairs) place(result, baseline int32) {
+	x := p.Index
+	side := p.results[result].side
+	for _, row := range x.Rows {
+		if row[side] == result {
+			row[side] = -1
+		}
+	}
+	at := slices.IndexFunc(x.Rows, func(row []int32) bool { return row[0] == baseline })
+	if x.Rows[at][side] >= 0 {
+		x.Rows = slices.Insert(x.Rows, at, slices.Clone(x.Rows[at]))
+	}
+	x.Rows[at][side] = result
+}
+
+// dropIdleRows removes the empty rows, and those of the earlier builds that both archives have.
+func (p *resultPairs) dropIdleRows() {
+	x := p.Index
+	hasCandidate := func(row []int32) bool { return slices.Max(row[1:]) >= 0 }
+	compared := map[string]time.Time{} // the newest baseline, by its settings
+	for _, row := range x.Rows {
+		if row[0] < 0 || !hasCandidate(row) {
+			continue
+		}
+		baseline := p.results[row[0]]
+		if settings := p.settingsOf(baseline); baseline.newest.StartedAt.After(compared[settings]) {
+			compared[settings] = baseline.newest.StartedAt
+		}
+	}
+	x.Rows = slices.DeleteFunc(x.Rows, func(row []int32) bool {
+		if hasCandidate(row) {
+			return false
+		}
+		if row[0] < 0 {
+			return true
+		}
+		baseline := p.results[row[0]]
+		return baseline.newest.Copied && baseline.newest.StartedAt.Before(compared[p.settingsOf(baseline)])
+	})
+}
+
+// SideOf returns 0 for runs of the baseline, and 1 for all other runs.
+func SideOf(run int64) int {
+	if run >= runchoice.BaselineOffset {
+		return 0
+	}
+	return 1
+}

@@ -1,0 +1,51 @@
+package difference
+
+import (
+	"cmp"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// Ratio returns how many times worse the cell's side is than the baseline.
+func (c Compared) Ratio() finding.Ratio { return RatioOf(c.Cell, c.Table.Metric) }
+
+// Lead is like [Cell.Change], in the form of [comparison.Metric.Lead]. A difference of fractions stays in
+// percentage points.
+func (c Compared) Lead() (effect, interval string) {
+	if c.NoLead != "" {
+		return finding.Flaw(c.NoLead).NoLead(), ""
+	}
+	if c.Absolute != nil {
+		return c.Change()
+	}
+	if c.Of.HasLongNames() {
+		return c.lead(c.Table.Metric, "candidate", "baseline")
+	}
+	return c.lead(c.Table.Metric, c.Of.Label(c.Side), c.Of.Label(0))
+}
+
+// HasLongNames reports whether tables call the two sides "baseline" and "candidate", because their
+// names are too long to repeat.
+func (d *Differences) HasLongNames() bool {
+	const longest = 30
+	return len(d.Sides) == 2 && max(len(d.Label(0)), len(d.Label(1))) > longest
+}
+
+// Lead is like [Compared.Lead], for a part of the pair. The part must have a difference.
+func (p Decided) Lead(part Look) (effect, interval string) {
+	return Cell{Difference: part.Difference}.lead(comparison.MetricOf(workload.Figure(part.Metric)), p.B, p.A)
+}
+
+func (c Cell) lead(m comparison.Metric, side, baseline string) (effect, interval string) {
+	effect, r := m.Lead(RatioOf(&c, m), side, baseline)
+	switch {
+	case !r.Known() || !c.Difference.Known():
+		return effect, ""
+	case !r.Bounded() && r.Low > 1: // the interval of one side reaches zero
+		return effect, "at least " + finding.LowerBound(r.Low)
+	}
+	return effect, cmp.Or(r.Interval(), format.NotEnoughData)
+}

@@ -1,0 +1,345 @@
+package difference
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+func (k Criteria) Unaccepted(differing []string) []string {
+	return slices.DeleteFunc(slices.Clone(differing), func(aspect string) bool { return slices.Contains(k.Accept, aspect) })
+}
+
+// Incomparable returns UnequalGuarantees, DifferentTransports, SetBy or "reserved memory" if the cell's side
+// cannot be called better or worse than the baseline, and otherwise "".
+func (c Cell) Incomparable() string {
+	return cmp.Or(comparison.Incomparable(c.Unequal, c.OtherTransport), c.SetBy, format.If(c.ReservedBy != "", comparison.ReservedMemory))
+}
+
+// ignorePremises makes the sides comparable whatever their premises, as they are for a gate.
+func (d *Differences) ignorePremises() {
+	for _, t := range d.Tables {
+		for _, row := range t.Rows {
+			for side := range row.Samples {
+				row.Samples[side].Premise = comparison.Premise{}
+				row.Cells[side].SetBy = ""
+			}
+		}
+	}
+	d.Caveats = slices.DeleteFunc(slices.Clone(d.Caveats), comparison.IsOfPremise)
+}
+
+// comparesStores reports whether some row has results of different stores.
+func (d *Differences) comparesStores() bool {
+	return slices.ContainsFunc(d.Compared(), func(c Compared) bool {
+		baseline := c.RowsOf(0)
+		side := c.RowsOf(c.Side)
+		return len(baseline) > 0 && len(side) > 0 && baseline[0].Store != side[0].Store
+	})
+}
+
+// respectCeilings withdraws a conclusion that a higher ceiling could overturn. Only a lead over a
+// side that found its limit stands. More repeats would not help.
+func (c *Cell) respectCeilings() {
+	slower := c.ceilings[0]
+	if c.Difference.Effect < 0 {
+		slower = c.ceilings[1]
+	}
+	if !c.AtCeiling || c.Outcome == finding.Differs && !slower.Median {
+		return
+	}
+	c.Difference.Low, c.Difference.High, c.Adjusted = math.Inf(-1), math.Inf(1), math.NaN()
+	c.Outcome, c.Verdict, c.RepeatsNeeded = finding.Inconclusive, Same, 0
+}
+
+// respectCeilings withdraws the sequential decision that a pair is equal, if a higher ceiling
+// could overturn it.
+func (d Deciding) respectCeilings(look *Look, l *comparison.Workload, m comparison.Metric, p Pair) {
+	if look.Decision != DecidedEqual {
+		return
+	}
+	rows := slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool {
+		return r.Phase != look.Phase || r.Position < 0 || r.Position >= len(d.Sides) || d.Sides[r.Position] != p.A && d.Sides[r.Position] != p.B
+	})
+	if comparison.CeilingOf(m, rows).Reached {
+		look.Decision, look.Difference, look.NoData = Undecided, nil, "a rate search ended at its ceiling"
+	}
+}
+
+// Compared is a cell that has a difference from the baseline, with its position in the tables.
+type Compared struct {
+	*Cell
+	Of    *Differences
+	Table *Table
+	Row   *Cells
+	Side  int
+}
+
+// Compared returns all cells that have a difference from the baseline.
+func (d *Differences) Compared() []Compared {
+	cells := 0
+	for _, t := range d.Tables {
+		cells += len(t.Rows) * max(len(d.Sides)-1, 0)
+	}
+	all := slices.Grow([]Compared(nil), cells)
+	for i := range d.Tables {
+		for _, row := range d.Tables[i].Rows {
+			for side := range row.Cells {
+				if cell := &row.Cells[side]; cell.Difference != nil {
+					all = append(all, Compared{cell, d, &d.Tables[i], row, side})
+				}
+			}
+		}
+	}
+	return all
+}
+
+// TooFew returns a message with the actual and required numbers of repeats.
+func (c Cell) TooFew() string {
+	noun := "repeats"
+	if c.Merged {
+		noun = "clusters"
+	}
+	return fmt.Sprintf("too few %s: %d of %d needed", noun, min(c.Difference.A, c.Difference.B), c.Difference.Needed)
+}
+
+// Criteria configure how differences are judged.
+type Criteria struct {
+	Margin float64 // for equivalence, as a fraction; 0 means that of a sequential experiment, or stats.DefaultMargin
+	// Thresholds apply to all workloads, and ByWorkload to one workload (name@version) each.
+	// [Criteria.Judge] gives their results the same intervals as [gate.Of].
+	Thresholds []comparison.Threshold
+	ByWorkload map[string][]comparison.Threshold
+	// Accept names the differences between the sides despite which thresholds are judged:
+	// durability, held-by, reads or transport.
+	Accept []string
+	// FailOnInconclusive makes an inconclusive result fail the gate.
+	FailOnInconclusive bool
+	// Metrics lists metrics to compare in addition to the default metrics and those named
+	// in the thresholds.
+	Metrics []string
+	// Targets lead the conclusions and charts: see [Needs.Targets].
+	Targets []string
+	// Nightly makes a history choose its runs as a gate does, even without thresholds.
+	Nightly bool
+	// FromLeader makes the leading store the baseline of the default sides, as in a ranking.
+	FromLeader bool
+}
+
+// Needs returns the data required to judge sides by the criteria. `keys`, if given, are
+// the keys that define the sides.
+func (k Criteria) Needs(keys ...string) Needs {
+	names := slices.Clone(k.Metrics)
+	for _, t := range slices.Concat(k.Thresholds, slices.Concat(slices.Collect(maps.Values(k.ByWorkload))...)) {
+		names = append(names, t.Metric)
+	}
+	needs := SidedBy(keys...)
+	needs.Gated = len(k.Thresholds) > 0
+	needs.Metrics = strings.Join(names, ",")
+	needs.Targets = strings.Join(k.Targets, "\n")
+	return needs
+}
+
+// WithMargin returns the criteria for a margin such as "5%". Empty text selects the
+// default margin.
+func WithMargin(text string) (Criteria, error) {
+	if text == "" {
+		return Criteria{}, nil
+	}
+	margin, err := stats.ParseMargin(text)
+	if err != nil {
+		return Criteria{}, fmt.Errorf("invalid margin: %w", err)
+	}
+	return Criteria{Margin: margin}, nil
+}
+
+// Judge sets the interval and the verdict of every difference, and returns the number of tests.
+//
+// The results that have a threshold are one family of tests, the primary metric of each
+// workload is another, and its other metrics are a third. Secondary metrics therefore cannot
+// make the primary metric or a threshold less sensitive.
+func (k Criteria) Judge(all []*Differences) (tests int) {
+	for _, d := range all {
+		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
+		d.askedMargin, d.Gated = k.Margin, len(k.Thresholds) > 0
+		if d.Gated || len(k.ByWorkload[d.Ref]) > 0 {
+			d.ignorePremises()
+		}
+		ShareNoiseInTables(d.Compared())
+	}
+	thresholds, gated := k.Tests(all), map[*Cell]bool{}
+	level := GateLevel(thresholds)
+	for _, t := range thresholds {
+		for _, c := range t.Cells {
+			c.Table.LimitedBy(t.Threshold)
+			if t.Threshold.Implied || gated[c.Cell] {
+				continue
+			}
+			gated[c.Cell] = true
+			c.hasThreshold = true
+			c.Adjusted = math.NaN()
+			tested := c.ConcludeGated(t.Threshold, t.LevelOf(c, level))
+			if c.Difference.Enough {
+				c.Adjusted = min(1, c.Difference.P*comparison.Significance/tested)
+				tests++
+			}
+		}
+	}
+	for _, d := range all {
+		tests += JudgeUngated(slices.DeleteFunc(d.Compared(), func(c Compared) bool { return gated[c.Cell] }))
+	}
+	return tests
+}
+
+// JudgeUngated judges cells of one workload that have no threshold. They must have shared their noise.
+func JudgeUngated(cells []Compared) (tests int) {
+	var primary, others []Compared
+	for _, c := range cells {
+		switch {
+		case c.sequential != nil: // its level is already corrected
+			c.Adjusted = math.NaN()
+			if c.conclude(comparison.Significance); c.Difference.Enough {
+				c.Adjusted = min(1, c.Difference.P*comparison.Significance/(1-c.Confidence))
+				tests++
+			}
+		case c.fixed:
+			c.leaveUntested()
+		case c.Primary:
+			primary = append(primary, c)
+		default:
+			others = append(others, c)
+		}
+	}
+	tests += JudgeFamily(others, comparison.Significance)
+	if slices.ContainsFunc(primary, HasRoundRatios) {
+		return tests + JudgeLeaders(splitMain(primary))
+	}
+	return tests + JudgeFamily(primary, comparison.Significance)
+}
+
+// Split splits each workload into sides by the given keys, as [By] does, or else by
+// its [Contrast] key. It judges the differences by the criteria.
+func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (all []*Differences, err error) {
+	if base == "" && len(keys) > 0 && len(k.Thresholds) > 0 {
+		base, err = listedBaseline(c, keys)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(keys) == 0 {
+		all, err = contrasts(c, base, k.FromLeader)
+	} else {
+		all, err = By(c, keys, base)
+	}
+	k.Judge(all)
+	return all, err
+}
+
+// leaveUntested keeps the measured effect and drops the result of the statistical test.
+func (c *Cell) leaveUntested() {
+	c.Difference.Low, c.Difference.High = math.Inf(-1), math.Inf(1)
+	c.Outcome, c.Verdict, c.Adjusted, c.Confidence, c.RepeatsNeeded = finding.NotTested, Same, math.NaN(), 0, 0
+}
+
+// JudgeFamily computes the intervals of all cells at one significance level, and derives
+// each verdict from the cell's interval. Cells with too few repeats even for a single test
+// do not count towards the correction. `rate` is the family's false discovery rate.
+func JudgeFamily(cells []Compared, rate float64) (tests int) {
+	if slices.ContainsFunc(cells, HasRoundRatios) {
+		return judgeTogether(cells, rate, stats.Adjust)
+	}
+	scale := rate / comparison.Significance
+	ps := make([]float64, len(cells))
+	for i, c := range cells {
+		ps[i] = math.NaN()
+		if alone := c.Difference.At(comparison.Significance); alone.Enough {
+			ps[i] = min(1, alone.P/scale)
+			tests++
+		}
+	}
+	shared := scale * stats.FamilyLevel(ps)
+	for i, p := range stats.Adjust(ps) {
+		level := shared
+		if math.IsNaN(p) {
+			level = comparison.Significance / float64(len(cells)) // the strictest level, so that Difference.Needed does not depend on the other results
+		}
+		c, extended := cells[i], !math.IsNaN(p) && (cells[i].FollowsVerdict() || cells[i].Adaptive > 0)
+		if extended {
+			level = rate / float64(tests) // what the first look spent is known only for a fixed level
+		}
+		c.Adjusted = p
+		if c.conclude(level); extended {
+			c.Adjusted = min(1, c.Difference.P*comparison.Significance/(1-c.Confidence))
+		}
+	}
+	return tests
+}
+
+// conclude computes the interval at a significance level, and the verdict that follows.
+func (c Compared) conclude(level float64) {
+	d := c.Difference
+	if level = c.looks().Level(d, level); c.Adaptive > 0 {
+		level = c.levelPerLook(level)
+	}
+	switch {
+	case c.sequential != nil: // only the interval of the interim analysis is valid
+	case c.values == nil: // a cell that the caller built keeps its interval
+		*d, c.Confidence = d.At(level), cmp.Or(c.Confidence, stats.Confidence)
+	case c.Confidence != 1-level:
+		c.compare(c.Table.Unit, level)
+		c.Confidence = 1 - level
+	}
+	c.drawVerdict()
+}
+
+// drawVerdict sets the verdict that follows from the cell's interval.
+func (c Compared) drawVerdict() {
+	d, margin := c.Difference, cmp.Or(c.Of.Margin, stats.DefaultMargin)
+	c.Test = d.Test()
+	c.setVerdict(c.decision(margin), func() int { return d.RepeatsToDecide(margin) })
+}
+
+// setVerdict sets the verdict of a decision. `repeats` estimates how many would settle an undecided cell.
+func (c Compared) setVerdict(decision stats.Decision, repeats func() int) {
+	d := c.Difference
+	c.RepeatsNeeded = 0
+	switch decision {
+	case stats.Different:
+		c.Outcome, c.Verdict = finding.Differs, Worse
+		if c.Incomparable() != "" || c.Table.Server && c.Table.Better == "" {
+			c.Verdict = Different
+		} else if d.Low > 0 == (c.Table.Better == "higher") {
+			c.Verdict = Better
+		}
+	case stats.Equal:
+		c.Outcome, c.Verdict = finding.Equivalent, Same
+	default:
+		c.Outcome, c.Verdict = finding.Inconclusive, Same
+		c.RepeatsNeeded = repeats()
+		if !d.Enough {
+			c.Verdict = TooFew
+		}
+		if c.Merged {
+			c.RepeatsNeeded = 0 // more runs on the same clusters would not help
+		}
+	}
+	c.respectCeilings()
+	c.withholdLead()
+}
+
+// BeyondMargin reports whether the whole interval of a significant difference lies beyond the
+// margin. This keeps headlines from naming chance findings among the many secondary results.
+// Fractions are excluded: the margin is relative and their baseline is usually zero. Failed
+// operations and lost leases have their own clause or warning.
+func (c Compared) BeyondMargin() bool {
+	return c.Table.Unit != metric.Fraction && min(math.Abs(c.Difference.Low), math.Abs(c.Difference.High)) > c.Of.Margin
+}

@@ -1,0 +1,202 @@
+package difference
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/stats"
+)
+
+// Deciding configures the sequential test of an experiment that runs until it is decided.
+type Deciding struct {
+	Pairs  []Pair
+	Sides  []int // the side of each planned run, by position
+	Looks  stats.Looks
+	Margin float64 // the equivalence margin, as a fraction
+}
+
+// Pair is two sides of a sequential experiment. B is compared with A.
+type Pair struct {
+	A, B             int // values of Deciding.Sides
+	NameOfA, NameOfB string
+	Both             string // describes the settings that both sides share
+}
+
+// Decided is the result of the interim analyses of a pair.
+type Decided struct {
+	A       string `json:"a"`
+	B       string `json:"b"` // compared with the baseline A
+	Both    string `json:"both,omitempty"`
+	Decided bool   `json:"decided"` // all parts are decided
+	Parts   []Look `json:"parts,omitempty"`
+	// Incomparable is [comparison.UnequalGuarantees] or [comparison.DifferentTransports] if neither side can be
+	// called better, whatever the decision.
+	Incomparable string `json:"incomparable,omitempty"`
+	Unsettled    bool   `json:"unsettled,omitempty"` // a run of either side was not at steady state
+}
+
+// Look is the result of the interim analyses of one operation or phase of a pair.
+type Look struct {
+	Metric     string            `json:"metric"`
+	Phase      string            `json:"phase"`
+	Group      string            `json:"group,omitempty"` // the client group
+	Op         string            `json:"op,omitempty"`
+	Name       string            `json:"-"`      // the name of the operation or phase
+	Blocks     int               `json:"blocks"` // number of blocks that both sides completed
+	Decision   Decision          `json:"decision"`
+	Difference *stats.Difference `json:"difference,omitempty"` // from the analysis that reached a decision, or else the latest analysis; nil before the first
+	NoData     string            `json:"no_data,omitempty"`    // the reason why a side has runs but no value
+}
+
+// Decision is the outcome of an interim analysis.
+type Decision string
+
+// The decisions.
+const (
+	DecidedDifferent Decision = "different"
+	DecidedEqual     Decision = "equal"
+	Undecided        Decision = "undecided"
+)
+
+// inBlock is a side's value in one block.
+type inBlock struct {
+	run    int64
+	repeat int
+	value  float64
+}
+
+// Of returns the state of the sequential test for every pair. It replays all interim
+// analyses that the pair's completed blocks allow, so the result does not depend on how
+// often Of is called. A block is complete when both of its runs are complete. Blocks are
+// taken in order of completion.
+func (d Deciding) Of(c *comparison.Comparison) []Decided {
+	decided := make([]Decided, len(d.Pairs))
+	for i, p := range d.Pairs {
+		decided[i] = Decided{A: p.NameOfA, B: p.NameOfB, Both: p.Both}
+	}
+	for _, l := range c.Workloads {
+		d.noteIncomparable(l, decided)
+		for _, m := range l.Primaries() {
+			primary := l.PrimaryFor(m)
+			for _, part := range m.Parts(l) {
+				if primary(part) {
+					d.addLooks(l, m, part, decided)
+				}
+			}
+		}
+	}
+	for i := range decided {
+		undecided := func(look Look) bool { return look.Decision == Undecided }
+		decided[i].Decided = len(decided[i].Parts) > 0 && !slices.ContainsFunc(decided[i].Parts, undecided)
+	}
+	return decided
+}
+
+// addLooks adds the analyses of one part to every pair that measured it.
+func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part comparison.Part, decided []Decided) {
+	values, lacking := d.valuesOf(l, m, part)
+	deployments := map[int]string{}
+	for _, r := range l.Runs {
+		if r.Planned != nil && r.Position < len(d.Sides) {
+			deployments[d.Sides[r.Position]] = r.Planned.Deployment
+		}
+	}
+	for i, p := range d.Pairs {
+		if len(values[p.A])+len(values[p.B]) == 0 {
+			continue
+		}
+		look := Look{Metric: m.Name, Phase: part.Phase, Group: part.Group, Op: part.Op, Name: part.Name, Decision: Undecided}
+		switch {
+		case lacking[p.B]:
+			look.NoData = whyMissingOn(m, p.NameOfB)
+		case lacking[p.A]:
+			look.NoData = whyMissingOn(m, p.NameOfA)
+		case len(values[p.A]) > 0 && len(values[p.B]) > 0 && deployments[p.A] != deployments[p.B]:
+			look.NoData = "each side reuses a cluster of its own, whose runs count as one repeat"
+		default:
+			look.at(values[p.A], values[p.B], d)
+			d.respectCeilings(&look, l, m, p)
+		}
+		decided[i].Parts = append(decided[i].Parts, look)
+	}
+}
+
+// noteIncomparable marks the pairs whose two sides differ in their transport, their premise, or the
+// guarantees that the workload depends on.
+func (d Deciding) noteIncomparable(l *comparison.Workload, decided []Decided) {
+	sides := map[int]*comparison.Conditions{}
+	premises := map[int]comparison.Premise{}
+	for _, r := range l.Runs {
+		if r.Position < 0 || r.Position >= len(d.Sides) {
+			continue
+		}
+		side := d.Sides[r.Position]
+		if sides[side] == nil {
+			sides[side] = &comparison.Conditions{}
+			premises[side] = r.Premise(l.Primary(), l.RankedParts()...)
+		}
+		sides[side].Add(r)
+	}
+	for i, p := range d.Pairs {
+		if a, b := sides[p.A], sides[p.B]; a != nil && b != nil {
+			decided[i].Incomparable = cmp.Or(comparison.Incomparable(a.Differ(*b)), premises[p.A].Against(premises[p.B]))
+			decided[i].Unsettled = a.Unsettled || b.Unsettled
+		}
+	}
+}
+
+// valuesOf returns each side's values for one part of a workload. It also returns the
+// sides in which some run has no value. Such sides must not be compared: see
+// [comparison.Metric.Repeats].
+func (d Deciding) valuesOf(l *comparison.Workload, m comparison.Metric, part comparison.Part) (map[int][]inBlock, map[int]bool) {
+	values, seen, lacking := map[int][]inBlock{}, map[*comparison.Run]bool{}, map[int]bool{}
+	rows := l.Rows
+	if m.Fault {
+		rows = comparison.FaultRows(l.Runs, part)
+	}
+	for _, r := range rows {
+		planned := r.Position >= 0 && r.Position < len(d.Sides)
+		if !planned || r.Phase != part.Phase || !m.Phase && r.Part() != part.Key() || seen[r.Run] {
+			continue
+		}
+		seen[r.Run] = true
+		side := d.Sides[r.Position]
+		value, is := m.Of(r)
+		values[side], lacking[side] = append(values[side], inBlock{r.ID, r.Repeat, value}), lacking[side] || !is
+	}
+	return values, lacking
+}
+
+// at sets the result of the interim analyses of two sides.
+func (k *Look) at(a, b []inBlock, d Deciding) {
+	difference, decision, blocks := analyze(a, b, d.Looks, d.Margin)
+	if k.Blocks = blocks; len(d.Looks.At) > 0 && blocks >= d.Looks.At[0] {
+		k.Difference = &difference
+	}
+	switch decision {
+	case stats.Different:
+		k.Decision = DecidedDifferent
+	case stats.Equal:
+		k.Decision = DecidedEqual
+	}
+}
+
+// common returns the blocks that both sides have, ordered by the position of each block's
+// later run.
+func common(a, b []inBlock) [][2]inBlock {
+	byRepeat := map[int]inBlock{}
+	for _, value := range a {
+		byRepeat[value.repeat] = value
+	}
+	var both [][2]inBlock
+	for _, value := range b {
+		if other, is := byRepeat[value.repeat]; is {
+			both = append(both, [2]inBlock{other, value})
+		}
+	}
+	slices.SortFunc(both, func(x, y [2]inBlock) int {
+		return cmp.Compare(max(x[0].run, x[1].run), max(y[0].run, y[1].run))
+	})
+	return both
+}

@@ -1,0 +1,168 @@
+package difference
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// oneSided removes the series that exist on only one side, and warns of them. If the sides
+// have no series in common, nothing is removed.
+func (d *Differences) oneSided() []comparison.Caveat {
+	place := func(row *Cells) string {
+		if name := selection.Name(d.Keys, row.Values); name != "" || len(d.Keys) == 0 {
+			return name
+		}
+		return "no " + selection.Short(d.Keys[0]) // for example, a store that does not have this option
+	}
+	compared := map[string]bool{}
+	for _, c := range d.Compared() {
+		compared[place(c.Row)] = true
+	}
+	var alone []string
+	seen := map[string]bool{}
+	for i := range d.Tables {
+		rows := slices.DeleteFunc(slices.Clone(d.Tables[i].Rows), func(row *Cells) bool {
+			if name := place(row); !compared[name] && !seen[name] {
+				alone, seen[name] = append(alone, name), true
+			}
+			return !compared[place(row)]
+		})
+		if len(compared) > 0 {
+			d.Tables[i].Rows = rows
+		}
+	}
+	if len(d.Keys) == 0 || len(alone) == 0 {
+		return nil
+	}
+	return comparison.NewCaveat(warning.OneSided.New(warning.String("series", comparison.JoinFew(alone, "; "))))
+}
+
+// warnPartlyMissing warns of metrics that are missing from some of a side's runs, and removes rows in
+// which no side has a value.
+func (d *Differences) warnPartlyMissing() []comparison.Caveat {
+	var of []string
+	seen := map[string]bool{}
+	for i := range d.Tables {
+		t := &d.Tables[i]
+		t.Rows = slices.DeleteFunc(t.Rows, func(row *Cells) bool {
+			if name := t.Name + " of " + row.Name; row.partly && !seen[name] {
+				of, seen[name] = append(of, name), true
+			}
+			return !slices.ContainsFunc(row.Cells, func(c Cell) bool { return c.Estimate.N > 0 })
+		})
+	}
+	d.Tables = slices.DeleteFunc(d.Tables, func(t Table) bool { return len(t.Rows) == 0 })
+	if len(of) == 0 {
+		return nil
+	}
+	return comparison.NewCaveat(warning.PartialMetric.New(warning.String("metrics", comparison.JoinFew(of, ", "))))
+}
+
+// warnConfounders warns of confounders: keys that differ between the sides, other than those being
+// compared.
+func warnConfounders(sides []*Side, keys, asked []string) []comparison.Caveat {
+	var warnings []comparison.Caveat
+	byFault := slices.Contains(asked, selection.Fault)
+	baseline, baselineValues := comparison.OnePerConfiguration(sides[0].RunList), map[string][]string{}
+	grouped := func(s *Side) bool { return slices.ContainsFunc(s.RunList, (*comparison.Run).Grouped) }
+	for _, other := range sides[1:] {
+		own := comparison.OnePerConfiguration(other.RunList)
+		pair := slices.Concat(baseline, own)
+		stores, workloads := selection.Varies(pair, "store"), selection.Varies(pair, "workload")
+		var of []string
+		for _, name := range selection.KeysOf(pair) {
+			key, _ := selection.Lookup(name)
+			if !runchoice.IsSetting(name) || slices.Contains(keys, name) || slices.Contains(asked, name) {
+				continue
+			}
+			if baselineValues[name] == nil {
+				baselineValues[name] = selection.ValuesOf(baseline, name)
+			}
+			a, b := baselineValues[name], selection.ValuesOf(own, name)
+			switch {
+			case slices.Equal(a, b):
+				continue
+			case stores && (name == "store" || name == "endpoints" || key.Role == selection.Property || slices.Contains(slices.Concat(a, b), "")):
+				continue // expected to differ between stores
+			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
+				continue // expected to differ between workloads
+			case name == "threads" && (grouped(sides[0]) || grouped(other)):
+				continue // follows from the parameters that size the client groups
+			case byFault && (name == "workload" || name == selection.ParamPrefix+workload.ParamFaults):
+				continue // these define the fault being compared
+			case name == "durability" || name == "promised" || name == SetupKey:
+				continue // guarantees have their own warning, and a setup's name has no effect
+			}
+			unset := slices.Contains(a, "") || slices.Contains(b, "")
+			of = append(of, fmt.Sprintf("%s (%s and %s)", name, listed(a, unset), listed(b, unset)))
+		}
+		if len(of) > 0 {
+			w := warning.Confounded.New(
+				warning.String("baseline", sides[0].shownName()),
+				warning.String("side", other.shownName()),
+				warning.String("differences", strings.Join(of, ", ")),
+			)
+			warnings = append(warnings, comparison.NewCaveat(w, comparison.Everything)...)
+		}
+	}
+	return warnings
+}
+
+// listed formats a side's values for a key.
+func listed(values []string, quoted bool) string {
+	return strings.Join(Named(values, quoted), ", ")
+}
+
+// warnNotInterleaved warns of sides that were not measured in the same blocks.
+func warnNotInterleaved(sides []*Side) []comparison.Caveat {
+	var warnings []comparison.Caveat
+	for _, other := range sides[1:] {
+		if other.Blocks == 0 {
+			w := warning.NotInterleaved.New(warning.String("baseline", sides[0].shownName()), warning.String("side", other.shownName()))
+			warnings = append(warnings, comparison.NewCaveat(w, comparison.Everything)...)
+		}
+	}
+	return warnings
+}
+
+// versionsToPin suggests which workload version to run if the baseline and the second side used
+// different versions.
+func versionsToPin(c *comparison.Comparison, side func(run int64) int) (hints []record.Warning) {
+	has := func(l *comparison.Workload, of int) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return side(r.ID) == of })
+	}
+	for _, old := range c.Workloads {
+		other := slices.IndexFunc(c.Workloads, func(l *comparison.Workload) bool {
+			return l.Name == old.Name && l.Version != old.Version && !has(l, 0)
+		})
+		if other >= 0 && !has(old, 1) {
+			hints = append(hints, warning.WorkloadVersion.New(
+				warning.String("workload", old.Name), warning.ID("baseline", old.Version), warning.ID("version", c.Workloads[other].Version)))
+		}
+	}
+	return hints
+}
+
+// shownName returns the user's name for a side, or else its value. A view could not tell a value such as "before" from English.
+func (s *Side) shownName() string {
+	for _, r := range storename.SidesOf(s.RunList).Renames {
+		if r.Value == s.Name && s.RunList[0].Value(r.Key) == r.Value {
+			return r.Name
+		}
+	}
+	return s.Name
+}
+
+// RestoreSeverities brings the warnings up to date after [comparison.Comparison.RestoreSeverities] has changed some.
+func (d *Differences) RestoreSeverities() {
+	d.Caveats = comparison.WithRunCaveats(d.Caveats, comparison.RunCaveats(d.Workload.Runs, d.Workload))
+}

@@ -1,0 +1,77 @@
+package finding
+
+import (
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file states the ratios that a slide shows as the evidence for its title.
+
+// MainLatency compares the latency of the stores in the main setup.
+type MainLatency struct {
+	Metric metric.Metric
+	Setup  Setup // a result without a case may lack its estimates
+}
+
+// HasInterval reports whether the ratio has a confidence interval that is worth showing.
+func (r Ratio) HasInterval() bool { return r.Known() && r.Bounded() && !r.TooWide() }
+
+// ShortInterval formats the confidence interval as in " (1.9–2.3)", or returns "" if there is none to show.
+func (r Ratio) ShortInterval() string {
+	return format.If(r.Interval() != "" && !r.TooWide(), " ("+strings.Replace(r.Interval(), " to ", "–", 1)+")")
+}
+
+// NoLead stands in place of a lead that the flaw withholds.
+func (f Flaw) NoLead() string { return "no lead (" + string(f) + ")" }
+
+// FormatLead names the leader with its lead over the runner-up, or else the contenders. Tables and slides
+// both print it. A narrow text has no confidence interval.
+func (c *Case) FormatLead(stores []string, narrow bool) string {
+	if c == nil {
+		return ""
+	}
+	stores = labels(stores)
+	contenders := []string{stores[c.Leader]}
+	for _, r := range c.Rivals {
+		if !r.Ratio.Behind() {
+			contenders = append(contenders, stores[r.Side])
+		}
+	}
+	const narrowWidth = 18 // characters
+	names := strings.Join(contenders, " or ")
+	next := c.Rivals[0].Ratio
+	switch open := len(contenders) > len(c.Rivals); {
+	case c.Outcome() == Differs && next.Known():
+		return contenders[0] + " " + next.Factor() + format.If(!narrow, next.ShortInterval())
+	case open && flaw(*c) != "":
+		return flaw(*c).NoLead()
+	case !open && (!narrow || len(contenders) == 1 || len(names) <= narrowWidth):
+		return names
+	case open && c.Outcome() == Equivalent:
+		return "tied"
+	case !next.Bounded():
+		return "too few runs"
+	}
+	return "no clear lead"
+}
+
+// UnlikeValues explains a lead that is not the ratio of the values beside it, as with many rounds or a missing run.
+const UnlikeValues = "A difference compares single runs, so it need not match the values shown"
+
+// Follows reports whether the ratio of a side to its baseline is printed like that of their values, or not at all.
+func (r Ratio) Follows(baseline, side float64, better string) bool {
+	if r.Flaw != "" || !r.Known() || side == 0 && baseline == 0 {
+		return true
+	}
+	drawn := r
+	drawn.Value = side / baseline
+	if better == metric.Higher {
+		drawn.Value = baseline / side
+	}
+	if r.Value < 1 {
+		return drawn.Inverse().Factor() == r.Inverse().Factor()
+	}
+	return drawn.Factor() == r.Factor()
+}

@@ -1,0 +1,129 @@
+package finding
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// Factor formats the ratio, such as "1.38×".
+func (r Ratio) Factor() string { return r.format(r.Value) + "×" }
+
+// IsEven reports whether the ratio rounds to 1, so that it names no leader.
+func (r Ratio) IsEven() bool { return r.Factor() == Ratio{Value: 1}.Factor() }
+
+// Interval formats the confidence interval, such as "1.13 to 1.68". It returns "" if the
+// interval is unbounded, and "not enough data" if it is too wide. Of a wide interval that excludes
+// a loss, it gives only the lower bound.
+func (r Ratio) Interval() string {
+	if !r.Bounded() {
+		return ""
+	}
+	if r.TooWide() {
+		return format.NotEnoughData
+	}
+	if r.onlyLowerBound() {
+		return "at least " + LowerBound(r.Low)
+	}
+	return r.format(r.Low) + " to " + r.format(r.High)
+}
+
+// format rounds the ratio or one of its bounds. It uses one decimal place if the interval
+// is too wide to justify two, unless that rounding would hide most of the distance from 1.
+func (r Ratio) format(x float64) string {
+	const wide = 1.1
+	if x >= 1.15 && x < 10 && (!r.Bounded() || r.High/r.Low >= wide) {
+		return strconv.FormatFloat(x, 'f', 1, 64)
+	}
+	return formatRatio(x, r.Outcome == Differs)
+}
+
+// LowerBound formats a bound that is greater than 1, for use after the words "at least". A
+// bound with one decimal place is rounded down.
+func LowerBound(x float64) string {
+	if x < 1.1 || x >= 10 {
+		return formatRatio(x, true)
+	}
+	return strconv.FormatFloat(math.Floor(10*x)/10, 'f', 1, 64)
+}
+
+// formatRatio rounds a ratio. If the ratio is significant it is never rounded to 1, which
+// would contradict the verdict.
+func formatRatio(x float64, significant bool) string {
+	const fewest, most = 2, 9
+	if math.Round(100*x) >= 1000 || x < 0.1 {
+		return format.Number(x)
+	}
+	decimals := fewest
+	for significant && decimals < most && math.Abs(x-1) <= math.Pow10(-decimals)/2 {
+		decimals++
+	}
+	return strconv.FormatFloat(x, 'f', decimals, 64)
+}
+
+// formatFactors formats the range of some ratios.
+func formatFactors(ratios ...Ratio) string {
+	first := slices.MinFunc(ratios, byValue) // this ratio sets the precision of both ends of the range
+	least, most := first.Factor(), first.format(slices.MaxFunc(ratios, byValue).Value)+"×"
+	if least == most {
+		return atLeast(ratios...) + least
+	}
+	return atLeast(ratios...) + least + " to " + most
+}
+
+// factors is like formatFactors, but a terse writer gives only the lower end of a range.
+func (w writer) factors(ratios ...Ratio) string {
+	least := slices.MinFunc(ratios, byValue)
+	if text := formatFactors(ratios...); !w.terse || text == formatFactors(least) {
+		return text
+	}
+	return "at least " + least.Factor()
+}
+
+// atLeast returns the words that precede the ratios if a higher ceiling could widen the lead.
+func atLeast(ratios ...Ratio) string {
+	return format.If(slices.ContainsFunc(ratios, func(r Ratio) bool { return r.AtCeiling && r.Outcome == Differs }), "at least ")
+}
+
+// compareWith formats a comparison such as "1.38× as fast as b (95 % CI 1.13 to 1.68)".
+func (w writer) compareWith(other string, ratios ...Ratio) string {
+	return fmt.Sprintf("%s %s %s%s", w.factors(ratios...), w.words.Than, other, format.If(len(ratios) == 1, w.formatInterval(ratios[0])))
+}
+
+// formatInterval formats a ratio's confidence interval in parentheses, or returns "".
+func (w writer) formatInterval(r Ratio) string {
+	return format.If(!w.bare && !r.AtCeiling && r.HasInterval(), fmt.Sprintf(" (%s CI %s)", format.Confidence(r.Confidence), r.Interval()))
+}
+
+// StateRatio states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
+// fast": the better of the two is the subject, and the factor is at least 1. It also returns the
+// ratio in that direction.
+func StateRatio(m metric.Metric, r Ratio, side, versus string) (string, Ratio) {
+	side = storename.Label(side)
+	versus = storename.Label(versus)
+	if r.Value < 1 {
+		r, side, versus = r.Inverse(), versus, side
+	}
+	switch {
+	case r.Flaw != "":
+		return r.Flaw.NoLead(), r
+	case math.IsNaN(r.Value):
+		return "no ratio", r
+	case r.Known():
+	case m.Better == metric.Higher:
+		return side + " measured 0", r
+	default:
+		return versus + " measured 0", r
+	}
+	verb := " is "
+	if strings.HasSuffix(versus, " nodes") || strings.HasSuffix(versus, " threads") {
+		verb = " are "
+	}
+	return versus + verb + atLeast(r) + r.Factor() + " " + m.Phrasing().Ahead, r
+}

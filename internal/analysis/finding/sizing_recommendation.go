@@ -1,0 +1,51 @@
+package finding
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file has the recommendation of a sizing experiment.
+
+// Recommendation names the smallest cluster of each store that meets the targets and survives a failed node.
+func (s Sizing) Recommendation() string {
+	if s.Status == judge.Violated || s.Status == judge.Incomplete {
+		return ""
+	}
+	var chosen []string
+	for _, sizes := range s.byStore() {
+		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
+		if best >= 0 {
+			smaller := slices.ContainsFunc(sizes[:best], func(c SizedCandidate) bool { return c.open() && c.Survives })
+			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+format.If(smaller, " (a smaller cluster is undecided)"))
+		}
+	}
+	switch len(chosen) {
+	case 0:
+		return "No cluster is known to meet " + s.nameTargets() + " and to survive a failed node."
+	case 1:
+		return fmt.Sprintf("Recommended: %s, the smallest cluster that met %s and survives a failed node.", chosen[0], s.nameTargets())
+	}
+	return fmt.Sprintf("Recommended: %s, the smallest clusters that met %s and survive a failed node.", joinFewNames(chosen), s.nameTargets())
+}
+
+func (c SizedCandidate) passed() bool { return c.Status == judge.Passed }
+func (c SizedCandidate) open() bool   { return c.Status == judge.TargetNotJudged }
+
+// byStore groups the candidates that differ only in their size, the smallest first.
+func (s Sizing) byStore() (groups [][]SizedCandidate) {
+	for _, c := range s.Candidates {
+		i := slices.IndexFunc(groups, func(sizes []SizedCandidate) bool { return sizes[0].Store == c.Store })
+		if i < 0 {
+			i = len(groups)
+			groups = append(groups, nil)
+		}
+		groups[i] = append(groups[i], c)
+		slices.SortStableFunc(groups[i], func(a, b SizedCandidate) int { return cmp.Compare(a.Nodes, b.Nodes) })
+	}
+	return groups
+}

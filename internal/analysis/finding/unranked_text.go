@@ -1,0 +1,165 @@
+package finding
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// Quote states results without ranking them: [Medians] or an [Anomaly].
+type Quote interface {
+	// clause has at most two numbers if it is short.
+	clause(short bool) string
+}
+
+func joinQuotes[Q Quote](quotes []Q) (text string) {
+	for _, q := range quotes {
+		text = join("; ", text, q.clause(false))
+	}
+	return text
+}
+
+// Outage is the impact of faults.
+type Outage struct {
+	Periods []Medians // those that describe the faults better than the outage
+	Outages Medians
+}
+
+// LeadingHeadline is [Summary.Headline], preceded by the impact of the faults if the headline ranks by
+// another metric.
+func (s *Summary) LeadingHeadline() string {
+	switch {
+	case s.Impact == nil || len(s.cases()) == 0:
+		return s.Headline()
+	case len(s.Impact.Periods) > 0:
+		return joinQuotes(s.Impact.Periods) + "; " + s.Headline()
+	case s.Metric.Scope != metric.Fault:
+		return s.Impact.Outages.clause(false) + "; " + s.Headline()
+	}
+	return s.Headline()
+}
+
+// OutageClause precedes the length of an outage.
+const OutageClause = "no write was accepted for"
+
+// Unranked states the results without ordering the sides. `primary` has the results of the primary metric.
+func (s *Summary) Unranked(primary Medians) string {
+	if s.Impact != nil && len(s.Impact.Periods) == 0 {
+		outages := s.Impact.Outages
+		if len(outages.Results) == 1 && outages.Results[0].N > 0 && !outages.Results[0].AtLeast {
+			return OutageClause + " " + outages.format(outages.Results[0])
+		}
+		return outages.clause(false)
+	}
+	claim, _ := s.Claim.(Results)
+	return cmp.Or(joinQuotes(claim.Opening), primary.clause(true))
+}
+
+// Qualify adds the anomalies and failures to a statement of results that ranks nothing.
+func (s *Summary) Qualify(results string) string {
+	return s.noteMemory(results + prefix(", but ", s.writer().describeConcerns(nil, false)))
+}
+
+// After names the fault that the results are about, such as kill:leader. It may be empty.
+func (m Medians) After(fault string) Medians {
+	relation := " after "
+	if m.Metric.Name == metric.Stall {
+		relation = " caused by "
+	}
+	m.Quantity = m.Metric.Label + format.If(fault != "", relation+DescribeFault(fault))
+	return m
+}
+
+// DescribeFault describes a fault in words that can follow "after".
+func DescribeFault(fault string) string {
+	action, target, _ := strings.Cut(fault, ":")
+	verb := map[string]string{
+		"kill":           "killing",
+		"stop":           "stopping",
+		"pause":          "pausing",
+		"partition":      "partitioning",
+		"defragment":     "defragmenting",
+		"replace-member": "replacing",
+	}[action]
+	object := map[string]string{"leader": "the leader", "follower": "a follower", "all": "all nodes", "any": "a node", "each": "each node"}[target]
+	if verb == "" || object == "" {
+		return "the fault " + fault
+	}
+	return verb + " " + object
+}
+
+// Medians holds the results of one metric.
+type Medians struct {
+	Metric   metric.Metric
+	Quantity string // replaces the metric's name for itself
+	Results  []Result
+}
+
+// Result is a median that a sentence may quote.
+type Result struct {
+	Name string // distinguishes it from the other results
+	stats.Estimate
+}
+
+// Unmeasured names the results that have no value.
+func (m Medians) Unmeasured() (names []string) {
+	for _, r := range m.Results {
+		if r.N == 0 {
+			names = append(names, r.Name)
+		}
+	}
+	return names
+}
+
+// bestFirst returns the results that have a value.
+func (m Medians) bestFirst() []Result {
+	measured := slices.DeleteFunc(slices.Clone(m.Results), func(r Result) bool { return r.N == 0 })
+	slices.SortStableFunc(measured, func(a, b Result) int { return metric.Order(m.Metric.Better, a.Value, b.Value) })
+	return measured
+}
+
+func (m Medians) format(r Result) string {
+	switch zero, unit := m.Metric.Phrasing().Zero, m.Metric.Unit; {
+	case zero != "" && r.Value == 0:
+		return zero
+	case unit == metric.PerSecond:
+		return format.If(r.AtLeast, "at least ") + unit.Format(r.Value) + "/s"
+	default:
+		return unit.Format(r.Value)
+	}
+}
+
+// clause lists a few results, or gives the range of many.
+func (m Medians) clause(short bool) string {
+	words := m.Metric.Phrasing()
+	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
+	measured := m.bestFirst()
+	without := m.Unmeasured()
+	if len(measured) == 0 {
+		return subject + words.Missing
+	}
+	if short || !listable(len(m.Results), m.Results[0].Name) {
+		byValue := func(a, b Result) int { return cmp.Compare(a.Value, b.Value) }
+		low := m.format(slices.MinFunc(measured, byValue))
+		high := m.format(slices.MaxFunc(measured, byValue))
+		if short { // the quantity may name a target
+			subject = "the " + words.Quantity + " is "
+		}
+		return subject + format.If(low != high, "between "+low+" and ") + high + format.If(len(without) > 0, ", but "+words.Missing+" in some cases")
+	}
+	var texts []string
+	for _, r := range measured {
+		texts = append(texts, m.format(r)+prefix(" for ", r.Name))
+	}
+	switch {
+	case len(without) == 0:
+		return subject + List(texts)
+	case words.Unended != "":
+		return subject + List(texts) + ", while " + List(without) + " " + words.Unended
+	}
+	return subject + List(append(texts, words.Missing+" for "+List(without)))
+}

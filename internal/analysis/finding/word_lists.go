@@ -1,0 +1,104 @@
+package finding
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// mostNamed is the maximum number of items that a sentence names. For a longer list, the
+// sentence gives only the count.
+const mostNamed = 3
+
+// List joins words as in "a, b and c".
+func List(words []string) string {
+	if last := len(words) - 1; last > 0 {
+		return strings.Join(words[:last], ", ") + " and " + words[last]
+	}
+	return strings.Join(words, "")
+}
+
+// CountRange formats the range of some counts, as in "6" or "4 to 6".
+func CountRange(counts []int) string {
+	least, most := slices.Min(counts), slices.Max(counts)
+	return format.If(least < most, format.Integer(least)+" to ") + format.Integer(most)
+}
+
+func beginsWithName(text string, names []string) bool {
+	return slices.ContainsFunc(names, func(name string) bool {
+		rest, found := strings.CutPrefix(text, name)
+		return found && (rest == "" || !unicode.IsLetter(rune(rest[0])))
+	})
+}
+
+// lowerUnlessNamed turns a sentence into a clause.
+func lowerUnlessNamed(text string, names []string) string {
+	if text == "" || beginsWithName(text, names) {
+		return text
+	}
+	return strings.ToLower(text[:1]) + text[1:]
+}
+
+// labels spells the names of stores, or of their setups, for a sentence.
+func labels(names []string) (spelled []string) {
+	for _, name := range names {
+		spelled = append(spelled, storename.Label(name))
+	}
+	return spelled
+}
+
+func every[T any](all []T, holds func(T) bool) bool {
+	return !slices.ContainsFunc(all, func(one T) bool { return !holds(one) })
+}
+
+// prefix puts words before a text, unless the text is empty.
+func prefix(words, text string) string { return format.If(text != "", words+text) }
+
+// join joins the texts that are not empty.
+func join(separator string, texts ...string) string {
+	return strings.Join(nonEmpty(texts...), separator)
+}
+
+func nonEmpty(texts ...string) []string {
+	return slices.DeleteFunc(slices.Clone(texts), func(text string) bool { return text == "" })
+}
+
+// listable reports whether n names like the given one make a readable list.
+func listable(n int, name string) bool { return n <= 1 || n <= mostNamed && !hasComma(name) }
+
+func hasComma(name string) bool { return strings.ContainsRune(name, ',') }
+
+// nameSides lists a few sides, or counts many.
+func (w writer) nameSides(sides []int) string {
+	if len(sides) > mostNamed {
+		return fmt.Sprintf("%s and %d others", w.Sides[sides[0]], len(sides)-1)
+	}
+	names := make([]string, len(sides))
+	for i, side := range sides {
+		names[i] = w.Sides[side]
+	}
+	return List(names)
+}
+
+// MergeSubjects says each warning once. It joins the texts "SUBJECT: WARNING" that differ only in one of the subjects.
+func MergeSubjects(texts, subjects []string) (merged []string) {
+	about := map[string][]string{}
+	for _, text := range texts {
+		i := slices.IndexFunc(subjects, func(subject string) bool { return strings.HasPrefix(text, subject+": ") })
+		if i >= 0 {
+			text = strings.TrimPrefix(text, subjects[i])
+			about[text] = append(about[text], subjects[i])
+		}
+		if !slices.Contains(merged, text) {
+			merged = append(merged, text)
+		}
+	}
+	for i, text := range merged {
+		merged[i] = List(about[text]) + text
+	}
+	return merged
+}

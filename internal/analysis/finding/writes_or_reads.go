@@ -1,0 +1,29 @@
+package finding
+
+import (
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// AccessOf returns "writes" or "reads" for an operation that does only that, and otherwise "".
+// An operation with a name of its own, such as a sequential key, is neither.
+func AccessOf(operation string) string {
+	op, err := sample.ParseOp(operation)
+	if err != nil || op.Plural() != "" {
+		return ""
+	}
+	return accessOf(op)
+}
+
+// SharesAccess reports whether a reader could take [AccessOf] an operation to include another one too.
+func SharesAccess(operation, other string) bool {
+	op, err := sample.ParseOp(other)
+	return err == nil && accessOf(op) == AccessOf(operation)
+}
+
+func accessOf(op sample.Op) string {
+	if op.DependsOn() == sample.OnReads {
+		return Reads
+	}
+	return format.If(op.Effect() != sample.EffectNone && !op.Reads(), Writes)
+}

@@ -1,0 +1,171 @@
+package gate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file lists the results that a gate was asked about, for [judge.Tally.Unaccounted].
+
+var Unreadable = judge.Obstacle{
+	Reason: "the archive could not be read",
+	Remedy: "check the archive with `benchctl archive verify`, or narrow the selection",
+}
+
+// SelfCompared returns the compared results if the baseline's archive has all their runs too.
+func (g *Gate) SelfCompared() (all []judge.Selected) {
+	for _, t := range g.Tests {
+		if t.Threshold.Implied {
+			continue
+		}
+		for _, c := range t.Cells {
+			if !everyRun(c.RunsOf(c.Side), func(r *comparison.Run) bool { return r.InBaseline }) {
+				return nil
+			}
+			s := judge.Selected{Name: c.Of.Workload.Name + ", " + c.Where()}
+			s.Obstacle, s.Excused = judge.Excuse(judge.Uncompared{NothingNew: true})
+			all = append(all, s)
+		}
+	}
+	return all
+}
+
+// runPart identifies what a run contributes to a row of a table.
+type runPart struct {
+	run  int64
+	part comparison.Part
+}
+
+// SelectedOf returns the results of a workload that a threshold names. `current` holds the runs that
+// no newer experiment has superseded.
+func (g *Gate) SelectedOf(l *comparison.Workload, current map[int64]*comparison.Run, unpaired func() *UnpairedResults) (all []judge.Selected) {
+	conditions := conditionsOf(l.Runs)
+	ends := difference.EndsOfExperiments(l.Runs)
+	listed := map[judge.Selected]bool{}
+	for _, m := range l.Metrics() {
+		tests := slices.DeleteFunc(slices.Clone(g.Tests), func(t difference.ThresholdTest) bool {
+			return t.Threshold.Implied || t.Threshold.Metric != m.Name || t.Ref != "" && t.Ref != l.Ref()
+		})
+		if len(tests) == 0 {
+			continue
+		}
+		decided := decidedBy(tests)
+		for part, rows := range resultsOf(l, m) {
+			if !slices.ContainsFunc(tests, func(t difference.ThresholdTest) bool { return t.Threshold.Covers(part) }) {
+				continue
+			}
+			described := map[judge.Selected]judge.Uncompared{}
+			for _, r := range rows {
+				if r.Copied { // a gap accounts for it, unless it is compared or is of an earlier build
+					continue
+				}
+				s := judge.Selected{
+					Conditions: fmt.Sprint(l.SHA256, conditions[r.Configured()], m.Name, part),
+					Time:       ends[r.Run],
+					Judged:     decided[runPart{r.ID, part}],
+				}
+				if run := current[r.ID]; run != nil && !s.Judged {
+					if _, known := described[s]; !known {
+						described[s] = unpaired().describe(run, part)
+					}
+					s.Obstacle, s.Excused = excuse(described[s], m, part, run)
+				} else {
+					s.Obstacle, s.Excused = judge.Excuse(judge.Uncompared{Vanished: true})
+				}
+				if !listed[s] {
+					listed[s] = true
+					s.Name = fmt.Sprintf("%s of %s [%s] in experiment %d",
+						cmp.Or(part.Label(), part.Phase), l.Name, r.Series, r.Experiment%runchoice.BaselineOffset)
+					all = append(all, s)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// resultsOf returns the rows that have a value of a metric, by their part.
+func resultsOf(l *comparison.Workload, m comparison.Metric) map[comparison.Part][]*comparison.Row {
+	parts, all := difference.NewCaseIndex(l, []*difference.Side{{RunList: l.Runs}}, nil).CasesOf(m)
+	found := map[comparison.Part][]*comparison.Row{}
+	for _, part := range parts {
+		for _, side := range difference.SidesIn(all, 0, part, m.Phase) {
+			if _, some := m.Each(side.Rows, func(int, float64) {}); some {
+				found[part.Key()] = side.Rows
+			}
+		}
+	}
+	return found
+}
+
+// decidedBy returns the results that some tests have judged, or reported as missing on another side.
+func decidedBy(tests []difference.ThresholdTest) map[runPart]bool {
+	decided := map[runPart]bool{}
+	add := func(row *difference.Cells, sides ...int) {
+		for _, side := range sides {
+			if side >= len(row.Samples) { // the caller built the row
+				continue
+			}
+			for _, r := range row.Samples[side].Rows {
+				decided[runPart{r.ID, row.Part()}] = true
+			}
+		}
+	}
+	for _, t := range tests {
+		for _, c := range t.Cells {
+			add(c.Row, 0, c.Side)
+		}
+		for _, compared := range t.Of {
+			for _, d := range append([]*difference.Differences{compared}, compared.Absent...) {
+				for _, gap := range d.GapCells {
+					if gap.Metric == t.Threshold.Metric && t.Covers(d) && t.Threshold.Covers(gap.Row.Part()) {
+						add(gap.Row, 0, gap.Side)
+					}
+				}
+			}
+		}
+	}
+	return decided
+}
+
+// conditionsOf numbers the combinations of settings, by the run that stands for a configuration.
+func conditionsOf(runs []*comparison.Run) map[*comparison.Run]int {
+	distinct := comparison.OnePerConfiguration(runs)
+	keys := slices.DeleteFunc(selection.KeysOf(distinct), func(key string) bool { return !runchoice.IsSetting(key) })
+	numbers := map[*comparison.Run]int{}
+	for i, g := range selection.GroupBy(distinct, keys...) {
+		for _, r := range g.Rows {
+			numbers[r.Configured()] = i
+		}
+	}
+	return numbers
+}
+
+// NewestJob returns the runs of the newest experiment, or of the newest session of an import. If that
+// experiment continues another, the runs of that one are included.
+func NewestJob(selected []*comparison.Run) map[*comparison.Run]bool {
+	runs := slices.DeleteFunc(slices.Clone(selected), func(r *comparison.Run) bool { return r.Cancelled || r.Skipped() || r.ComparedIn == nil && r.Usable() })
+	ends := difference.EndsOfExperiments(runs)
+	slices.SortStableFunc(runs, func(a, b *comparison.Run) int {
+		return cmp.Or(ends[b].Compare(ends[a]), cmp.Compare(b.Experiment, a.Experiment))
+	})
+	job := map[*comparison.Run]bool{}
+	for i, r := range runs {
+		if i > 0 {
+			later := runs[i-1]
+			together := ends[r].Equal(ends[later]) && (r.Experiment == later.Experiment || r.Origin != nil)
+			if !together && (later.Invocation == nil || !later.Invocation.Continues) {
+				break
+			}
+		}
+		job[r] = true
+	}
+	return job
+}

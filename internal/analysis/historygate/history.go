@@ -1,0 +1,84 @@
+package historygate
+
+import (
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+)
+
+// History holds the changes of the selected runs over time, and what else changed then.
+type History struct {
+	history.History
+	// OverTime says what changed between experiments. It is set by package results unless thresholds apply.
+	OverTime overtime.Answer `json:"over_time,omitempty"`
+	// Verdict is set if thresholds apply.
+	Verdict *verdict.Verdict `json:"verdict,omitempty"`
+	// Attempts counts the newest runs that keep the verdict from being a pass, and Unaccepted names
+	// the changed guarantees that do.
+	Attempts   verdict.Attempts `json:"-"`
+	Unaccepted []string         `json:"-"`
+	// Acceptable holds the acceptances that would end the gate's regressions, and Absent those that
+	// would retire the series that are missing from the newest job.
+	Acceptable []history.Acceptance `json:"-"`
+	Absent     []history.Acceptance `json:"-"`
+	// AcceptCommand and RetireCommand are shell commands that accept the gate's regressions, and retire
+	// the series that are no longer measured. The caller sets both.
+	AcceptCommand string `json:"accept_command,omitempty"`
+	RetireCommand string `json:"retire_command,omitempty"`
+
+	selected []*comparison.Run
+	lines    map[*history.Series][]*MeasuredLine
+}
+
+// MeasuredLine is a line of a history with the rows from which its values are computed.
+type MeasuredLine struct {
+	*history.Line
+	Measure comparison.Metric // computes the values
+	// Averages has the average at each point, or NaN if a run has no value. Unlike the line's Values, they are never
+	// relative to a baseline, and include the invalid results.
+	Averages []float64
+
+	rows        [][]*comparison.Row // by point
+	baseline    *MeasuredLine       // nil unless the ratios to it are analyzed
+	invalidRuns map[int64]string    // see overtime.Result
+}
+
+// LinesOf returns the lines of one of the history's series.
+func (h *History) LinesOf(s *history.Series) []*MeasuredLine { return h.lines[s] }
+
+// RunsAt returns the runs of a point of a [History].
+func RunsAt(p history.Point) []*comparison.Run {
+	runs := make([]*comparison.Run, len(p.Runs))
+	for i, r := range p.Runs {
+		runs[i] = r.Row.(*comparison.Run) // see comparison.Run.InHistory
+	}
+	return runs
+}
+
+// FirstRunAt returns the first of [RunsAt], which stands for the setup of them all.
+func FirstRunAt(p history.Point) *comparison.Run { return p.Runs[0].Row.(*comparison.Run) }
+
+// Of finds the changes of all workloads. It lists changes of at least `margin`, which is a
+// fraction; 0 means stats.DefaultMargin. If nothing changed, fewer than 5 % of histories list a
+// change, however many series and metrics they have.
+func Of(c *comparison.Comparison, margin float64) *History {
+	h := &History{History: history.History{Selection: c.Selection, From: c.From, Until: c.Until}, selected: c.SelectedRuns}
+	h.analyze(c.Workloads, margin)
+	return h
+}
+
+// OfWorkload is like [Of], for one workload.
+func OfWorkload(l *comparison.Workload, margin float64) *History {
+	h := &History{History: history.History{From: l.From, Until: l.Until}, selected: l.SelectedRuns}
+	h.analyze([]*comparison.Workload{l}, margin)
+	return h
+}
+
+func (h *History) LevelChanges() comparison.LevelChanges {
+	return comparison.LevelChanges{Listed: len(h.Changes) > 0, Periods: h.Periods()}
+}
+
+func ChangesIn(l *comparison.Workload) comparison.LevelChanges {
+	return OfWorkload(l, 0).LevelChanges()
+}

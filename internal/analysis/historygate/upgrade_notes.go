@@ -1,0 +1,75 @@
+package historygate
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/plan/suitefile"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+// This file tells a nightly job that an upgrade of benchctl changed what its command measures.
+
+// invocationSource is a Source that knows the commands of its experiments.
+type invocationSource interface {
+	Invocations(ctx context.Context) ([]record.Invocation, error)
+}
+
+func ReadInvocations(m *comparison.Measured, ctx context.Context, from comparison.Source) (err error) {
+	if source, ok := from.(invocationSource); ok {
+		m.Invocations, err = source.Invocations(ctx)
+	}
+	return err
+}
+
+// upgradeNotes describes the recent upgrades of some series, and how to undo their effect.
+func (h *History) upgradeNotes(series []*history.Series) (notes []string) {
+	for _, s := range series {
+		events := s.RecentBreaks()
+		newSuite := slices.ContainsFunc(events, func(e history.Event) bool { return e.Key == history.SuiteKey })
+		for _, e := range events {
+			if newSuite && e.Key == history.WorkloadKey { // the suite chose the version
+				continue
+			}
+			advice := adviceAt(e, FirstRunAt(s.Points[e.At-1]), FirstRunAt(s.Points[e.At]))
+			note := fmt.Sprintf("the conditions changed on %s: %s. %s", h.Date(s.Points[e.At].Time), e.Text, advice)
+			if advice != "" && !slices.Contains(notes, note) {
+				notes = append(notes, note)
+			}
+		}
+	}
+	return notes
+}
+
+// adviceAt says how to measure what a command measured before an event, or that this is impossible.
+// It returns "" unless benchctl defines the thing that changed.
+func adviceAt(e history.Event, before, after *comparison.Run) string {
+	const toContinue = "To continue the earlier series, "
+	switch {
+	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
+		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
+	case e.Key == history.SuiteKey && suitefile.Successor(e.From) != "":
+		return "The earlier version has been removed, so keep the job running until its new results are the reference"
+	case e.Key == history.SuiteKey && e.From != "":
+		return toContinue + nextcommand.PinSuite(e.From)
+	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
+		return toContinue + nextcommand.PinWorkload(e.From)
+	}
+	return ""
+}
+
+func isBuiltIn(r *comparison.Run) bool {
+	d, err := workloads.Find(fmt.Sprintf("%s@%d", r.Workload, r.WorkloadVersion))
+	return err == nil && r.Origin == nil && d.SHA256() == r.WorkloadSHA256
+}
+
+// isSuperseded reports whether a run's workload is built in, and has a newer version.
+func isSuperseded(r *comparison.Run) bool {
+	newest, err := workloads.Find(r.Workload)
+	return err == nil && newest.Version > r.WorkloadVersion && isBuiltIn(r)
+}

@@ -1,0 +1,298 @@
+package overtime
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Table answers "what changed?" for the experiments that asked one question.
+type Table struct {
+	Workload string `json:"workload"`           // name@version
+	Settings string `json:"settings,omitempty"` // tell it from the workload's other tables
+	// Headline is the first of the Sentences without its full stop. Each change has one.
+	Headline  string   `json:"headline"`
+	Sentences []string `json:"sentences"`
+	// SincePrevious ends the answer of the newest experiment.
+	SincePrevious string        `json:"since_previous"`
+	Notes         []string      `json:"notes,omitempty"`
+	Limits        []string      `json:"-"` // the notes that views print
+	List          *history.List `json:"-"` // the changes of its series; nil for sizings
+
+	Metric     metric.Metric `json:"-"`
+	MetricName string        `json:"metric,omitempty"`
+	Setup      Setup         `json:"setup,omitzero"`       // the main one
+	Operations []Operation   `json:"operations,omitempty"` // the first few of that setup
+	Sides      []string      `json:"sides"`                // in alphabetical order
+	// Reference is the side whose lead over each of the others is followed. It is empty if there is no lead.
+	Reference string          `json:"reference,omitempty"`
+	Rows      []Row           `json:"experiments"` // in time order
+	Metrics   []metric.Metric `json:"-"`           // the primary metric, and the p99
+
+	comparisons []*OldAndNew // those with a mark, the newest first, or else that of the last two experiments
+	cases       []Case       // one for each setup and operation
+	observed    map[contrast]observations
+	lastTested  int // the newest row that was tested for a change, or 0
+}
+
+// Row is the result of one experiment, and what was different from the one before it.
+type Row struct {
+	*Result
+	Changed []Change `json:"changed,omitempty"`
+	// Joined holds the sides that no earlier row has.
+	Joined []Subject `json:"-"`
+}
+
+// Tables lines up results. Those with the same workload, metric and settings form a table if they
+// measured a side in the same setup. The table with the newest result comes first, and the order of the
+// results does not matter.
+func Tables(results []*Result) (tables []*Table) {
+	results = slices.SortedFunc(slices.Values(results), olderFirst)
+	for _, group := range groupsOf(results) {
+		if len(group) < 2 {
+			continue
+		}
+		for _, r := range results {
+			if r.isEmpty() && r.Workload == group[0].Workload && olderFirst(r, group[0]) > 0 {
+				group = append(group, r)
+			}
+		}
+		slices.SortFunc(group, olderFirst)
+		tables = append(tables, newTable(group))
+	}
+	slices.SortStableFunc(tables, func(a, b *Table) int { return olderFirst(b.Newest().Result, a.Newest().Result) })
+	nameSettings(tables)
+	return tables
+}
+
+func olderFirst(a, b *Result) int {
+	return cmp.Or(a.Started.Compare(b.Started), cmp.Compare(a.Experiment, b.Experiment), cmp.Compare(b.Workload, a.Workload))
+}
+
+// groupsOf returns the results that belong together, each group in time order.
+func groupsOf(results []*Result) (groups [][]*Result) {
+	type subject struct {
+		question, side string
+		setup          Setup
+	}
+	groupOf := map[subject]int{}
+	for _, r := range results {
+		question := fmt.Sprint(r.Workload, r.Metric.Name, r.Settings)
+		var own []subject
+		for _, c := range r.Candidates {
+			own = append(own, subject{question: question, side: c.Side})
+		}
+		for _, c := range r.Cases {
+			for _, v := range c.Values {
+				own = append(own, subject{question, v.Side, c.Setup})
+			}
+		}
+		at := len(groups)
+		for _, s := range own {
+			earlier, seen := groupOf[s]
+			if seen && (at == len(groups) || len(groups[earlier]) > len(groups[at])) {
+				at = earlier
+			}
+		}
+		if at == len(groups) {
+			groups = append(groups, nil)
+		}
+		groups[at] = append(groups[at], r)
+		for _, s := range own {
+			groupOf[s] = at
+		}
+	}
+	return groups
+}
+
+// nameSettings names the settings in which the tables of one workload differ.
+func nameSettings(tables []*Table) {
+	for _, t := range tables {
+		own := t.Rows[0].Settings
+		var keys, values []string
+		for _, key := range slices.Sorted(maps.Keys(own)) {
+			differs := func(other *Table) bool {
+				return other.Workload == t.Workload && other.Rows[0].Settings[key] != own[key]
+			}
+			if slices.ContainsFunc(tables, differs) {
+				keys = append(keys, key)
+				values = append(values, own[key])
+			}
+		}
+		t.Settings = selection.Name(keys, values)
+	}
+}
+
+func newTable(results []*Result) *Table {
+	first := results[0]
+	t := &Table{Workload: first.Workload, Metric: first.Metric, MetricName: first.Metric.Name}
+	for _, r := range results {
+		t.Rows = append(t.Rows, Row{Result: r})
+	}
+	if !t.OfSizings() {
+		t.chooseSetup()
+		t.chooseOperations()
+	}
+	t.findSides()
+	t.findChanges()
+	if t.OfSizings() {
+		t.describeSizings()
+		return t
+	}
+	t.chooseReference()
+	t.findComparisons()
+	t.addNotes()
+	return t
+}
+
+// OfSizings reports whether the rows have candidates instead of cases.
+func (t *Table) OfSizings() bool { return len(t.Rows[0].Candidates) > 0 }
+
+// Tested reports whether enough results were valid and precise to look for a change.
+func (t *Table) Tested() bool { return t.OfSizings() || t.lastTested > 0 }
+
+// Changed reports whether the list has a change of the table's series.
+func (t *Table) Changed() bool { return t.List != nil && len(t.List.Entries) > 0 }
+
+// Newest returns the last row.
+func (t *Table) Newest() Row { return t.Rows[len(t.Rows)-1] }
+
+// Title names the workload and the settings.
+func (t *Table) Title() string { return format.JoinNames(t.Workload, t.Settings) }
+
+// Rivals returns the sides with which the reference is compared.
+func (t *Table) Rivals() []string {
+	return slices.DeleteFunc(slices.Clone(t.Sides), func(side string) bool { return t.Reference == "" || side == t.Reference })
+}
+
+// Setups returns the setups of all rows, those of the newest row first.
+func (t *Table) Setups() (all []Setup) {
+	for _, row := range slices.Backward(t.Rows) {
+		for _, c := range row.Cases {
+			if !slices.Contains(all, c.Setup) {
+				all = append(all, c.Setup)
+			}
+		}
+	}
+	return all
+}
+
+// chooseSetup applies the rule for an experiment's main setup to those that most experiments have. It
+// prefers those of the newest complete experiment.
+func (t *Table) chooseSetup() {
+	measured := map[Setup]int{}
+	compared := map[Setup]int{}
+	setups := t.Setups()
+	for _, row := range t.Rows {
+		for _, s := range setups {
+			if slices.ContainsFunc(row.Cases, func(c Case) bool { return c.Setup == s }) {
+				measured[s]++
+			}
+			if slices.ContainsFunc(row.Cases, func(c Case) bool { return c.Setup == s && len(c.Leads) > 0 }) {
+				compared[s]++
+			}
+		}
+	}
+	counts := measured
+	if slices.ContainsFunc(setups, func(s Setup) bool { return compared[s] > 1 }) {
+		counts = compared
+	}
+	most := slices.Max(slices.Collect(maps.Values(counts)))
+	setups = slices.DeleteFunc(setups, func(s Setup) bool { return 2*counts[s] <= most })
+	for _, row := range slices.Backward(t.Rows) {
+		if row.Incomplete {
+			continue
+		}
+		current := slices.DeleteFunc(slices.Clone(setups), func(s Setup) bool { return len(row.subjects(s)) == 0 })
+		if len(current) > 0 {
+			setups = current
+		}
+		break
+	}
+	t.Setup = slices.MinFunc(setups, func(a, b Setup) int {
+		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
+	})
+}
+
+// chooseOperations takes the names from the rows that compare the most, as these know writes from reads.
+func (t *Table) chooseOperations() {
+	const most = 3
+	rows := slices.Clone(t.Rows)
+	slices.SortStableFunc(rows, func(a, b Row) int { return len(b.Cases) - len(a.Cases) })
+	for _, row := range rows {
+		for _, c := range row.Cases {
+			if c.Setup == t.Setup && len(t.Operations) < most && !slices.ContainsFunc(t.Operations, c.Is) {
+				t.Operations = append(t.Operations, c.Operation)
+			}
+		}
+	}
+}
+
+// chooseReference takes the side that has a lead or a deficit in the most rows. Of several, it takes the
+// one that was ahead first.
+func (t *Table) chooseReference() {
+	counts := map[string]int{}
+	var order []string
+	for _, row := range t.Rows {
+		wins := map[string]int{}
+		for _, l := range row.Case(t.Setup, t.Operations[0]).Leads {
+			wins[l.Ahead]++
+			wins[l.Behind]--
+		}
+		for _, side := range slices.SortedFunc(maps.Keys(wins), func(a, b string) int { return cmp.Or(wins[b]-wins[a], strings.Compare(a, b)) }) {
+			counts[side]++
+			order = append(order, side)
+		}
+	}
+	if len(order) > 0 {
+		t.Reference = slices.MaxFunc(order, func(a, b string) int { return counts[a] - counts[b] })
+	}
+}
+
+// String returns a phrase such as "on 3 nodes with 64 threads".
+func (s Setup) String() string {
+	var size finding.Position
+	size[finding.Nodes] = format.If(s.Nodes > 0, strconv.Itoa(s.Nodes))
+	size[finding.Threads] = format.If(s.Threads > 0, strconv.Itoa(s.Threads))
+	return format.JoinNames(size.String(), format.If(s.Settings != "", "with "+s.Settings))
+}
+
+// ShortDate is like [Table.Date], without a year that all rows share.
+func (t *Table) ShortDate(row int) string {
+	year := format.LocalTime(t.Rows[0].Started).Year()
+	if year != format.LocalTime(t.Newest().Started).Year() {
+		return t.Date(row)
+	}
+	return strings.Replace(t.Date(row), " "+strconv.Itoa(year), "", 1)
+}
+
+// Date formats the start of a row in local time. It has the time of day only if two rows share a day.
+func (t *Table) Date(row int) string {
+	layout := format.DayLayout
+	for i := 1; i < len(t.Rows); i++ {
+		if format.LocalTime(t.Rows[i].Started).Format(time.DateOnly) == format.LocalTime(t.Rows[i-1].Started).Format(time.DateOnly) {
+			layout = format.DayLayout + " 15:04"
+		}
+	}
+	return format.LocalTime(t.Rows[row].Started).Format(layout)
+}
+
+// AllRows returns the index of each row.
+func (t *Table) AllRows() []int {
+	rows := make([]int, len(t.Rows))
+	for i := range rows {
+		rows[i] = i
+	}
+	return rows
+}

@@ -1,0 +1,80 @@
+package overtime
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+)
+
+// describe takes the sentences from the list of changes.
+func (t *Table) describe(h *history.History) {
+	runs := map[int64]bool{}
+	for _, row := range t.Rows {
+		for _, id := range row.Runs {
+			runs[id] = true
+		}
+	}
+	series := map[*history.Series]bool{}
+	for _, s := range h.Series {
+		series[s] = slices.ContainsFunc(s.Points, func(p history.Point) bool { return runs[p.Runs[0].ID] })
+	}
+	t.List = h.List(func(l *history.Line) bool { return series[l.Series] })
+	t.Headline = t.List.Headline
+	t.Sentences = []string{t.Headline + "."}
+	for _, e := range t.List.Entries[min(1, len(t.List.Entries)):] {
+		t.Sentences = append(t.Sentences, e.Claims[0].Sentence+".")
+	}
+	t.SincePrevious = t.Sentences[0]
+	if t.NewestChange() >= 0 {
+		t.SincePrevious = t.List.Entries[t.NewestChange()].Claims[0].Sentence + "."
+	}
+	if t.Tested() && t.lastTested < len(t.Rows)-1 {
+		t.SincePrevious = "This result is not compared with earlier ones, because it is invalid, has too few runs, or has no control on a new machine."
+	}
+	for _, o := range t.comparisons {
+		o.Sentence = t.Sentences[0]
+		for _, m := range o.marks {
+			if m.Shift != nil && m.Shift.Change != nil {
+				o.Sentence = m.Shift.Change.Sentence + "."
+			}
+		}
+	}
+}
+
+// NewestChange returns the index of the first entry that began with the newest result, or -1.
+func (t *Table) NewestChange() int {
+	if !t.Changed() {
+		return -1
+	}
+	return slices.IndexFunc(t.List.Entries, func(e history.Entry) bool { return !e.Time.Before(t.Newest().Started) })
+}
+
+func stateCause(changes []Change) string {
+	if len(changes) == 0 {
+		return ", when nothing recorded changed"
+	}
+	return ", when " + listChanges(changes)
+}
+
+func listChanges(changes []Change) string {
+	const most = 2
+	var texts []string
+	for _, c := range changes[:min(len(changes), most)] {
+		texts = append(texts, storename.Label(c.Text))
+	}
+	if len(changes) > most {
+		texts = append(texts, "more changed")
+	}
+	return finding.List(texts)
+}
+
+// ValueHeading names the values of an operation in a table or on an axis, as in "writes/s".
+func ValueHeading(m metric.Metric, op Operation) string {
+	if m.Group == metric.Throughput {
+		return op.Name + "/s"
+	}
+	return op.Name + " " + m.Heading
+}

@@ -1,0 +1,39 @@
+package reader
+
+import (
+	"context"
+	"maps"
+	"slices"
+)
+
+// Keyed is an archive that can list the keys and values of its runs.
+type Keyed interface {
+	GivenKeys(ctx context.Context) ([]string, error)
+	Values(ctx context.Context, keys []string, take func(run int64, values []string)) error
+}
+
+// Known supplies an archive's keys and values for completion. It ignores read errors, and
+// returns nothing if the From field is nil.
+type Known struct {
+	Context context.Context
+	From    Keyed
+}
+
+// Given returns the keys of parameters, options, variables and labels.
+func (k Known) Given() []string {
+	if k.From == nil {
+		return nil
+	}
+	keys, _ := k.From.GivenKeys(k.Context)
+	return keys
+}
+
+// Values returns the distinct values of a key, sorted.
+func (k Known) Values(key string) []string {
+	if k.From == nil {
+		return nil
+	}
+	seen := map[string]bool{}
+	_ = k.From.Values(k.Context, []string{key}, func(_ int64, values []string) { seen[values[0]] = true })
+	return slices.Sorted(maps.Keys(seen))
+}

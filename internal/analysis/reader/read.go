@@ -1,0 +1,399 @@
+package reader
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/archive/imported"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Lenient is a Source that skips corrupt runs instead of failing.
+type Lenient interface {
+	LeftOut() []int64 // the runs skipped so far
+}
+
+// NoRuns is the error for a selection that matches no run.
+type NoRuns struct {
+	Selection string
+	In        string // the archive's name, if two are compared
+	Of        int    // the number of runs in the archive
+	Missing   []selection.Missing
+	Alone     []string // terms that match no run even on their own
+}
+
+func (e *NoRuns) Error() string {
+	if e.Of == 0 {
+		return "there are no runs"
+	}
+	return fmt.Sprintf("no run of %d matches %q", e.Of, e.Selection)
+}
+
+// Find returns the ids of the runs that an expression selects, in ascending order, or nil
+// if it selects all runs. It also returns the terms whose values occur in no run. A run is
+// selected if any of its operations is selected.
+func Find(ctx context.Context, from comparison.Source, e *selection.Expression) ([]int64, []selection.Missing, error) {
+	if len(e.Keys()) == 0 && e.Last() == 0 && e.Match(nil) { // NOT * has no key either
+		return nil, nil, nil
+	}
+	if ids := findRecent(ctx, from, e); ids != nil {
+		return ids, nil, nil
+	}
+	seen := e.Seen()
+	ids, runs, err := matching(ctx, from, e, seen)
+	missing := seen.Missing()
+	switch {
+	case err != nil:
+		return nil, nil, err
+	case len(ids) == 0:
+		none := &NoRuns{Selection: e.String(), Of: runs, Missing: missing}
+		for _, term := range e.Terms() {
+			some, _, err := matching(ctx, from, term, term.Seen())
+			if err != nil {
+				return nil, nil, err
+			}
+			if len(some) == 0 {
+				none.Alone = append(none.Alone, term.String())
+			}
+		}
+		return nil, nil, none
+	}
+	if n := e.Last(); n > 0 && n < len(ids) {
+		if ids, err = newestOf(ctx, from, ids, n); err != nil {
+			return nil, nil, err
+		}
+	}
+	if len(ids) == runs {
+		return nil, missing, nil
+	}
+	return ids, missing, nil
+}
+
+// newestOf returns the ids of the n most recently started runs, in ascending order. It uses
+// start times because the ids of imported runs are not chronological.
+func newestOf(ctx context.Context, from comparison.Source, ids []int64, n int) ([]int64, error) {
+	began := map[int64]string{} // sortable timestamps
+	err := from.Values(ctx, []string{selection.Started}, func(run int64, values []string) { began[run] = values[0] })
+	slices.SortStableFunc(ids, func(a, b int64) int { return strings.Compare(began[a], began[b]) })
+	newest := ids[len(ids)-n:]
+	slices.Sort(newest)
+	return newest, err
+}
+
+// matching returns the ids of the runs that an expression matches, and the total number of
+// runs. It records all values in `seen`.
+func matching(ctx context.Context, from comparison.Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
+	last := int64(0)
+	match := e.Matcher()
+	err = from.Values(ctx, runchoice.ArchiveKeys(e), func(run int64, values []string) {
+		if run != last {
+			runs, last = runs+1, run
+		}
+		seen.Add(values)
+		if (len(ids) == 0 || ids[len(ids)-1] != run) && match(values) {
+			ids = append(ids, run)
+		}
+	})
+	return ids, runs, err
+}
+
+// Select compares the runs that an expression selects.
+func Select(ctx context.Context, from comparison.Source, e *selection.Expression, needs difference.Needs) (*comparison.Comparison, error) {
+	ids, missing, err := Find(ctx, from, e)
+	if err != nil {
+		return nil, err
+	}
+	c, err := Again(ctx, from, ids, e, needs)
+	if err != nil {
+		return nil, err
+	}
+	c.Missing = missing
+	return c, nil
+}
+
+// Again compares the runs with these ids, or all runs if ids is empty. The expression is used
+// only to filter their operations.
+func Again(ctx context.Context, from comparison.Source, ids []int64, e *selection.Expression, needs difference.Needs) (*comparison.Comparison, error) {
+	of := comparison.Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
+	of.Requested = runchoice.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.Gated, SinceUpgrade: needs.SinceUpgrade}
+	of.Requested.Add(e)
+	of.UserOrder.Selections = []*selection.Expression{e}
+	of.Gated = needs.Gated
+	if e.OfOperations() {
+		of.Keep = rowsOf(e)
+	}
+	if needs.OnlyValid {
+		selected := of.Keep
+		of.Keep = func(r *comparison.Row) bool { return !r.IsInvalid() && (selected == nil || selected(r)) }
+	}
+	if err := read(&of, ctx, from, needs, ids); err != nil {
+		return nil, err
+	}
+	if err := of.CheckDeclared(ctx, from); err != nil {
+		return nil, err
+	}
+	of.Whatever = needs.Alone && len(of.Runs) == 1
+	c, err := compare(&of, needs)
+	if err != nil {
+		return nil, err
+	}
+	c.Selection = e.String()
+	for _, l := range c.Workloads {
+		l.NoScaling = needs.NoScaling
+	}
+	return c, surveyWith(c, ctx, from, e)
+}
+
+// rowsOf returns a filter for the rows that an expression selects.
+func rowsOf(e *selection.Expression) func(*comparison.Row) bool {
+	match, keys := e.Matcher(), e.Keys()
+	values := make([]string, len(keys))
+	return func(r *comparison.Row) bool {
+		for i, key := range keys {
+			values[i] = r.Value(key)
+		}
+		return match(values) || comparison.MatchesOtherVersion(r.Run, keys, values, match)
+	}
+}
+
+// read reads the runs with these ids, or all runs if ids is empty.
+func read(m *comparison.Measured, ctx context.Context, from comparison.Source, needs difference.Needs, ids []int64) error {
+	if err := request(m, needs); err != nil {
+		return err
+	}
+	group, reading := errgroup.WithContext(ctx)
+	group.Go(func() (err error) {
+		if m.Runs, err = from.Compared(reading, ids...); err == nil {
+			err = m.ReadVerified(reading, from, ids)
+		}
+		return err
+	})
+	group.Go(func() error { return readSummaries(m, reading, from, ids) })
+	group.Go(func() error { return historygate.ReadInvocations(m, reading, from) })
+	if err := group.Wait(); err != nil {
+		return err
+	}
+	if len(m.Runs) == 0 {
+		return &NoRuns{}
+	}
+	if err := complete(m, ctx, from, needs, ids); err != nil {
+		return err
+	}
+	if l, ok := from.(Lenient); ok {
+		m.DropCorrupt(l.LeftOut(), ids)
+	}
+	if needs.Gated {
+		if err := gate.ReadEarlierUse(m, ctx, from); err != nil {
+			return err
+		}
+	}
+	markReplaced(m)
+	m.Runs = design.DeleteRepeatedVoids(m.Runs)
+	return historygate.ReadAcceptances(m, ctx, from)
+}
+
+// Experiment compares the runs of an experiment. If a run was retried after a resume, only its
+// last attempt counts, and those in which a node was killed at its memory limit.
+func Experiment(ctx context.Context, from comparison.Source, id int64, needs difference.Needs) (*comparison.Comparison, error) {
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	runs = targetcheck.Latest(runs)
+	if len(runs) == 0 {
+		return nil, &NoRuns{}
+	}
+	ids := make([]int64, len(runs))
+	for i, run := range runs {
+		ids[i] = run.ID
+	}
+	whole := func(r record.Run) bool { return r.State == record.Complete && r.LostNodes == 0 }
+	of := comparison.Measured{Runs: runs, Latency: needs.Latency, Lost: needs.Lost && !slices.ContainsFunc(runs, whole)}
+	if err := request(&of, needs); err != nil {
+		return nil, err
+	}
+	if err := of.ReadVerified(ctx, from, ids); err != nil {
+		return nil, err
+	}
+	if err := readSummaries(&of, ctx, from, ids); err != nil {
+		return nil, err
+	}
+	if err := complete(&of, ctx, from, needs, ids); err != nil {
+		return nil, err
+	}
+	return compare(&of, needs)
+}
+
+// readSummaries reads the summaries and failures of the runs with these ids, or of all runs.
+func readSummaries(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64) (err error) {
+	if m.Summaries, err = inputsOf(m.Metrics, m.Latency).summaries(ctx, from, ids); err != nil {
+		return err
+	}
+	if slices.ContainsFunc(m.Summaries, func(s record.Summary) bool { return s.Errors > 0 }) {
+		m.Failures, err = from.Failures(ctx, ids...)
+	}
+	return err
+}
+
+// complete reads the data that many runs share: environments and workload definitions. It then
+// reads any further data that the workloads' primary metrics need.
+func complete(m *comparison.Measured, ctx context.Context, from comparison.Source, needs difference.Needs, ids []int64) error {
+	m.ShownAs = new(storename.SidesFrom(ctx))
+	environments, err := from.Environments(ctx)
+	if err != nil {
+		return err
+	}
+	m.Environments = map[int64]record.Environment{}
+	for _, e := range environments {
+		m.Environments[e.ID] = e
+	}
+	err = m.ReadRemoteHosts(ctx, from)
+	if err != nil {
+		return err
+	}
+	err = readRenamings(m, ctx, from, ids)
+	if err != nil {
+		return err
+	}
+	err = difference.ReadUserOrder(m, ctx, from, ids)
+	if err != nil {
+		return err
+	}
+	workloads, err := from.Workloads(ctx)
+	if err != nil {
+		return err
+	}
+	if err := readDesigns(m, ctx, from, ids, workloads); err != nil {
+		return err
+	}
+	if err := difference.ReadRequired(m, ctx, from, needs, ids); err != nil {
+		return err
+	}
+	used := map[string]bool{}
+	for _, run := range m.Runs {
+		used[run.WorkloadSHA256] = true
+	}
+	m.Definitions = map[string]*workload.Definition{}
+	have, want := inputsOf(m.Metrics, m.Latency), inputsOf(m.Metrics, m.Latency)
+	for _, w := range workloads {
+		if !used[w.SHA256] {
+			continue
+		}
+		// A workload that cannot be parsed gets the default metric and no parameter descriptions.
+		d := comparison.ParseWorkload(w)
+		if d == nil {
+			continue
+		}
+		m.Definitions[w.SHA256] = d
+		for _, f := range d.Answers().Figures {
+			want.add(string(f))
+		}
+	}
+	for _, t := range m.Required.All() {
+		want.add(t.Metric.Name)
+	}
+	if m.Latency = want.percentiles; want.percentiles != have.percentiles || len(want.columns) > len(have.columns) {
+		if m.Summaries, err = want.summaries(ctx, from, ids); err != nil {
+			return err
+		}
+	}
+	if m.Servers, err = comparison.ReadServers(ctx, from, m.Metrics, m.Summaries, ids); err != nil {
+		return err
+	}
+	if err := m.ReadGroups(ctx, from, ids); err != nil {
+		return err
+	}
+	if want.offered || needs.Latency { // latency is measured from the intended start in an open loop
+		if m.Offered, err = from.Offered(ctx, ids...); err != nil {
+			return err
+		}
+		if err := m.DeriveOffered(ctx, from); err != nil {
+			return err
+		}
+	}
+	if m.Faults, err = from.Faults(ctx, ids...); err != nil {
+		return err
+	}
+	if err := m.ReadLeaderChanges(ctx, from); err != nil {
+		return err
+	}
+	if err := m.ReadUnsettled(ctx, from, ids); err != nil {
+		return err
+	}
+	if want.values || summary.MayHaveAnomalies(m.Runs) {
+		if err := m.ReadPhaseValues(ctx, from, ids); err != nil {
+			return err
+		}
+	}
+	if err := m.ReadEvidence(ctx, from); err != nil {
+		return err
+	}
+	if want.nodeCPU || needs.Costs || needs.Latency && m.HasSeveralSizes() {
+		m.NodeCPU, err = comparison.ReadNodeCPU(ctx, from, ids)
+		if err != nil {
+			return err
+		}
+	}
+	if needs.Costs || want.costs {
+		if m.Costs, err = targetcheck.Costs(ctx, from, ids); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// Of computes a comparison.
+func Of(m comparison.Measured) (*comparison.Comparison, error) {
+	m.FindChanges = historygate.ChangesIn
+	return comparison.Aggregate(m)
+}
+
+// compare computes the comparison from the data that was read.
+func compare(m *comparison.Measured, needs difference.Needs) (*comparison.Comparison, error) {
+	c, err := Of(*m)
+	if err != nil || !needs.Params {
+		return c, err
+	}
+	for _, l := range c.Workloads {
+		if d := m.Definitions[l.SHA256]; d != nil {
+			l.Params = comparison.ParamsOf(d)
+		}
+	}
+	return c, nil
+}
+
+// renamingSource is a Source that renames imported results.
+type renamingSource interface {
+	Renamings(ctx context.Context, ids ...int64) (map[int64]map[[2]string][2]string, error)
+}
+
+func readRenamings(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64) error {
+	source, ok := from.(renamingSource)
+	if !ok || !slices.ContainsFunc(m.Runs, func(r record.Run) bool { return r.Origin != nil }) {
+		return nil
+	}
+	all, err := source.Renamings(ctx, ids...)
+	m.Renamings = map[int64]imported.Renamings{}
+	for run, pairs := range all {
+		m.Renamings[run] = imported.Renamings{}
+		for stored, name := range pairs {
+			m.Renamings[run][imported.Name{Phase: stored[0], Op: stored[1]}] = imported.Name{Phase: name[0], Op: name[1]}
+		}
+	}
+	return err
+}

@@ -1,0 +1,42 @@
+package reader
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// HistorySource is a Source that also finds the changes which only a comparison of the stores with each other shows.
+type HistorySource interface {
+	History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error)
+}
+
+// surveyWith surveys the workloads with the histories of a source, if it has them. `e` filters the operations, or is nil.
+func surveyWith(c *comparison.Comparison, ctx context.Context, from comparison.Source, e *selection.Expression) (err error) {
+	source, hasHistories := from.(HistorySource)
+	for _, l := range c.Workloads {
+		if l.Experiments == nil || !hasHistories || l.Experiments.Input.Requested.Pooled {
+			continue
+		}
+		l.Experiments.History = func() comparison.LevelChanges {
+			var ids []int64
+			for _, r := range l.SelectedRuns {
+				ids = append(ids, r.ID)
+			}
+			slices.Sort(ids)
+			var h *historygate.History
+			h, err = source.History(ctx, ids, e)
+			return cmp.Or(h, &historygate.History{}).LevelChanges()
+		}
+		l.Experiments.Survey()
+		if err != nil {
+			return fmt.Errorf("find the changes of %s: %w", l.Ref(), err)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,162 @@
+package reader
+
+import (
+	"context"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/wallclock"
+)
+
+// The maximum numbers of columns in a timeline.
+const (
+	mostSeconds = 240
+	mostMoments = 160 // for a single series; fewer if several share a chart
+)
+
+// seconds returns the timeline of the first compared run. For warm-up phases, the timeline
+// includes only the operations that are compared.
+func seconds(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+	run := l.Runs[0]
+	series := l.Series[l.Rows[0].GroupIndex]
+	phases, err := from.Phases(ctx, run.ID)
+	if err != nil {
+		return nil, err
+	}
+	c := &comparison.Course{Phases: phases}
+	_, end := extent(phases, func(record.Phase) bool { return true })
+	c.Width = widthOf(l, run, end)
+	c.Columns = int(end/c.Width) + 1
+	rows := rowsBy(l)
+	g := grid{width: c.Width, columns: c.Columns, phases: phases, grouped: run.HasGroups, wanted: func(p record.Phase, of comparison.Part) bool {
+		compared := func(other comparison.Part) bool { return other.Label() == of.Label() }
+		return p.Warmup && slices.ContainsFunc(l.Parts, compared) || rows[part{run.ID, of}] != nil
+	}}
+	c.Parts, err = g.scan(ctx, from, run.ID)
+	if err != nil {
+		return nil, err
+	}
+	c.Events, err = from.Events(ctx, run.ID)
+	if err != nil {
+		return nil, err
+	}
+	sumsUpPeriod := func(e record.Event) bool {
+		return e.Kind == metric.ScrapeCostEvent || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event
+	}
+	c.Events = slices.DeleteFunc(c.Events, sumsUpPeriod)
+	c.Nodes, err = from.NodeSeconds(ctx, run.ID)
+	if err != nil {
+		return nil, err
+	}
+	return map[*comparison.Series]*comparison.Course{series: c}, nil
+}
+
+// widths are the allowed sub-second column widths.
+var widths = []time.Duration{
+	10 * time.Millisecond,
+	20 * time.Millisecond,
+	50 * time.Millisecond,
+	100 * time.Millisecond,
+	200 * time.Millisecond,
+	500 * time.Millisecond,
+}
+
+// widthOf returns the column width of a run's timeline: whole seconds, or less for a short
+// run. A column should hold enough operations to estimate a p99. If that would leave too
+// few columns, a column only has to hold enough operations to estimate a rate.
+func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) time.Duration {
+	const most, forP99, forRate = 50, 150, 10
+	least, enough := end/most, end/15
+	if len(run.Faults) > 0 { // a wide column would average a short outage away
+		least /= 2
+		enough = least
+	}
+	for _, r := range l.Rows {
+		if r.RunID == run.ID && r.Throughput > 0 {
+			each := time.Duration(float64(time.Second) / r.Throughput)
+			least = max(least, forRate*each, min(forP99*each, enough))
+		}
+	}
+	for _, width := range widths {
+		if width >= least {
+			return width
+		}
+	}
+	return max(end/mostSeconds+time.Second-1, time.Second).Truncate(time.Second)
+}
+
+// timelines returns the timelines of all series over a common time range that covers their
+// measured phases. Time counts from each run's first measured phase, because warm-ups vary in length.
+func timelines(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+	phases, err := phasesBy(l, ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	begins := map[*comparison.Run]time.Duration{}
+	longest := time.Duration(0)
+	for _, run := range l.Runs {
+		begin, end := extent(phases[run.ID], func(p record.Phase) bool { return slices.Contains(l.Phases, p.Name) })
+		begins[run] = begin
+		longest = max(longest, end-begin)
+	}
+	columns := min(max(mostMoments/int(math.Ceil(math.Sqrt(float64(len(l.Series))))), mostMoments/4), timelineColumns(l))
+	rows := rowsBy(l)
+	timelines := map[*comparison.Series]*comparison.Course{}
+	for _, s := range l.Series {
+		c := &comparison.Course{Width: longest/time.Duration(columns) + 1, Columns: columns}
+		for _, run := range comparison.RunsOf(s.Rows) {
+			begin := begins[run]
+			if c.Phases == nil {
+				for _, p := range phases[run.ID] {
+					p.Started, p.Ended = p.Started-begin, p.Ended-begin
+					c.Phases = append(c.Phases, p)
+				}
+			}
+			hasRow := func(_ record.Phase, p comparison.Part) bool { return rows[part{run.ID, p}] != nil }
+			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], grouped: run.HasGroups, wanted: hasRow}
+			parts, err := g.scan(ctx, from, run.ID)
+			if err != nil {
+				return nil, err
+			}
+			c.Parts = merged(c.Parts, parts)
+		}
+		timelines[s] = c
+	}
+	return timelines, nil
+}
+
+// timelineColumns returns the number of columns that the operations of the busiest series can
+// fill.
+func timelineColumns(l *comparison.Workload) int {
+	const each, fewest = 6, 24
+	most := int64(0)
+	for _, s := range l.Series {
+		ops := int64(0)
+		for _, r := range s.Rows {
+			ops += r.Ops
+		}
+		most = max(most, ops)
+	}
+	return max(int(most/each), fewest)
+}
+
+// extent returns the earliest start and the latest end of the matching phases.
+func extent(phases []record.Phase, of func(record.Phase) bool) (begin, end time.Duration) {
+	first := true
+	for _, p := range phases {
+		if !p.Begun || !of(p) {
+			continue
+		}
+		if first || p.Started < begin {
+			begin = p.Started
+		}
+		end = max(end, p.Started, p.Ended)
+		first = false
+	}
+	return begin, end
+}

@@ -1,0 +1,142 @@
+package results
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file finds the sides that a question names, and those of them that some runs lack.
+
+// request returns what the query's selections ask for.
+func (q Query) request() (request runchoice.Request) {
+	for _, e := range []*selection.Expression{q.Selection, q.Other} {
+		if e != nil {
+			request.Add(e)
+		}
+	}
+	return request
+}
+
+// namedSides holds the stores, versions and labels that a question names.
+type namedSides struct {
+	runchoice.Request
+	keys   []string
+	values map[string][]string
+}
+
+// sidesNamedBy returns the selected values of the named keys, without those of some stores.
+func sidesNamedBy(request runchoice.Request, workloads []*conclusion.Workload, except []string) namedSides {
+	n := namedSides{Request: request, values: map[string][]string{}}
+	for _, key := range slices.Compact(slices.Sorted(slices.Values(request.Named))) {
+		if key != "store" && key != "store-version" && !strings.HasPrefix(key, selection.LabelPrefix) {
+			continue
+		}
+		var values []string
+		for _, l := range workloads {
+			runs := slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return slices.Contains(except, r.Store) })
+			values = append(values, selection.ValuesOf(runs, key)...)
+		}
+		slices.Sort(values)
+		n.keys = append(n.keys, key)
+		n.values[key] = slices.DeleteFunc(slices.Compact(values), func(value string) bool { return value == "" })
+	}
+	return n
+}
+
+func (n namedSides) areSeveral() bool {
+	return slices.ContainsFunc(n.keys, func(key string) bool { return len(n.values[key]) > 1 })
+}
+
+func (n namedSides) lacking(runs []*comparison.Run) (names []string) {
+	for _, key := range n.keys {
+		has := selection.ValuesOf(runs, key)
+		for _, value := range n.values[key] {
+			switch {
+			case slices.Contains(has, value):
+			case key == "store":
+				names = append(names, storename.Label(value))
+			default:
+				names = append(names, selection.Name([]string{key}, []string{value}))
+			}
+		}
+	}
+	return names
+}
+
+func listSome(names []string) string {
+	const most = 5
+	if len(names) > most {
+		names = append(names[:most-1:most-1], fmt.Sprintf("%d more", len(names)-most+1))
+	}
+	return finding.List(names)
+}
+
+// haveCommonSetup reports whether the values that a workload has of each named key were measured with the same load and size.
+func (n namedSides) haveCommonSetup(l *conclusion.Workload) bool {
+	settings := slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
+		isLabel := strings.HasPrefix(key, selection.LabelPrefix)
+		return runchoice.Follows(key, "store") || runchoice.IsCondition(key) || isLabel || slices.Contains(n.Named, key)
+	})
+	return !slices.ContainsFunc(n.keys, func(key string) bool {
+		values := len(selection.ValuesOf(l.Runs, key))
+		hasAll := func(g selection.Group[*comparison.Run]) bool { return len(selection.ValuesOf(g.Rows, key)) == values }
+		return key != SetupKey && !slices.ContainsFunc(selection.GroupBy(l.Runs, settings...), hasAll)
+	})
+}
+
+// missingFrom returns a sentence if no workload has all named values in a common setup.
+func (n namedSides) missingFrom(workloads []*conclusion.Workload) []string {
+	if len(n.keys) == 0 || len(workloads) == 0 || n.Listed {
+		return nil
+	}
+	lacking := func(l *conclusion.Workload) []string { return n.lacking(l.Selected().Runs) }
+	var complete, gaps []string
+	for _, l := range slices.SortedStableFunc(slices.Values(workloads), func(a, b *conclusion.Workload) int { return len(lacking(a)) - len(lacking(b)) }) {
+		switch {
+		case len(lacking(l)) > 0:
+			gaps = append(gaps, l.Ref()+" lacks "+listSome(lacking(l)))
+		case n.haveCommonSetup(l.Selected()):
+			return nil
+		default:
+			complete = append(complete, l.Ref())
+		}
+	}
+	all := listSome(n.lacking(nil))
+	if len(complete) > 0 {
+		return []string{fmt.Sprintf("No workload has %s in a common setup: their settings differ in %s.", all, listSome(complete))}
+	}
+	const most = 3
+	return []string{fmt.Sprintf("No workload has runs of %s: %s.", all, strings.Join(gaps[:min(len(gaps), most)], "; "))}
+}
+
+// storesWithout returns the stores that never have a setting, if the others have several values of it.
+func storesWithout(key string, workloads []*conclusion.Workload) []string {
+	if !runchoice.IsSetting(key) {
+		return nil
+	}
+	var runs []*comparison.Run
+	for _, l := range workloads {
+		runs = append(runs, l.Selected().Runs...)
+	}
+	var stores []string
+	var others []*comparison.Run
+	for _, g := range selection.GroupBy(runs, "store") {
+		if slices.ContainsFunc(g.Rows, func(r *comparison.Run) bool { return r.Value(key) != "" }) {
+			others = append(others, g.Rows...)
+		} else {
+			stores = append(stores, g.Values[0])
+		}
+	}
+	if !selection.Varies(others, key) {
+		return nil
+	}
+	return stores
+}

@@ -1,0 +1,152 @@
+package results
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+func findingOf(l *conclusion.Workload) ListedFinding {
+	s := l.Summarize()
+	f := ListedFinding{Workload: l.Ref(), Headline: s.Headline, brief: briefFinding(l.Basis(), s)}
+	if len(s.Invalid) > 0 {
+		f.Invalid = s.Invalid[0].Code
+	}
+	for _, row := range l.Rows {
+		f.failed += int(row.Errors)
+	}
+	if f.failed > 0 && s.Findings.Concerns.Failures == nil {
+		f.brief += "; " + format.Count(f.failed, "request") + " failed"
+	}
+	return f
+}
+
+// briefFinding returns the headline if stores or settings were compared. Amounts of load and hardware are
+// axes, and single runs decide nothing, so their results are stated without a ranking.
+func briefFinding(l *conclusion.Workload, s *summary.Summary) string {
+	found := s.Findings
+	key := difference.Contrast(l.Workload)
+	byThroughput := found.Metric.Group == metric.Throughput && len(l.Faults) == 0 && len(l.Answering()) <= mostRates
+	unlike := format.If(!s.LikeForLike(), " ("+notLikeForLike+")")
+	switch {
+	case key == "store" && byThroughput && l.Compared == len(l.Series):
+		return found.Qualify(ratesByStore(l)) + unlike
+	case key != "" && !condition.IsAxis(key):
+		return storename.Of(l.Runs).ProseRenamer()(cmp.Or(found.ListedHeadline(), s.Headline)) + unlike
+	case byThroughput:
+		return found.Qualify(highestRates(l, l.Series))
+	}
+	primary := finding.Medians{Metric: found.Metric}
+	figure := workload.Figure(found.Metric.Name)
+	timedOut := false
+	for _, series := range l.Series {
+		timedOut = timedOut || slices.ContainsFunc(series.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
+		for _, part := range l.ResultsOf(figure) {
+			primary.Results = append(primary.Results, finding.Result{Estimate: series.Answer(figure, part)})
+		}
+	}
+	return found.Qualify(found.Unranked(primary) + format.If(timedOut, " (set by benchctl's timeout)"))
+}
+
+// mostRates is the number of operations whose throughput a list names.
+const mostRates = 4
+
+var requestNouns = map[string]string{"create": "creates", "set": "sets", "delete": "deletes", "put": "writes", "get": "reads"}
+
+// highestRates states the highest throughput of each operation in some series.
+func highestRates(l *conclusion.Workload, series []*comparison.Series) string {
+	var rates []string
+	for _, part := range metric.CountedOps(l.Answering(), func(p comparison.Part) string { return p.Op }) {
+		var values []float64
+		for _, s := range series {
+			op := s.Operation(part)
+			if op != nil && op.Throughput.N > 0 {
+				values = append(values, op.Throughput.Value)
+			}
+		}
+		rate := "an unknown number of"
+		if len(values) > 0 {
+			rate = format.Number(slices.Max(values))
+		}
+		rates = append(rates, rate+" "+cmp.Or(requestNouns[part.Name], metric.OpPlural(part.Name), part.Name+" operations"))
+	}
+	return format.If(len(series) > 1, "up to ") + finding.List(rates) + " per second"
+}
+
+// ratesByStore states the highest throughput of each store. That of a mix is its total, because the mix fixes the shares.
+func ratesByStore(l *conclusion.Workload) string {
+	var texts, totals []string
+	names := storename.Of(l.Runs)
+	stores := selection.ValuesOf(l.Runs, "store")
+	isMix := l.Mixed() && len(l.Counted()) > 1 && len(l.Answering()) == len(l.Parts) && len(l.Executed()) == len(l.Parts)
+	for _, store := range stores {
+		own := slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Store != store })
+		texts = append(texts, names.Name(store)+": "+highestRates(l, own))
+		var values []float64
+		for _, s := range own {
+			total := s.Load(comparison.Part{Phase: l.Phases[0]}).Throughput
+			if total.N > 0 {
+				values = append(values, total.Value)
+			}
+		}
+		if len(values) > 0 {
+			totals = append(totals, names.Name(store)+format.If(len(own) > 1, " up to")+" "+format.Number(slices.Max(values)))
+		}
+	}
+	if isMix && len(totals) == len(stores) {
+		return finding.List(totals) + " requests per second"
+	}
+	return strings.Join(texts, "; ")
+}
+
+// ListedFinding is the headline of an experiment's verdict, or of one workload's summary.
+type ListedFinding struct {
+	Workload string `json:"workload,omitempty"` // empty for a verdict
+	Headline string `json:"headline"`
+	Invalid  string `json:"invalid,omitempty"` // the code of a warning that invalidates the finding
+
+	brief  string // replaces the headline in a list for people
+	failed int    // requests
+}
+
+// mostJudgedRuns keeps a list quick, even if one import holds years of runs.
+const mostJudgedRuns = 5000
+
+func (e *Listed) takeFindings(r *Result) {
+	var runs []*comparison.Run
+	for _, l := range r.Workloads {
+		runs = append(runs, l.Runs...)
+	}
+	e.names = storename.Of(runs)
+	if r.Verdict != nil {
+		e.Verdict = r.Verdict.Status
+		for _, line := range r.Verdict.Lines() {
+			e.Findings = append(e.Findings, ListedFinding{Headline: line})
+		}
+		for _, c := range r.Verdict.Capacities { // the headline only names the search
+			e.Findings = append(e.Findings, ListedFinding{Headline: c.Sentence})
+		}
+		for _, worse := range r.Verdict.Ungated {
+			e.Findings = append(e.Findings, ListedFinding{Headline: "Worse, without a threshold: " + worse})
+		}
+		return
+	}
+	for _, l := range r.Workloads {
+		e.Findings = append(e.Findings, findingOf(l))
+		for _, fault := range l.Faults {
+			e.faults = insertSorted(e.faults, finding.DescribeFault(fault.Op))
+		}
+	}
+}

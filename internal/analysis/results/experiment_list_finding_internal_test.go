@@ -1,0 +1,20 @@
+package results
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+)
+
+func TestAListedFindingSaysIfItIsNotLikeForLike(t *testing.T) {
+	for _, durability := range []driver.Durability{driver.DurableFsync, driver.DurableMemory} {
+		setups := []comparisontest.Record{{Store: "a", Nodes: 3, Threads: 8}, {Store: "b", Nodes: 3, Threads: 8, Durability: durability}}
+		l, _, _ := speedViews(t, pairedRounds(1, setups))
+		brief := findingOf(l).brief
+		if !strings.Contains(brief, "×") || strings.Contains(brief, notLikeForLike) != (durability == driver.DurableMemory) {
+			t.Errorf("with %s: %s", durability, brief)
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/plan/design"
+)
+
+// CriteriaOf parses the thresholds of a gate, which may be nil.
+func CriteriaOf(g *design.Gate) (k difference.Criteria, err error) {
+	if g == nil {
+		return k, nil
+	}
+	k.ByWorkload, k.Accept, k.FailOnInconclusive = map[string][]comparison.Threshold{}, g.Accept, g.FailOnInconclusive
+	for _, ref := range slices.Sorted(maps.Keys(g.FailOn)) {
+		for _, text := range g.FailOn[ref] {
+			threshold, err := difference.ParseThreshold(text)
+			if err != nil {
+				return k, fmt.Errorf("fail_on of %s: %w", ref, err)
+			}
+			k.ByWorkload[ref] = append(k.ByWorkload[ref], threshold)
+		}
+	}
+	return k, gate.CheckAccept(g.Accept)
+}
+
+func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {
+	criteria, err := CriteriaOf(r.Plan.Gate)
+	if err != nil {
+		return nil, err
+	}
+	return conclusion.OfRead(reader.Experiment(ctx, from, r.Experiment, criteria.Needs(SetupKey)))
+}
+
+func (r *Result) judgeGate(ctx context.Context, from *archive.Archive) error {
+	criteria, err := CriteriaOf(r.Plan.Gate)
+	if err == nil {
+		err = targetcheck.Judge(r.Comparison.Comparison, ctx, from, r.Plan.Require)
+	}
+	if err != nil {
+		return err
+	}
+	// Without complete runs of both setups, every threshold is reported as not judged.
+	r.Differences, err = criteria.Split(r.Comparison.Comparison, []string{SetupKey}, r.Plan.Gate.Baseline)
+	if err != nil && !errors.Is(err, difference.ErrSides) {
+		return err
+	}
+	gate := gate.Of(criteria, r.Differences)
+	var notes []string
+	if r.Plan.Adaptive() {
+		notes = countUnfinished(r.Plan, gate, r.runs, &r.Attempts)
+	} else {
+		notes = r.adviseGateExtension(from, gate)
+	}
+	err = r.conclude(ctx, from, gate)
+	if err != nil {
+		return err
+	}
+	r.Verdict.Notes = append(r.Verdict.Notes, notes...)
+	r.Verdict.Bisect = bisectCommand(ctx, from, gate)
+	r.Verdict.Evidence, err = evidenceFor(ctx, from, gate)
+	return err
+}
+
+// evidenceShown limits the lines of evidence for one workload, to keep the report short.
+const evidenceShown = 3
+
+// evidenceFor returns the evidence for each workload that has a regression or a suspect result.
+func evidenceFor(ctx context.Context, from *archive.Archive, g *gate.Gate) (lines []string, err error) {
+	var regressed []*difference.Differences
+	for _, r := range slices.Concat(g.With(gate.Regressed), g.With(gate.Inconclusive)) {
+		listed := slices.ContainsFunc(regressed, func(d *difference.Differences) bool { return d.Workload == r.Of.Workload })
+		if (r.Status == gate.Regressed || r.Suspect()) && !listed {
+			regressed = append(regressed, r.Of)
+		}
+	}
+	if err := difference.Explain(ctx, regressed, from, nil); err != nil {
+		return nil, err
+	}
+	for _, d := range regressed {
+		for _, x := range d.Explanations {
+			for _, e := range x.Evidence[:min(len(x.Evidence), evidenceShown)] {
+				lines = append(lines, d.Workload.Name+", "+e.String())
+			}
+			if len(x.Evidence) == 0 {
+				lines = append(lines, d.Workload.Name+": "+cmp.Or(x.Note, "no server metric stands out"))
+			}
+		}
+	}
+	return lines, nil
+}

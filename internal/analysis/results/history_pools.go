@@ -1,0 +1,42 @@
+package results
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// withHistories is an archive whose comparisons pool no runs across a change that [HistoryOf] lists.
+type withHistories struct{ *withoutSearches }
+
+var _ reader.HistorySource = withHistories{}
+
+// History reads the runs again, so that their changes do not depend on the metrics that a command needs.
+func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Expression) (*historygate.History, error) {
+	e = newResultReader(a.Archive, e).selection
+	occasions, err := occasionsOf(ctx, a.Archive, ids)
+	if err != nil {
+		return nil, err
+	}
+	isSearch := func(o *occasion) bool { return o.search }
+	tables, err := tablesOf(ctx, a.Archive, slices.DeleteFunc(occasions, isSearch), e)
+	if err != nil {
+		return nil, err
+	}
+	c, err := reader.Again(ctx, &withoutSearches{Archive: a.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
+	if err != nil {
+		return nil, err
+	}
+	return historygate.Marked(difference.Criteria{}, c, tables, nil), nil
+}
+
+// ForChart is like [reader.Again], and pools the same runs as [Of].
+func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
+	return conclusion.OfRead(reader.Again(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
+}

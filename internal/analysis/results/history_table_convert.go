@@ -1,0 +1,398 @@
+package results
+
+import (
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file copies the conclusion of one experiment into a plain value. It judges nothing itself.
+
+// resultBuilder converts a workload whose runs belong to one experiment.
+type resultBuilder struct {
+	*overtime.Result
+	workload *conclusion.Workload
+	summary  *summary.Summary
+	figure   workload.Figure
+	sideKey  string
+	setups   map[string]overtime.Setup // by the name of a series
+}
+
+func resultOf(l *conclusion.Workload, environments []record.Environment) *overtime.Result {
+	s := l.Summarize()
+	b := resultBuilder{Result: newResult(l), workload: l, summary: s, figure: workload.Figure(s.Metric.Name), sideKey: "store"}
+	b.Metric = metric.Of(s.Metric.Name)
+	b.Paired = !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !r.Setup.Paired })
+	if len(s.Invalid) > 0 {
+		b.Invalid = s.Invalid[0].Code
+		b.findInvalidRuns()
+	}
+	failures := s.Findings.Concerns.Failures
+	if failures != nil {
+		b.Failures = failures.String()
+	}
+	if difference.Contrast(l.Workload) == SetupKey {
+		b.sideKey = SetupKey
+	}
+	b.findSetups()
+	b.addValues(environments)
+	if d := s.Differences; d != nil && slices.Equal(d.By, []string{b.sideKey}) {
+		b.addRankings()
+	}
+	b.addSetupsClaim()
+	if s.Findings.Conditions.OnlyPremises() {
+		b.ignorePremises()
+	}
+	return b.Result
+}
+
+func (b *resultBuilder) findInvalidRuns() {
+	b.InvalidRuns = map[int64]string{}
+	for _, c := range b.summary.Invalid {
+		for _, s := range b.workload.Series {
+			if c.SeverityFor("", s.Name, comparison.Part{}) != record.SeverityInvalid {
+				continue
+			}
+			for _, r := range s.Rows {
+				b.InvalidRuns[r.ID] = c.Message
+			}
+		}
+	}
+}
+
+func (b *resultBuilder) ignorePremises() {
+	for _, c := range b.Cases {
+		for i := range c.Leads {
+			c.Leads[i].UnequalPremise = c.Leads[i].Incomparable
+			c.Leads[i].Incomparable = false
+		}
+	}
+}
+
+// newResult returns a result with the settings that all runs of a workload share.
+func newResult(l *conclusion.Workload) *overtime.Result {
+	r := &overtime.Result{Workload: l.Name + "@" + strconv.Itoa(l.Version), Settings: map[string]string{}}
+	for _, run := range l.Runs {
+		r.Runs = append(r.Runs, run.ID)
+	}
+	for _, name := range selection.KeysOf(l.Runs) {
+		if name == hardware.MountKey {
+			continue
+		}
+		key, _ := selection.Lookup(name)
+		ofSizing := ramp.IsParam(strings.TrimPrefix(name, selection.ParamPrefix))
+		if key.Role != selection.Always && key.Role != selection.Single && !isCondition(name) && !ofSizing && !selection.Varies(l.Runs, name) {
+			r.Settings[name] = l.Runs[0].Value(name)
+		}
+	}
+	return r
+}
+
+// isCondition reports whether a table goes on when a key changes, and names that change.
+func isCondition(key string) bool {
+	switch key {
+	case selection.ParamPrefix + "duration", selection.ParamPrefix + "warmup", selection.Paired:
+		return true
+	}
+	return history.KindOf(key) != ""
+}
+
+func subjectOf(side string, r *comparison.Run, environments []record.Environment) overtime.Subject {
+	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}, RunID: r.ID}
+	s.Version = versionOf(r.Run)
+	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
+		if isCondition(key) {
+			s.Conditions[key] = r.Value(key)
+		}
+	}
+	if rule := r.Value(history.GroupTimeKey); rule != "" {
+		s.Conditions[history.GroupTimeKey] = rule
+	}
+	s.Conditions[overtime.VersionKey] = s.Version
+	s.Conditions[dimension.SharingKey] = r.Value(dimension.SharingKey) // it has a value even if the driver lacks the option
+	local := r.Value(history.MachineKey) == r.Value("controller")
+	if i := slices.IndexFunc(environments, func(e record.Environment) bool { return e.ID == r.Environment }); local && i >= 0 {
+		for key, value := range history.HostOf(environments[i]).Conditions() {
+			s.Conditions[key] = value
+		}
+	}
+	return s
+}
+
+// versionOf returns the version of a run's store, without the store's name.
+func versionOf(r *record.Run) string {
+	name, number, named := strings.Cut(r.StoreVersion, " ")
+	if named && strings.EqualFold(name, storename.Driver(r.Store)) {
+		return number
+	}
+	return r.StoreVersion
+}
+
+// findSetups describes the setup of each series by the keys that vary among the series of one side.
+func (b *resultBuilder) findSetups() {
+	runs := make([]*comparison.Run, len(b.workload.Series))
+	for i, s := range b.workload.Series {
+		runs[i] = s.Rows[0].Run
+	}
+	variesWithin := func(key string, groups ...string) bool {
+		return slices.ContainsFunc(selection.GroupBy(runs, groups...), func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
+	}
+	isShared := func(key string) bool { return variesWithin(key, b.sideKey) || !selection.Varies(runs, key) }
+	settings := slices.DeleteFunc(slices.Clone(b.workload.Keys), func(key string) bool { return !variesWithin(key, b.sideKey, "nodes", "threads") })
+	b.setups = map[string]overtime.Setup{}
+	for i, r := range runs {
+		var values []string
+		for _, key := range settings {
+			value := r.Value(key)
+			values = append(values, format.If(key != dimension.SharingKey || value != dimension.NoSharing, value))
+		}
+		setup := overtime.Setup{Settings: selection.Name(settings, values)}
+		if slices.Equal(settings, []string{dimension.SharingKey}) && values[0] != "" {
+			setup.Settings = dimension.DescribeSharing(values[0])
+		}
+		if isShared("nodes") {
+			setup.Nodes = r.Nodes
+		}
+		if isShared("threads") && !b.workload.Grouped() {
+			setup.Threads = r.Threads
+		}
+		b.setups[b.workload.Series[i].Name] = setup
+	}
+}
+
+func (b *resultBuilder) operationOf(p comparison.Part) overtime.Operation {
+	op := overtime.Operation{Phase: p.Phase, Group: p.Group, Op: p.Op, Name: p.Name}
+	if b.figure.OfPhase() {
+		op.Op = ""
+	}
+	return op
+}
+
+// caseOf returns the case of a series and a part, or nil.
+func (b *resultBuilder) caseOf(series string, p comparison.Part) *overtime.Case {
+	setup, known := b.setups[series]
+	i := slices.IndexFunc(b.Cases, func(c overtime.Case) bool { return c.Setup == setup && c.Is(b.operationOf(p)) })
+	if i < 0 || !known {
+		return nil
+	}
+	return &b.Cases[i]
+}
+
+func (b *resultBuilder) addValues(environments []record.Environment) {
+	const mostParts = 20 // imported benchmarks can have thousands
+	parts := b.workload.ResultsOf(b.figure)
+	for _, s := range b.workload.Series {
+		run := s.Rows[0].Run
+		subject := subjectOf(run.Value(b.sideKey), run, environments)
+		for _, p := range parts[:min(len(parts), mostParts)] {
+			estimate := s.Answer(b.figure, p)
+			if estimate.N == 0 {
+				continue
+			}
+			if b.caseOf(s.Name, p) == nil {
+				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p)})
+			}
+			c := b.caseOf(s.Name, p)
+			value := overtime.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}
+			for _, op := range b.operationsOf(p) {
+				p99 := s.Answer(workload.FigureP99, op)
+				if p99.N > 0 && p99.Value > value.P99.Value {
+					value.P99 = p99
+					value.P99Runs = valuesOfRuns(s, workload.FigureP99, op)
+				}
+			}
+			c.Values = append(c.Values, value)
+		}
+	}
+}
+
+// operationsOf returns the operations that a value of the primary metric covers.
+func (b *resultBuilder) operationsOf(p comparison.Part) []comparison.Part {
+	if !b.figure.OfPhase() {
+		return []comparison.Part{p}
+	}
+	return slices.DeleteFunc(b.workload.Counted(), func(op comparison.Part) bool {
+		return op.Phase != p.Phase || p.Group != "" && op.Group != p.Group
+	})
+}
+
+// valuesOfRuns returns a metric of one operation in each run, or nil unless all are positive.
+func valuesOfRuns(s *comparison.Series, f workload.Figure, p comparison.Part) (values []float64) {
+	m, known := comparison.FindMetric(string(f))
+	op := s.Operation(p)
+	if !known || op == nil {
+		return nil
+	}
+	for _, v := range m.Values(op.Rows) {
+		if v <= 0 || math.IsInf(v, 0) || math.IsNaN(v) {
+			return nil
+		}
+		values = append(values, v)
+	}
+	return values
+}
+
+// addRankings takes the leads from the rankings. The operations of a mixed phase share a case, which
+// gets the leads of the most frequent one.
+func (b *resultBuilder) addRankings() {
+	d := b.summary.Differences
+	names := map[string]string{}
+	for i, side := range d.Sides {
+		names[d.Label(i)] = side.Name
+	}
+	frequencies := map[*overtime.Case]float64{}
+	for _, r := range b.summary.Ranking {
+		c := b.caseOf(b.seriesOf(r), comparison.Part{Phase: r.Phase, Group: r.Group, Op: r.Op})
+		if c == nil || r.Metric != "" || r.Entries[0].Estimate.Value < frequencies[c] {
+			continue
+		}
+		frequencies[c] = r.Entries[0].Estimate.Value
+		c.Leads = nil
+		for _, e := range r.Entries {
+			if e.Ratio != nil {
+				c.Leads = append(c.Leads, leadOf(names[e.Versus], names[e.Side], *e.Ratio, e.Group > 0))
+			}
+		}
+		for _, p := range r.Pairs {
+			c.Leads = append(c.Leads, leadOf(names[p.Versus], names[p.Side], p.Ratio, false))
+		}
+	}
+}
+
+// seriesOf returns the name of a series that a ranking covers, or "".
+func (b *resultBuilder) seriesOf(r summary.Ranking) string {
+	for _, s := range b.workload.Series {
+		if slices.EqualFunc(b.summary.Keys, r.Values, func(key, value string) bool { return s.Rows[0].Value(key) == value }) {
+			return s.Name
+		}
+	}
+	return ""
+}
+
+func leadOf(versus, side string, r finding.Ratio, incomparable bool) overtime.Lead {
+	ratio := finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Confidence: r.Confidence, Outcome: r.Outcome}
+	ratio.Flaw = r.Flaw
+	if ratio.Value < 1 {
+		return overtime.Lead{Ahead: side, Behind: versus, Ratio: ratio.Inverse(), Incomparable: incomparable}
+	}
+	return overtime.Lead{Ahead: versus, Behind: side, Ratio: ratio, Incomparable: incomparable}
+}
+
+// addSetupsClaim replaces the leads and names with those of the table of setups, if the answer has that table.
+func (b *resultBuilder) addSetupsClaim() {
+	claim, bySetup := b.summary.Findings.Claim.(finding.Setups)
+	if !bySetup {
+		return
+	}
+	var main overtime.Setup
+	for i, setup := range claim.All {
+		series := slices.Max(setup.Series) // any but ""
+		if i == claim.Main {
+			main = b.setups[series]
+		}
+		for _, r := range setup.Results {
+			first := r.Operations[0]
+			c := b.caseOf(series, comparison.Part{Phase: first.Phase, Op: first.Op})
+			if c == nil || r.Combined {
+				continue
+			}
+			if len(r.Operations) == 1 {
+				c.Name = first.Name
+			}
+			c.Leads = nil
+			for _, p := range r.Pairs {
+				c.Leads = append(c.Leads, overtime.Lead{Ahead: p.Ahead, Behind: p.Behind, Ratio: p.Ratio, Incomparable: p.Incomparable != ""})
+			}
+		}
+	}
+	others := slices.DeleteFunc(slices.Clone(b.Cases), func(c overtime.Case) bool { return c.Setup == main })
+	b.Cases = append(slices.DeleteFunc(b.Cases, func(c overtime.Case) bool { return c.Setup != main }), others...)
+}
+
+// resultOfSizing returns the candidates of a judged sizing that have one of some runs.
+func resultOfSizing(judged *Result, selected []int64, environments []record.Environment) *overtime.Result {
+	l := judged.Workloads[0]
+	s := judged.Verdict.Sizing
+	result := newResult(l)
+	result.Incomplete = judged.Remaining > 0
+	for _, c := range s.Candidates {
+		i := slices.IndexFunc(l.Runs, func(r *comparison.Run) bool {
+			return slices.Contains(c.Positions, r.Position) && slices.Contains(selected, r.ID)
+		})
+		if i < 0 && len(selected) < len(judged.runs) {
+			continue
+		}
+		candidate := candidateOf(s, c)
+		candidate.Targets = strings.Join(judged.Verdict.Required, ", ")
+		if i >= 0 {
+			candidate.Subject = subjectOf(c.Name(), l.Runs[i], environments)
+			candidate.Conditions[overtime.TargetKey] = strings.Join(judged.Plan.Require, ", ")
+		}
+		result.Candidates = append(result.Candidates, candidate)
+	}
+	return result
+}
+
+func candidateOf(s *sizing.Sizing, c *sizing.Candidate) overtime.Candidate {
+	candidate := overtime.Candidate{
+		Subject:  overtime.Subject{Side: c.Name(), Store: c.Store},
+		Nodes:    c.Nodes,
+		Result:   string(c.Result),
+		Headroom: c.Headroom,
+		MissedAt: c.MissedAt,
+		Crash:    outageOf(c.WorstOutage(sizing.LeaderCrash)),
+		Silence:  outageOf(c.WorstOutage(sizing.LeaderSilence)),
+		Failures: finding.FailuresOf([]*sizing.Candidate{c}).Stores[0],
+		Cells:    overtime.CandidateCells{Value: "–", Headroom: c.FormatHeadroom(), Failover: c.FormatOutages()},
+	}
+	candidate.Clients = libraryOutageOf(candidate.Failures)
+	runs := c.Stated().Runs
+	met := slices.DeleteFunc(slices.Clone(runs), func(r sizing.CapacityRun) bool { return r.Result != sizing.StepPass })
+	candidate.Cells.Meets = finding.Meets(string(c.Result), len(met), len(runs))
+	i := slices.IndexFunc(s.Measures, func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Scope != metric.Fault })
+	if i < 0 {
+		return candidate
+	}
+	candidate.Measure = s.Measures[i].Name
+	value, known := c.Stated().Worst(s.Measures[i])
+	if known {
+		candidate.Value = &value
+		candidate.Cells.Value = s.Measures[i].Format(value)
+	}
+	return candidate
+}
+
+func libraryOutageOf(failures finding.FailingStore) *overtime.Outage {
+	back, known := failures.LibraryBack()
+	if !known {
+		return nil
+	}
+	return &overtime.Outage{Duration: back.Time, AtLeast: back.AtLeast}
+}
+
+func outageOf(o *targetcheck.Outage) *overtime.Outage {
+	if o == nil {
+		return nil
+	}
+	return &overtime.Outage{Duration: o.Duration, AtLeast: o.AtLeast}
+}

@@ -1,0 +1,226 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file chooses the experiments whose results are compared over time.
+
+// A table has the newest results of its workload, up to these limits. A sizing takes longer to judge.
+const (
+	mostResults = 100
+	mostSizings = 20
+)
+
+// occasion is the selected runs of one experiment, or of one session of an import.
+type occasion struct {
+	experiment int64
+	started    time.Time
+	runs       map[string][]int64 // by workload, as name@version
+	search     bool
+}
+
+// occasionsOf groups some runs, or all runs if `ids` is nil. The newest occasion comes first.
+func occasionsOf(ctx context.Context, from *archive.Archive, ids []int64) ([]*occasion, error) {
+	type run struct {
+		id, experiment int64
+		started        time.Time
+		workload       string
+		imported       bool
+	}
+	var runs []run
+	keys := []string{"experiment", selection.Started, "workload", "workload-version", selection.Origin, selection.LabelPrefix + selection.BisectionLabel}
+	err := from.Values(ctx, keys, func(id int64, values []string) {
+		_, selected := slices.BinarySearch(ids, id)
+		experiment, notNumber := strconv.ParseInt(values[0], 10, 64)
+		started, notTime := time.Parse(time.RFC3339Nano, values[1])
+		if (selected || ids == nil) && notNumber == nil && notTime == nil && values[5] == "" {
+			runs = append(runs, run{id, experiment, started, values[2] + "@" + values[3], values[4] != selection.Measured})
+		}
+	})
+	if err != nil {
+		return nil, err
+	}
+	searches, err := from.CapacitySearches(ctx)
+	slices.SortStableFunc(runs, func(a, b run) int {
+		return cmp.Or(cmp.Compare(a.experiment, b.experiment), a.started.Compare(b.started))
+	})
+	var all []*occasion
+	for i, r := range runs {
+		if i == 0 || r.experiment != runs[i-1].experiment || r.imported && history.StartsSession(runs[i-1].started, r.started) {
+			all = append(all, &occasion{r.experiment, r.started, map[string][]int64{}, slices.Contains(searches, r.experiment)})
+		}
+		own := all[len(all)-1].runs
+		own[r.workload] = append(own[r.workload], r.id)
+	}
+	slices.SortFunc(all, func(a, b *occasion) int {
+		return cmp.Or(b.started.Compare(a.started), cmp.Compare(b.experiment, a.experiment))
+	})
+	return all, err
+}
+
+// tablesOverTime lines up the results of the experiments of some runs, whose ids must be sorted, or of all
+// runs. It returns nil unless two of them measured the same thing.
+func tablesOverTime(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression) ([]*overtime.Table, error) {
+	occasions, err := occasionsOf(ctx, from, ids)
+	if err != nil {
+		return nil, err
+	}
+	return tablesOf(ctx, from, occasions, e)
+}
+
+func tablesOf(ctx context.Context, from *archive.Archive, occasions []*occasion, e *selection.Expression) ([]*overtime.Table, error) {
+	type kind struct {
+		workload string
+		search   bool
+	}
+	total := map[kind]int{}
+	for _, o := range occasions {
+		for workload := range o.runs {
+			total[kind{workload, o.search}]++
+		}
+	}
+	reader := newResultReader(from, e)
+	read := map[kind]int{}
+	var all []*overtime.Result
+	var unread []string
+	for _, o := range occasions {
+		most := mostResults
+		if o.search {
+			most = mostSizings
+		}
+		for workload := range o.runs {
+			k := kind{workload, o.search}
+			read[k]++
+			if total[k] < 2 || read[k] > most {
+				delete(o.runs, workload)
+			}
+		}
+		own, err := reader.read(ctx, o)
+		if ctx.Err() != nil {
+			return nil, ctx.Err()
+		}
+		if err != nil { // the command that asked may not need this experiment
+			unread = append(unread, fmt.Sprintf("Experiment %d is left out, because it cannot be judged: %v.", o.experiment, err))
+		}
+		all = append(all, own...)
+	}
+	err := reader.addImpliedOptions(ctx, all)
+	if err != nil {
+		return nil, err
+	}
+	tables := overtime.Tables(all)
+	for _, t := range tables {
+		t.Notes = append(t.Notes, unread...)
+		if n := total[kind{t.Workload, t.OfSizings()}]; n > mostResults || t.OfSizings() && n > mostSizings {
+			t.Notes = append(t.Notes, "Older experiments of "+t.Workload+" are left out; select them with until:DATE.")
+		}
+	}
+	return tables, nil
+}
+
+// addExecutions sets OverTime to the history of a suite's executions that end with one experiment. It does
+// nothing if that experiment is no suite, or its first execution.
+func (r *Result) addExecutions(ctx context.Context, from *archive.Archive, id int64) error {
+	invocations, err := from.Invocations(ctx)
+	at := slices.IndexFunc(invocations, func(v record.Invocation) bool { return v.Experiment == id })
+	if err != nil || at <= 0 || invocations[at].Suite == "" {
+		return err
+	}
+	suiteOf := func(v record.Invocation) string { return strings.Split(v.Suite, "@")[0] }
+	executions := map[int64]bool{}
+	for _, v := range invocations[:at+1] {
+		executions[v.Experiment] = suiteOf(v) == suiteOf(invocations[at]) && v.Continues == invocations[at].Continues
+	}
+	occasions, err := occasionsOf(ctx, from, nil)
+	if err != nil {
+		return err
+	}
+	occasions = slices.DeleteFunc(occasions, func(o *occasion) bool { return !executions[o.experiment] })
+	var ids []int64
+	for _, o := range occasions {
+		ids = append(ids, slices.Concat(slices.Collect(maps.Values(o.runs))...)...)
+	}
+	tables, err := tablesOf(ctx, from, occasions, nil)
+	if err != nil {
+		return err
+	}
+	r.OverTime = slices.DeleteFunc(tables, func(t *overtime.Table) bool { return t.Newest().Experiment != id })
+	r.OverTimeOfSuite = true
+	return r.addHistory(ctx, from, slices.Sorted(slices.Values(ids)), nil, difference.Criteria{})
+}
+
+// addHistory sets OverTimeHistory. It reads the runs again only if the result has others.
+func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, k difference.Criteria) error {
+	if !slices.ContainsFunc(r.OverTime, func(t *overtime.Table) bool { return !t.OfSizings() }) {
+		return nil
+	}
+	c := r.Comparison
+	selected := r.SelectedOf()
+	searches, err := from.CapacitySearches(ctx)
+	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
+		e = newResultReader(from, e).selection
+		c, err = conclusion.OfRead(reader.Again(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
+	}
+	if err != nil {
+		return err
+	}
+	r.OverTimeHistory = historygate.Marked(k, c.Comparison, r.OverTime, c.OmittedSearches)
+	return nil
+}
+
+// AddEarlierExecutions sets OverTime if the result is that of a suite that has run before.
+func (r *Result) AddEarlierExecutions(ctx context.Context, from *archive.Archive) error {
+	return r.addExecutions(ctx, from, r.Experiment)
+}
+
+// addOverTime sets OverTime for a query. Two selections get it only if each is one experiment.
+func (r *Result) addOverTime(ctx context.Context, from *archive.Archive, q Query) error {
+	selections := []*selection.Expression{q.Selection}
+	if q.Other != nil {
+		selections = append(selections, q.Other)
+	}
+	var ids []int64
+	for _, e := range selections {
+		found, _, err := reader.Find(ctx, from, e)
+		if err != nil {
+			return err
+		}
+		ids = append(ids, found...)
+	}
+	slices.Sort(ids)
+	experiments := slices.Collect(maps.Keys(r.SelectedOf()))
+	if q.Other != nil && (len(experiments) != 2 || !namesRuns(q.Selection.Keys()) || !namesRuns(q.Other.Keys())) {
+		return nil
+	}
+	filter := q.Selection
+	if q.Other != nil {
+		filter = nil
+	}
+	tables, err := tablesOverTime(ctx, from, ids, filter)
+	if err != nil {
+		return err
+	}
+	r.OverTime = tables
+	if len(tables) > 0 || len(experiments) != 1 || slices.ContainsFunc(q.Selection.Keys(), func(key string) bool { return key != "experiment" }) {
+		return r.addHistory(ctx, from, slices.Compact(ids), filter, q.Criteria)
+	}
+	return r.addExecutions(ctx, from, experiments[0])
+}

@@ -1,0 +1,393 @@
+package results_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"html"
+	"math"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"pgregory.net/rapid"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// The laws in this file hold for the findings about every metric of the registry.
+
+// contest is an experiment that compares stores.
+type contest struct {
+	Metric    string
+	Secondary bool        // the workload does not list the metric in its `answers`
+	Slowdowns [][]float64 // by store and thread count
+	Repeats   int
+	Noise     float64
+	Seed      uint64
+	Events    int // the runs of the last store that have rare events, at each thread count
+
+	// These fields must not matter.
+	Names      []string
+	Label      string
+	Shuffle    uint64
+	Unselected int
+}
+
+var storeNames = []string{"s0", "s1", "s2", "s3"}
+
+// clearContest returns a contest that the first of two stores wins.
+func clearContest(name string) contest {
+	return contest{Metric: name, Slowdowns: [][]float64{{1}, {2}}, Repeats: 8, Noise: 0.01, Events: 8, Names: storeNames}
+}
+
+func drawContest(r *rapid.T, mostStores int) contest {
+	// Only some metrics form a matrix, so throughput is drawn more often.
+	c := clearContest(rapid.OneOf(rapid.SampledFrom(comparison.MetricNames()), rapid.Just("throughput")).Draw(r, "metric"))
+	threads := rapid.IntRange(1, 2).Draw(r, "thread counts")
+	c.Slowdowns = rapid.SliceOfN(rapid.SliceOfN(rapid.SampledFrom([]float64{1, 1.1, 2}), threads, threads), 2, mostStores).Draw(r, "slowdowns")
+	c.Repeats = rapid.SampledFrom([]int{8, 6, 3, 1}).Draw(r, "repeats")
+	c.Noise = rapid.SampledFrom([]float64{0.02, 0.3}).Draw(r, "noise")
+	c.Seed, c.Events = rapid.Uint64().Draw(r, "seed"), rapid.IntRange(0, c.Repeats).Draw(r, "events")
+	return c
+}
+
+// answeringArchive makes the archive's metric the primary metric of its workload.
+type answeringArchive struct{ *lawArchive }
+
+func (a answeringArchive) Workloads(ctx context.Context) ([]record.Workload, error) {
+	all, err := a.lawArchive.Workloads(ctx)
+	all[0].Source = strings.TrimSuffix(all[0].Source, "}") + ", answers: {figures: [" + a.metric.Name + "]}}"
+	return all, err
+}
+
+func (c contest) compare(t *testing.T) *conclusion.Comparison {
+	const scale = 1000 // makes it unlikely that two rounded values are tied
+	a, random := newLawArchive(t, metric.Of(c.Metric), ""), rand.New(rand.NewPCG(c.Seed, 0))
+	for repeat := range c.Repeats {
+		for store, slowdowns := range c.Slowdowns {
+			for i, slowdown := range slowdowns {
+				slowdown *= 1 + c.Noise*random.Float64()
+				tr := trial{Slowdown: scale * slowdown}
+				if a.metric.Group == metric.Errors {
+					tr.Failed = slowdown / 100
+				}
+				a.template.WarningDetails = nil
+				if store == len(c.Slowdowns)-1 && repeat < c.Events {
+					tr.Anomalies = 0.25
+					if code := a.metric.Warning; code != "" {
+						a.template.WarningDetails = []record.Warning{{Code: code, Severity: record.SeverityNote}}
+					}
+				}
+				a.template.Store, a.template.Threads = c.Names[store], 1+i
+				a.add(1, len(a.accounts), repeat, c.Label, tr)
+			}
+		}
+	}
+	var ids []int64
+	for _, run := range a.accounts {
+		ids = append(ids, run.ID)
+	}
+	for i := range c.Unselected {
+		a.add(2, i, i, c.Label, trial{Slowdown: 1, Anomalies: 1, Failed: 0.5})
+	}
+	scenario{Shuffle: c.Shuffle}.shuffle(a)
+	var from comparison.Source = answeringArchive{a}
+	if c.Secondary {
+		from = a
+	}
+	compared, err := conclusion.OfRead(reader.Again(t.Context(), from, ids, everything(t), difference.Needs{Latency: true}))
+	check(t, err)
+	compared.Summarize(nil, nil)
+	return compared
+}
+
+func (c contest) summarize(t *testing.T) *summary.Summary {
+	return c.compare(t).Workloads[0].Summary
+}
+
+// digest lists the claim of a summary, with the stores' numbers in place of their names.
+func (c contest) digest(s *summary.Summary) []string {
+	found := s.Findings
+	lines := []string{fmt.Sprintf("%T, undecided: %t", found.Claim, found.Undecided())}
+	rankings := s.Ranking
+	switch claim := found.Claim.(type) {
+	case finding.Results:
+		for _, quote := range claim.Opening {
+			anomaly, is := quote.(finding.Anomaly)
+			if is {
+				return append(lines, fmt.Sprint(anomaly.Cases[0].Worst()))
+			}
+		}
+	case finding.Setups:
+		rankings = s.Setups
+	}
+	for _, r := range rankings {
+		for _, e := range r.Entries {
+			line := fmt.Sprintf("%s: store %d has rank %d", r.Case, slices.Index(c.Names, e.Side), e.Rank)
+			if e.Ratio != nil {
+				line += fmt.Sprintf(", %.4f, %s", e.Ratio.Value, e.Ratio.Outcome)
+			}
+			lines = append(lines, line)
+		}
+	}
+	return lines
+}
+
+// This also shows that a contest has every metric, so that no law holds vacuously.
+func TestLawEveryMetricHasAFinding(t *testing.T) {
+	for _, name := range comparison.MetricNames() {
+		c := clearContest(name).compare(t)
+		l := c.Workloads[0]
+		s := l.Summary
+		if s.Metric.Name != name || len(s.Ranking) != 1 || s.Ranking[0].Entries[0].Side != "s0" || s.Findings.Undecided() {
+			t.Errorf("%s: s0 does not lead: %s", name, s.Headline)
+		}
+		if err := checkViews(c); err != nil {
+			t.Errorf("%s: %v", name, err)
+		}
+		for _, chart := range titledCharts {
+			kind, _ := plot.Find(chart)
+			figure, err := kind.Make(l, plot.Options{})
+			check(t, err)
+			if isQuestion(figure.Title) != (len(s.Invalid) > 0) {
+				t.Errorf("%s: chart %s has the title %q, but the headline is %q", name, chart, figure.Title, s.Headline)
+			}
+		}
+		kind, _ := plot.Find("answers")
+		if figure, err := kind.Make(l, plot.Options{Metric: name}); err != nil || figure.Title == "" || len(figure.Panels) == 0 {
+			t.Errorf("%s: its chart has the title %q and %d panels: %v", name, figure.Title, len(figure.Panels), err)
+		}
+	}
+}
+
+func TestLawTheWorstRunIsStated(t *testing.T) {
+	for _, m := range metric.All() {
+		if m.Aggregation != metric.Worst {
+			continue
+		}
+		worst := m.Unit.Format(newLawArchive(t, m, "").recorded(trial{Anomalies: 0.25}))
+		for _, secondary := range slices.Compact([]bool{false, m.DetailOf == ""}) {
+			for events := range 2 {
+				c := clearContest(m.Name)
+				c.Secondary, c.Events = secondary, events
+				if got := c.summarize(t).Headline; got == "" || strings.Contains(got, worst) != (events > 0) {
+					t.Errorf("%s is %s in %d runs (secondary: %t): %s", m.Name, worst, events, secondary, got)
+				}
+			}
+		}
+		c := clearContest(m.Name)
+		c.Events = 1
+		kind, _ := plot.Find("answers")
+		figure, err := kind.Make(c.compare(t).Workloads[0], plot.Options{Metric: m.Name})
+		isDrawn := slices.ContainsFunc(figure.Estimates(), func(e stats.Estimate) bool { return m.Unit.Format(e.Value) == worst })
+		if err != nil || !isDrawn && !strings.Contains(figure.Subtitle, worst) {
+			t.Errorf("the chart of %s hides the worst run: %q, %v", m.Name, figure.Subtitle, err)
+		}
+	}
+}
+
+func TestLawFindingsIgnoreOrderLabelsAndUnselectedRuns(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, len(storeNames))
+		want := c.summarize(t)
+		c.Shuffle, c.Unselected = rapid.Uint64().Draw(r, "shuffle"), rapid.IntRange(0, 3).Draw(r, "unselected")
+		c.Label = rapid.SampledFrom([]string{"", "with a, b", "baseline"}).Draw(r, "label")
+		if got := c.summarize(t); got.Text() != want.Text() || got.Brief != want.Brief {
+			r.Fatalf("got\n%s\n%s\nwant\n%s\n%s", got.Brief, got.Text(), want.Brief, want.Text())
+		}
+	})
+}
+
+func TestLawFindingsIgnoreNames(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, len(storeNames))
+		want := c.digest(c.summarize(t))
+		c.Names = rapid.Permutation([]string{"yet to decide", "too", "etcd", "Z"}).Draw(r, "names")
+		if got := c.digest(c.summarize(t)); !slices.Equal(got, want) {
+			r.Fatalf("got\n%s\nwant\n%s", strings.Join(got, "\n"), strings.Join(want, "\n"))
+		}
+	})
+}
+
+func TestLawSwappingSidesInvertsTheRatio(t *testing.T) {
+	lawtest.Check(t, lawInputs, func(r *rapid.T) {
+		c := drawContest(r, 2)
+		against := func(baseline string) *difference.Differences {
+			all, err := difference.Criteria{}.Split(c.compare(t).Comparison, nil, baseline)
+			check(t, err)
+			return all[0]
+		}
+		forward, backward := against("s0"), against("s1")
+		near := func(a, b float64) bool { return a == b || math.Abs(a/b-1) < 1e-6 }
+		for i, cell := range forward.Compared() {
+			swapped := backward.Compared()[i]
+			got, want := swapped.Ratio().Inverse(), cell.Ratio()
+			if a, b := swapped.Absolute, cell.Absolute; b != nil { // fractions are tested in percentage points
+				got.Low, got.High, want.Low, want.High = -a.High, -a.Low, b.Low, b.High
+			}
+			if want.Known() && (!near(got.Value, want.Value) || !near(got.Low, want.Low) || !near(got.High, want.High)) {
+				r.Fatalf("%s: the inverse is %+v, want %+v", cell.Table.Name, got, want)
+			}
+			// Equivalence is not symmetric, because the margin is a fraction of the baseline.
+			if (got.Outcome == finding.Differs) != (want.Outcome == finding.Differs) {
+				r.Fatalf("%s is %s, but %s after the swap", cell.Table.Name, want.Outcome, got.Outcome)
+			}
+		}
+	})
+}
+
+func TestLawEveryViewStatesTheFindings(t *testing.T) {
+	lawtest.Check(t, lawInputs/2, func(r *rapid.T) {
+		if err := checkViews(drawContest(r, 3).compare(t)); err != nil {
+			r.Fatal(err)
+		}
+	})
+}
+
+// checkViews returns an error unless every view has the sentences of the summary, or a title that agrees with it.
+func checkViews(c *conclusion.Comparison) error {
+	l := c.Workloads[0]
+	s := l.Summary
+	page, err := page.New(page.Review{Comparison: c, Draw: func(*conclusion.Workload, string) ([]page.Figure, error) { return nil, nil }})
+	if err != nil {
+		return err
+	}
+	var text, markdown, web, document strings.Builder
+	if err := errors.Join((terminal.Terminal{}).Print(&text, c), page.WriteMarkdown(&markdown), page.WriteHTML(&web), terminal.WriteJSON(&document, c)); err != nil {
+		return err
+	}
+	unescape := strings.NewReplacer(`\u003c`, "<", `\`, "")
+	for name, view := range map[string]string{"text": text.String(), "Markdown": markdown.String(), "HTML": web.String(), "JSON": document.String()} {
+		view = unescape.Replace(html.UnescapeString(view))
+		sentences := s.Sentences
+		if name == "text" {
+			sentences = sentencesOfTheAnswer(s.Findings)
+		}
+		for _, sentence := range sentences {
+			if !strings.Contains(view, sentence) {
+				return fmt.Errorf("%s lacks %q", name, sentence)
+			}
+		}
+	}
+	for _, name := range titledCharts {
+		kind, _ := plot.Find(name)
+		figure, err := kind.Make(l, plot.Options{})
+		if err != nil {
+			return fmt.Errorf("chart %s: %w", name, err)
+		}
+		if !isQuestion(figure.Title) && !supports(s, figure.Title) {
+			return fmt.Errorf("chart %s has the title %q, but the headline is %q", name, figure.Title, s.Headline)
+		}
+	}
+	return nil
+}
+
+// sentencesOfTheAnswer returns the findings that decide between the stores or state an anomaly. The table has the rest.
+func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
+	if s.Metric.Aggregation == metric.Worst {
+		return s.Sentences()[:1]
+	}
+	for _, st := range s.Statements() {
+		if s.Decided() && st.Topic != finding.Threads.Topic() {
+			sentences = append(sentences, st.Text)
+		}
+	}
+	return sentences
+}
+
+var titledCharts = []string{"answers", "verdict"}
+
+func isQuestion(title string) bool { return strings.HasSuffix(title, "?") }
+
+var (
+	claimedLeader = regexp.MustCompile(`(s\d) leads|better with (s\d)`)
+	claimedFactor = regexp.MustCompile(`[\d.]+×`)
+)
+
+var claimedThreads = regexp.MustCompile(`^s\d leads with (\d+) threads?$`)
+
+// casesOfTitle returns the cases of the setups that a title names, or else those of the main setup.
+func casesOfTitle(claim finding.Setups, title string) (cases []finding.Case) {
+	named := claimedThreads.FindStringSubmatch(title)
+	everywhere := strings.Contains(title, "in every setup")
+	if named == nil && !everywhere {
+		return claim.MainSetup().Cases()
+	}
+	for _, s := range claim.All {
+		if everywhere || s.Size[finding.Threads] == named[1] {
+			cases = append(cases, s.Cases()...)
+		}
+	}
+	return cases
+}
+
+// supports reports whether a summary is valid, and has the leader and the factors of a title.
+func supports(s *summary.Summary, title string) bool {
+	if len(s.Invalid) > 0 {
+		return false
+	}
+	if strings.Contains(strings.ToLower(title), strings.ToLower(s.Headline)) {
+		return true
+	}
+	found := s.Findings
+	var cases []finding.Case
+	var sides []string
+	switch claim := found.Claim.(type) {
+	case finding.Setups:
+		cases = casesOfTitle(claim, title)
+		sides = claim.Stores
+	case finding.Results:
+		cases = claim.Cases
+		sides = found.Sides
+	}
+	leader := claimedLeader.FindStringSubmatch(title)
+	var factors []string
+	for _, c := range cases {
+		agrees := false
+		switch {
+		case leader != nil:
+			agrees = c.Outcome() == finding.Differs && sides[c.Leader] == leader[1]+leader[2]
+		case strings.Contains(title, "the same within"):
+			agrees = c.Outcome() == finding.Equivalent
+		case title == "No store has a clear lead":
+			agrees = c.Outcome() != finding.Differs
+		}
+		if !agrees {
+			return false
+		}
+		factors = append(factors, c.Rivals[0].Ratio.Factor())
+	}
+	unknown := func(factor string) bool { return !slices.Contains(factors, factor) }
+	return len(cases) > 0 && !slices.ContainsFunc(claimedFactor.FindAllString(title, -1), unknown)
+}
+
+// Generated contests seldom have these ties.
+func TestLawTiesAreBrokenByResults(t *testing.T) {
+	for name, c := range map[string]contest{
+		"equally many wins": {Metric: "rate", Slowdowns: [][]float64{{2, 1}, {1, 1.1}}, Repeats: 8, Noise: 0.02},
+		"equal departures":  {Metric: "throughput", Slowdowns: [][]float64{{3, 1.5}, {1, 1}}, Repeats: 8, Noise: 0.02},
+	} {
+		for seed := range uint64(8) {
+			c.Names, c.Seed = storeNames, seed
+			s := c.summarize(t)
+			if got := s.Differences.Label(0); got != "s1" {
+				t.Errorf("%s: the baseline is %s, want s1", name, got)
+			}
+		}
+	}
+}

@@ -1,0 +1,97 @@
+package results
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// judgeRequired sets the verdict on a query's targets, unless the selection includes an
+// experiment that has not passed. A search is judged by its own rule, and its verdict comes first if
+// there are no other runs, or if only it fails.
+func (r *Result) judgeRequired(ctx context.Context, judged judges) error {
+	plain := r.Comparison
+	_, others := r.SplitSearches()
+	if len(others.Workloads) > 0 { // the targets on the steps of searches have been removed
+		plain = others
+	}
+	own := verdict.Judgement{Title: plain.Refs(), Comparison: plain.Comparison, Targets: r.Targets}.Verdict()
+	r.failure = missedTargets(r.Targets)
+	if r.failure == nil && len(own.Obstacles) > 0 {
+		r.failure = obstacles(own)
+	}
+	if v := r.Verdict; v == nil || v.Status == verdict.Pass || v.Status == verdict.Inconclusive && r.failure != nil {
+		r.Verdict = own
+	}
+	for _, l := range r.Workloads {
+		verdicts, err := judged.searchesOf(ctx, l)
+		if err != nil {
+			return err
+		}
+		for i, v := range verdicts {
+			if r.failure != nil {
+				return nil
+			}
+			whole := judged.known[v.Experiment]
+			r.failure = whole.failure
+			if r.failure == nil && whole.Verdict.Status != verdict.Pass {
+				r.failure = fmt.Errorf("experiment %d %w", v.Experiment, ErrTargetMissed)
+			}
+			if r.failure != nil || len(r.Targets) == 0 && i == 0 {
+				r.Verdict = v
+			}
+		}
+	}
+	return nil
+}
+
+// searchesOf returns the verdict of the search that is a workload's conclusion, if there is one. It is followed
+// by those of the workload's other searches, unless a newer one had the same conditions.
+func (j judges) searchesOf(ctx context.Context, l *conclusion.Workload) ([]*verdict.Verdict, error) {
+	first := l.SearchVerdict()
+	if first == nil {
+		return nil, nil
+	}
+	verdicts := []*verdict.Verdict{first}
+	repeated := map[string]bool{}
+	for _, g := range slices.Backward(selection.GroupBy(l.Selected().Runs, "experiment")) {
+		v, err := j.verdictOf(ctx, g.Rows[0].Experiment)
+		if err != nil {
+			return nil, err
+		}
+		if v == nil || v.Sizing == nil && v.Capacities == nil {
+			continue
+		}
+		conditions := conditionsOfSearch(g.Rows, v)
+		if !repeated[conditions] && v.Experiment != first.Experiment {
+			verdicts = append(verdicts, v)
+		}
+		repeated[conditions] = true
+	}
+	return verdicts, nil
+}
+
+// conditionsOfSearch describes the settings of a search, apart from the steps that it happened to take.
+func conditionsOfSearch(runs []*comparison.Run, v *verdict.Verdict) string {
+	steps := []string{selection.ParamPrefix + ramp.Param}
+	for _, search := range v.Capacities {
+		steps = append(steps, selection.ParamPrefix+search.Param)
+	}
+	if slices.ContainsFunc(runs, (*comparison.Run).Grouped) {
+		steps = append(steps, "threads") // follows from the parameters
+	}
+	values := map[string][]string{}
+	for _, key := range selection.KeysOf(runs) {
+		if runchoice.IsSetting(key) && !slices.Contains(steps, key) {
+			values[key] = selection.ValuesOf(runs, key)
+		}
+	}
+	return fmt.Sprintf("%q", values)
+}

@@ -1,0 +1,44 @@
+package results_test
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+func TestAQueryWithoutASelectionSelectsAllRuns(t *testing.T) {
+	content, err := os.ReadFile("../../internal/cli/testdata/compat/9202f77/archive.db")
+	check(t, err)
+	path := filepath.Join(t.TempDir(), "a.db")
+	check(t, os.WriteFile(path, content, 0o600))
+	from, err := archive.OpenReadOnly(t.Context(), path)
+	check(t, err)
+	defer from.Close()
+	answer := func(q results.Query) string {
+		r, err := results.Of(t.Context(), from, q)
+		check(t, err)
+		if len(r.Workloads) == 0 {
+			t.Fatalf("%+v selects no workload", q)
+		}
+		var document strings.Builder
+		check(t, terminal.WriteJSON(&document, r.Comparison))
+		return document.String()
+	}
+	all, err := selection.Parse("")
+	check(t, err)
+	for _, q := range []results.Query{{}, {Review: true, OverTime: true}} {
+		got := answer(q)
+		q.Selection = all
+		if diff := cmp.Diff(answer(q), got); diff != "" {
+			t.Error(diff)
+		}
+	}
+}

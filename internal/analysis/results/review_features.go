@@ -1,0 +1,89 @@
+package results
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+)
+
+// addFeatures takes the scorecard's rows on the stores' features and reads, and names the clients.
+func (b *reviewBuilder) addFeatures() {
+	b.group = "Features"
+	b.topic = ""
+	runs := make([][]*scorecard.Run, len(b.runs))
+	libraries := map[int]scorecard.Cell{}
+	for column, own := range b.runs {
+		var names []string
+		for _, r := range own {
+			runs[column] = append(runs[column], &scorecard.Run{Run: r.Run, Guarantees: r.Guarantees})
+			if r.Guarantees.ClientLibrary != "" {
+				names = append(names, r.Guarantees.ClientLibrary)
+			}
+		}
+		slices.Sort(names)
+		libraries[column] = measured(strings.Join(slices.Compact(names), " and "))
+	}
+	columns := scorecard.ColumnsOf(runs)
+	for _, p := range slices.Concat(columns.Capabilities(nil), columns.ReadConsistency()) {
+		cells := map[int]scorecard.Cell{}
+		for column, cell := range p.Cells {
+			if cell.State != scorecard.NotMeasured {
+				cells[column] = scorecard.Cell{State: scorecard.State(cell.State), Text: cell.Text}
+			}
+		}
+		b.addRow(minor, strings.ToLower(p.Name), cells)
+	}
+	b.addRow(minor, "measured client library", libraries)
+}
+
+// watchDelayRow names the row of [watchDelay].
+const watchDelayRow = "watch delay, p99 of worst run"
+
+// watchDelay returns the highest p99 of the watch delay in a candidate's runs at the stated load. It
+// returns "" if they had no watchers.
+func watchDelay(l *conclusion.Workload, c *sizing.Candidate) string {
+	runs := c.Stated().Runs
+	measuredRuns := map[int64]bool{}
+	var rows []*comparison.Row
+	for _, row := range l.Selected().Rows {
+		own := slices.ContainsFunc(runs, func(r sizing.CapacityRun) bool { return r.ID == row.ID })
+		if own && row.Op == sample.OpWatch.String() && !row.Warmup && !ramp.RoleOf(row.Phase).Added() {
+			rows = append(rows, row)
+			measuredRuns[row.ID] = true
+		}
+	}
+	if len(rows) == 0 {
+		return ""
+	}
+	// A percentile of the other events would hide those that never arrived.
+	if slices.ContainsFunc(rows, func(row *comparison.Row) bool { return row.Errors > 0 }) {
+		return "some events lost"
+	}
+	p99, _ := comparison.FindMetric(string(workload.FigureP99))
+	values := p99.Values(rows)
+	if len(values) == 0 {
+		return "too few samples"
+	}
+	// A run that failed later has no rows, and may have been the worst.
+	return format.If(len(measuredRuns) < len(runs), "≥ ") + metric.Nanoseconds.Format(slices.Max(values))
+}
+
+// unlikeWatches returns the code of the warning that only some stores have native watches, if a store has none, or "".
+func unlikeWatches(l *conclusion.Workload, store string) (code string) {
+	for _, s := range l.Series {
+		if s.Store == store {
+			code = cmp.Or(code, unlikeWork(l, s.Name, comparison.Part{Op: sample.OpWatch.String()}))
+		}
+	}
+	return code
+}

@@ -1,0 +1,232 @@
+package results
+
+import (
+	"cmp"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file adds the rows of a sizing to a review.
+
+// runsOfCandidate returns the selected runs of a candidate that are complete.
+func runsOfCandidate(l *conclusion.Workload, c *sizing.Candidate) []*comparison.Run {
+	return slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return !slices.Contains(c.Positions, r.Position) })
+}
+
+func (b *reviewBuilder) addSizedColumns(p *reviewPart) {
+	var names []string
+	runs := map[string][]*comparison.Run{}
+	for _, c := range p.Workload.Sizings()[0].Sizing.Candidates {
+		own := runsOfCandidate(p.Workload, c)
+		name := failuresOf(c).Name
+		if len(own) > 0 && runs[name] == nil {
+			names = append(names, name)
+		}
+		runs[name] = append(runs[name], own...)
+		p.runs = append(p.runs, own...)
+	}
+	for _, name := range names {
+		b.addColumn(p, name, runs[name])
+	}
+}
+
+// selectedVerdict returns the verdict on the candidates that have a selected run.
+func (p *reviewPart) selectedVerdict() *verdict.Verdict {
+	narrowed := *p.Workload.Sizings()[0].Sizing
+	if len(p.of.selected) < len(p.of.runs) {
+		narrowed.Candidates = slices.DeleteFunc(slices.Clone(narrowed.Candidates), func(c *sizing.Candidate) bool {
+			return !slices.ContainsFunc(p.of.selected, func(r record.Run) bool { return slices.Contains(c.Positions, r.Position) })
+		})
+	}
+	return verdict.OfSizing(&narrowed, len(p.of.violated))
+}
+
+func (b *reviewBuilder) addSizing(p *reviewPart) {
+	v := p.selectedVerdict()
+	s := v.Sizing
+	p.Status = v.Status
+	p.finding = v.Headline
+	candidates := map[int][]*sizing.Candidate{}
+	for _, c := range s.Candidates {
+		if len(runsOfCandidate(p.Workload, c)) > 0 {
+			column := p.columns[failuresOf(c).Name]
+			candidates[column] = append(candidates[column], c)
+		}
+	}
+	if len(candidates) == 0 {
+		return
+	}
+	stated := verdict.Attempts{Violated: len(p.of.violated)}.Obstacles()
+	var names []string
+	for _, c := range s.Candidates {
+		names = append(names, c.Name())
+	}
+	for _, doubt := range finding.MergeSubjects(slices.Concat(v.Doubts(), s.OutageDoubts()), names) {
+		if !slices.Contains(stated, doubt) {
+			p.doubts = append(p.doubts, "In "+p.name+", "+doubt+".")
+		}
+	}
+	var unjudged []int
+	var inCells, others []*sizing.Candidate
+	p.meets = map[int]sizing.StepResult{}
+	for _, column := range slices.Sorted(maps.Keys(candidates)) {
+		shown := slices.MinFunc(candidates[column], compareCandidates)
+		inCells = append(inCells, shown)
+		others = append(others, slices.DeleteFunc(slices.Clone(candidates[column]), func(c *sizing.Candidate) bool { return c == shown })...)
+		p.meets[column] = resultOfStore(candidates[column])
+		if shown.Stated().Result == sizing.StepNotJudged {
+			unjudged = append(unjudged, column)
+		}
+	}
+	p.invalid = append(p.invalid, p.describeUnjudged(inCells)...)
+	p.doubts = append(p.doubts, p.describeUnjudged(others)...)
+	first := len(b.Rows)
+	b.addLoad(p.Workload, s, candidates)
+	for _, row := range b.Rows[first:] {
+		markInvalid(row.Cells, unjudged)
+	}
+	b.addFailures(s, p.columns)
+	for _, row := range b.Rows[first:] {
+		for column := range candidates {
+			cell := &row.Cells[column]
+			if cell.State != scorecard.Measured {
+				continue
+			}
+			cell.Incomparable = format.If(!s.LikeForLike() && len(candidates) > 1, notLikeForLike)
+			if strings.HasPrefix(row.Name, watchDelayRow) {
+				cell.Caution = unlikeWatches(p.Workload, b.Columns[column].Store)
+			}
+		}
+	}
+}
+
+// describeUnjudged names the candidates whose results were invalid at the stated load. Those whose causes differ only
+// in their numbers share a sentence, which has the numbers of the first.
+func (p *reviewPart) describeUnjudged(candidates []*sizing.Candidate) (texts []string) {
+	var causes []string // the first of each kind
+	names := map[string][]string{}
+	kindOf := func(cause string) string { return numbers.ReplaceAllString(cause, "") }
+	for _, c := range candidates {
+		step := c.Stated()
+		if step.Result != sizing.StepNotJudged {
+			continue
+		}
+		cause := step.Cause
+		for _, run := range step.Runs {
+			cause = cmp.Or(cause, format.If(run.Result == sizing.StepNotJudged, run.Cause))
+		}
+		kind := kindOf(cause)
+		if names[kind] == nil {
+			causes = append(causes, cause)
+		}
+		names[kind] = append(names[kind], c.Name())
+	}
+	for _, cause := range causes {
+		own := names[kindOf(cause)]
+		example := format.If(len(own) > 1 && numbers.MatchString(cause), ". For "+own[0])
+		text := "In " + p.name + ", " + finding.List(own) + " could not be judged, because the results are invalid"
+		texts = append(texts, text+example+format.If(cause != "", ": "+cause)+".")
+	}
+	return texts
+}
+
+var numbers = regexp.MustCompile(`\b\d[\d.,]*`)
+
+func failuresOf(c *sizing.Candidate) finding.FailingStore {
+	return finding.FailuresOf([]*sizing.Candidate{c}).Stores[0]
+}
+
+// compareCandidates puts the recommended cluster of a store first, or else the smallest that came closest to it.
+func compareCandidates(a, b *sizing.Candidate) int {
+	rank := func(c *sizing.Candidate) int {
+		switch {
+		case c.Result == sizing.StepPass && failuresOf(c).Survives:
+			return 0
+		case c.Result == sizing.StepPass:
+			return 1
+		case c.Result == sizing.StepTooClose:
+			return 2
+		case c.Result == sizing.StepFail || c.Result == sizing.StepMixed:
+			return 3
+		}
+		return 4 // a size that was not judged must not hide a miss
+	}
+	return cmp.Or(cmp.Compare(rank(a), rank(b)), cmp.Compare(a.Nodes, b.Nodes))
+}
+
+// addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
+// those, unless a store lacks that size or has another result there.
+func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
+	b.group = "Your load: " + format.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
+	b.topic = topicTarget
+	b.note(format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
+	shown := map[int]*sizing.Candidate{}
+	nodes := 0
+	for column, own := range candidates {
+		shown[column] = slices.MinFunc(own, compareCandidates)
+		nodes = max(nodes, shown[column].Nodes)
+	}
+	var targets []string
+	for _, m := range s.Measures {
+		targets = append(targets, s.Target(m))
+	}
+	add := func(detail int, name string, text func(*sizing.Candidate) string) {
+		cells := map[int]scorecard.Cell{}
+		for column, c := range shown {
+			cells[column] = measured(format.If(text(c) != "–", text(c)))
+		}
+		b.addRow(detail, name, cells)
+	}
+	add(decisive, "meets "+finding.List(targets), func(c *sizing.Candidate) string {
+		return candidateOf(s, c).Cells.Meets + ", on " + format.Count(c.Nodes, "node")
+	})
+	size := ""
+	alike := map[int]*sizing.Candidate{}
+	for column, own := range candidates {
+		i := slices.IndexFunc(own, func(c *sizing.Candidate) bool { return c.Nodes == nodes && c.Result == shown[column].Result })
+		if i >= 0 {
+			alike[column] = own[i]
+		}
+	}
+	if len(alike) == len(shown) && !maps.Equal(alike, shown) {
+		shown = alike
+		size = " on " + format.Count(nodes, "node")
+	}
+	add(decisive, candidateOf(s, s.Candidates[0]).Measure+size, func(c *sizing.Candidate) string { return candidateOf(s, c).Cells.Value })
+	add(secondary, watchDelayRow+size, func(c *sizing.Candidate) string { return watchDelay(l, c) })
+	addUnprinted := func(name string, text func(*sizing.Candidate) string) {
+		first := len(b.Rows)
+		add(minor, name, text)
+		for i := first; i < len(b.Rows); i++ {
+			b.Rows[i].Omitted = true
+		}
+	}
+	tells := func(c *sizing.Candidate) bool {
+		return finding.TellsHeadroom(c.Headroom, c.MissedAt, c.MachineLimited)
+	}
+	if slices.ContainsFunc(slices.Collect(maps.Values(shown)), tells) {
+		add(secondary, "headroom"+size, (*sizing.Candidate).FormatHeadroom)
+	} else {
+		addUnprinted("headroom"+size, (*sizing.Candidate).FormatHeadroom)
+	}
+	add(secondary, "busiest node's cores"+size, func(c *sizing.Candidate) string { return finding.FormatCores(c.NodeCores) })
+	add(useful, "busiest node's memory"+size, func(c *sizing.Candidate) string { return nodeMemory(l, c) })
+	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) string { return finding.FormatMemory(c.Memory) })
+}
+
+// nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
+func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) string {
+	setting := runsOfCandidate(l, c)[0].ReservedMemory()
+	return finding.FormatMemory(c.NodeMemory) + format.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
+}

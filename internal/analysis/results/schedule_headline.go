@@ -1,0 +1,95 @@
+package results
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// headlineRuns chooses the runs of an experiment that repeats until its headline is decided. It analyzes
+// the results only between repeats, so that all setups get equally many.
+func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
+	if id == 0 {
+		return executor.HeadlineRuns(s.plan, pending, nil, false), nil
+	}
+	if len(s.needed) > 0 && len(pending) > 0 && pending[0].Repeat == s.needed[0].Repeat {
+		last := s.needed[len(s.needed)-1].Position
+		return slices.DeleteFunc(slices.Clone(pending), func(run experiment.Run) bool { return run.Position > last }), nil
+	}
+	archived, err := s.runs(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	summary, err := s.summarize(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	previous := s.needed
+	s.needed = s.furtherRuns(pending, archived, summary)
+	if s.Note != nil && summary != nil && len(previous) > 0 && len(s.needed) > 0 {
+		s.Note(fmt.Sprintf("provisional, after %s: %s", format.Count(previous[0].Repeat+1, "repeat"), summary.Provisional()))
+	}
+	return s.needed, nil
+}
+
+// furtherRuns applies the stopping rule. A plan that focuses on its main setup is meant to be quick, so
+// it spends only the first half of its budget on the precision of a decided headline.
+func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run, summary *summary.Summary) []experiment.Run {
+	decided := summary != nil && !summary.Undecided()
+	settled := decided && summary.Findings.Precise(s.plan.Precision)
+	if settled || !decided || !isFocused(s.plan) {
+		return executor.HeadlineRuns(s.plan, pending, archived, settled)
+	}
+	required := executor.HeadlineRuns(s.plan, pending, archived, true)
+	if len(required) > 0 {
+		return required
+	}
+	refining := *s.plan
+	refining.Budget /= 2
+	return executor.HeadlineRuns(&refining, pending, archived, false)
+}
+
+func isFocused(plan *experiment.Plan) bool {
+	return slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool { return run.WarmUpFactor > 0 })
+}
+
+// summarize returns the conclusion that the experiment would have if it ended now, or nil.
+func (s *Scheduler) summarize(ctx context.Context, id int64) (*summary.Summary, error) {
+	c, err := s.compare(ctx, id)
+	if _, none := errors.AsType[*reader.NoRuns](err); none {
+		return nil, nil
+	}
+	if err != nil || len(c.Workloads) == 0 {
+		return nil, err
+	}
+	summary := c.Workloads[0].Summarize()
+	if s.read != nil && s.read.Comparison == c {
+		s.read.interim = summary
+	}
+	return summary, nil
+}
+
+func (s *Scheduler) runs(ctx context.Context, id int64) ([]record.Run, error) {
+	if s.read != nil {
+		return s.read.runs, nil
+	}
+	return s.from.RunsOf(ctx, id)
+}
+
+// compare returns the latest attempts, without those that lost a node.
+func (s *Scheduler) compare(ctx context.Context, id int64) (*conclusion.Comparison, error) {
+	if s.read != nil && !slices.ContainsFunc(s.read.runs, func(run record.Run) bool { return run.LostNodes > 0 }) {
+		return s.read.Comparison, nil
+	}
+	return conclusion.OfRead(reader.Experiment(ctx, s.from, id, difference.Needs{Latency: true}))
+}

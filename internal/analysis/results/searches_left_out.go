@@ -1,0 +1,202 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// A search overloads a store on purpose, so its steps stay out of comparisons and histories, unless
+// the selection names them or has no other runs.
+
+// withoutSearches is an archive that hides the runs of searches from a selection with other runs.
+type withoutSearches struct {
+	*archive.Archive
+	hide    bool
+	invert  bool     // hide the other runs instead
+	omitted []int64  // the experiments whose runs were hidden
+	stores  []string // their runs are hidden too
+
+	oneImport bool // it has no command to compare with others
+	overTime  overtime.Answer
+}
+
+var _ historygate.OverTimeSource = (*withoutSearches)(nil)
+
+// OverTime returns the tables whose marks a history of the runs gets.
+func (a *withoutSearches) OverTime() overtime.Answer { return a.overTime }
+
+// Invocations is like [archive.Archive.Invocations].
+func (a *withoutSearches) Invocations(ctx context.Context) ([]record.Invocation, error) {
+	if a.oneImport {
+		return nil, nil
+	}
+	return a.Archive.Invocations(ctx)
+}
+
+// namesRuns reports whether one of some selection keys picks experiments or runs.
+func namesRuns(keys []string) bool {
+	return slices.Contains(keys, "experiment") || slices.Contains(keys, "run")
+}
+
+// Compared implements [comparison.Source].
+func (a *withoutSearches) Compared(ctx context.Context, ids ...int64) ([]record.Run, error) {
+	runs, err := a.Archive.Compared(ctx, ids...)
+	if len(a.stores) > 0 {
+		runs = slices.DeleteFunc(runs, func(r record.Run) bool { return slices.Contains(a.stores, r.Store) })
+	}
+	if err != nil || !a.hide {
+		return runs, err
+	}
+	searches, err := a.CapacitySearches(ctx)
+	isStep := func(r record.Run) bool { return slices.Contains(searches, r.Experiment) }
+	if a.invert {
+		return slices.DeleteFunc(runs, func(r record.Run) bool { return !isStep(r) }), err
+	}
+	if len(searches) == 0 || !slices.ContainsFunc(runs, func(r record.Run) bool { return !isStep(r) && r.State == record.Complete }) {
+		return runs, err
+	}
+	for _, r := range runs {
+		if isStep(r) {
+			a.omitted = insertSorted(a.omitted, r.Experiment)
+		}
+	}
+	return slices.DeleteFunc(runs, isStep), err
+}
+
+// compareOutsideSearches sets the comparison and its sides. It uses the steps of searches only if the other runs lack
+// a side. A query without sides keeps them, because it judges each search. A store that never has the key is no side.
+func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archive, q Query) error {
+	keys := q.Selection.Keys()
+	if q.Other != nil {
+		keys = slices.Concat(keys, q.Other.Keys())
+	}
+	hide := (q.hasSides() || q.hideSearches) && !q.showSearches
+	own := &withoutSearches{Archive: from, hide: hide && !namesRuns(keys), oneImport: q.oneImport}
+	baseline := &withoutSearches{Archive: q.Baseline, hide: hide && !namesRuns(cmp.Or(q.BaselineSelection, q.Selection).Keys())}
+	all, c, err := q.compare(ctx, own, baseline)
+	if errors.Is(err, difference.ErrSides) && len(own.omitted)+len(baseline.omitted) > 0 {
+		own = &withoutSearches{Archive: from}
+		all, c, err = q.compare(ctx, own, &withoutSearches{Archive: q.Baseline})
+	}
+	if err != nil {
+		return err
+	}
+	r.Differences = all
+	r.Comparison = conclusion.Of(c)
+	if len(q.By) == 1 && !q.judges() {
+		own.stores = storesWithout(q.By[0], r.Workloads)
+	}
+	if len(own.stores) > 0 {
+		all, c, err = q.compare(ctx, own, baseline)
+		if err != nil && !errors.Is(err, difference.ErrSides) {
+			return err
+		}
+		if err == nil { // otherwise only those stores have the baseline, or a second side
+			r.Differences = all
+			r.Comparison = conclusion.Of(c)
+			for _, store := range own.stores {
+				r.omittedStores = append(r.omittedStores, storename.Label(store))
+			}
+		}
+	}
+	r.OmittedSearches = own.omitted
+	return nil
+}
+
+// ForHistory is like [reader.Again], without the steps of searches. If the selection has such steps
+// nevertheless, their workloads get the verdicts of the searches.
+func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
+	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
+	c, err := conclusion.OfRead(reader.Again(ctx, source, ids, e, needs))
+	if err != nil {
+		return c, err
+	}
+	c.OmittedSearches = source.omitted
+	tables, err := tablesOverTime(ctx, from, slices.Sorted(slices.Values(ids)), e)
+	if err != nil {
+		return c, err
+	}
+	c.OverTime = tables
+	searches, err := from.CapacitySearches(ctx)
+	hasSteps := func(l *conclusion.Workload) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.Contains(searches, r.Experiment) })
+	}
+	if err != nil || !slices.ContainsFunc(c.Workloads, hasSteps) {
+		return c, err
+	}
+	return c, newJudges(from, c, nil).judgeSearches(ctx, searches)
+}
+
+// AddSearches adds the workloads that only the omitted searches measured, because scripts look them up in
+// JSON documents. `q` is the query that gave the result. The verdict stays that of the other runs.
+func (r *Result) AddSearches(ctx context.Context, from *archive.Archive, q Query) error {
+	if len(r.OmittedSearches) == 0 {
+		return nil
+	}
+	q.showSearches = true
+	q.OverTime = false
+	q.Review = false
+	q.Criteria.Thresholds = nil
+	whole, err := Of(ctx, from, q)
+	if errors.Is(err, difference.ErrSides) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	compared := r.Workloads
+	isNew := func(l *comparison.Workload) bool {
+		return !slices.ContainsFunc(compared, func(other *conclusion.Workload) bool { return other.Ref() == l.Ref() })
+	}
+	for _, l := range whole.Workloads {
+		if isNew(l.Workload) {
+			r.SetWorkloads(append(r.Workloads, l))
+		}
+	}
+	for _, d := range whole.Differences {
+		if isNew(d.Workload) {
+			r.Differences = append(r.Differences, d)
+		}
+	}
+	return nil
+}
+
+// AddSearches is like [Result.AddSearches]. It adds the series and their changes after the others.
+func (h *History) AddSearches(ctx context.Context, from *archive.Archive, e *selection.Expression, k difference.Criteria) error {
+	if !h.omitsSearches {
+		return nil
+	}
+	searches, _, err := reader.History(k, ctx, &withoutSearches{Archive: from, hide: true, invert: true}, e)
+	if err != nil {
+		return err
+	}
+	listed := h.Series
+	isNew := func(ref string) bool {
+		return !slices.ContainsFunc(listed, func(s *history.Series) bool { return s.Workload == ref })
+	}
+	for _, s := range searches.Series {
+		if isNew(s.Workload) {
+			h.Series = append(h.Series, s)
+		}
+	}
+	for _, c := range searches.Changes {
+		if isNew(c.Effects[0].Workload) {
+			h.Changes = append(h.Changes, c)
+		}
+	}
+	return nil
+}

@@ -1,0 +1,111 @@
+package results
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+)
+
+// countRemaining returns how many runs an experiment would still execute if it had not been stopped.
+// Failed runs do not count, although a resume repeats them too.
+func countRemaining(ctx context.Context, from *archive.Archive, id int64, plan *experiment.Plan, archived []record.Run) (int, error) {
+	r := &Result{Experiment: id, Plan: plan, runs: archived}
+	return r.countRemaining(ctx, from)
+}
+
+// pending returns the planned runs that have not ended, whether or not they are needed.
+func (r *Result) pending() []experiment.Run {
+	ended := map[int]bool{}
+	for _, run := range r.runs {
+		ended[run.Position] = design.HasResult(run.State)
+	}
+	return slices.DeleteFunc(slices.Clone(r.Plan.Runs), func(run experiment.Run) bool { return ended[run.Position] })
+}
+
+// countRemaining reuses the result's comparison, if it has one.
+func (r *Result) countRemaining(ctx context.Context, from *archive.Archive) (int, error) {
+	pending := r.pending()
+	if len(pending) == 0 {
+		return 0, nil
+	}
+	scheduler, err := NewScheduler(from, r.Plan)
+	if err != nil {
+		return 0, err
+	}
+	if r.Comparison != nil {
+		scheduler.read = r
+	}
+	needed, err := scheduler.Needed(ctx, r.Experiment, pending)
+	return len(needed), err
+}
+
+// describeUnfinished says how to finish an experiment that has runs left.
+func describeUnfinished(ctx context.Context, from *archive.Archive, id int64) *summary.Unfinished {
+	if errors.Is(from.CheckResumable(ctx, id), archive.ErrUnderWay) { // a resume reports any other error
+		return &summary.Unfinished{Experiment: id}
+	}
+	return &summary.Unfinished{Experiment: id, Command: nextcommand.Resume(id, from.Path())}
+}
+
+// noteUnfinished marks each workload whose conclusion rests on an unfinished experiment. Of pooled
+// experiments, only the newest counts. It returns the goals of the finished experiments.
+func (r *Result) noteUnfinished(ctx context.Context, from *archive.Archive, experiments []record.Experiment) (headlineGoals, error) {
+	workloads := map[int64][]*conclusion.Workload{}
+	for _, l := range r.Workloads {
+		newest := slices.MaxFunc(l.Basis().Runs, func(a, b *comparison.Run) int { return cmp.Compare(a.Experiment, b.Experiment) })
+		workloads[newest.Experiment] = append(workloads[newest.Experiment], l)
+	}
+	goals := headlineGoals{}
+	for _, e := range experiments {
+		if workloads[e.ID] == nil {
+			continue
+		}
+		state, err := r.stateOf(ctx, from, e)
+		if err != nil {
+			return nil, err
+		}
+		if state == nil {
+			continue
+		}
+		for _, l := range workloads[e.ID] {
+			if state.Remaining > 0 {
+				l.Unfinished = describeUnfinished(ctx, from, e.ID)
+			} else if state.Plan.Precision > 0 && state.isBasisOf(l) {
+				goals[l] = state.goal(e)
+			}
+		}
+	}
+	return goals, nil
+}
+
+// stateOf returns a result that has at least an experiment's plan, runs and remaining runs. It returns
+// nil if the experiment cannot be resumed.
+func (r *Result) stateOf(ctx context.Context, from *archive.Archive, e record.Experiment) (*Result, error) {
+	if e.ID == r.Experiment {
+		return r, nil
+	}
+	if design.CountRuns(e.Plan) == 0 { // an import
+		return nil, nil
+	}
+	plan, err := ParsePlan(ctx, from, e.ID, e.Plan)
+	if err != nil {
+		return nil, ctx.Err()
+	}
+	state := &Result{Experiment: e.ID, Plan: plan}
+	state.runs, err = from.RunsOf(ctx, e.ID)
+	if err != nil {
+		return nil, err
+	}
+	state.Remaining, err = state.countRemaining(ctx, from)
+	return state, err
+}

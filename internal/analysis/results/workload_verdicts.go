@@ -1,0 +1,87 @@
+package results
+
+import (
+	"context"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/plan/design"
+)
+
+// judges judges the experiments of some selected runs, each at most once.
+type judges struct {
+	from     *archive.Archive
+	selected *conclusion.Comparison
+	require  []string // replace the required targets of a search
+	known    map[int64]*Result
+}
+
+func newJudges(from *archive.Archive, selected *conclusion.Comparison, require []string) judges {
+	return judges{from, selected, require, map[int64]*Result{}}
+}
+
+func (j judges) resultOf(ctx context.Context, id int64) (*Result, error) {
+	if r := j.known[id]; r != nil {
+		return r, nil
+	}
+	r, err := OfExperiment(ctx, j.from, id)
+	if err == nil && r.Plan.Kind().Search {
+		err = r.rejudge(ctx, j.from, j.require, j.selected)
+	}
+	j.known[id] = r
+	return r, err
+}
+
+// verdictOf returns the verdict of an experiment, or nil if it is neither a gate nor a search.
+func (j judges) verdictOf(ctx context.Context, id int64) (*verdict.Verdict, error) {
+	e, err := j.from.Experiment(ctx, id)
+	if err != nil || !design.MayHaveCriteria(e.Plan) {
+		return nil, err
+	}
+	r, err := j.resultOf(ctx, id)
+	if err != nil || !r.Plan.Kind().Judged {
+		return nil, err
+	}
+	return r.Verdict, nil
+}
+
+// JudgeGates sets the verdict of each workload whose runs all belong to one gate or search, so that
+// its charts do not contradict that verdict. It also judges the required targets. [Of] does this too.
+func JudgeGates(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) error {
+	err := targetcheck.JudgeRequired(c.Comparison, ctx, from)
+	if err != nil || len(c.Workloads) == 0 {
+		return err
+	}
+	return newJudges(from, c, c.Workloads[0].GivenTargets()).judgeWorkloads(ctx)
+}
+
+func (j judges) judgeSearches(ctx context.Context, searches []int64) error {
+	return j.selected.JudgeSearches(searches, func(id int64) (*verdict.Verdict, error) { return j.verdictOf(ctx, id) })
+}
+
+func (j judges) judgeWorkloads(ctx context.Context) error {
+	searches, err := j.from.CapacitySearches(ctx)
+	if err == nil {
+		err = j.judgeSearches(ctx, searches)
+	}
+	if err != nil {
+		return err
+	}
+	for _, whole := range j.selected.Workloads {
+		for _, l := range []*conclusion.Workload{whole, whole.Basis()} {
+			id := l.Runs[0].Experiment
+			if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment != id }) {
+				continue
+			}
+			l.Verdict, err = j.verdictOf(ctx, id)
+			if err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}

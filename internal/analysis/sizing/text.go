@@ -1,0 +1,297 @@
+package sizing
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+func (s *Sizing) RemedyForTooClose() string {
+	if s.LongerCommand == "" {
+		return "measure for longer, by raising the workload's duration"
+	}
+	return "measure for longer: " + s.LongerCommand
+}
+
+func (s *Sizing) Finding() finding.Sizing {
+	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
+	for _, c := range s.Candidates {
+		found.Candidates = append(found.Candidates, finding.SizedCandidate{
+			Store:          storename.Label(c.storeAndSettings()),
+			Nodes:          c.Nodes,
+			Survives:       c.survivesFailure(),
+			Name:           storename.Label(c.Name()),
+			Status:         c.status(),
+			Headroom:       orZero(c.Headroom),
+			MachineLimited: c.MachineLimited,
+		})
+	}
+	return found
+}
+
+// Unsteady reports whether some run's warm-up ended before the store's performance had settled.
+func (c *Candidate) Unsteady() bool {
+	return slices.ContainsFunc(c.Runs, func(r *targetcheck.Run) bool { return r.WarmUpWarning().Code != "" })
+}
+
+func orZero(value *float64) float64 { return *cmp.Or(value, new(0.0)) }
+
+// Target returns the target of a measure in words, such as "p99 < 50 ms".
+func (s *Sizing) Target(m CapacityMeasure) string {
+	return comparison.DescribeTarget(s.targets[m.Name])
+}
+
+// WhoMeets returns the sentences on who meets the targets at the stated load.
+func (s *Sizing) WhoMeets() []string { return s.targetStatuses().Sentences() }
+
+// targetStatuses returns the status of each target for each candidate that has a result.
+func (s *Sizing) targetStatuses() (found finding.Targets) {
+	for _, m := range s.Measures {
+		found.Names = append(found.Names, s.Target(m))
+	}
+	var runs []*comparison.Run
+	for _, c := range s.Candidates {
+		if c.Result == StepNotRun || len(s.Measures) == 0 {
+			continue
+		}
+		_, settings, _ := strings.Cut(c.Setup, ", ")
+		named := finding.Candidate{Store: c.Store, Settings: settings, Statuses: map[string]judge.Status{}}
+		named.Size[finding.Nodes] = strconv.Itoa(c.Nodes)
+		deciding := CapacityStep{Runs: slices.Concat(c.Stated().Deciding(), c.Failover)}
+		specific := slices.ContainsFunc(s.Measures, deciding.Misses)
+		for _, m := range s.Measures {
+			status := c.status()
+			if c.Result == StepTooClose {
+				status = judge.Inconclusive
+			} else if specific && !deciding.Misses(m) {
+				status = judge.TargetNotJudged // the misses decide
+			}
+			named.Statuses[s.Target(m)] = status
+		}
+		found.Candidates = append(found.Candidates, named)
+		for _, r := range c.Runs {
+			runs = append(runs, r.Run)
+		}
+	}
+	if len(runs) > 0 {
+		targetcheck.NoteSharedConditions(&found, runs)
+	}
+	return found
+}
+
+// Describe sets the details and the conditions.
+func (s *Sizing) Describe() {
+	var runs []*comparison.Run
+	for _, c := range s.Candidates {
+		s.Details = append(s.Details, c.details()...)
+		for _, r := range c.Runs {
+			runs = append(runs, r.Run)
+			for _, w := range r.OmittedPhases() {
+				s.noteOmitted(w)
+			}
+		}
+	}
+	if len(runs) > 0 {
+		s.Guarantees, s.unlike = describeSizedGuarantees(runs)
+		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
+		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
+		s.Machines = comparison.SummarizeRemote(runs)
+		varying := slices.DeleteFunc(slices.Clone(targetcheck.LatencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
+		s.Emulated = targetcheck.SharedEmulation(runs[0], varying)
+	}
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		s.Conditions = slices.Insert(s.Conditions, 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+	}
+}
+
+// ReservedMemory names the options that reserve the memory of candidates, such as "zookeeper.heap=512m",
+// or returns "".
+func (s *Sizing) ReservedMemory() string {
+	var options []string
+	for _, c := range s.Candidates {
+		if c.Memory != nil && len(c.Runs) > 0 && c.Runs[0].ReservedMemory() != "" {
+			options = append(options, c.Store+"."+c.Runs[0].ReservedMemory())
+		}
+	}
+	return comparison.JoinOptions(options...)
+}
+
+// Observed returns a sentence on how long the stated load was measured, or "" if it was not.
+func (s *Sizing) Observed() string {
+	var lengths []time.Duration
+	for _, c := range s.Candidates {
+		if c.Observed > 0 {
+			lengths = append(lengths, c.Observed)
+		}
+	}
+	if lengths == nil {
+		return ""
+	}
+	return finding.StateObserved(slices.Min(lengths), slices.Max(lengths))
+}
+
+func (s *Sizing) noteOmitted(w record.Warning) {
+	what := "Higher loads were"
+	if role := ramp.RoleOf(w.Phase); role.Failover {
+		what = "The failover was"
+	} else if !role.Added() {
+		what = "Phase " + w.Phase + " was"
+	}
+	detail := fmt.Sprintf("%s omitted where %s.", what, w.Strings["reason"])
+	if ramp.RoleOf(w.Phase).Silent && !slices.Contains(s.Details, detail) { // the crash was possible
+		detail = fmt.Sprintf("The silent leader was omitted (%s).", w.Strings["reason"])
+	}
+	if !slices.Contains(s.Details, detail) {
+		s.Details = append(s.Details, detail)
+	}
+}
+
+// details returns what the table of candidates cannot show.
+func (c *Candidate) details() (details []string) {
+	add := func(detail string) { details = append(details, storename.Label(c.Name())+": "+detail+".") }
+	stated := c.Stated()
+	switch {
+	case c.Violated:
+		add("it lost or contradicted an acknowledged operation")
+	case stated.Result == StepPass && len(stated.Runs) == 1:
+		add(finding.RestsOnOneRun)
+	case slices.ContainsFunc(stated.Deciding(), needsCause), slices.Contains(c.fatal, ramp.Stated):
+		add(describeSizingStep(stated))
+	}
+	for _, step := range c.Steps {
+		if step.Size != ramp.Stated && slices.Contains(c.fatal, step.Size) {
+			add(describeSizingStep(step))
+		}
+	}
+	for _, detail := range slices.Concat(c.hostDetails(), c.failoverDetails()) {
+		add(detail)
+	}
+	if len(c.Unusable) > 0 && !c.Violated {
+		first := slices.Min(slices.Collect(maps.Keys(c.Unusable)))
+		add(format.Count(len(c.Unusable), "run") + " gave no result (" + c.Unusable[first] + ")")
+	}
+	for _, doubt := range c.outageDoubts() {
+		add(doubt)
+	}
+	for _, r := range c.Runs {
+		if w := r.WarmUpWarning(); w.Code != "" && stated.Result != StepPass {
+			add(w.Message)
+			break
+		}
+	}
+	return details
+}
+
+// needsCause reports whether a run did not pass for a reason that neither its values nor the sentences
+// on the test bed give.
+func needsCause(r CapacityRun) bool {
+	return r.Result != StepPass && !r.SharedCores && !r.tooFar() && (len(r.Missed) == 0 || len(r.Values) == 0)
+}
+
+func describeSizingStep(s CapacityStep) string {
+	if s.Cause != "" {
+		return "at " + finding.StateMultiple(s.Size) + ", " + s.Cause
+	}
+	i := slices.IndexFunc(s.Runs, needsCause)
+	if i < 0 {
+		i = slices.IndexFunc(s.Runs, func(r CapacityRun) bool { return r.Result != StepPass })
+	}
+	run := s.Runs[i]
+	text := "at " + finding.StateMultiple(s.Size)
+	if n := s.count(run.Result); n < len(s.Runs) {
+		text += fmt.Sprintf(", in %d of %d runs", n, len(s.Runs))
+	}
+	return text + ", " + run.Cause
+}
+
+// BriefLoad states the workload as Conditions does, but omits the parameters that have their defaults.
+func (s *Sizing) BriefLoad() string { return strings.TrimSuffix(s.briefLoad, ".") }
+
+// defaultParams returns the defaults of a workload's parameters, or nil if they are unknown.
+func defaultParams(d *workload.Definition) map[string]string {
+	if d == nil {
+		return nil
+	}
+	_, params, err := d.Bind(nil)
+	if err != nil {
+		return nil
+	}
+	return params
+}
+
+// methodParams are the parameters that say how a load is measured, rather than what it is.
+var methodParams = []string{"warmup", "duration", "max-threads", target.LimitParam, target.NoOutageParam}
+
+// describeSizedLoad states the workload, and the conditions that all runs share. It omits the
+// parameters that have the given defaults.
+func describeSizedLoad(runs []*comparison.Run, defaults map[string]string) string {
+	first := runs[0]
+	var params []string
+	for _, name := range slices.Sorted(maps.Keys(first.Params)) {
+		if !ramp.IsParam(name) && !slices.Contains(methodParams, name) && first.Params[name] != defaults[name] {
+			params = append(params, name+"="+first.Params[name])
+		}
+	}
+	parts := []string{"Workload " + first.Workload}
+	if len(params) > 0 {
+		parts[0] += " (" + strings.Join(params, ", ") + ")"
+	}
+	for _, d := range dimension.All {
+		value := d.Of(first.Setup)
+		differs := slices.ContainsFunc(runs, func(r *comparison.Run) bool { return d.Of(r.Setup) != value })
+		switch {
+		case differs || value == d.Default:
+		case d == dimension.NodeHosts && first.Bed != nil: // see Sizing.Machines
+		case d.Condition != nil:
+			parts = append(parts, d.Condition(value))
+		case d != dimension.Reads: // the guarantees state the read mode
+			parts = append(parts, d.Describe(value))
+		}
+	}
+	if first.Setup.External {
+		parts = append(parts, "on an existing cluster")
+	}
+	return strings.Join(slices.DeleteFunc(parts, func(part string) bool { return part == "" }), ", ") + "."
+}
+
+// describeSizedGuarantees says whether the candidates are like for like.
+func describeSizedGuarantees(runs []*comparison.Run) (sentence string, unlike bool) {
+	declared := func(r *comparison.Run) comparison.DeclaredSetup {
+		return comparison.DeclaredSetup{Setup: *r.Setup, Guarantees: *r.Guarantees}
+	}
+	compared := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Promise == "" })
+	if len(compared) == 0 {
+		compared = runs
+	}
+	var first comparison.Conditions
+	first.Add(compared[0])
+	reason := ""
+	for _, r := range compared {
+		var own comparison.Conditions
+		own.Add(r)
+		if r.Store != compared[0].Store || r.Promise != compared[0].Promise {
+			reason = cmp.Or(reason, comparison.Incomparable(first.Differ(own)))
+		}
+	}
+	if reason != "" {
+		return "This is not like for like, because of " + reason + ": " + strings.Join(comparison.Guarantees(compared), "; ") + ".", true
+	}
+	return finding.StateGuarantees([]string{cmp.Or(compared[0].Promise, declared(compared[0]).Conditions().Promises[0])}), false
+}

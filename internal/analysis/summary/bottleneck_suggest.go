@@ -1,0 +1,96 @@
+package summary
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Suggestion is a further experiment that would show how far a conclusion holds.
+type Suggestion struct {
+	Text    string `json:"text"` // ends with a colon
+	Command string `json:"command"`
+}
+
+// suggest sets the suggestions. `command` measured all runs, or is empty.
+func (s *Summary) suggest(l *comparison.Workload, command string) {
+	s.Suggestions = nil
+	add := func(text, command string) {
+		if command != "" {
+			s.Suggestions = append(s.Suggestions, Suggestion{text, command})
+		}
+	}
+	found := s.Findings
+	if claim, _ := found.Claim.(finding.Setups); len(claim.Rising) > 0 && len(s.Invalid) == 0 {
+		highest, _ := strconv.Atoi(claim.Rising[0].Ahead) // a thread count
+		found.MoreThreads = nextcommand.WithThreads(command, nextcommand.MoreThreads(highest))
+		add("To go on with more threads:", found.MoreThreads)
+	}
+	add(resembling(l))
+	unsuited := func(r *comparison.Run) bool { return !r.DeployedHere() || r.InProcess() || r.Fsync == 0 }
+	if command == "" || len(s.Ranking) == 0 || len(s.Invalid) > 0 || len(l.Faults) > 0 || slices.ContainsFunc(l.Runs, unsuited) {
+		return
+	}
+	syncs := !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+		return r.Setup.Disk != "" || r.Setup.Fsync != "" || r.Guarantees.Durability != driver.DurableFsync
+	})
+	took := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 { return float64(r.Fsync) }))
+	if syncs && l.Writes() && selection.Varies(l.Runs, "store") && took < hardware.FastestCloudDisk/2 {
+		add(fmt.Sprintf("An fsync takes only %s here, and the order may change on a cloud disk. To test that:", format.Duration(took)),
+			nextcommand.OnSlowerDisks(command))
+	}
+	cores := comparison.SharedCores(l.Runs)
+	nodes := l.MostNodes()
+	if each := hardware.CoresForEach(cores, nodes); each > 0 && selection.Varies(l.Runs, "nodes") && byCondition(l)[0].SaturatesCores() {
+		add("To give each node equally many cores at every cluster size:", nextcommand.WithNodeCores(command, each))
+	}
+}
+
+// resembling returns the emulation that resembles the one existing cluster or set of remote hosts
+// of all runs. The command is empty if there is none, or if its disk was not measured.
+func resembling(l *comparison.Workload) (text, command string) {
+	elsewhere := func(r *comparison.Run) bool {
+		return r.Origin == nil && (r.Setup.External || comparison.HasRemoteNodes(r.Setup))
+	}
+	anyHere := slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return !elsewhere(r) })
+	if anyHere || len(selection.GroupBy(comparison.OnePerConfiguration(l.Runs), "endpoints", selection.NodeHosts)) > 1 {
+		return "", ""
+	}
+	disk := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 {
+		if latency := r.MeanEvidence(metric.DiskLatency); latency > 0 || r.Setup.External {
+			return latency
+		}
+		return hardware.DiskFromAppend(float64(r.Fsync))
+	}))
+	if disk == 0 {
+		return "", ""
+	}
+	roundTrip := time.Duration(comparison.MedianOf(l.Runs, func(r *comparison.Run) float64 { return r.MeanEvidence(metric.RoundTrip) }))
+	text = "These nodes have an estimated disk latency of " + format.Duration(disk)
+	switch {
+	case roundTrip > 0 && l.Runs[0].Setup.External:
+		text += ". Their round-trip time is below " + format.Duration(roundTrip) + ", which includes connection setup, " +
+			"so measure it with ping and add it as the distance"
+		roundTrip = 0
+	case roundTrip > 0:
+		text += ", and a round trip between them took " + format.Duration(roundTrip)
+	case l.MostNodes() > 1:
+		text += ", and their round-trip time is unknown"
+	}
+	drivers := selection.ValuesOf(l.Runs, "store")
+	for i, store := range drivers {
+		drivers[i] = storename.Driver(store)
+	}
+	return text + ". To emulate that locally:", nextcommand.Resembling(drivers, l.MostNodes(), disk, roundTrip)
+}

@@ -1,0 +1,160 @@
+package summary
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// regression is a result in which a side is significantly worse than another. Either of them
+// may be the baseline, because the default baseline is just the side that measured best.
+type regression struct {
+	difference.Compared
+	worse, better int           // sides
+	ratio         finding.Ratio // of the worse side to the better
+	requested     bool          // the user named the metric
+}
+
+// hiddenRegressions returns the regressions that the headline's finding does not imply, the most
+// important first.
+func (s *Summary) hiddenRegressions(d *difference.Differences, claim finding.Claim, main finding.Finding) (hidden []finding.Regression) {
+	var all []regression
+	for _, c := range d.Compared() {
+		r := regression{c, c.Side, 0, difference.RatioOf(c.Cell, c.Table.Metric), !c.Primary && slices.Contains(d.Workload.Requested, c.Table.Name)}
+		// A requested result is stated even if the sides are unlike, which the summary says too.
+		unlike := r.requested && c.Verdict == difference.Different && c.Table.Better != "" && c.ReservedBy == "" && r.ratio.Known()
+		if c.Verdict == difference.Better || unlike && r.ratio.Value < 1 {
+			r.worse, r.better, r.ratio = 0, c.Side, r.ratio.Inverse()
+		}
+		if (c.Verdict == difference.Worse || c.Verdict == difference.Better || unlike) && s.hides(r, claim, main) {
+			all = append(all, r)
+		}
+	}
+	weight := func(r regression) int {
+		return slices.Index([]bool{r.requested && r.Verdict == difference.Worse, r.requested, r.Verdict == difference.Worse, true}, true)
+	}
+	slices.SortStableFunc(all, func(a, b regression) int { return cmp.Or(weight(a)-weight(b), cmp.Compare(b.ratio.Low, a.ratio.Low)) })
+	for _, r := range all {
+		hidden = append(hidden, finding.Regression{
+			Result:  r.nameIn(claim),
+			Noun:    r.Table.Noun(),
+			Worse:   r.worse,
+			Better:  r.better,
+			Ratio:   r.ratio,
+			Medians: r.medians(),
+			Covered: r.Primary || r.Table.Fault,
+		})
+	}
+	return hidden
+}
+
+// medians formats the results of the worse and the better side, or returns "" unless both are exact.
+func (r regression) medians() string {
+	worse := r.Row.Cells[r.worse].Estimate
+	better := r.Row.Cells[r.better].Estimate
+	if worse.N == 0 || better.N == 0 || worse.AtLeast || better.AtLeast || !r.ratio.Known() {
+		return ""
+	}
+	unit := r.Table.Unit
+	return unit.Format(worse.Value) + " against " + unit.Format(better.Value)
+}
+
+// nameIn names the result. It describes the main setup of a matrix in the headline's words.
+func (r regression) nameIn(claim finding.Claim) string {
+	m, _ := claim.(finding.Setups)
+	if r.requested || len(m.Stores) < 2 || len(m.All) < 2 || m.MainSetup().Settings != "" {
+		return r.Result()
+	}
+	named := !r.Table.Phase || len(r.Of.Workload.Phases) > 1
+	return r.Table.Noun() + format.If(named, " of "+r.Row.Name) + " " + m.MainSetup().Size.String()
+}
+
+// hides reports whether a claim needs to be qualified by a regression. Unless the claim compares
+// setups, its headline states the finding `main`.
+func (s *Summary) hides(r regression, claim finding.Claim, main finding.Finding) bool {
+	behind, news := main.LeadOver(r.worse), true
+	if m, is := claim.(finding.Setups); is {
+		behind, news = r.relateTo(m)
+	}
+	switch {
+	case !news, metric.Of(r.Table.Name).Anomaly && !r.ratio.Known(): // anomalies have their own clause
+		return false
+	case r.Row.Op == "" && !r.Table.Phase: // a total repeats its operations
+		return false
+	case r.requested && (behind == 0 || r.Verdict == difference.Worse):
+		return true
+	case !r.BeyondMargin():
+		return false
+	case s.Metric.Definition().Group == metric.Search && !r.Primary: // each side ran at its own rate
+		return false
+	case behind == 0:
+		return true
+	}
+	// A slower store is usually worse in other metrics too. For a change to one store, only a
+	// still larger regression is news.
+	return !r.Primary && !slices.Contains(r.Of.By, "store") && r.ratio.Low > behind*(1+s.Margin)
+}
+
+// relateTo returns the largest ratio by which the headline puts the worse side behind, and whether
+// the regression can be news at all. Unless its metric was requested, it must concern the main
+// setup, and a result that the claim does not rank.
+func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
+	key := r.Of.By[0]
+	worse := r.Of.Sides[r.worse].RunList[0].Value(key)
+	differ := false
+	for _, p := range m.MainPairs() {
+		differ = differ || p.Ratio.Behind()
+		if p.Ratio.Behind() && p.Behind == worse {
+			behind = max(behind, p.Ratio.High)
+		}
+	}
+	if r.requested {
+		return behind, true
+	}
+	inMain := func(series string) bool { return slices.Contains(m.MainSetup().Series, series) }
+	main := slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.worse), inMain) || slices.ContainsFunc(r.Of.SeriesOf(r.Row, r.better), inMain)
+	// The total of a mixed phase can hide an operation that separate clients run.
+	ranked := r.Primary && (!r.Table.Definition().Additive || !r.Of.Workload.Mixed())
+	// Several setups have hundreds of results, so chance findings need a stricter level.
+	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= DetailLevel)
+}
+
+// withAllMetrics returns judged differences in every metric that was read, so that a summary is
+// the same with and without the tables.
+func withAllMetrics(d *difference.Differences) *difference.Differences {
+	l := d.Workload
+	more := len(l.Requested) > 0 || l.Runs[0].Costs != nil || slices.ContainsFunc(l.Rows, func(r *comparison.Row) bool { return r.P50NS > 0 || r.P99NS > 0 })
+	if !d.PrimaryOnly || !more {
+		return d
+	}
+	all := &difference.Differences{Workload: l, Ref: d.Ref, By: d.By, Sides: d.Sides, Primary: d.Primary, Keys: d.Keys, Index: d.Index}
+	all.AddTables(l.Metrics())
+	difference.Criteria{Margin: d.Margin}.Judge([]*difference.Differences{all})
+	return all
+}
+
+// unexpectedFailures returns the worst failures for a headline, or nil.
+func unexpectedFailures(l *comparison.Workload, d *difference.Differences) *finding.Failures {
+	all := verdict.Failures(l, d)
+	worst, found := verdict.WorstFailures(all)
+	if !found {
+		return nil
+	}
+	others := slices.DeleteFunc(all, func(f verdict.OperationFailures) bool { return f.Series == worst.Series && f.Side == worst.Side })
+	f := &finding.Failures{Rate: worst.String(), Op: worst.Op}
+	_, f.Several = verdict.WorstFailures(others)
+	if worst.Shared {
+		f.On = worst.Side
+	} else if len(l.Series) > 1 {
+		f.On = shortNames(l)(worst.Series)
+	}
+	f.On = storename.Of(l.Runs).Series(f.On)
+	return f
+}

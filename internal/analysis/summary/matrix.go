@@ -1,0 +1,151 @@
+package summary
+
+import (
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Matrix summarizes a workload in which at least two of store, nodes and threads vary, or the store
+// and the emulated latencies. Nothing else varies within a store. Workloads with faults, rate searches, client groups or lost
+// nodes have no Matrix. Summary.Setups compares the stores in each setup.
+type Matrix struct {
+	Cells []MatrixCell `json:"cells"` // one per series, in the order of comparison.Workload.Series
+}
+
+// MatrixCell is one combination of store, nodes and threads.
+type MatrixCell struct {
+	Store    string             `json:"store"`
+	Nodes    int                `json:"nodes"`
+	Threads  int                `json:"threads"`
+	Estimate stats.Estimate     `json:"estimate"` // the primary metric: see OverOperations
+	Series   *comparison.Series `json:"-"`
+
+	// Disk, Fsync and Distance are the emulated latencies, if any.
+	Disk     string `json:"disk,omitempty"`
+	Fsync    string `json:"fsync,omitempty"`
+	Distance string `json:"distance,omitempty"`
+}
+
+// OverOperations summarizes a series in one value, with its confidence interval. Each run gives the
+// geometric mean over the operations of the primary metric, and the value is the geometric mean of
+// the runs. The throughputs of a mixed phase are added first. There is no estimate if any run lacks
+// a value, and no interval if it would be too wide to mean anything.
+func OverOperations(l *comparison.Workload, s *comparison.Series, f workload.Figure) stats.Estimate {
+	runs, values := overOperations(l, s, f)
+	if m := comparison.MetricOf(f); m.Definition().Maximum {
+		return m.Combine(values, runs, nil)
+	}
+	return stats.Average(comparison.Independent(values, runs), true)
+}
+
+// overOperations returns one value for each run of a series, or nothing unless all runs have a
+// positive value for every operation.
+func overOperations(l *comparison.Workload, s *comparison.Series, f workload.Figure) (runs []*comparison.Run, values []float64) {
+	m := comparison.MetricOf(f)
+	if m.Of == nil || m.Fault {
+		return nil, nil
+	}
+	summed := m.Definition().Additive
+	unit := func(p comparison.Part) comparison.Part {
+		if summed || m.Phase {
+			return comparison.Part{Phase: p.Phase}
+		}
+		return p.Key()
+	}
+	counts := func(p comparison.Part) bool { return l.RanksPart(p) && (!summed || !comparison.Watched(p.Op)) }
+	var units []comparison.Part
+	for _, p := range l.Parts {
+		if counts(p) && !slices.Contains(units, unit(p)) {
+			units = append(units, unit(p))
+		}
+	}
+	runs = comparison.RunsOf(s.Rows)
+	of, cells := make(map[*comparison.Run][]float64, len(runs)), make([]float64, len(runs)*len(units))
+	for i, r := range runs {
+		of[r] = cells[i*len(units):][:len(units)]
+	}
+	for _, r := range s.Rows {
+		i := slices.Index(units, unit(r.Part()))
+		if i < 0 || !counts(r.Part()) {
+			continue
+		}
+		switch value, known := m.Of(r); {
+		case !known:
+			return nil, nil
+		case f == workload.FigurePerThread:
+			of[r.Run][i] += r.PerThread()
+		case summed:
+			of[r.Run][i] += value
+		default:
+			of[r.Run][i] = value
+		}
+	}
+	for _, r := range runs {
+		sum := 0.0
+		for _, v := range of[r] {
+			sum += math.Log(v)
+		}
+		value := math.Exp(sum / float64(len(units)))
+		if value <= 0 || math.IsNaN(value) || math.IsInf(value, 0) {
+			return nil, nil
+		}
+		values = append(values, value)
+	}
+	return runs, values
+}
+
+// matrix returns the cells of a workload that is a matrix, or nil. The differences must be by
+// the default key, because any other comparison asks a different question.
+func matrix(l *comparison.Workload, d *difference.Differences) *Matrix {
+	m := l.Primary()
+	if m.Fault || m.Phase || len(l.Faults) > 0 || l.Grouped() ||
+		!slices.Equal(d.By, []string{difference.Contrast(l)}) || !slices.Contains(finding.MatrixKeys[:], d.By[0]) {
+		return nil
+	}
+	runs := comparison.OnePerConfiguration(l.Runs)
+	emulated := emulatedKeys(l)
+	if len(emulated) > 0 && d.By[0] != "store" {
+		return nil
+	}
+	keys := append(slices.Clone(finding.MatrixKeys[:]), emulated...)
+	if len(selection.GroupBy(runs, keys...)) != len(l.Series) || slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Nodes == 0 || r.Threads == 0 }) {
+		return nil
+	}
+	for _, key := range finding.MatrixKeys {
+		if len(selection.ValuesOf(runs, key)) == len(l.Series) { // the other keys only follow this one
+			return nil
+		}
+	}
+	for _, store := range selection.GroupBy(runs, "store") {
+		for _, key := range l.Keys {
+			if !slices.Contains(keys, key) && !slices.Contains(followsNodes, key) && selection.Varies(store.Rows, key) {
+				return nil
+			}
+		}
+	}
+	if !conditionsHaveSameCells(l) {
+		return nil
+	}
+	result := &Matrix{}
+	for _, s := range l.Series {
+		first := s.Rows[0]
+		result.Cells = append(result.Cells, MatrixCell{
+			Store:    s.Store,
+			Nodes:    first.Nodes,
+			Threads:  first.Threads,
+			Estimate: OverOperations(l, s, workload.Figure(m.Name)),
+			Series:   s,
+			Disk:     first.Setup.Disk,
+			Fsync:    first.Setup.Fsync,
+			Distance: first.Setup.Distance,
+		})
+	}
+	return result
+}

@@ -1,0 +1,146 @@
+package summary
+
+import (
+	"maps"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// emulatedKeys returns the latencies that all runs emulate, and that vary within a cell of a matrix.
+func emulatedKeys(l *comparison.Workload) (keys []string) {
+	for _, key := range targetcheck.LatencyKeys {
+		if !slices.Contains(l.Keys, key) {
+			continue
+		}
+		runs := comparison.OnePerConfiguration(l.Runs)
+		varies := func(cell selection.Group[*comparison.Run]) bool { return selection.Varies(cell.Rows, key) }
+		if !slices.Contains(selection.ValuesOf(runs, key), "") && slices.ContainsFunc(selection.GroupBy(runs, finding.MatrixKeys[:]...), varies) {
+			keys = append(keys, key)
+		}
+	}
+	return keys
+}
+
+// byCondition splits the series, runs and rows of a workload by their emulated latencies, the lowest
+// first. The parts share everything else with the workload.
+func byCondition(l *comparison.Workload) (parts []*comparison.Workload) {
+	keys := emulatedKeys(l)
+	if len(keys) == 0 {
+		return []*comparison.Workload{l}
+	}
+	for _, g := range selection.GroupBy(l.Runs, keys...) {
+		other := func(r *comparison.Run) bool {
+			return !slices.EqualFunc(keys, g.Values, func(key, value string) bool { return r.Value(key) == value })
+		}
+		part := *l
+		part.Runs = g.Rows
+		part.Rows = slices.DeleteFunc(slices.Clone(l.Rows), func(r *comparison.Row) bool { return other(r.Run) })
+		part.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return other(s.Rows[0].Run) })
+		parts = append(parts, &part)
+	}
+	slices.SortStableFunc(parts, func(a, b *comparison.Workload) int {
+		return hardware.Compare(a.Runs[0].Latencies(), b.Runs[0].Latencies())
+	})
+	return parts
+}
+
+// conditionsHaveSameCells reports whether the same combinations of store, nodes and threads were
+// measured under all emulated latencies. Otherwise the conditions cannot be compared.
+func conditionsHaveSameCells(l *comparison.Workload) bool {
+	parts := byCondition(l)
+	first := positionsOf(parts[0].Runs)
+	return !slices.ContainsFunc(parts[1:], func(part *comparison.Workload) bool { return !maps.Equal(positionsOf(part.Runs), first) })
+}
+
+func positionsOf(runs []*comparison.Run) map[finding.Position]bool {
+	cells := map[finding.Position]bool{}
+	for _, r := range runs {
+		cells[positionOf(r)] = true
+	}
+	return cells
+}
+
+// Wait says how many syncs or round trips an operation waits for in one setup. It is the slope of
+// the operation's latency between the two highest emulated latencies.
+type Wait struct {
+	Store   string `json:"store"`
+	Nodes   int    `json:"nodes"`
+	Threads int    `json:"threads"`
+	Key     string `json:"key"` // disk (which counts device writes), fsync or distance
+
+	From time.Duration `json:"from_ns"`
+	To   time.Duration `json:"to_ns"`
+
+	// Count is the median of the repeats' slopes, and Least and Most are their range.
+	Count float64 `json:"count"`
+	Least float64 `json:"least"`
+	Most  float64 `json:"most"`
+}
+
+// waits returns the waits of a workload in which only store, nodes, threads and emulated latencies
+// vary. Its primary metric must be a closed loop's throughput, or a latency.
+func waits(l *comparison.Workload) (all []Wait) {
+	keys, m := emulatedKeys(l), l.Primary()
+	closed := m.Definition().Group == metric.Throughput
+	if len(keys) == 0 || l.Grouped() || len(l.Faults) > 0 || l.LostNodes() || !closed && !workload.Figure(m.Name).OfLatency() ||
+		len(selection.GroupBy(comparison.OnePerConfiguration(l.Runs), append(keys, finding.MatrixKeys[:]...)...)) != len(l.Series) {
+		return nil
+	}
+	samples, rounds := map[finding.Position][]hardware.Sample{}, map[difference.Block]int{}
+	var cells []*comparison.Run
+	for _, s := range l.Series {
+		if closed && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 }) {
+			return nil
+		}
+		runs, values := overOperations(l, s, workload.Figure(m.Name))
+		for i, r := range runs {
+			if _, known := rounds[difference.BlockOf(r)]; !known {
+				rounds[difference.BlockOf(r)] = len(rounds)
+			}
+			sample := hardware.Sample{Latencies: r.Latencies(), Round: rounds[difference.BlockOf(r)], Latency: values[i]}
+			if closed { // by Little's law
+				sample.Latency = float64(r.Threads) / values[i] * float64(time.Second)
+			}
+			if took := r.MeanEvidence(metric.FsyncTime); !math.IsNaN(took) {
+				sample.Sync = took
+			}
+			at := positionOf(r)
+			if samples[at] = append(samples[at], sample); len(samples[at]) == 1 {
+				cells = append(cells, r)
+			}
+		}
+	}
+	for _, key := range keys {
+		slopes := hardware.SyncWaits
+		switch key {
+		case selection.Disk:
+			slopes = hardware.DeviceWriteWaits
+		case selection.Distance:
+			slopes = hardware.RoundTripWaits
+		}
+		for _, r := range cells {
+			if counts, from, to := slopes(samples[positionOf(r)]); len(counts) > 0 {
+				all = append(all, Wait{r.Store, r.Nodes, r.Threads, key, from, to, stats.Summarize(counts).Value, slices.Min(counts), slices.Max(counts)})
+			}
+		}
+	}
+	return all
+}
+
+func positionOf(r *comparison.Run) (p finding.Position) {
+	for i, key := range finding.MatrixKeys {
+		p[i] = r.Value(key)
+	}
+	return p
+}

@@ -1,0 +1,141 @@
+package summary
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// opening returns the results that open the summary of a workload with faults or a rate search, and the impact
+// of the faults if they are among them.
+func (s *Summary) opening(l *comparison.Workload) (quotes []finding.Quote, impact *finding.Outage) {
+	outages := s.medians(l, workload.FigureOutage)
+	for _, m := range metric.Periods() {
+		if !l.Answers.Has(workload.Figure(m.Name)) || s.Metric.Name == outages.Metric.Name {
+			continue
+		}
+		medians := s.medians(l, workload.Figure(m.Name))
+		if len(medians.Results) > 0 {
+			quotes = append(quotes, medians)
+		}
+	}
+	switch {
+	case len(quotes) > 0:
+	case len(outages.Results) > 0 && !l.AboutAnomalies():
+		fault := format.If(!slices.ContainsFunc(l.Faults, func(p comparison.Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
+		impact = &finding.Outage{Outages: outages.After(fault)}
+		for _, period := range s.leadingPeriods(l) {
+			impact.Periods = append(impact.Periods, period.After(fault))
+			quotes = append(quotes, period.After(fault))
+		}
+		quotes = append(quotes, impact.Outages)
+		if len(l.AnsweringOf(workload.FigureRecovery)) > 0 {
+			recovery := s.medians(l, workload.FigureRecovery)
+			recovery.Metric.Phrases.Missing = "unknown or longer than the phase"
+			quotes = append(quotes, recovery)
+		}
+	case s.Metric.Definition().Group == metric.Search:
+		rates := s.medians(l, workload.FigureRate)
+		rates.Quantity = "highest rate that meets " + cmp.Or(l.Bound, "the latency target")
+		quotes = append(quotes, rates)
+	}
+	return quotes, impact
+}
+
+// leadingPeriods returns the results of the periods that precede the outage: see [metric.Metric.LeadsAfter].
+func (s *Summary) leadingPeriods(l *comparison.Workload) (periods []finding.Medians) {
+	for _, m := range metric.Periods() {
+		if !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, m.LeadsAfter) }) {
+			continue
+		}
+		if medians := s.medians(l, workload.Figure(m.Name)); len(medians.Results) > 0 {
+			periods = append(periods, medians)
+		}
+	}
+	return periods
+}
+
+func (s *Summary) medians(l *comparison.Workload, f workload.Figure) finding.Medians {
+	return finding.Medians{Metric: metric.Of(f), Results: s.results(l, f)}
+}
+
+// results returns one median of a metric per series, as in the workload's result tables. If a
+// series spans several sides, as in a comparison by experiment, results returns one median
+// per side.
+func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.Result {
+	if len(s.Ranking) > 0 && s.splitsSeries() {
+		return s.resultsOfSides(f)
+	}
+	parts, shortName := l.ResultsOf(f), shortNames(l)
+	names := storename.Of(l.Runs)
+	var all []finding.Result
+	for _, series := range l.Series {
+		name := names.Series(shortName(series))
+		for _, part := range parts {
+			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
+				all = append(all, finding.Result{Name: comparison.JoinNames(name, format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), Estimate: e})
+			}
+		}
+	}
+	return all
+}
+
+// shortNames returns a function that names a series by the keys in which the series differ.
+func shortNames(l *comparison.Workload) func(*comparison.Series) string {
+	varies := make([]bool, len(l.Keys))
+	for _, s := range l.Series {
+		for i, value := range s.Values {
+			varies[i] = varies[i] || value != l.Series[0].Values[i]
+		}
+	}
+	return func(s *comparison.Series) string {
+		values := make([]string, len(l.Keys))
+		for i, value := range s.Values {
+			values[i] = format.If(varies[i], value)
+		}
+		return selection.Name(l.Keys, values)
+	}
+}
+
+// splitsSeries reports whether some series has runs on several sides.
+func (s *Summary) splitsSeries() bool {
+	sideOf := map[int]*difference.Side{}
+	for _, side := range s.Differences.Sides {
+		for _, r := range side.RunList {
+			if other := sideOf[r.GroupIndex]; other != nil && other != side {
+				return true
+			}
+			sideOf[r.GroupIndex] = side
+		}
+	}
+	return false
+}
+
+func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
+	t := s.Differences.Table(string(f))
+	if t == nil {
+		return nil
+	}
+	rows := slices.DeleteFunc(slices.Clone(t.Rows), func(row *difference.Cells) bool { return !t.Fault && !row.Cells[1].Primary })
+	several := slices.ContainsFunc(rows, func(row *difference.Cells) bool { return row.Name != rows[0].Name })
+	names := storename.Of(s.Differences.Workload.Runs)
+	var all []finding.Result
+	for _, row := range rows {
+		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
+		for side, cell := range row.Cells {
+			if cell.Ran {
+				name := comparison.JoinNames(names.Series(s.Differences.Label(side)), settings, format.If(several, row.Name))
+				all = append(all, finding.Result{Name: name, Estimate: cell.Estimate})
+			}
+		}
+	}
+	return all
+}

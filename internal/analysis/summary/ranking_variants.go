@@ -1,0 +1,221 @@
+package summary
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/secret"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file arranges the series of a workload by the settings that vary within a store.
+
+// variants holds one series for each store and combination of settings.
+type variants struct {
+	l      *comparison.Workload
+	runs   []*comparison.Run // one of each series
+	series map[*comparison.Run]*comparison.Series
+	stores []string
+	keys   []string
+}
+
+// addVariation adds the results under each value of the varied settings, if there are any.
+func (s *Summary) addVariation(l *comparison.Workload) {
+	if len(l.Faults) > 0 || l.Grouped() || len(l.Series) < 2 || len(l.RankedParts()) > mostUnits {
+		return
+	}
+	found := s.Findings
+	claim, _ := found.Claim.(finding.Setups)
+	v := chooseVariants(l, claim)
+	if len(v.keys) == 0 || v.onlyAddsSharing() || len(v.runs) > mostSetups*len(v.stores) {
+		return
+	}
+	described := &finding.Variation{Keys: v.keys, Stores: v.stores, Labels: map[string]string{}}
+	described.Emulated = len(targetcheck.WithoutKeys(v.keys, emulatedKeys(l)...)) == 0
+	for _, r := range v.runs {
+		described.Labels[v.series[r].Name] = v.name(r, selection.Short)
+	}
+	for _, row := range alignRounds(l, v.rows()) {
+		described.Variants = append(described.Variants, v.describe(row, s.Metric))
+	}
+	found.Variation = described
+}
+
+// chooseVariants takes each combination of settings at the main size, or else at the best size that it has.
+func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
+	v := &variants{l: l, series: map[*comparison.Run]*comparison.Series{}, stores: claim.Stores}
+	var all []*comparison.Run
+	// The first value is paired with other stores, so the typed order must not choose it.
+	untyped := func(a, b *comparison.Series) int { return l.OrderAs(storename.Sides{}, l.Keys, a.Values, b.Values) }
+	for _, s := range slices.SortedStableFunc(slices.Values(l.Series), untyped) {
+		r := s.Rows[0].Run
+		if claim.Sharing == nil || !r.SharesConnections() { // otherwise the claim has the shared connections
+			v.series[r] = s
+			all = append(all, r)
+		}
+	}
+	if v.stores == nil {
+		v.stores = selection.ValuesOf(all, "store")
+	}
+	settings := varyingInAStore(all, distinguishing(all, l.Keys, slices.Concat(followsNodes, []string{selection.OptionPrefix + "binary"})))
+	rank := func(r *comparison.Run) design.Size {
+		size := design.Size{Nodes: r.Nodes, Threads: r.Threads}
+		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {
+			size.Stores = len(v.stores)
+		}
+		return size
+	}
+	chosen := map[*comparison.Run]bool{}
+	for _, g := range selection.GroupBy(all, append([]string{"store"}, settings...)...) {
+		chosen[slices.MinFunc(g.Rows, func(a, b *comparison.Run) int { return design.MainFirst(rank(a), rank(b)) })] = true
+	}
+	v.runs = slices.DeleteFunc(all, func(r *comparison.Run) bool { return !chosen[r] })
+	v.keys = slices.Concat(settings, varyingInAStore(v.runs, []string{"nodes", "threads"}))
+	return v
+}
+
+// onlyAddsSharing reports whether the only other variant has the shared connections that a suite adds by itself.
+func (v *variants) onlyAddsSharing() bool {
+	counts := selection.ValuesOf(v.runs, dimension.SharingKey)
+	return slices.Equal(v.keys, []string{dimension.SharingKey}) && len(counts) == 2 && slices.Contains(counts, dimension.NoSharing)
+}
+
+func varyingInAStore(runs []*comparison.Run, keys []string) []string {
+	stores := selection.GroupBy(runs, "store")
+	return slices.DeleteFunc(keys, func(key string) bool {
+		return !slices.ContainsFunc(stores, func(g selection.Group[*comparison.Run]) bool { return selection.Varies(g.Rows, key) })
+	})
+}
+
+// storesWith returns the stores that have a setting.
+func (v *variants) storesWith(key string) (stores []string) {
+	for _, r := range v.runs {
+		if r.Value(key) != "" && !slices.Contains(stores, r.Store) {
+			stores = append(stores, r.Store)
+		}
+	}
+	return stores
+}
+
+func (v *variants) keysOf(store string) []string {
+	return slices.DeleteFunc(slices.Clone(v.keys), func(key string) bool { return !slices.Contains(v.storesWith(key), store) })
+}
+
+// rows returns a setup for each combination. A store that lacks a setting stands beside that setting's first value.
+func (v *variants) rows() (rows []*setupRow) {
+	keys := map[string][]string{}
+	for _, store := range v.stores {
+		keys[store] = v.keysOf(store)
+	}
+	mostKeysFirst := func(a, b *comparison.Run) int { return cmp.Compare(len(keys[b.Store]), len(keys[a.Store])) }
+	for _, r := range slices.SortedStableFunc(slices.Values(v.runs), mostKeysFirst) {
+		i := slices.IndexFunc(rows, func(row *setupRow) bool {
+			return !slices.ContainsFunc(keys[r.Store], func(key string) bool { return row.run.Value(key) != r.Value(key) })
+		})
+		if i < 0 {
+			i = len(rows)
+			rows = append(rows, &setupRow{run: r, series: make([]*comparison.Series, len(v.stores))})
+		}
+		rows[i].series[slices.Index(v.stores, r.Store)] = v.series[r]
+	}
+	return rows
+}
+
+// name lists the values that a run has for the varied settings.
+func (v *variants) name(r *comparison.Run, nameKey func(string) string) string {
+	var words, emulated []string
+	for _, key := range v.keysOf(r.Store) {
+		value := r.Value(key)
+		switch {
+		case slices.Contains(emulatedKeys(v.l), key):
+			emulated = append(emulated, key)
+		case key == dimension.SharingKey && value == dimension.NoSharing:
+			words = append(words, "no shared connections")
+		case key == dimension.SharingKey && r.SharesConnections():
+			words = append(words, dimension.DescribeSharing(value))
+		case value == "":
+			words = append(words, nameKey(key)+" unset")
+		default:
+			words = append(words, nameKey(key)+"="+secret.Value(selection.Short(key), value))
+		}
+	}
+	if emulated != nil {
+		words = append(words, targetcheck.AxesOf(emulated, r).Name(r.Latencies()))
+	}
+	return comparison.JoinNames(words...)
+}
+
+// qualify names a key, after its store if the other stores lack it.
+func (v *variants) qualify(key string) string {
+	stores := v.storesWith(key)
+	return format.If(len(stores) == 1 && len(v.stores) > 1, stores[0]+".") + selection.Short(key)
+}
+
+func (v *variants) describe(row *setupRow, m comparison.Metric) finding.Setup {
+	setup := finding.Setup{Settings: v.name(row.run, v.qualify), Series: row.seriesNames(), OtherRounds: row.otherRounds}
+	setup.Shared = targetcheck.SharedEmulation(row.run, v.l.Keys)
+	setup.Size = targetcheck.SizeOf(row.run.Nodes, row.run.Threads)
+	setup.Voters = row.hasNonVoters()
+	for dim, key := range finding.MatrixKeys {
+		if selection.Varies(v.runs, key) {
+			setup.Size[dim] = ""
+		}
+	}
+	units := resultUnits(v.l, m)
+	for i, unit := range units {
+		if splitsWritesAndReads(v.l, units) {
+			unit[0].Name = []string{finding.Writes, finding.Reads}[i]
+		}
+		result := finding.SetupResult{Operations: unit}
+		result.Name = format.If(len(units) > 1, cmp.Or(format.If(len(unit) == 1, unit[0].Name), unit[0].Phase))
+		for _, s := range row.series {
+			result.Estimates = append(result.Estimates, unit.estimateIn(s, workload.Figure(m.Name)))
+		}
+		setup.Results = append(setup.Results, result)
+	}
+	return setup
+}
+
+func (u resultUnit) estimateIn(s *comparison.Series, f workload.Figure) stats.Estimate {
+	switch {
+	case s == nil:
+		return stats.Estimate{}
+	case f == workload.FigureThroughput: // without the phase's background load
+		return comparison.MetricOf(f).Estimate(u.rowsIn(s))
+	}
+	return s.Answer(f, comparison.Part{Phase: u[0].Phase, Op: u[0].Op})
+}
+
+// roundAligner implements [finding.Rounds].
+type roundAligner struct{ l *comparison.Workload }
+
+func (a roundAligner) Align(names []string) map[string]finding.Aligned {
+	whole := slices.DeleteFunc(slices.Clone(a.l.Series), func(s *comparison.Series) bool { return !slices.Contains(names, s.Name) })
+	if len(whole) < len(names) || len(a.l.Faults) > 0 || a.l.Grouped() { // an operation identifies no fault or client group
+		return nil
+	}
+	aligned := map[string]finding.Aligned{}
+	for i, s := range inSameRounds(a.l, whole) {
+		if s == whole[i] {
+			continue
+		}
+		s = cmp.Or(s, &comparison.Series{})
+		own := finding.Aligned{Value: func(name string, of finding.Operation) stats.Estimate {
+			return s.Answer(workload.Figure(name), comparison.Part{Phase: of.Phase, Op: of.Op})
+		}}
+		for _, row := range s.Rows {
+			own.Runs = append(own.Runs, row.RunID)
+		}
+		aligned[whole[i].Name] = own
+	}
+	return aligned
+}

@@ -1,0 +1,218 @@
+package targetcheck
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"maps"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+// LatencyKeys are the keys of the emulated latencies.
+var LatencyKeys = []string{selection.Disk, selection.Fsync, selection.Distance}
+
+// AxesOf says which latencies the keys of [summary.emulatedKeys] stand for.
+func AxesOf(keys []string, r *comparison.Run) finding.Axes {
+	return finding.Axes{
+		Disk:     slices.Contains(keys, selection.Disk) || slices.Contains(keys, selection.Fsync),
+		Network:  slices.Contains(keys, selection.Distance),
+		InMemory: r.DataInMemory(),
+	}
+}
+
+func WithoutKeys(keys []string, omitted ...string) []string {
+	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(omitted, key) })
+}
+
+// SizeOf omits a count of zero, which stands for an unknown count.
+func SizeOf(nodes, threads int) finding.Position {
+	return finding.Position{finding.Nodes: format.If(nodes > 0, strconv.Itoa(nodes)), finding.Threads: format.If(threads > 0, strconv.Itoa(threads))}
+}
+
+// SharedEmulation names the emulated latencies of a run that are not among the keys that vary.
+func SharedEmulation(r *comparison.Run, varying []string) string {
+	keys := slices.DeleteFunc(WithoutKeys(LatencyKeys, varying...), func(key string) bool { return r.Value(key) == "" || r.Value(key) == "0s" })
+	if len(keys) == 0 {
+		return ""
+	}
+	return AxesOf(keys, r).Name(r.Latencies())
+}
+
+// This file gathers the results of the required targets. Package finding writes their sentences.
+
+// JudgeRequired judges the targets that lead the conclusions and charts, unless
+// [Judge] has. These are the targets of [difference.Needs.Targets], or else those that the
+// experiments required. Each experiment is judged on its own, and the newest counts for a series.
+func JudgeRequired(c *comparison.Comparison, ctx context.Context, from Source) error {
+	required := c.Required
+	if required == nil || required.Results != nil {
+		return nil
+	}
+	if required.Given != nil {
+		return Judge(c, ctx, from, comparison.TargetTexts(required.Given))
+	}
+	experiments := map[int64]bool{}
+	for _, l := range c.Workloads {
+		for _, part := range []*comparison.Workload{l, l.Basis()} {
+			for _, r := range runsForTargets(part) {
+				experiments[r.Experiment] = true
+			}
+		}
+	}
+	required.Results = []comparison.TargetResult{}
+	for _, id := range slices.Sorted(maps.Keys(experiments)) {
+		own := &comparison.Comparison{Definitions: c.Definitions}
+		own.SelectedRuns = slices.DeleteFunc(slices.Clone(c.SelectedRuns), func(r *comparison.Run) bool { return r.Experiment != id })
+		// The selection may omit the workload that a target applies to.
+		if err := Judge(own, ctx, from, comparison.TargetTexts(required.Planned[id])); err != nil && !errors.Is(err, difference.ErrTarget) {
+			return err
+		}
+		required.Results = append(required.Results, own.Targets...)
+	}
+	for _, l := range c.Workloads {
+		for _, r := range requiredResults(l.Basis()) {
+			listed := func(other comparison.TargetResult) bool {
+				return other.Target == r.Target && slices.Contains(other.JudgedRuns(), r.JudgedRuns()[0])
+			}
+			if !slices.ContainsFunc(c.Targets, listed) {
+				c.Targets = append(c.Targets, r)
+			}
+		}
+	}
+	return nil
+}
+
+// runsForTargets returns the newest run of each series, complete or not, if targets are required.
+func runsForTargets(l *comparison.Workload) (newest []*comparison.Run) {
+	if l.Lead.Targets == nil {
+		return nil
+	}
+	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
+		newest = append(newest, slices.MaxFunc(series.Rows, func(a, b *comparison.Run) int {
+			return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
+		}))
+	}
+	return newest
+}
+
+// requiredResults returns the results of the required targets for the workload's series.
+func requiredResults(l *comparison.Workload) []comparison.TargetResult {
+	if l.Lead.Targets == nil {
+		return nil
+	}
+	runs := l.SelectedRuns
+	if l.Lead.Given == nil {
+		runs = runsForTargets(l)
+	}
+	counted := make(map[int64]bool, len(runs))
+	for _, r := range runs {
+		counted[r.ID] = true
+	}
+	return slices.DeleteFunc(slices.Clone(l.Lead.Results), func(r comparison.TargetResult) bool {
+		return r.Required == "" || !slices.ContainsFunc(r.JudgedRuns(), func(run *comparison.Run) bool { return counted[run.ID] })
+	})
+}
+
+// Findings returns the sentences on who meets the required targets, once they have been judged.
+func Findings(l *comparison.Workload) []string {
+	sentences := TargetsFinding(requiredResults(l)).Sentences()
+	if sentences != nil && l.Lead.Given == nil && selection.Varies(l.Runs, "experiment") {
+		return append(sentences, finding.NewestJudged)
+	}
+	return sentences
+}
+
+// Uncompared returns the runs that TargetFindings rests on although they are not compared,
+// such as failed runs.
+func Uncompared(l *comparison.Workload) (runs []*comparison.Run) {
+	for _, result := range requiredResults(l) {
+		for _, r := range result.JudgedRuns() {
+			if r.ComparedIn == nil && !slices.Contains(runs, r) {
+				runs = append(runs, r)
+			}
+		}
+	}
+	return runs
+}
+
+// noteRuns records what a finding needs to know about the result of a target.
+func noteRuns(r *comparison.TargetResult, runs []*Run, t target.Target, required []target.Target) {
+	var judged []*comparison.Run
+	for _, run := range runs {
+		judged = append(judged, run.Run)
+	}
+	r.Judged = &judged
+	if slices.ContainsFunc(required, func(other target.Target) bool { return comparison.SameTarget(t, other) }) {
+		r.Required = comparison.DescribeTarget(t)
+	}
+}
+
+// TargetsFinding converts the results of required targets for one workload.
+func TargetsFinding(results []comparison.TargetResult) (found finding.Targets) {
+	var runs []*comparison.Run // one for each series
+	for _, r := range results {
+		if !slices.Contains(found.Names, r.Required) {
+			found.Names = append(found.Names, r.Required)
+		}
+		if !slices.Contains(runs, r.JudgedRuns()[0]) {
+			runs = append(runs, r.JudgedRuns()[0])
+		}
+	}
+	if len(runs) == 0 {
+		return found
+	}
+	settings := distinguishingSettings(runs)
+	for _, run := range runs {
+		c := finding.Candidate{Store: run.Store, Size: SizeOf(run.Nodes, run.Threads), Voters: run.HasNonVoters(), Statuses: map[string]judge.Status{}}
+		if len(settings) > 0 {
+			values := make([]string, len(settings))
+			for i, key := range settings {
+				values[i] = run.Value(key)
+			}
+			c.Settings = cmp.Or(selection.Name(settings, values), "the default settings")
+		}
+		for _, r := range results {
+			if r.JudgedRuns()[0] == run {
+				c.Statuses[r.Required] = Status(r.Result)
+			}
+		}
+		found.Candidates = append(found.Candidates, c)
+	}
+	NoteSharedConditions(&found, runs)
+	return found
+}
+
+// NoteSharedConditions adds the conditions of some runs that the finding must carry.
+func NoteSharedConditions(found *finding.Targets, runs []*comparison.Run) {
+	varying := slices.DeleteFunc(slices.Clone(LatencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
+	found.Shared = SharedEmulation(runs[0], varying)
+	found.InMemory = slices.ContainsFunc(runs, (*comparison.Run).DataInMemory)
+}
+
+// distinguishingSettings returns the keys that tell the runs apart, in addition to store, nodes and
+// threads. It prefers the name of a setup to the settings that the name stands for.
+func distinguishingSettings(runs []*comparison.Run) []string {
+	const name = selection.LabelPrefix + selection.SetupLabel
+	count := func(keys []string) int {
+		return len(selection.GroupBy(runs, slices.Concat(finding.MatrixKeys[:], keys)...))
+	}
+	keys := WithoutKeys(selection.Series(runs), finding.MatrixKeys[:]...)
+	all := count(keys)
+	candidates := WithoutKeys(keys, name)
+	slices.Reverse(candidates)
+	for _, key := range append(candidates, name) {
+		if fewer := WithoutKeys(keys, key); count(fewer) == all {
+			keys = fewer
+		}
+	}
+	return keys
+}

@@ -1,0 +1,72 @@
+package verdict
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+)
+
+// OperationFailures counts the failures of one operation in one series, on one side.
+type OperationFailures struct {
+	difference.FailureCount
+	Series   *comparison.Series
+	Side     string // empty without sides
+	Shared   bool   // other sides have runs of the series too, as in two archives
+	Op       string
+	expected bool // a fault was injected in the phase
+}
+
+func (f OperationFailures) clause() string {
+	return finding.Failures{Rate: f.String(), Op: f.Op}.String()
+}
+
+// Failures lists the operations that failed, separately for each side of d, which may be nil.
+func Failures(l *comparison.Workload, d *difference.Differences) (all []OperationFailures) {
+	sideOf := func(*comparison.Run) string { return "" }
+	if d != nil && d.Index != nil {
+		sideOf = func(r *comparison.Run) string {
+			if at, sided := d.Index.Places[r]; sided {
+				return d.Sides[at.Side].Name
+			}
+			return ""
+		}
+	}
+	for _, s := range l.Series {
+		for _, o := range s.Operations {
+			if o.Errors == 0 {
+				continue
+			}
+			var sides []OperationFailures
+			for _, r := range o.Rows {
+				side := sideOf(r.Run)
+				i := slices.IndexFunc(sides, func(f OperationFailures) bool { return f.Side == side })
+				if i < 0 {
+					i, sides = len(sides), append(sides, OperationFailures{Series: s, Side: side, Op: r.Part().Label()})
+				}
+				f := &sides[i]
+				f.Failed, f.Total = f.Failed+r.Errors, f.Total+r.Ops+r.Errors
+				f.expected = f.expected || r.HasFaultsIn(r.Phase)
+			}
+			for _, f := range sides {
+				f.Shared = len(sides) > 1
+				if f.Failed > 0 {
+					all = append(all, f)
+				}
+			}
+		}
+	}
+	return all
+}
+
+// WorstFailures returns the highest error rate that no fault explains, unless it is too low for
+// a headline.
+func WorstFailures(all []OperationFailures) (worst OperationFailures, found bool) {
+	for _, f := range all {
+		if !f.expected && f.Rate() > max(worst.Rate(), difference.DefaultErrorRate.Share) {
+			worst, found = f, true
+		}
+	}
+	return worst, found
+}

@@ -1,0 +1,138 @@
+package bisect
+
+import (
+	"context"
+	"fmt"
+	"strconv"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/revision"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Result is the answer of a bisection, and its JSON document. docs/format/json.md lists the values
+// of Outcome and Reason.
+type Result struct {
+	Version  int    `json:"version"`
+	ID       string `json:"bisection"` // identifies the bisection: see [Label]
+	Headline string `json:"headline"`
+	Outcome  string `json:"outcome"`
+	Reason   string `json:"reason,omitempty"`
+	// Direction is "regression" or "improvement" if the ends differ.
+	Direction string `json:"direction,omitempty"`
+
+	Workload string      `json:"workload"`
+	Store    string      `json:"store"`
+	Metric   string      `json:"metric,omitempty"`
+	Unit     metric.Unit `json:"unit,omitempty"`
+	Phase    string      `json:"phase,omitempty"`
+	Group    string      `json:"group,omitempty"`
+	Op       string      `json:"op,omitempty"`
+
+	Culprit  *Revision  `json:"culprit,omitempty"`
+	Suspects []Revision `json:"suspects,omitempty"` // the revisions of a range
+	// Ends is the change between the ends. Effect is the change across the culprit or the suspects,
+	// in runs that had no part in finding them. Both intervals allow for the repeated looks.
+	Ends     *stats.Difference     `json:"ends,omitempty"`
+	Effect   *stats.Difference     `json:"effect,omitempty"`
+	Evidence []difference.Evidence `json:"evidence,omitempty"`
+
+	Revisions   []Revision `json:"revisions"` // from the good end to the bad end
+	Experiments []int64    `json:"experiments,omitempty"`
+	Notes       []string   `json:"notes,omitempty"`
+	Details     string     `json:"details,omitempty"` // a command that compares the runs behind Effect
+
+	metric    comparison.Metric
+	name      string // of the result that was followed
+	good, bad int
+	strict    bool
+
+	unexplained float64 // see culprit.Result
+	rejection   verdict // the gate's verdict, if it has overruled the search
+}
+
+// Revision is a commit or a ready binary.
+type Revision struct {
+	ID      string    `json:"id"` // the commit's hash, or the binary's SHA-256
+	Name    string    `json:"name"`
+	Subject string    `json:"subject"` // untrusted; the path of a ready binary
+	Date    time.Time `json:"date,omitzero"`
+
+	State   string `json:"state,omitempty"`
+	Skipped string `json:"skipped,omitempty"` // does-not-build or not-measured
+	Cause   string `json:"cause,omitempty"`   // of the skip, in words
+	SameAs  string `json:"same_as,omitempty"` // the name of a revision with the same binary
+	// Level is the metric's value, corrected for drift. Its N is the number of rounds.
+	Level *stats.Estimate `json:"level,omitempty"`
+}
+
+func revisionOf(r revision.Revision) Revision {
+	return Revision{ID: r.ID, Name: r.Short, Subject: r.Subject, Date: r.Date}
+}
+
+// The reasons that package culprit does not know.
+const (
+	reasonBudget      = "budget"
+	reasonInterrupted = "interrupted"
+)
+
+const (
+	regression  = "regression"
+	improvement = "improvement"
+)
+
+// unjudged reports whether the gate has rejected the runs, although no regression is known.
+func (r *Result) unjudged() bool { return r.rejection.rejects() && r.Direction == "" }
+
+// explain ranks the server metrics that differ in the experiments of a confirmation.
+func (b *Bisection) explain(ctx context.Context, r *Result, experiments []int64) error {
+	var numbers []string
+	for _, id := range experiments {
+		numbers = append(numbers, strconv.FormatInt(id, 10))
+	}
+	selected, baseline := "experiment:"+strings.Join(numbers, ","), r.Revisions[r.good].Name
+	expression, err := selection.Parse(selected)
+	if err != nil {
+		return err
+	}
+	from, err := archive.OpenReadOnly(ctx, b.runner.Archive)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	compared, err := results.Of(ctx, from, results.Query{Selection: expression, By: []string{results.SetupKey}, Versus: baseline, Explain: true})
+	if err != nil {
+		return fmt.Errorf("explain the change: %w", err)
+	}
+	for _, d := range compared.Differences {
+		for _, x := range d.Explanations {
+			if r.Evidence = append(r.Evidence, x.Evidence...); x.Note != "" {
+				r.Notes = append(r.Notes, x.Note)
+			}
+		}
+	}
+	r.Details = nextcommand.Explain(results.SetupKey, baseline, selected, r.Metric)
+	return nil
+}
+
+func (r Revision) isBinary() bool { return r.Date.IsZero() }
+
+// count counts revisions of the same kind as the example.
+func count(n int, example Revision) string {
+	switch {
+	case !example.isBinary():
+		return format.Count(n, "commit")
+	case n == 1:
+		return "1 binary"
+	}
+	return format.Integer(n) + " binaries"
+}

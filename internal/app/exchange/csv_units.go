@@ -1,0 +1,166 @@
+package exchange
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/text/input"
+)
+
+var (
+	cellUnit   = regexp.MustCompile(`^([-+]?[\d.,][\d.,_'’\pZ]*(?:[eE][-+]?\d+)?)[\s\pZ]*([\pL%/].*)$`)
+	wholeTime  = regexp.MustCompile(`^` + timeUnit + `$`)
+	wholeRate  = regexp.MustCompile(`^(?:` + rateUnit + `|([km]?)ops)$`)
+	dataUnit   = regexp.MustCompile(`^(?:[kmgt]i?)?(?:b|bytes?|bits?)(?:(?:/|p|per)(?:s|sec|second))?$`)
+	finalToken = regexp.MustCompile(`[_ -]([^_ -]+)$`)
+	perTime    = regexp.MustCompile(`(?:per|/)[_ -]+` + timeUnit + `$`)
+	word       = regexp.MustCompile(`(?i)us[_ -](?:east|west|central)|(?:[^_ ,()\[\]-]+[_ -]per[_ -])?[^_ ,()\[\]-]+`)
+	prefixes   = map[string]float64{"": 1, "k": 1e3, "m": 1e6}
+)
+
+// SplitCell splits a cell such as "11.5 ms". A cell that does not begin with a number has no unit.
+func SplitCell(cell string) (number, unit string) {
+	if cell == "" || '0' <= cell[len(cell)-1] && cell[len(cell)-1] <= '9' {
+		return cell, ""
+	}
+	parts := cellUnit.FindStringSubmatch(cell)
+	if parts == nil {
+		return cell, ""
+	}
+	return input.Trim(parts[1]), parts[2]
+}
+
+// UnitIn returns the unit at the end of any heading, such as "tail (ms)" or tail_ms, or "".
+func UnitIn(title string) string {
+	if parts := bracketed.FindStringSubmatch(title); parts != nil && IsUnit(parts[2]) {
+		return parts[2]
+	}
+	parts := finalToken.FindStringSubmatch(title)
+	if parts == nil || perSecond.MatchString(input.Fold(title)) || perTime.MatchString(input.Fold(title)) && wholeTime.MatchString(keyOf(parts[1])) {
+		return ""
+	}
+	if key := keyOf(parts[1]); wholeTime.MatchString(key) || dataUnit.MatchString(key) && len(key) > 1 || wholeRate.MatchString(key) && key != "ops" {
+		return parts[1]
+	}
+	return ""
+}
+
+// InnerUnit returns the only word of a heading that is a unit of a latency or a rate, as in read_ms_tail, or "".
+func InnerUnit(column, title string) string {
+	units := slices.DeleteFunc(word.FindAllString(title, -1), func(unit string) bool {
+		key := keyOf(unit)
+		suits := IsLatency(column) && wholeTime.MatchString(key) || isRate(column) && wholeRate.MatchString(key) && key != "ops"
+		return !suits
+	})
+	if len(units) != 1 {
+		return ""
+	}
+	return units[0]
+}
+
+// IsUnit reports whether a text is a unit of time, rate, data or count, or a percent sign.
+func IsUnit(text string) bool {
+	key := keyOf(text)
+	return nanoseconds(key) > 0 || wholeRate.MatchString(key) || dataUnit.MatchString(key) || multiplier(text) > 0 || key == "%"
+}
+
+// nanoseconds returns the length of a unit of time, or 0.
+func nanoseconds(key string) float64 {
+	switch key {
+	case "min", "minute", "minutes":
+		return 60e9
+	case "h", "hour", "hours":
+		return 3600e9
+	}
+	switch {
+	case !wholeTime.MatchString(key):
+		return 0
+	case strings.HasPrefix(key, "n"):
+		return 1
+	case strings.HasPrefix(key, "u"), strings.HasPrefix(key, "μ"), strings.HasPrefix(key, "micro"):
+		return 1e3
+	case strings.HasPrefix(key, "m"):
+		return 1e6
+	}
+	return 1e9
+}
+
+// multiplier returns the value of k or M, or 0. A small m could be milli, million or minutes.
+func multiplier(unit string) float64 {
+	switch unit {
+	case "k", "K":
+		return 1e3
+	case "M":
+		return 1e6
+	}
+	return 0
+}
+
+func isRate(column string) bool { return strings.HasPrefix(column, "throughput") }
+
+func isCountHeading(column string) bool {
+	return column == "ops" || column == "errors" || column == "threads"
+}
+
+// NeedsUnit reports whether a bare number in a column has no meaning.
+func NeedsUnit(column string) bool {
+	return IsLatency(column) || column == "seconds" || column == ErrorRate
+}
+
+// TakesUnit reports whether a column's numbers may have a unit.
+func TakesUnit(column string) bool {
+	return NeedsUnit(column) || isRate(column) || isCountHeading(column)
+}
+
+// Scale returns the factor that converts a number in a unit to the unit of a column. The error's
+// message has no subject, because the caller puts the heading or the cell in front of it.
+func Scale(column, unit string) (float64, error) {
+	key := keyOf(unit)
+	scale, want := 0.0, "no unit"
+	switch {
+	case IsLatency(column):
+		scale, want = nanoseconds(key), "ns, us, ms or s"
+	case column == "seconds":
+		scale, want = nanoseconds(key)/1e9, "ms, s or min"
+	case column == ErrorRate:
+		scale, want = map[string]float64{"%": 0.01, "fraction": 1}[key], "% or fraction"
+	case isRate(column):
+		scale, want = max(multiplier(unit), ratePerSecond(key)), "operations per time, such as ops/s, kops/s or ops/min"
+	case isCountHeading(column):
+		scale, want = multiplier(unit), "a count, with k or M at most"
+	}
+	if scale == 0 {
+		return 0, fmt.Errorf("has the unit %s, but %s takes %s", input.Quote(unit), Name(column), want)
+	}
+	return scale, nil
+}
+
+func ratePerSecond(key string) float64 {
+	parts := wholeRate.FindStringSubmatch(key)
+	if parts == nil {
+		return 0
+	}
+	scale := prefixes[parts[1]+parts[3]]
+	if parts[2] != "" {
+		scale *= 1e9 / nanoseconds(parts[2])
+	}
+	return scale
+}
+
+// CellScale is like [Scale] for a cell's unit in a column whose heading has a unit too, or has "".
+func CellScale(column, ofHeading, ofCell string) (float64, error) {
+	scale, err := Scale(column, ofCell)
+	if err != nil || ofHeading == "" {
+		return scale, err
+	}
+	stated, err := Scale(column, ofHeading)
+	switch {
+	case err != nil, stated == scale:
+		return stated, err
+	case multiplier(ofCell) > 0 && stated <= 1: // such as 12k under ops/s
+		return stated * scale, nil
+	}
+	return 0, fmt.Errorf("contradicts the column's unit, %s", ofHeading)
+}

@@ -1,0 +1,37 @@
+package exchange
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+)
+
+// seriesKeys returns the keys that distinguish the series of any workload. Readers group
+// the results of all workloads by the same keys, so every series needs all of them.
+func seriesKeys(c *comparison.Comparison) []string {
+	var keys []string
+	seen := map[string]bool{"workload": true}
+	for _, l := range c.Workloads {
+		for _, key := range l.Keys {
+			if !seen[key] {
+				keys, seen[key] = append(keys, key), true
+			}
+		}
+	}
+	return keys
+}
+
+// seriesValue returns a series' value of a key, or "" if it has none or several.
+func seriesValue(l *comparison.Workload, s *comparison.Series, key string) string {
+	if i := slices.Index(l.Keys, key); i >= 0 {
+		return s.Values[i]
+	}
+	if len(s.Rows) == 0 {
+		return ""
+	}
+	value := s.Rows[0].Run.Value(key)
+	if slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return r.Run.Value(key) != value }) {
+		return ""
+	}
+	return value
+}

@@ -1,0 +1,162 @@
+package plotting
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Offer lists the kinds and the metrics for which some runs have values.
+type Offer struct {
+	Kinds   []string
+	Metrics []string
+	Primary string // the primary metric, if the runs have one workload
+	Dated   bool   // the runs are of several experiments or imported dates
+}
+
+// Offer finds the charts that apply to the runs, without reading their samples. It omits the history, which spans
+// other runs too.
+func (r *Runs) Offer(ctx context.Context) (Offer, error) {
+	var offer Offer
+	needs := plot.NeedsOf(plot.All...)
+	needs.Metrics = strings.Join(comparison.MetricNames(), ",")
+	c, err := conclusion.OfRead(reader.Again(ctx, r.From, r.IDs, r.Expression, needs))
+	if err != nil {
+		return offer, err
+	}
+	err = results.JudgeGates(ctx, r.From, c)
+	if err != nil {
+		return offer, err
+	}
+	sampled := map[*conclusion.Workload]bool{}
+	for _, l := range c.Workloads {
+		newest, err := r.From.Run(ctx, newestRun(l).ID)
+		if err != nil {
+			return offer, err
+		}
+		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
+		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
+	}
+	probes, err := r.probes(ctx, c, needs)
+	if err != nil {
+		return offer, err
+	}
+	for _, kind := range plot.All {
+		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return applies(kind, l, probes[l], sampled[l]) }) {
+			offer.Kinds = append(offer.Kinds, kind.Name)
+		}
+	}
+	for _, name := range append(comparison.MetricNames(), string(workload.FigurePerThread)) {
+		if slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return hasMetric(l, name) }) {
+			offer.Metrics = append(offer.Metrics, name)
+		}
+	}
+	if len(c.Workloads) == 1 {
+		offer.Primary = c.Workloads[0].Primary().Name
+	}
+	return offer, nil
+}
+
+// probeRepeats is the number of imported runs that stand for all runs of their series and experiment.
+const probeRepeats = stats.FewestEach
+
+// probes returns, for each workload, the runs on which to try the charts. One import can hold years of repeats, and
+// building every chart of all of them would take several times as long as drawing one.
+func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs difference.Needs) (map[*conclusion.Workload]*conclusion.Workload, error) {
+	probes := map[*conclusion.Workload]*conclusion.Workload{}
+	for _, l := range c.Workloads {
+		probe := l
+		ids := withFewRepeats(l.Selected())
+		if len(ids) > 0 && len(ids) <= len(l.Selected().Runs)/2 {
+			fewer, err := conclusion.OfRead(reader.Again(ctx, r.From, ids, r.Expression, needs))
+			if err != nil {
+				return nil, err
+			}
+			if len(fewer.Workloads) == 1 {
+				probe = fewer.Workloads[0]
+			}
+		}
+		if !probe.AboutSizing() {
+			probe.Summary = probe.Summarize() // otherwise each chart computes it again
+		}
+		probes[l] = probe
+	}
+	return probes, nil
+}
+
+// withFewRepeats returns the newest runs that have each result of each series. It returns nil if benchctl measured
+// any run, because a verdict may need all runs of its experiment.
+func withFewRepeats(l *conclusion.Workload) (ids []int64) {
+	type result struct {
+		experiment       int64
+		phase, op        string
+		succeeded, timed bool
+	}
+	for _, series := range l.Series {
+		repeats := map[result]int{}
+		rows := slices.SortedFunc(slices.Values(series.Rows), func(a, b *comparison.Row) int { return compareStarts(b.Run, a.Run) })
+		for _, row := range rows {
+			if row.Origin == nil {
+				return nil
+			}
+			of := result{row.Experiment, row.Phase, row.Op, row.Ops > 0, row.P50NS > 0 && row.P99NS > 0}
+			repeats[of]++
+			if repeats[of] <= probeRepeats {
+				ids = append(ids, row.ID)
+			}
+		}
+	}
+	slices.Sort(ids)
+	return slices.Compact(ids)
+}
+
+func applies(kind plot.Kind, l, probe *conclusion.Workload, hasSamples bool) bool {
+	if l.AboutSizing() && !isOfSizing(kind) && kind.Name != "timeline" { // the others have a panel for each step
+		return false
+	}
+	err := kind.Fits(l)
+	if err != nil && !errors.Is(err, plot.ErrSeveralRuns) { // Draw takes the newest run
+		return false
+	}
+	measured := func(run *comparison.Run) bool { return run.Origin == nil }
+	switch kind.Name {
+	case "history":
+		return false
+	case "threads":
+		return selection.Differs(l.Runs, "threads")
+	case "cost": // its default metrics are sampled together
+		return hasMetric(l, metric.Memory)
+	case "cdf":
+		return slices.ContainsFunc(l.Runs, measured)
+	case "fairness", "heatmap", "stability", "timeline":
+		return hasSamples
+	}
+	figure, err := kind.Make(probe, plot.Options{})
+	if err != nil {
+		return errors.Is(err, plot.ErrManySwept) // the user only has to choose an axis
+	}
+	return len(figure.Panels) > 0 && len(figure.Series) > 0
+}
+
+func hasMetric(l *conclusion.Workload, name string) bool {
+	for _, part := range l.ResultsOf(workload.Figure(name)) {
+		for _, series := range l.Series {
+			if series.Answer(workload.Figure(name), part).N > 0 {
+				return true
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,97 @@
+package plotting
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/deck"
+	"github.com/benchctl/benchctl/internal/view/plot"
+)
+
+// This file has what a chart takes from the review of the selected runs.
+
+func (r *Runs) readReview(ctx context.Context) (*results.Result, error) {
+	if r.reviewed != nil {
+		return r.reviewed, nil
+	}
+	q := results.Query{Selection: r.Expression, IDs: r.IDs, Needs: plot.NeedsOf(plot.All...), Contrast: true, Review: true}
+	q.Require = strings.FieldsFunc(r.Needs.Targets, func(c rune) bool { return c == '\n' })
+	result, err := results.Of(ctx, r.From, q)
+	if err != nil {
+		return nil, err
+	}
+	r.reviewed = result
+	return result, nil
+}
+
+// addDistrust puts the review's doubts about a figure's experiment before its warnings, as on a slide. It
+// builds the review only for an experiment that may have any, because that takes longer than a chart.
+func (r *Runs) addDistrust(ctx context.Context, figure *chart.Figure, l *conclusion.Workload) error {
+	uids := figure.Provenance.Runs
+	i := slices.IndexFunc(l.Runs, func(run *comparison.Run) bool { return len(uids) > 0 && run.UID == uids[0] })
+	if i < 0 {
+		return nil
+	}
+	experiment := l.Runs[i].Experiment
+	violated, err := condition.ViolatedInReview(ctx, r.From)
+	if err != nil {
+		return err
+	}
+	if !violated[experiment] && !hasInvalidResult(*figure, l) {
+		return nil
+	}
+	result, err := r.readReview(ctx)
+	if err != nil || result.Review == nil {
+		return err
+	}
+	for _, source := range result.Review.Sources {
+		if source.Experiment == experiment && source.Workload != nil && source.Workload.SHA256 == l.SHA256 {
+			figure.Warnings = slices.Concat(source.Distrust, figure.Warnings)
+		}
+	}
+	return nil
+}
+
+func hasInvalidResult(figure chart.Figure, l *conclusion.Workload) bool {
+	if !l.AboutSizing() {
+		return len(figure.Warnings) > 0 && len(l.Summarize().Invalid) > 0
+	}
+	for _, c := range l.NewestSizing().Verdict.Sizing.Candidates {
+		if c.Stated().Result == sizing.StepNotJudged {
+			return true
+		}
+	}
+	return false
+}
+
+// table builds a slide of the review's table.
+func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, choice string, err error) {
+	result, err := r.readReview(ctx)
+	if err != nil {
+		return figure, "", err
+	}
+	if result.Review == nil {
+		return figure, "", usererr.Usagef(
+			"the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither",
+			name)
+	}
+	if len(result.Review.LeftOut) > 0 {
+		var drawn []string
+		for _, id := range result.Review.Experiments {
+			drawn = append(drawn, fmt.Sprintf("experiment %d", id))
+		}
+		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
+	}
+	figure, err = deck.Table(ctx, r.From, result.Review, name)
+	figure.Stores = result.Stores()
+	return figure, choice, err
+}

@@ -1,0 +1,148 @@
+package runner
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
+)
+
+// declaration is a plugin's answer for one setup.
+type declaration struct {
+	plugin     protocol.Description
+	setup      driver.Setup
+	guarantees driver.Guarantees
+	ports      int
+}
+
+// byPluginProcess groups runs so that one plugin process can serve each group.
+func byPluginProcess(runs []experiment.Run) map[string][]experiment.Run {
+	groups := map[string][]experiment.Run{}
+	for _, run := range runs {
+		process := pluginProcess(run)
+		groups[process] = append(groups[process], run)
+	}
+	return groups
+}
+
+func pluginProcess(run experiment.Run) string { return fmt.Sprintf("%q %q", run.Store, run.Env) }
+
+func (j *Job) describe(ctx context.Context, run experiment.Run) (protocol.Description, error) {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return protocol.Description{}, err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	return plugin.Setups.Describe(ctx)
+}
+
+func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
+	store := runs[0].Store
+	plugin, err := j.launch(ctx, runs[0])
+	if err != nil {
+		return err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	warning, err := j.checkResumedPlugin(ctx, store, plugin.Identity)
+	if err != nil {
+		return err
+	}
+	if warning != "" {
+		j.runner.warn(warning)
+	}
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		return err
+	}
+	if err := j.Plan.ResolveOptions(description); err != nil {
+		return err
+	}
+	j.Plan.NotePlugin(description)
+	j.minWarmUps = withEntry(j.minWarmUps, store, description.MinWarmUp)
+	admitted := map[int]safety.Admission{}
+	sides := j.Plan.Sides()
+	here := readCapacity(executor.DataHere(j.Plan))
+	warned := false
+	var heapWarnings []string
+	for _, run := range runs {
+		run = j.Plan.Runs[run.Position] // with its options resolved
+		j.deploys = j.deploys || len(run.Endpoints) == 0 && run.Here() && description.Has(driver.CapabilityProvision)
+		setup, err := j.Plan.DriverSetup(description, run)
+		if err != nil {
+			return err
+		}
+		of, asked := j.declared[run.Deployment()]
+		if !asked {
+			of.plugin = description
+			of.setup = setup
+			of.guarantees, of.ports, err = plugin.Setups.Prepare(ctx, setup)
+			if err != nil {
+				return err
+			}
+			j.declared[run.Deployment()] = of
+		}
+		run, err = executor.OmitPhases(run, ctx, description, plugin.Nodes, setup, of.ports)
+		if err != nil {
+			return err
+		}
+		j.Plan.Runs[run.Position] = run
+		j.declared[run.Deployment()] = of
+		if j.Plan.NeedsConsent(run) {
+			side := sides[run.Position]
+			if _, asked := admitted[side]; !asked {
+				admitted[side], err = executor.Admit(j.Plan, ctx, run, description, plugin, setup)
+				if err != nil {
+					return err
+				}
+			}
+			run = admitted[side].Run
+		}
+		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
+			return err
+		}
+		if err := executor.CheckFeatures(j.Plan, ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
+		if err := executor.CheckFaults(run, ctx, description, plugin.Nodes, setup, of.ports); err != nil {
+			return err
+		}
+		if err := executor.CheckReach(j.Plan, run, of.guarantees); err != nil {
+			return err
+		}
+		heapAboveLimit := checkHeapLimit(run.Store, setup, of.guarantees.Heap)
+		if heapAboveLimit != "" && !slices.Contains(heapWarnings, heapAboveLimit) {
+			heapWarnings = append(heapWarnings, heapAboveLimit)
+			j.runner.warn(heapAboveLimit)
+		}
+		if j.Plan.Capacity != nil {
+			continue // this machine's limits are checked before each step
+		}
+		if err := here.checkGenerator(j.Plan.Hosts, run); err != nil {
+			return err
+		}
+		withSessions := run.WithSessionsOf(description.Of(of.guarantees))
+		if err := j.Plan.CheckOpenFiles(withSessions, description.Has(driver.CapabilityProvision), of.guarantees); err != nil {
+			return err
+		}
+		tight, err := here.checkData(run, description.Has(driver.CapabilityProvision), of.guarantees)
+		if err != nil {
+			return err
+		}
+		smallHeap, err := checkHeap(run, of.guarantees.Heap)
+		if err != nil {
+			return err
+		}
+		tight = cmp.Or(tight, smallHeap)
+		if tight != "" && !warned {
+			warned = true
+			j.runner.warn(tight)
+		}
+	}
+	return j.checkHazards(ctx, plugin, runs)
+}

@@ -1,0 +1,134 @@
+package runner
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
+)
+
+func usesExistingCluster(run experiment.Run) bool { return len(run.Endpoints) > 0 }
+
+// prepareForExisting inspects the existing clusters of an adaptable spec, and prepares the spec that
+// suits them.
+func (r Runner) prepareForExisting(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (*Job, error) {
+	probe, err := r.quiet().newJob(plan, plan.Runs)
+	if err != nil {
+		return nil, err
+	}
+	var admitted []safety.Admission
+	for _, store := range spec.Stores {
+		runs := runsOf(combinationsOf(plan), store)
+		if !slices.ContainsFunc(runs, usesExistingCluster) {
+			continue
+		}
+		if err := probe.checkEndpoints(ctx, store, runs[0].Endpoints); err != nil {
+			return nil, err
+		}
+		for _, run := range runs {
+			a, err := probe.admitWithAnyReads(ctx, run)
+			if err != nil {
+				return nil, launcher.AsUsage(err)
+			}
+			admitted = append(admitted, a)
+		}
+	}
+	r.inspected = true
+	return r.Prepare(ctx, safety.AdaptToExisting(spec, admitted))
+}
+
+// admitWithAnyReads is like admit, for a run whose read mode is still to be chosen.
+func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a safety.Admission, err error) {
+	for _, reads := range driver.ReadConsistencies {
+		run.Reads = reads
+		a, err = j.admit(ctx, run)
+		if !launcher.IsRejection(err) {
+			break
+		}
+	}
+	return a, err
+}
+
+// checkHazards rejects a plan before its first run if any run on an existing cluster lacks the consent to a hazard.
+func (j *Job) checkHazards(ctx context.Context, plugin experiment.Plugin, runs []experiment.Run) error {
+	inspected := map[string]protocol.Inspection{}
+	for _, run := range runs {
+		run = j.Plan.Runs[run.Position] // with its options resolved
+		if !usesExistingCluster(run) {
+			continue
+		}
+		of := j.declared[run.Deployment()]
+		cluster, known := inspected[run.Deployment()]
+		if !known {
+			cluster = j.tryInspect(ctx, plugin, of.setup)
+			inspected[run.Deployment()] = cluster
+		}
+		if _, err := safety.CheckHazards(j.Plan, run, of.plugin.Of(of.guarantees), of.setup, cluster); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// tryInspect returns an empty inspection on any failure. Each run is admitted again before it writes, and reports the failure then.
+func (j *Job) tryInspect(ctx context.Context, plugin experiment.Plugin, setup driver.Setup) protocol.Inspection {
+	inspector, canInspect := plugin.Setups.(safety.Inspector)
+	if !canInspect {
+		return protocol.Inspection{}
+	}
+	from, err := j.loadHost(ctx)
+	if err != nil || !slices.Contains(dialEndpoints(ctx, from, setup.Endpoints), nil) { // a driver would wait for the servers
+		return protocol.Inspection{}
+	}
+	found, err := inspector.Inspect(ctx, setup, false)
+	if err != nil {
+		return protocol.Inspection{}
+	}
+	return found
+}
+
+func clusterName(run experiment.Run) string {
+	return run.Store + " " + strings.Join(run.Endpoints, " ")
+}
+
+// identifyClusters lets the plan find out which of its existing clusters are the same, before any of
+// them gets a budget.
+func (j *Job) identifyClusters(ctx context.Context) {
+	named := map[string]experiment.Run{}
+	for _, run := range j.Runs {
+		if usesExistingCluster(run) {
+			named[clusterName(run)] = j.Plan.Runs[run.Position] // with its options resolved
+		}
+	}
+	if len(named) < 2 {
+		return
+	}
+	for _, run := range named {
+		_, _ = j.admit(ctx, run) // each run is admitted again before it writes, and reports a failure then
+	}
+}
+
+// admit inspects a run's external cluster. Only the driver can check the protocol, the TLS
+// settings and the credentials.
+func (j *Job) admit(ctx context.Context, run experiment.Run) (a safety.Admission, err error) {
+	plugin, err := j.launch(ctx, run)
+	if err != nil {
+		return a, err
+	}
+	defer func() { _ = plugin.Close() }() // no run used the plugin, so the error does not matter
+	description, err := plugin.Setups.Describe(ctx)
+	if err != nil {
+		return a, err
+	}
+	setup, err := j.Plan.DriverSetup(description, run)
+	if err != nil {
+		return a, err
+	}
+	return executor.Admit(j.Plan, ctx, run, description.Of(j.declared[run.Deployment()].guarantees), plugin, setup)
+}

@@ -1,0 +1,26 @@
+package runner
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+// warnOfFreeze warns if a leader that should go silent will only freeze. `check` is host.CheckDropPackets.
+func (j *Job) warnOfFreeze(check func() error) {
+	if !slices.ContainsFunc(j.Runs, silencesLocalLeader) {
+		return
+	}
+	err := check()
+	if err != nil {
+		j.runner.warn("the leader will freeze instead of going silent, and clients can take far longer to recover from that; " +
+			"benchctl cannot drop its packets: " + err.Error())
+	}
+}
+
+// silencesLocalLeader omits nodes on other hosts and on the emulated network, whose agents have their own privileges.
+func silencesLocalLeader(run experiment.Run) bool {
+	silences := func(p load.Phase) bool { return p.Failover && p.Faults[0].Do == load.Pause }
+	return len(run.NodeHosts)+len(run.Endpoints) == 0 && slices.ContainsFunc(run.Load().Phases, silences)
+}

@@ -1,0 +1,188 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/exchange"
+	"github.com/benchctl/benchctl/internal/app/plotting"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// files returns the download links for a chart.
+func files(kind string, at url.Values) []page.Link {
+	return []page.Link{{Name: "SVG", Address: address("/files/"+kind+".svg", at)}, {Name: "PNG", Address: address("/files/"+kind+".png", at)}}
+}
+
+// file serves a download: a chart, a report or exported data.
+func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
+	name := r.PathValue("file")
+	switch name {
+	case "rows.csv":
+		return s.rows(w, r)
+	case "report.html", "comparison.json", "runs.csv":
+	default:
+		return s.picture(w, r, name)
+	}
+	expression, err := s.selected(r)
+	if err != nil {
+		return err
+	}
+	ids, err := s.find(r.Context(), expression)
+	if err != nil {
+		return err
+	}
+	if name == "runs.csv" {
+		if ids == nil { // all runs are selected
+			if err := s.Archive.Values(r.Context(), nil, func(run int64, _ []string) { ids = append(ids, run) }); err != nil {
+				return err
+			}
+		}
+		if len(ids) == 0 {
+			return explainNoRuns(&reader.NoRuns{})
+		}
+		attach(w, name, "text/csv; charset=utf-8")
+		_, err := exchange.Write(r.Context(), s.Archive, ids, exchange.Summaries, exchange.CSV, exchange.Include{}, w, nil)
+		return err
+	}
+	if err := checkBy(r.FormValue("by")); err != nil {
+		return err
+	}
+	c, err := s.read(r, expression, ids)
+	if err != nil {
+		return err
+	}
+	if name == "comparison.json" {
+		attach(w, name, "application/json")
+		return terminal.WriteJSON(w, terminal.Results{Comparison: c.Comparison, Scorecard: c.Scorecard()})
+	}
+	page, err := s.review(r.Context(), c, false)
+	if err != nil {
+		return err
+	}
+	attach(w, name, "text/html; charset=utf-8")
+	return page.WriteHTML(w)
+}
+
+// allPictures is the value of the parameter `picture` for a file with all parts of a chart, as `plot` writes it.
+const allPictures = "all"
+
+var contentTypes = map[chart.Format]string{chart.SVG: "image/svg+xml", chart.PNG: "image/png", chart.PDF: "application/pdf"}
+
+// picture serves a chart, or its values as CSV.
+func (s *Server) picture(w http.ResponseWriter, r *http.Request, name string) error {
+	kind, extension, _ := strings.Cut(name, ".")
+	_, err := kindOf(kind)
+	if err != nil {
+		return err
+	}
+	as, err := chart.ParseFormat(name)
+	if err != nil && extension != "csv" {
+		return &badRequest{err.Error()}
+	}
+	expression, err := s.selected(r)
+	if err != nil {
+		return err
+	}
+	err = s.drawFile(r, chartRequest{kind: kind, options: options(r), expression: expression}, func(f chart.Figure) error {
+		f.Provenance.Program = s.Program
+		f.Provenance.Selection = expression.String()
+		if extension != "csv" {
+			return writePicture(w, f, name, as, cmp.Or(r.FormValue("picture"), "1"))
+		}
+		err := f.Pictures()[0].Render(io.Discard, chart.SVG, chart.Slide)
+		if errors.Is(err, chart.ErrEmpty) { // the values must be those of the runs that the picture shows
+			return err
+		}
+		attach(w, name, "text/csv; charset=utf-8")
+		return writeValues(w, f)
+	})
+	if errors.Is(err, chart.ErrEmpty) || plotting.IsInapplicable(err) {
+		return &badRequest{err.Error()}
+	}
+	return err
+}
+
+// writePicture sends one part of a chart, or all.
+func writePicture(w http.ResponseWriter, figure chart.Figure, name string, as chart.Format, part string) error {
+	if part == allPictures {
+		attach(w, name, contentTypes[as])
+		err := figure.Render(w, as, chart.Slide)
+		if !errors.Is(err, chart.ErrSmall) {
+			return err
+		}
+		part = "1" // it says how many parts there are
+	}
+	pictures := figure.Pictures()
+	number, err := strconv.Atoi(part)
+	if err != nil || number < 1 || number > len(pictures) {
+		return badRequestf("Invalid picture %.20q: want a number from 1 to %d.", part, len(pictures))
+	}
+	figure = pictures[number-1]
+	attach(w, figure.FileName(name), contentTypes[as])
+	return figure.Render(w, as, chart.Slide)
+}
+
+// drawFile builds the figure of a file, and passes it to `write`.
+func (s *Server) drawFile(r *http.Request, asked chartRequest, write func(chart.Figure) error) error {
+	var figure chart.Figure
+	run, err := strconv.ParseInt(r.FormValue("run"), 10, 64)
+	switch {
+	case err == nil:
+		figure, err = s.figureOfRun(r.Context(), asked, run)
+	case asked.kind == "history":
+		figure, err = s.historyFile(r, asked.expression)
+	default:
+		asked.ids, err = s.find(r.Context(), asked.expression)
+		if err == nil {
+			_, err = s.draw(r.Context(), asked, write)
+		}
+		return err
+	}
+	if err != nil {
+		return err
+	}
+	return write(figure)
+}
+
+// figureOfRun builds the chart of a single run in any state.
+func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64) (chart.Figure, error) {
+	chosen, needs, err := chartOf(asked.kind, asked.options)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	if !slices.Contains(plot.Names(), chosen.Name) {
+		return chart.Figure{}, badRequestf("The table %s cannot show a single run.", chosen.Name)
+	}
+	c, err := conclusion.OfRead(reader.Alone(ctx, s.Archive, run, needs))
+	if err == nil {
+		err = results.JudgeGates(ctx, s.Archive, c)
+	}
+	if err != nil {
+		return chart.Figure{}, explainNoRuns(err)
+	}
+	l, err := plotting.OnlyWorkload(c)
+	if err != nil {
+		return chart.Figure{}, &badRequest{err.Error()}
+	}
+	return plotting.FigureOf(ctx, s.Archive, chosen.Kind, l, chosen.Options)
+}
+
+// attach sets the headers that make the browser download the response.
+func attach(w http.ResponseWriter, name, kind string) {
+	w.Header().Set("Content-Type", kind)
+	w.Header().Set("Content-Disposition", `attachment; filename="`+name+`"`)
+}

@@ -1,0 +1,304 @@
+package web
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/storeoption"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Beyond these limits, a list is no easier to use than a typed selection.
+const (
+	mostExperimentOptions = 200
+	mostBoxes             = 50
+)
+
+// filterParameter names a filter in a URL even if none of its boxes is ticked.
+const filterParameter = "filter"
+
+// option is an entry of a drop-down list, or a box to tick.
+type option struct {
+	Value, Label string
+	Chosen       bool
+}
+
+// filter has a box for each value of a selection key.
+type filter struct {
+	Key, Label string
+	Boxes      []option
+}
+
+// filters is the state of the forms that select runs by clicking. In a URL, `experiment` and `select` limit the
+// runs whose values are listed, and a parameter such as store=etcd ticks a box.
+type filters struct {
+	selectionForm
+	Home        string // the page to which the choice of an experiment leads
+	Tab         string // the kind of chart to keep, if it applies to that experiment
+	Experiment  string // empty for all
+	Experiments []option
+	Lists       []filter // drop-down lists
+	Groups      []filter
+
+	scope string  // selects the runs whose values are listed
+	ids   []int64 // those runs, or nil for all
+}
+
+// experimentEntry is an experiment in the drop-down list.
+type experimentEntry struct {
+	id, suite string
+	workloads []string
+	runs      []int64
+	hasResult bool
+}
+
+// experimentEntries returns the experiments that have runs, the newest first.
+func (s *Server) experimentEntries(ctx context.Context) ([]*experimentEntry, error) {
+	byID := map[string]*experimentEntry{}
+	err := s.Archive.Values(ctx, []string{"experiment", "workload", "state"}, func(run int64, values []string) {
+		e := byID[values[0]]
+		if e == nil {
+			e = &experimentEntry{id: values[0]}
+			byID[e.id] = e
+		}
+		if !slices.Contains(e.workloads, values[1]) {
+			e.workloads = append(e.workloads, values[1])
+		}
+		e.runs = append(e.runs, run)
+		e.hasResult = e.hasResult || values[2] == string(record.Complete)
+	})
+	if err != nil {
+		return nil, err
+	}
+	invocations, err := s.Archive.Invocations(ctx)
+	var entries []*experimentEntry
+	for _, v := range slices.Backward(invocations) {
+		e := byID[strconv.FormatInt(v.Experiment, 10)]
+		if e != nil {
+			e.suite, _, _ = strings.Cut(v.Suite, "@")
+			entries = append(entries, e)
+		}
+	}
+	return entries, err
+}
+
+// readFilters lists the values of the keys, and those of the settings that vary in the chosen experiment. With
+// `overTime`, that experiment stands for all runs of its workloads.
+func (s *Server) readFilters(r *http.Request, entries []*experimentEntry, overTime bool, keys ...string) (*filters, error) {
+	ctx := r.Context()
+	typed, err := s.selected(r)
+	if err != nil {
+		return nil, err
+	}
+	f := &filters{Experiment: r.FormValue("experiment"), scope: typed.String()}
+	f.Select = typed.String()
+	chosen := f.listExperiments(entries)
+	if chosen == nil && f.Experiment != "" {
+		return nil, &notFound{fmt.Sprintf("The archive has no runs of experiment %.20q.", f.Experiment)}
+	}
+	if chosen != nil {
+		varying, err := s.varyingKeys(ctx, chosen.runs)
+		if err != nil {
+			return nil, err
+		}
+		keys = append(keys, varying...)
+		if overTime {
+			f.scope = withTerm(f.scope, term("workload", chosen.workloads...))
+		} else {
+			f.scope = withTerm(f.scope, term("experiment", chosen.id))
+			f.ids = chosen.runs
+		}
+	}
+	_, f.ids, err = s.findAmong(r, f.ids, f.scope)
+	if err != nil {
+		return nil, err
+	}
+	f.Groups, err = s.readGroups(r, f.ids, keys)
+	return f, err
+}
+
+// listExperiments fills the drop-down list, and returns the chosen experiment or nil.
+func (f *filters) listExperiments(entries []*experimentEntry) (chosen *experimentEntry) {
+	f.Experiments = []option{{Label: "all"}}
+	for i, e := range entries {
+		if e.id == f.Experiment {
+			chosen = e
+		}
+		if i < mostExperimentOptions || e == chosen {
+			label := e.id + " · " + cmp.Or(e.suite, strings.Join(e.workloads, ", "))
+			f.Experiments = append(f.Experiments, option{e.id, label, e == chosen})
+		}
+	}
+	return chosen
+}
+
+// varyingKeys returns the keys that tell the series of some runs apart.
+func (s *Server) varyingKeys(ctx context.Context, ids []int64) (keys []string, err error) {
+	c, err := reader.Again(ctx, s.Archive, ids, &selection.Expression{}, difference.Needs{})
+	if err != nil {
+		return nil, explainNoRuns(err)
+	}
+	for _, l := range c.Workloads {
+		keys = append(keys, l.Selected().Keys...)
+	}
+	return keys, nil
+}
+
+// readGroups returns a filter for each key that has several values among the runs, or that the request names.
+func (s *Server) readGroups(r *http.Request, ids []int64, offered []string) ([]filter, error) {
+	named := slices.Concat(slices.Sorted(maps.Keys(r.Form)), r.Form[filterParameter])
+	var keys, stored []string
+	var seen []map[string]bool
+	for _, name := range slices.Concat(offered, named) {
+		_, known := selection.Lookup(name)
+		if !known || name == "experiment" || !plain.MatchString(name) || slices.Contains(keys, name) {
+			continue
+		}
+		keys = append(keys, name)
+		if strings.HasPrefix(name, selection.OptionPrefix) && name != dimension.SharingKey {
+			name = storeoption.StoredPrefix + name // an implied value would take reading all runs
+		}
+		stored = append(stored, name)
+		seen = append(seen, map[string]bool{})
+	}
+	err := limits.SelectionKeys.Check(int64(len(keys)))
+	if err != nil {
+		return nil, &badRequest{err.Error()}
+	}
+	var names storename.Names
+	reported := map[[2]string]bool{}
+	err = s.among(ids).Values(r.Context(), append(stored, "store", "store-version"), func(_ int64, values []string) {
+		for i := range stored {
+			seen[i][values[i]] = true
+		}
+		store := [2]string(values[len(stored):])
+		if !reported[store] {
+			reported[store] = true
+			names.Add(store[0], store[1], true) // a box selects by the user's name, and not by a version
+		}
+	})
+	var groups []filter
+	for i, key := range keys {
+		narrowed := slices.Contains(named, key)
+		if !narrowed && (len(seen[i]) < 2 || len(seen[i]) > mostBoxes) {
+			continue
+		}
+		group := filter{Key: key, Label: format.Capitalize(selection.Short(key))}
+		order := func(a, b string) int { return selection.Order([]string{key}, []string{a}, []string{b}) }
+		for _, value := range slices.SortedFunc(maps.Keys(seen[i]), order) {
+			ticked := !narrowed || slices.Contains(r.Form[key], value)
+			group.Boxes = append(group.Boxes, option{value, boxLabel(names, key, value), ticked})
+		}
+		groups = append(groups, group)
+	}
+	return groups, err
+}
+
+func boxLabel(names storename.Names, key, value string) string {
+	switch {
+	case value == "":
+		return "not set"
+	case key == "store":
+		return names.Name(value)
+	case key == dimension.SharingKey && value == dimension.NoSharing:
+		return "one for each thread"
+	case key == dimension.SharingKey:
+		return value + " shared"
+	}
+	return value
+}
+
+func (f filter) ticked() (values []string) {
+	for _, box := range f.Boxes {
+		if box.Chosen {
+			values = append(values, box.Value)
+		}
+	}
+	return values
+}
+
+// state returns the URL parameters that restore the filters.
+func (f *filters) state() url.Values {
+	state := query(f.Select, plot.Options{})
+	if f.Experiment != "" {
+		state.Set("experiment", f.Experiment)
+	}
+	for _, group := range f.Groups {
+		ticked := group.ticked()
+		if len(ticked) == 0 {
+			state.Add(filterParameter, group.Key)
+		} else if len(ticked) < len(group.Boxes) {
+			state[group.Key] = ticked
+		}
+	}
+	return state
+}
+
+// filtered returns the selection that the filters stand for, and its runs. Without any, the error is a *notFound.
+func (s *Server) filtered(r *http.Request, f *filters) (*selection.Expression, []int64, error) {
+	var terms []string
+	for _, group := range f.Groups {
+		ticked := group.ticked()
+		if len(ticked) == 0 {
+			return nil, nil, &notFound{"Tick at least one box under " + group.Label + "."}
+		}
+		if len(ticked) < len(group.Boxes) {
+			terms = append(terms, term(group.Key, ticked...))
+		}
+	}
+	text := f.scope
+	if len(terms) > 0 {
+		text = withTerm(text, strings.Join(terms, " "))
+	}
+	return s.findAmong(r, f.ids, text)
+}
+
+// findAmong evaluates a selection that matches no runs but the given ones. In both lists, nil stands for all runs.
+func (s *Server) findAmong(r *http.Request, ids []int64, text string) (*selection.Expression, []int64, error) {
+	e, err := s.parseSelection(r, text)
+	if err != nil {
+		return nil, nil, err
+	}
+	if e.Last() > 0 { // with another term, last:N reaches older runs
+		ids = nil
+	}
+	found, _, err := reader.Find(r.Context(), s.among(ids), e)
+	if found == nil {
+		found = ids
+	}
+	return e, found, explainNoRuns(err)
+}
+
+// among returns a source that has the values of only some runs, so that a click does not search the whole archive.
+func (s *Server) among(ids []int64) comparison.Source {
+	if ids == nil {
+		return s.Archive
+	}
+	return someRuns{s.Archive, ids}
+}
+
+type someRuns struct {
+	*archive.Archive
+	ids []int64
+}
+
+func (s someRuns) Values(ctx context.Context, keys []string, take func(int64, []string)) error {
+	return s.ValuesOf(ctx, s.ids, keys, take)
+}

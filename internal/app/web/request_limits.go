@@ -1,0 +1,34 @@
+package web
+
+import (
+	"context"
+	"net/http"
+	"time"
+)
+
+// Request limits.
+const (
+	atOnce      = 4               // pages computed concurrently
+	pageTimeout = time.Minute     // the timeout for computing a page
+	writeTime   = 2 * time.Minute // the timeout for sending a page
+)
+
+// limited applies the concurrency limit and the timeouts to a handler, and renders its errors.
+func (s *Server) limited(answer func(http.ResponseWriter, *http.Request) error) http.Handler {
+	return http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		ctx, cancel := context.WithTimeout(r.Context(), pageTimeout)
+		defer cancel()
+		select {
+		case s.busy <- struct{}{}:
+			defer func() { <-s.busy }()
+		case <-ctx.Done():
+			http.Error(w, "The server is busy: try again.", http.StatusServiceUnavailable)
+			return
+		}
+		_ = http.NewResponseController(w).SetWriteDeadline(time.Now().Add(writeTime)) // test recorders do not support deadlines
+		out := &trackingWriter{ResponseWriter: w, root: rootFrom(r)}
+		if err := answer(out, r.WithContext(ctx)); err != nil {
+			s.fail(out, r, err)
+		}
+	})
+}

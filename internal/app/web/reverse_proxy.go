@@ -1,0 +1,39 @@
+package web
+
+import (
+	"cmp"
+	"net/http"
+	"strings"
+)
+
+// trackingWriter is a ResponseWriter that tracks whether the response has started.
+type trackingWriter struct {
+	http.ResponseWriter
+	page  bool // the page header has been written
+	begun bool
+	root  string // the relative URL of the home page
+}
+
+// rootFrom returns the URL of the home page, relative to the requested page.
+func rootFrom(r *http.Request) string {
+	return cmp.Or(strings.Repeat("../", strings.Count(r.URL.EscapedPath(), "/")-1), "./")
+}
+
+// relative makes the links in some HTML relative, so that they work under any path prefix
+// of a proxy. Text content is never mistaken for a link, because its quotes are escaped.
+func (a *trackingWriter) relative(html string) string {
+	for _, attribute := range []string{` href="`, ` src="`, ` action="`} {
+		html = strings.ReplaceAll(html, attribute+"/", attribute+a.root)
+	}
+	return html
+}
+
+// unbuffered tells nginx to pass a response on as it is written.
+func unbuffered(w http.ResponseWriter) { w.Header().Set("X-Accel-Buffering", "no") }
+
+func (a *trackingWriter) Write(b []byte) (int, error) {
+	a.begun = true
+	return a.ResponseWriter.Write(b)
+}
+
+func (a *trackingWriter) Unwrap() http.ResponseWriter { return a.ResponseWriter }

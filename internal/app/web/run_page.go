@@ -1,0 +1,223 @@
+package web
+
+import (
+	"encoding/json"
+	"fmt"
+	"html/template"
+	"net/http"
+	"net/url"
+	"slices"
+	"strconv"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/view/deck"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// run shows everything about a run.
+func (s *Server) run(w http.ResponseWriter, r *http.Request) error {
+	id, err := s.numbered(r)
+	if err != nil {
+		return err
+	}
+	account, err := s.Archive.Account(r.Context(), id)
+	if err != nil {
+		return err
+	}
+	p := page.NewAccount(account)
+	about := &p.Sections[0].Tables[0]
+	started, took := terminal.StartedRow(account)
+	about.Show = func(row, column int) template.HTML {
+		if column == 0 || about.Rows[row][0] != started {
+			return ""
+		}
+		return timeOf(account.StartedAt) + template.HTML(template.HTMLEscapeString(took))
+	}
+	servers, err := s.serverSections(r.Context(), account)
+	if err != nil {
+		return err
+	}
+	p.Sections = slices.Concat(p.Sections, servers, []page.Section{s.repeatSection(r, account)})
+	if err := s.begin(w, frame{Title: p.Title, Lead: p.Lead, Here: "Runs"}); err != nil {
+		return err
+	}
+	if err := execute(w, "links", relatedLinks(account)); err != nil {
+		return err
+	}
+	above, below := arrangeRun(account, p.Sections)
+	if err := execute(w, "sections", above); err != nil {
+		return err
+	}
+	if err := s.streamCharts(w, r, account); err != nil {
+		return err
+	}
+	if err := execute(w, "sections", below); err != nil {
+		return err
+	}
+	return s.end(w)
+}
+
+// arrangeRun divides a run's sections, of which the configuration is the first, into those above and below its
+// charts. Only the problems that invalidate the results precede them.
+func arrangeRun(a record.Account, sections []page.Section) (above, below []page.Section) {
+	violated := slices.ContainsFunc(a.Verdicts, func(v record.Verdict) bool { return v.Result == record.Violated })
+	invalid := slices.ContainsFunc(warning.OfRun(&a.Run), func(w record.Warning) bool {
+		return w.Severity == record.SeverityInvalid
+	})
+	problems := sections[0].Groups
+	sections[0].Groups = nil
+	take := func(ids ...string) (taken []page.Section) {
+		for _, id := range ids {
+			i := slices.IndexFunc(sections, func(s page.Section) bool { return s.ID == id })
+			if i >= 0 {
+				taken = append(taken, sections[i])
+				sections = slices.Delete(sections, i, i+1)
+			}
+		}
+		return taken
+	}
+	if violated {
+		above = take("verified")
+	}
+	above = append(above, take("results", "failures", "faults")...)
+	below = take("operations", "values") // these long tables would displace the timeline
+	below = append(below, sections...)
+	switch {
+	case len(problems) == 0:
+	case invalid || a.Error != "" || len(above) == 0:
+		above = slices.Insert(above, 0, page.Section{ID: "problems", Title: "Problems", Groups: problems})
+	default:
+		above[len(above)-1].Groups = problems
+	}
+	return above, below
+}
+
+// relatedLinks returns links to related runs: the run's experiment and the run's history.
+func relatedLinks(a record.Account) []page.Link {
+	of := fmt.Sprintf("experiment:%d", a.Experiment)
+	series := term("store", a.Store)
+	if a.Threads > 0 {
+		series += fmt.Sprintf(" threads:%d", a.Threads)
+	}
+	series += " " + term("workload", a.Workload)
+	if a.Nodes > 0 {
+		series += fmt.Sprintf(" nodes:%d", a.Nodes)
+	}
+	links := []page.Link{
+		{Name: "Runs in this experiment", Address: to("/runs", of)},
+		{Name: "Results of this experiment", Address: experimentAddress(a.Experiment)},
+		{Name: "History", Address: to("/charts/history", series)},
+	}
+	if a.State == record.Running {
+		links = append([]page.Link{{Name: "Watch", Address: "/live"}}, links...)
+	}
+	return links
+}
+
+// ofRun lists the chart kinds on a run's page.
+var ofRun = []string{"timeline", "heatmap", "cdf", "fairness"}
+
+// streamCharts streams a run's charts as they are drawn.
+func (s *Server) streamCharts(w http.ResponseWriter, r *http.Request, a record.Account) error {
+	if a.State == record.Running || a.Origin != nil {
+		return nil
+	}
+	for _, name := range ofRun {
+		if err := flushWithProgress(w, "Drawing: "+name+"…"); err != nil {
+			return err
+		}
+		d, err := s.drawRunChart(r, a, name)
+		if err != nil {
+			return err
+		}
+		if err := execute(w, "sections", figureSections(d.Figures)); err != nil {
+			return err
+		}
+		if len(d.Course) > 0 {
+			if err := execute(w, "course", string(d.Course)); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// drawing is one rendered chart of a run.
+type drawing struct {
+	Figures []page.Figure
+	Course  []byte // a timeline's data as JSON, for course.js; empty for other kinds
+}
+
+// drawRunChart draws one kind of chart for a run, if the run has the data for it.
+func (s *Server) drawRunChart(r *http.Request, a record.Account, name string) (drawing, error) {
+	return s.cachedChart(a, name, func() (drawing, error) {
+		kind, err := kindOf(name)
+		if err != nil {
+			return drawing{}, err
+		}
+		c, err := conclusion.OfRead(reader.Alone(r.Context(), s.Archive, a.ID, plot.NeedsOf(kind)))
+		if err != nil || len(c.Workloads) == 0 {
+			return drawing{}, err
+		}
+		l := c.Workloads[0]
+		d := &deck.Drawing{From: s.Archive, Program: s.Program, Inline: true, Link: func(k plot.Chosen, _ *conclusion.Workload) []page.Link {
+			return files(k.Name, url.Values{"run": {strconv.FormatInt(a.ID, 10)}})
+		}}
+		figures, err := d.Kinds(r.Context(), l, "", plot.Chosen{Kind: kind})
+		if err != nil {
+			return drawing{}, err
+		}
+		drawn := drawing{Figures: figures}
+		if name != "timeline" || l.Details.Courses == nil { // Courses is nil if the samples were pruned
+			return drawn, nil
+		}
+		drawn.Course, err = json.Marshal(timelineOf(l.Details.Courses[l.Series[0]], a.Faults))
+		return drawn, err
+	})
+}
+
+// figureSections wraps each figure in a section.
+func figureSections(figures []page.Figure) []page.Section {
+	var sections []page.Section
+	for i := range figures {
+		f := &figures[i]
+		section := page.Section{ID: f.Kind, Title: f.Title, Figure: f}
+		if f.Missing != "" {
+			section.Figure, section.Text = nil, []string{f.Missing}
+		}
+		sections = append(sections, section)
+	}
+	return sections
+}
+
+// repeatSection builds the section with a run's plan and the commands that repeat it.
+func (s *Server) repeatSection(r *http.Request, a record.Account) page.Section {
+	section := page.Section{ID: "again", Title: "Plan and commands", Code: []string{s.Commands.Show(a.ID)}}
+	if a.Command != "" {
+		section.Text = []string{"The first command prints this page, the second started the run's experiment."}
+		section.Code = append(section.Code, a.Command)
+	}
+	e, err := s.Archive.Experiment(r.Context(), a.Experiment)
+	if err != nil {
+		return section // omit the plan
+	}
+	plan, err := design.Decode(e.Plan)
+	if err != nil {
+		return section // an older plan format
+	}
+	if a.Position >= 0 && a.Position < len(plan.Runs) {
+		if text, err := json.MarshalIndent(plan.Runs[a.Position], "", "  "); err == nil {
+			section.Files = append(section.Files, page.File{Name: "Run plan", Text: string(text)})
+		}
+	}
+	if plan.Source != "" {
+		section.Files = append(section.Files, page.File{Name: "Experiment file " + plan.Name, Text: plan.Source})
+	}
+	return section
+}

@@ -1,0 +1,184 @@
+package web
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"net/http"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/deck"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+const deckPath = "/files/slides.pdf"
+
+// opening is the top of a page of results: its heading, its downloads and its slides.
+type opening struct {
+	Title, Lead string
+	Links       []page.Link
+	PDF         page.Link // empty if there is no deck
+	Violated    page.Link // empty if no run violated a guarantee
+	Alerts      []page.Alert
+	Verdict     []page.Section
+	Slides      []page.Figure
+	Deferred    bool   // a script loads the slides
+	Nothing     string // why there is no result
+	Failed      string
+	Experiment  *listedExperiment // nil on the first page
+
+	page page.Page
+}
+
+func (s *Server) findSelected(r *http.Request, selected string) (*selection.Expression, []int64, error) {
+	expression, err := s.parseSelection(r, selected)
+	if err != nil {
+		return nil, nil, err
+	}
+	ids, err := s.find(r.Context(), expression)
+	return expression, ids, err
+}
+
+// readSelected compares the runs of a selection.
+func (s *Server) readSelected(r *http.Request, selected string) (compared, error) {
+	expression, ids, err := s.findSelected(r, selected)
+	if err != nil {
+		return compared{}, err
+	}
+	return s.read(r, expression, ids)
+}
+
+func (s *Server) deckOf(ctx context.Context, c compared) (page.Page, []chart.Figure, error) {
+	d := deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected}
+	return d.Deck(ctx, s.Archive, c.Comparison, c.differences)
+}
+
+// deck serves the slides of the selected runs as one PDF.
+func (s *Server) deck(w http.ResponseWriter, r *http.Request) error {
+	c, err := s.readSelected(r, r.FormValue("select"))
+	if err != nil {
+		return err
+	}
+	page, slides, err := s.deckOf(r.Context(), c)
+	if err != nil {
+		return err
+	}
+	if len(slides) == 0 {
+		return &notFound{"These runs have no slides."}
+	}
+	attach(w, "slides.pdf", "application/pdf")
+	return chart.RenderDeck(w, page.Title, slides)
+}
+
+// openingOf draws at most `most` slides of a comparison. Runs without slides get the main chart of each workload.
+func (s *Server) openingOf(ctx context.Context, c compared, most int) (opening, error) {
+	p, slides, err := s.deckOf(ctx, c)
+	if err != nil {
+		return opening{}, err
+	}
+	o := opening{
+		Title:  p.Title,
+		Lead:   c.lead(p),
+		Links:  []page.Link{{Name: "Full report", Address: to("/compare", c.selected)}},
+		Alerts: invalidating(p, c.Review),
+		page:   p,
+	}
+	if len(slides) == 0 {
+		o.Slides, err = s.drawMainCharts(ctx, c, most)
+		return o, err
+	}
+	o.PDF = page.Link{Name: fmt.Sprintf("All %d slides as PDF", len(slides)), Address: to(deckPath, c.selected)}
+	if len(slides) == 1 {
+		o.PDF.Name = "The slide as PDF"
+	}
+	if len(slides) > most { // the first slide has the main values of these two
+		slides = slices.DeleteFunc(slides, func(f chart.Figure) bool {
+			return f.Provenance.Kind == "target" || f.Provenance.Kind == "headroom"
+		})
+	}
+	o.Slides, err = drawInline(slides[:min(len(slides), most)])
+	return o, err
+}
+
+// invalidating returns the violations and invalid results with which a report opens.
+func invalidating(p page.Page, r *conclusion.Review) (alerts []page.Alert) {
+	if r != nil {
+		for _, source := range r.Sources {
+			for _, text := range source.Distrust {
+				alerts = append(alerts, page.Alert{Invalid: true, Text: text})
+			}
+		}
+	}
+	for _, section := range p.Opening() {
+		if section.Conclusion != nil {
+			alerts = append(alerts, section.Conclusion.Alerts...)
+		}
+	}
+	return slices.DeleteFunc(alerts, func(a page.Alert) bool { return !a.Invalid })
+}
+
+// violatedRuns links to the selected runs that violated a guarantee. They have failed, so no chart shows them.
+func (s *Server) violatedRuns(r *http.Request, selected string) (page.Link, error) {
+	_, ids, err := s.findSelected(r, selected)
+	if err != nil {
+		return page.Link{}, err
+	}
+	verified, err := s.Archive.Verified(r.Context(), ids...)
+	maps.DeleteFunc(verified, func(_ int64, result record.Result) bool { return result != record.Violated })
+	if err != nil || len(verified) == 0 {
+		return page.Link{}, err
+	}
+	runs := slices.Sorted(maps.Keys(verified))
+	return page.Link{Name: format.Count(len(runs), "run"), Address: runList(runs)}, nil
+}
+
+func drawInline(slides []chart.Figure) (figures []page.Figure, _ error) {
+	theme := chart.SlidePreset
+	theme.Live = true
+	for _, slide := range slides {
+		var light, dark bytes.Buffer
+		err := errors.Join(slide.Render(&light, chart.SVG, theme), slide.Render(&dark, chart.SVG, theme.Dark()))
+		if err != nil {
+			return nil, err
+		}
+		figures = append(figures, page.Figure{Light: light.Bytes(), Dark: dark.Bytes()})
+	}
+	return figures, nil
+}
+
+// drawMainCharts adds the timeline if there is only one run.
+func (s *Server) drawMainCharts(ctx context.Context, c compared, most int) (figures []page.Figure, _ error) {
+	d := &deck.Drawing{From: s.Archive, Program: s.Program, Selection: c.selected, Inline: true}
+	for _, l := range c.Workloads[:min(len(c.Workloads), most)] {
+		kind, options := plot.Fitting(l)
+		chosen := []plot.Chosen{{Kind: kind, Options: options}}
+		if c.Compared == 1 && l.Runs[0].Origin == nil {
+			timeline, _ := plot.Find("timeline")
+			chosen = append(chosen, plot.Chosen{Kind: timeline})
+		}
+		drawn, err := d.Kinds(ctx, l, "", chosen...)
+		if err != nil {
+			return nil, err
+		}
+		figures = append(figures, drawn...)
+	}
+	figures = slices.DeleteFunc(figures, func(f page.Figure) bool { return f.Missing != "" })
+	return figures[:min(len(figures), most)], nil
+}
+
+// explain puts the reason why there are no slides in their place, so that the rest of the page still appears.
+func (o *opening) explain(err error) {
+	if _, missing := errors.AsType[*notFound](err); missing {
+		o.Nothing = err.Error()
+	} else if err != nil {
+		o.Failed = errorText(err)
+	}
+}

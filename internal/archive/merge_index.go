@@ -1,0 +1,92 @@
+package archive
+
+import (
+	"context"
+	"errors"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// index identifies an archive's rows by keys that are the same in every archive.
+type index struct {
+	db           queryer                       // nil if the archive does not exist yet
+	runs         map[string]runPlace           // by uid
+	experiments  map[string]int64              // ids, by uid
+	workloads    map[string]int64              // by SHA-256; workloads have no ids
+	environments map[archivedEnvironment]int64 // ids, by all other fields
+	results      resultSet
+	imports      map[string]int // the number of optional values, by the UIDs and aliases of imported runs
+	readings     readings
+	extensions   map[string]string // by the experiment's uid
+	removals     removalTimes
+	notes        noteIndex
+}
+
+// runPlace locates a run's rows. In a dry run, they may be in an earlier source.
+type runPlace struct {
+	db queryer
+	id int64
+}
+
+func newIndex() *index {
+	return &index{
+		runs:         map[string]runPlace{},
+		experiments:  map[string]int64{},
+		workloads:    map[string]int64{},
+		environments: map[archivedEnvironment]int64{},
+		results:      resultSet{},
+		imports:      map[string]int{},
+		readings:     readings{},
+		extensions:   map[string]string{},
+		removals:     removalTimes{},
+		notes:        noteIndex{},
+	}
+}
+
+var foreignRunTable = runTable.only("id", "uid", "experiment", "position", "state", "owner")
+
+func (x *index) read(ctx context.Context, from queryer) error {
+	x.db = from
+	imports, err := readImportUIDs(ctx, from)
+	readings, readingsErr := readReadings(ctx, from)
+	if errors.Is(explain("", "read", readingsErr), ErrDamaged) { // a corrupt result must not prevent a merge
+		readingsErr = nil
+	}
+	optional := countOptional(readings)
+	for id, uids := range imports {
+		x.addImport(uids, optional[id])
+	}
+	for _, r := range readings {
+		x.readings.add(r)
+	}
+	return errors.Join(
+		err,
+		readingsErr,
+		identityTable.each(ctx, from, "", nil, func(r *archivedRun) error { x.runs[r.UID] = runPlace{from, r.ID}; return nil }),
+		experimentTable.only("id", "uid", "extension").each(ctx, from, "", nil, func(e *archivedExperiment) error {
+			x.experiments[e.UID], x.extensions[e.UID] = e.ID, e.extension
+			return nil
+		}),
+		workloadTable.only("sha256").each(ctx, from, "", nil, func(w *record.Workload) error { x.workloads[w.SHA256] = 0; return nil }),
+		wholeEnvironmentTable.each(ctx, from, "", nil, func(e *archivedEnvironment) error { x.environments[e.unnumbered()] = e.ID; return nil }),
+		x.results.read(ctx, from),
+		x.removals.read(ctx, from),
+		x.notes.read(ctx, from),
+	)
+}
+
+func (x *index) addImport(uids []string, optional int) {
+	for _, uid := range uids {
+		x.imports[uid] = max(x.imports[uid], optional)
+	}
+}
+
+// findImport returns the number of optional values of an imported run that has one of the UIDs.
+func (x *index) findImport(uids []string) (optional int, found bool) {
+	for _, uid := range uids {
+		n, known := x.imports[uid]
+		optional = max(optional, n)
+		found = found || known
+	}
+	return optional, found
+}

@@ -1,0 +1,60 @@
+package archive
+
+import (
+	"context"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// Costs returns the nodes' resource usage during the whole seconds of each measured phase,
+// ordered by run and phase. With no ids, it covers all runs. It omits phases that span no
+// whole second or whose nodes are not separate processes.
+func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error) {
+	const doing = "read node resource usage"
+	rows, err := a.reader.QueryContext(ctx, `
+		with whole as (
+			select run_id, name, (started_ns + 999999999) / 1000000000 as first, ended_ns / 1000000000 as behind
+			from phases`+whereInAnd("run_id", ids)+` warmup = 0 and ended_ns > 0 and first < behind
+		), used as (
+			select w.run_id, w.name, w.first, w.behind, sum(n.cpu_seconds) as cpu, max(n.rss_bytes) as rss,
+				case when count(*) = count(n.written_bytes) then sum(n.written_bytes) end as written
+			from whole w join node_seconds n on n.run_id = w.run_id and n.second >= w.first and n.second < w.behind
+			where n.node <> ? and n.node not glob ?
+			group by w.run_id, w.name, n.node
+		)
+		select run_id, name, sum(cpu), sum(rss), case when count(*) = count(written) and not `+writesUncounted("used.run_id")+` then sum(written) end,
+			(select coalesce(sum(t.ops), 0) from thread_seconds t
+				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and not `+isUncounted+`)
+		from used group by run_id, name order by run_id, name`, append(values(ids), record.ClientNode, record.ClientNode+"-[1-9]*")...)
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	costs, err := collect(rows, func(c *record.Cost) error {
+		return readRow(rows, &c.RunID, &c.Phase, &c.CPUSeconds, &c.RSSBytes, &c.WrittenBytes, &c.Ops)
+	})
+	if err != nil {
+		return nil, explain(a.path, doing, err)
+	}
+	return costs, a.soundIfSmall(ctx, doing, "node_seconds")
+}
+
+// writesUncounted returns the SQL condition that a run's written bytes are zeros that mean unknown. The
+// kernel counts no write to tmpfs or to an emulated disk. Only an in-memory store can truly write nothing.
+func writesUncounted(run string) string {
+	return `exists (select 1 from runs r join environments e on e.id = r.environment where r.id = ` + run + `
+		and not exists (select 1 from node_seconds s where s.run_id = r.id and s.written_bytes > 0
+			and s.node <> '` + record.ClientNode + `' and s.node not glob '` + record.ClientNode + `-[1-9]*')
+		and (r.guarantees ->> '$.durability' is not 'memory' or instr(e.filesystem, 'tmpfs')))`
+}
+
+// clearUncountedWrites removes the written bytes from a run's rows if they are unknown.
+func (a *Archive) clearUncountedWrites(ctx context.Context, run int64, seconds []record.NodeSecond) error {
+	var uncounted bool
+	err := a.reader.QueryRowContext(ctx, "select "+writesUncounted("?"), run).Scan(&uncounted)
+	if uncounted {
+		for i := range seconds {
+			seconds[i].WrittenBytes = nil
+		}
+	}
+	return explain(a.path, "read node-seconds", err)
+}

@@ -1,0 +1,81 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/app/exchange"
+	"github.com/benchctl/benchctl/internal/cli/archivecmd"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+const backedUpWorkload = `name: mine
+version: 1
+keys: {space: shared, count: 10}
+values: {size: 100}
+phases:
+  - {name: busy, mix: {create: 1}, fill: true}
+`
+
+func TestAPartialBackupWarnsOfAnotherExperimentsWorkloadText(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	s := historyShell(t)
+	file := filepath.Join(s.dir, "text.db")
+	importNight(t, file, 1, 1000)
+	for _, summary := range []string{"The load of ExampleBank", "A cache"} {
+		orFatal(t, os.WriteFile(filepath.Join(s.dir, "w.yaml"), []byte(backedUpWorkload+"summary: "+summary+"\n"), 0o600))
+		s.must(t, "benchctl run w.yaml --archive text.db --store memory --nodes 1 --threads 1 --repeat 1")
+	}
+	expectWarning := func(file, selection string, want bool) {
+		t.Helper()
+		out := expectOutcome(t, file, "archive backup --replace "+file+".part "+selection, cmdenv.ExitDone)
+		if strings.Contains(out, "summary and comments of workload mine@1") != want {
+			t.Errorf("%s: want a warning: %t, got:\n%s", selection, want, out)
+		}
+	}
+	expectWarning(file, "experiment:1", false)
+	expectWarning(file, "experiment:2", false)
+	expectWarning(file, "experiment:2,3", false)
+	expectWarning(file, "experiment:3", true)
+	expectWarning(file+".part", "experiment:3", true)
+	out := expectOutcome(t, file, "archive remove experiment:2 --yes", cmdenv.ExitDone)
+	if strings.Contains(out, "later imports") {
+		t.Errorf("no import was removed, but the output is:\n%s", out)
+	}
+	expectWarning(file, "experiment:3", true)
+	expectWarning(file, "experiment:1", false)
+}
+
+func TestOnlyAUsersOwnProseIsWarnedOf(t *testing.T) {
+	t.Parallel()
+	shipped, err := workloads.Find("lock")
+	orFatal(t, err)
+	archived := func(text string) record.Workload {
+		d, err := workload.Parse("w.yaml", []byte(text))
+		orFatal(t, err)
+		return exchange.LoadOf(d)
+	}
+	for name, c := range map[string]struct {
+		workload record.Workload
+		warns    bool
+	}{
+		"shipped":          {exchange.LoadOf(shipped), false},
+		"a commented copy": {archived(string(shipped.Text()) + "# ExampleBank\n"), true},
+		"no prose":         {archived(backedUpWorkload), false},
+		"a comment":        {archived(backedUpWorkload + "# ExampleBank\n"), true},
+		"a description":    {archived(backedUpWorkload + "description: ExampleBank\n"), true},
+		"unreadable":       {record.Workload{Name: "mine", Version: 1, Source: "{"}, true},
+		"an import's":      {record.Workload{Name: "kv", Source: "# The load of another tool\n"}, false},
+	} {
+		if got := archivecmd.IsUsersWorkload(c.workload) && archivecmd.HasProse(c.workload); got != c.warns {
+			t.Errorf("%s: got %t, want %t", name, got, c.warns)
+		}
+	}
+}

@@ -1,0 +1,125 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/text/escape"
+)
+
+func TestANoteIsShownAsItWasWritten(t *testing.T) {
+	t.Parallel()
+	const note = "<b>zookeeper</b> [a](b) `benchctl runs` 100%s"
+	work := pastWork{speeds: map[string]float64{"etcd": 1, "zookeeper": 2}, nodes: []int{1}, threads: []int{1}, repeats: 1, duration: "2s"}
+	directory := shellAfter(t, work).dir
+	file := filepath.Join(directory, "benchctl.db")
+	address := served(t, file)
+	pages := []string{"", "experiments", "experiments/1", "runs/1"}
+	before := string(archiveOutput(t, file, "report"))
+	archiveOutput(t, file, "archive", "note", "1", note)
+
+	for _, command := range []string{"experiments", "show 1", "report", "report 1", "report --notes", "compare etcd zookeeper"} {
+		out := archiveOutput(t, file, strings.Fields(command)...)
+		expectMentions(t, strings.Join(strings.Fields(string(out)), " "), note)
+	}
+	for _, command := range []string{"experiments", "show 1", "report"} {
+		out := archiveOutput(t, file, strings.Fields(command+" --json")...)
+		if !json.Valid(out) || !strings.Contains(string(out), fmt.Sprintf("%q", note)) {
+			t.Errorf("%s --json lacks the note", command)
+		}
+	}
+	archiveOutput(t, file, "report", "-o", directory)
+	markdown, err := os.ReadFile(filepath.Join(directory, "report.md"))
+	orFatal(t, err)
+	expectMentions(t, string(markdown), escape.Markdown(note))
+	index, err := os.ReadFile(filepath.Join(directory, "index.html"))
+	orFatal(t, err)
+	expectMentions(t, string(index), html.EscapeString(note))
+	for _, page := range pages {
+		expectMentions(t, fetchPage(t, address+page), html.EscapeString(note))
+	}
+
+	expectMentions(t, string(archiveOutput(t, file, "archive", "note", "1", "")), note)
+	if after := string(archiveOutput(t, file, "report")); after != before {
+		t.Errorf("the report was\n%s\nand after clearing the note it is\n%s", before, after)
+	}
+}
+
+func TestAShortReportHasOnlyTheNewestNotes(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	directory := t.TempDir()
+	file := filepath.Join(directory, "a.db")
+	for night := 1; night <= 4; night++ {
+		importNight(t, file, night, 4000)
+		archiveOutput(t, file, "archive", "note", fmt.Sprint(night), fmt.Sprint("remark-", night))
+	}
+	short := string(archiveOutput(t, file, "report", "experiment:1,2,3,4")) // otherwise it would pool only two nights
+	if strings.Contains(short, "remark-1") {
+		t.Error(short)
+	}
+	expectMentions(t, short, "remark-2", "remark-4", "--notes")
+	expectMentions(t, string(archiveOutput(t, file, "report", "--notes")), "remark-1", "remark-4")
+	archiveOutput(t, file, "report", "-o", directory)
+	index, err := os.ReadFile(filepath.Join(directory, "index.html"))
+	orFatal(t, err)
+	expectMentions(t, string(index), "remark-1", "remark-4")
+}
+
+func TestARejectedNoteChangesNothing(t *testing.T) {
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "a.db")
+	expectOutcome(t, file, "archive note 1 text", cmdenv.ExitArchive, "no archive")
+	importNight(t, file, 1, 4000)
+	expectOutcome(t, file, "archive note experiment:1 kept", cmdenv.ExitDone)
+	for arguments, mention := range map[string]string{
+		"1":                             "needs another argument",
+		"1 two words":                   `remove "words"`,
+		"2 text":                        "no experiment 2",
+		"run:1 text":                    "invalid experiment",
+		"1 \x1b[2J":                     "U+001B",
+		"1 " + strings.Repeat("x", 501): "limit of 500",
+	} {
+		expectOutcome(t, file, "archive note "+arguments, cmdenv.ExitUsage, mention)
+	}
+	expectMentions(t, plainRows(t, file, "select text from benchctl_notes")[0], "kept")
+}
+
+func TestAMergeReportsDifferentNotes(t *testing.T) {
+	t.Parallel()
+	directory := t.TempDir()
+	lab := filepath.Join(directory, "lab.db")
+	team := filepath.Join(directory, "team.db")
+	importNight(t, lab, 1, 4000)
+	importNight(t, team, 2, 4000)
+	archiveOutput(t, team, "archive", "merge", lab)
+	archiveOutput(t, team, "archive", "note", "2", "ours")
+	archiveOutput(t, lab, "archive", "note", "1", "theirs")
+	expectOutcome(t, team, "archive merge --dry-run "+lab, cmdenv.ExitDone, "would add", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, cmdenv.ExitDone, "added", "theirs")
+	expectOutcome(t, team, "experiments", cmdenv.ExitDone, "Note: ours | theirs")
+	archiveOutput(t, team, "archive", "note", "2", "agreed")
+	expectOutcome(t, team, "archive merge "+lab, cmdenv.ExitLeftBehind, "skipped", "theirs", "--skip-removed")
+	expectOutcome(t, team, "archive merge --skip-removed "+lab, cmdenv.ExitDone, "skipped", "theirs")
+	expectOutcome(t, team, "experiments", cmdenv.ExitDone, "Note: agreed\n")
+}
+
+func TestAMergePrintsANoteThatHasNoExperimentToGoTo(t *testing.T) {
+	t.Parallel()
+	directory := t.TempDir()
+	lab := filepath.Join(directory, "lab.db")
+	team := filepath.Join(directory, "team.db")
+	archiveOutput(t, lab, "import", "--published", "zookeeper-vs-etcd")
+	archiveOutput(t, team, "import", "--published", "zookeeper-vs-etcd")
+	archiveOutput(t, lab, "archive", "note", "1", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, cmdenv.ExitLeftBehind, "skipped its note", "theirs")
+	archiveOutput(t, team, "archive", "note", "1", "theirs")
+	expectOutcome(t, team, "archive merge "+lab, cmdenv.ExitDone)
+}

@@ -1,0 +1,282 @@
+package archivecmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Removal is the JSON output of `archive remove`.
+type Removal struct {
+	Experiments []results.Listed    `json:"experiments"`
+	Runs        []int64             `json:"runs"`
+	Withdrawn   []record.Acceptance `json:"withdrawn"`
+	Shortened   []record.Acceptance `json:"shortened"`
+	Split       []int64             `json:"split"` // the experiments that stay because a date splits them
+	Freed       int64               `json:"freed"`
+
+	plan     *archive.Removal
+	labels   map[int64]string // by experiment
+	warnings []string
+}
+
+func (r *Removal) amount() string {
+	return format.Count(len(r.Experiments), "experiment") + " with " + format.Count(len(r.Runs), "run")
+}
+
+func removeCommand(a *cmdenv.App) *cobra.Command {
+	var yes, dryRun, asJSON bool
+	cmd := &cobra.Command{
+		Use:   "remove SELECT",
+		Short: "Delete whole experiments",
+		Long: `List the selected experiments and their accepted changes, ask, and delete them
+for good. SELECT must match all runs of an experiment or none, and no selected
+experiment may be running. Their numbers are never used again.
+
+A date that is not negated may match nothing, and an experiment that it splits
+is kept.`,
+		Example: `  benchctl archive remove experiment:3 --dry-run
+  benchctl archive remove until:90d --yes`,
+		Args:        cobra.MinimumNArgs(1),
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			r, err := planRemoval(a, cmd.Context(), args)
+			if err != nil {
+				return err
+			}
+			deletes := !dryRun && len(r.Experiments) > 0
+			switch {
+			case deletes && !yes:
+				err = confirmRemoval(a, cmd.Context(), cmd.InOrStdin(), r)
+			case asJSON || len(r.Experiments) == 0:
+				tables.Notes(a.Stderr, "!", r.warnings)
+			default:
+				err = printRemoval(a, a.Stdout, r)
+			}
+			if err == nil && deletes {
+				err = remove(a, cmd.Context(), r)
+			}
+			switch {
+			case err != nil:
+				return err
+			case asJSON:
+				return terminal.WriteJSON(a.Json, r)
+			case dryRun:
+				fmt.Fprintln(a.Stdout, "would remove", r.amount())
+			default:
+				fmt.Fprintln(a.Stdout, "removed", r.amount())
+			}
+			if r.Freed > 0 {
+				fmt.Fprintf(a.Stdout, "%s is smaller by %s\n", a.ArchivePath, format.Size(r.Freed))
+			}
+			return nil
+		},
+	}
+	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
+	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "list what would be deleted, and change nothing")
+	cmdenv.JsonFlag(cmd, &asJSON)
+	return cmd
+}
+
+func planRemoval(a *cmdenv.App, ctx context.Context, words []string) (*Removal, error) {
+	from, err := a.OpenQuietly(ctx) // skipping corrupt runs could make a part of an experiment look whole
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	choice, err := wholeExperiments(a, ctx, from, words, retentionDates)
+	if err != nil {
+		return nil, err
+	}
+	r := &Removal{ // no list is nil, so that JSON shows empty ones
+		Experiments: []results.Listed{},
+		Runs:        []int64{},
+		Withdrawn:   []record.Acceptance{},
+		Shortened:   []record.Acceptance{},
+		Split:       append([]int64{}, choice.split...),
+		labels:      map[int64]string{},
+	}
+	for _, id := range choice.split {
+		r.warnings = append(r.warnings, fmt.Sprintf("experiment %d is kept, because the date selects only some of its runs", id))
+	}
+	if len(choice.whole) == 0 {
+		return r, nil
+	}
+	r.plan, err = from.PlanRemoval(ctx, choice.whole)
+	if err != nil {
+		return nil, err
+	}
+	r.Runs = append(r.Runs, r.plan.Runs...)
+	r.Withdrawn = append(r.Withdrawn, r.plan.Withdrawn...)
+	for _, id := range choice.whole {
+		r.Experiments = append(r.Experiments, results.Describe(ctx, from, id))
+		r.labels[id] = describeLabels(ctx, from, id)
+	}
+	from.OnDamage(func(archive.Problem) {}) // a history omits corrupt runs
+	r.warnOfLaterImports(ctx, from, choice.whole)
+	return r, r.shortenAcceptances(ctx, from, choice.whole)
+}
+
+// describeLabels returns a line with the labels of an experiment's runs, or "" if they have none.
+func describeLabels(ctx context.Context, from *archive.Archive, experiment int64) string {
+	runs, err := from.RunsOf(ctx, experiment)
+	if err != nil { // a corrupt experiment can still be removed, and its entry shows the error
+		return "labels: unknown"
+	}
+	values := map[string][]string{}
+	for _, run := range runs {
+		for name, value := range run.Labels {
+			values[name] = append(values[name], value)
+		}
+	}
+	var labels []string
+	for _, name := range slices.Sorted(maps.Keys(values)) {
+		slices.Sort(values[name])
+		labels = append(labels, name+"="+format.JoinFew(slices.Compact(values[name]), ", "))
+	}
+	if labels == nil {
+		return ""
+	}
+	return "labels: " + strings.Join(labels, "; ")
+}
+
+// warnOfLaterImports warns if an import is removed, because later imports skipped the rows that it held.
+// The warning does not depend on finding one: an import that skipped all its rows left no experiment.
+func (r *Removal) warnOfLaterImports(ctx context.Context, from *archive.Archive, removed []int64) {
+	first := slices.IndexFunc(r.Experiments, func(e results.Listed) bool { return e.Kind == "import" })
+	if first < 0 {
+		return
+	}
+	later := map[int64]bool{}
+	err := from.Values(ctx, []string{"experiment", selection.Origin}, func(_ int64, values []string) {
+		id, _ := strconv.ParseInt(values[0], 10, 64) // the column is an integer
+		_, isRemoved := slices.BinarySearch(removed, id)
+		if id > r.Experiments[first].ID && !isRemoved && values[1] != selection.Measured {
+			later[id] = true
+		}
+	})
+	imports := "later imports"
+	if err == nil && len(later) > 0 {
+		imports += " (" + nameNumbers("experiment", slices.Sorted(maps.Keys(later))) + ")"
+	}
+	r.warnings = append(r.warnings, imports+" may need repeating, because an import skips the rows that an earlier one holds")
+}
+
+// nameNumbers returns a phrase such as "experiments 1, 4".
+func nameNumbers(noun string, ids []int64) string {
+	if len(ids) == 1 {
+		return fmt.Sprintf("%s %d", noun, ids[0])
+	}
+	var numbers []string
+	for _, id := range ids {
+		numbers = append(numbers, strconv.FormatInt(id, 10))
+	}
+	return noun + "s " + format.JoinFew(numbers, ", ")
+}
+
+// shortenAcceptances takes the experiments' results out of the accepted levels that remain.
+func (r *Removal) shortenAcceptances(ctx context.Context, from *archive.Archive, experiments []int64) error {
+	criteria := difference.Criteria{Nightly: true}
+	for _, kept := range r.plan.Kept {
+		if kept.Run != 0 && kept.Results > 1 && !slices.Contains(criteria.Metrics, kept.Metric) {
+			criteria.Metrics = append(criteria.Metrics, kept.Metric)
+		}
+	}
+	if criteria.Metrics == nil {
+		return nil
+	}
+	everything, err := cmdenv.Selected(ctx, from, nil)
+	if err != nil {
+		return err
+	}
+	criteria.Nightly = true // the levels are those that the gate accepted
+	h, err := results.HistoryOf(ctx, from, everything, criteria)
+	if err != nil {
+		return fmt.Errorf("read the accepted levels: %w", err)
+	}
+	r.Shortened = append(r.Shortened, ShortenAcceptances(r.plan.Kept, h, experiments)...)
+	return nil
+}
+
+func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
+	describe := func(e results.Listed) []string {
+		lines := cmdenv.DescribeExperiment(e)
+		if r.labels[e.ID] != "" {
+			lines = slices.Insert(lines, 1, r.labels[e.ID])
+		}
+		return lines
+	}
+	err := cmdenv.DescribedExperiments(r.Experiments, a.Screen().Width(), a.CompleteCommands, describe).Write(out)
+	var notes []string
+	for _, one := range r.Withdrawn {
+		notes = append(notes, fmt.Sprintf("this withdraws acceptance %s for these runs' series: %s", one.ID, one.Reason))
+	}
+	for _, one := range r.Shortened {
+		notes = append(notes, fmt.Sprintf("acceptance %s stays, but its level loses results: %s", one.ID, one.Reason))
+	}
+	fmt.Fprintln(out)
+	tables.Notes(out, "!", slices.Compact(notes))
+	tables.Notes(a.Stderr, "!", r.warnings)
+	return err
+}
+
+// confirmRemoval prints the list together with the question, because standard output may be redirected.
+func confirmRemoval(a *cmdenv.App, ctx context.Context, in io.Reader, r *Removal) error {
+	err := errors.Join(archive.CheckWritable(ctx, a.ArchivePath), printRemoval(a, a.Stderr, r))
+	if err != nil {
+		return err
+	}
+	if !canAsk(in) {
+		return cmdenv.Usagef("nothing was removed, because there is no terminal to ask on: add --yes to remove %s", r.amount())
+	}
+	return confirm(a, ctx, in, fmt.Sprintf("Remove %s from %s for good?", r.amount(), a.ArchivePath), "nothing was removed")
+}
+
+func remove(a *cmdenv.App, ctx context.Context, r *Removal) error {
+	into, err := WriteArchive(a, ctx, nil)
+	if err != nil {
+		return err
+	}
+	defer into.Close()
+	line := cmdenv.NewConsole(a.Stderr)
+	into.OnLock(a.LockReporter(line))
+	before, err := os.Stat(a.ArchivePath)
+	if err != nil {
+		return err
+	}
+	line.Status("removing %s", r.amount())
+	err = into.Remove(ctx, r.plan)
+	if err != nil {
+		line.Clear()
+		return err
+	}
+	shrunk, err := into.Prune(ctx, archive.Pruned{}, func(doing string, _, _ int) { line.Status("%s", doing) })
+	line.Clear()
+	if err != nil { // the experiments are gone, so the command has succeeded
+		a.PrintWarning("the disk space was not returned, but later runs will reuse it: " + err.Error())
+	}
+	a.WarnOfUnusedSpace(shrunk)
+	after, err := os.Stat(a.ArchivePath) // shrunk.Freed includes the removal's own log
+	if err == nil {
+		r.Freed = max(before.Size()-after.Size(), 0)
+	}
+	return nil
+}

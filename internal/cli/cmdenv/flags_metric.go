@@ -1,0 +1,58 @@
+package cmdenv
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// MetricFlag adds --metric. The flag's help text begins with `verb`.
+func MetricFlag(cmd *cobra.Command, metrics *[]string, verb string) {
+	cmd.Flags().StringSliceVar(metrics, "metric", nil, verb+" these `METRICS`, such as p95,error-rate (see benchctl compare --help)")
+}
+
+// ParseMetrics checks the values of --metric, and resolves aliases.
+func ParseMetrics(words []string) ([]string, error) {
+	names, err := comparison.ParseMetrics(strings.Join(words, ","))
+	if err != nil {
+		return nil, Usagef("--metric: %v", err)
+	}
+	return names, nil
+}
+
+// MetricsHelp lists the metrics, one per line.
+func MetricsHelp() string {
+	var lines []string
+	for _, m := range comparison.Metrics() {
+		lines = append(lines, fmt.Sprintf("  %-13s %s", m.Name, m.Help))
+	}
+	lines = append(lines, "  allocations   and other server metrics: see docs/results/metrics.md")
+	return strings.Join(lines, "\n")
+}
+
+// metricNames lists the metrics for completion.
+func metricNames() []string {
+	names := comparison.MetricNames()
+	for _, m := range comparison.ServerMetrics() {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+// WarnOfAbsentMetrics warns about requested metrics that are missing from a comparison.
+func (a *App) WarnOfAbsentMetrics(all []*difference.Differences, names []string) {
+	for _, d := range all {
+		for _, name := range names {
+			if !slices.ContainsFunc(d.Tables, func(t difference.Table) bool { return t.Name == name }) {
+				note := fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name)
+				tables.Notes(a.Stderr, "!", []string{note})
+			}
+		}
+	}
+}

@@ -1,0 +1,54 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// ownObjects uses the names of the columns that the view results gained after 0.9.0.
+const ownObjects = `
+	create table notes (store, variant);
+	insert into notes values ('etcd', 'mine');
+	create table saved as select * from results limit 0;
+	create table log (variant);
+	insert into log values ('none');
+	create view everything as select * from results where store = 'etcd' and experiment = 1;
+	create view grouped as select options ->> 'connections' as connections, count(*) from everything group by connections;
+	create view joined as select distinct variant from results join notes using (store);
+	create trigger on_run after insert on runs begin
+		insert into saved select * from results limit 1;
+		update log set variant = n.variant from results, notes n, (select 'own' as connections) where connections = 'own';
+	end`
+
+func TestCompatOwnViewsDoNotStopWrites(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for command, logged := range map[string]string{
+		"import --published zookeeper-vs-etcd":                                                       "mine",
+		"run create-set-delete@1 --store memory --nodes 1 --threads 1 --duration 20ms --warmup 20ms": "mine",
+		"archive merge other.db":                                                                     "mine",
+		"archive prune experiment:2":                                                                 "none",
+		"archive upgrade":                                                                            "none",
+	} {
+		t.Run(command, func(t *testing.T) {
+			t.Parallel()
+			s := historyShell(t)
+			orFatal(t, os.Rename(releaseArchive(t, "5cb01816"), filepath.Join(s.dir, "benchctl.db")))
+			orFatal(t, os.Rename(releaseArchive(t, "9202f77"), filepath.Join(s.dir, "other.db")))
+			s.change(t, ownObjects)
+			const answers = "benchctl sql --format csv 'select * from grouped, joined, everything order by 1, run_id, series'"
+			before := s.must(t, answers)
+			s.must(t, "benchctl "+command)
+			if diff := cmp.Diff(before, s.must(t, answers)); diff != "" {
+				t.Error(diff)
+			}
+			expectMentions(t, s.must(t, "benchctl sql 'select * from log'"), logged)
+			s.must(t, "benchctl sql 'select connections, variant from main.results'")
+		})
+	}
+}

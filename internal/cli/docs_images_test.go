@@ -1,0 +1,99 @@
+package cli
+
+import (
+	"bytes"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+const (
+	imagesDir    = "docs/images"
+	updateImages = "UPDATE=1 go test -run 'TestImagesAreFresh|FirstSlide|Screenshot' ./internal/cli"
+	// firstSlideImage is drawn by `benchctl report`.
+	firstSlideImage = "review.svg"
+	// screenshot shows the web UI.
+	screenshot = "web-charts.png"
+	// manualArchive has the README's two suites. Replace it whenever these experiments are run again.
+	manualArchive = "archives/both-suites-5-adapters.db.gz"
+	// mainOfTwoStores selects one setup of two stores in archives/fsync-matrix.db.gz.
+	mainOfTwoStores = "store:etcd,zookeeper nodes:3 threads:16 fsync:0s"
+)
+
+// manualImage is a file in docs/images, and the arguments of `benchctl plot` that draw it from an
+// archive in testdata.
+type manualImage struct{ file, archive, plot string }
+
+// testdata/archives/README.md describes the archives.
+var manualImages = []manualImage{
+	{"etcd-zookeeper.svg", manualArchive, "answers experiment:1 --brief --preset slide"},
+	{"etcd-zookeeper-threads.svg", manualArchive, "threads experiment:1 --brief --preset slide"},
+	{"hardware.svg", "archives/fsync-matrix.db.gz", "hardware"},
+	{"leader-kill-timeline.svg", "compat/2ea75c2/archive.db", "timeline run:7"},
+	{"setups-over-time.svg", "archives/invented-weeks.db.gz", "history nodes:3 --preset slide"},
+	{"matrix.svg", manualArchive, "threads"},
+	{"over-time.svg", "archives/invented-nights.db.gz", "history --metric p99"},
+	{"charts/boxplot.svg", "archives/fsync-matrix.db.gz", "boxplot " + mainOfTwoStores + ""},
+	{"charts/cdf.svg", "archives/compare-stores-1-samples.db.gz", "cdf nodes:3 threads:16"},
+	{"charts/cost.svg", "archives/compare-stores-1-samples.db.gz", "cost nodes:3 threads:16"},
+	{"charts/fairness.svg", "archives/compare-stores-1-samples.db.gz", "fairness run:4"},
+	{"charts/grid.svg", "archives/fsync-matrix.db.gz", "grid store:etcd,raftembed nodes:3 op:set --vs etcd"},
+	{"charts/heatmap.svg", "archives/compare-stores-1-samples.db.gz", "heatmap run:4"},
+	{"charts/latency.svg", "archives/fsync-matrix.db.gz", "latency " + mainOfTwoStores + ""},
+	{"charts/outage.svg", "archives/sizing-1.db.gz", "outage nodes:3 phase:load_failover"},
+	{"charts/target.svg", manualArchive, "target experiment:2 --preset slide"},
+	{"charts/throughput.svg", manualArchive, "throughput"},
+	{"charts/verdict.svg", "archives/fsync-matrix.db.gz", "verdict " + mainOfTwoStores + ""},
+}
+
+// programVersion matches the version in a chart's provenance, which differs between builds.
+var programVersion = regexp.MustCompile(`(program(?:"|&#34;|&quot;):(?:"|&#34;|&quot;)benchctl) [^"&]+`)
+
+func TestImagesAreFresh(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archives := map[string]string{}
+	for _, image := range manualImages {
+		if archives[image.archive] == "" {
+			archives[image.archive] = unpackArchive(t, image.archive)
+		}
+		t.Run(image.file, func(t *testing.T) {
+			file := filepath.Join(t.TempDir(), "chart.svg")
+			archiveOutput(t, archives[image.archive], slices.Concat([]string{"plot", "-o", file}, strings.Fields(image.plot))...)
+			expectFreshImage(t, file, image.file)
+		})
+	}
+}
+
+// expectFreshImage compares a chart with its copy in the manual.
+func expectFreshImage(t *testing.T, file, image string) {
+	t.Helper()
+	drawn, err := os.ReadFile(file)
+	orFatal(t, err)
+	drawn = programVersion.ReplaceAll(drawn, []byte("$1"))
+	path := filepath.Join(testenv.Path(imagesDir), image)
+	if os.Getenv("UPDATE") != "" {
+		orFatal(t, os.WriteFile(path, drawn, 0o644))
+	}
+	committed, err := os.ReadFile(path)
+	if err != nil || !bytes.Equal(committed, drawn) {
+		t.Errorf("docs/images/%s is stale or missing: run `%s`, and look at the image", image, updateImages)
+	}
+}
+
+func TestEveryImageHasACommand(t *testing.T) {
+	t.Parallel()
+	orFatal(t, fs.WalkDir(os.DirFS(testenv.Path(imagesDir)), ".", func(path string, entry fs.DirEntry, err error) error {
+		listed := slices.ContainsFunc(manualImages, func(image manualImage) bool { return image.file == path })
+		if err == nil && !entry.IsDir() && !listed && path != firstSlideImage && path != screenshot {
+			t.Errorf("docs/images/%s is not in manualImages, so nothing checks that it is fresh", path)
+		}
+		return err
+	}))
+}

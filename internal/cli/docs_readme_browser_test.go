@@ -1,0 +1,42 @@
+//go:build !short
+
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/chromedp/chromedp"
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// The pixels of a screenshot depend on the browser and its fonts, so the test compares the page's text.
+func TestTheScreenshotIsFresh(t *testing.T) {
+	t.Parallel()
+	const textFile = "testdata/screenshot.golden"
+	ctx := browser(t)
+	file := filepath.Join(t.TempDir(), cmdenv.DefaultArchive)
+	orFatal(t, os.Rename(unpackArchive(t, manualArchive), file))
+	address := served(t, file) + "charts/threads?experiment=1&option.connections=0"
+	orFatal(t, chromedp.Do(ctx, chromedp.EmulateViewport(1280, 770), media("", "light"), chromedp.Navigate(address)))
+
+	// A command for the default archive does not name it.
+	text := evaluated[string](ctx, t, `
+		document.querySelectorAll(".command").forEach(e => e.textContent = e.textContent.replace(/ --archive \S+/, ""));
+		document.querySelector("main").innerText + "\n"`)
+	if os.Getenv("UPDATE") != "" {
+		picture, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
+		orFatal(t, err)
+		orFatal(t, os.WriteFile(filepath.Join(testenv.Path(imagesDir), screenshot), picture, 0o644))
+		orFatal(t, os.WriteFile(textFile, []byte(text), 0o644))
+	}
+	committed, err := os.ReadFile(textFile)
+	orFatal(t, err)
+	if diff := cmp.Diff(string(committed), text); diff != "" {
+		t.Errorf("docs/images/%s is stale: run `%s`, and look at the image\n%s", screenshot, updateImages, diff)
+	}
+}

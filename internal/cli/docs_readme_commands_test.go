@@ -1,0 +1,153 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/cli/archivecmd"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/plugins/zookeeper"
+)
+
+// newcomerShell returns a shell in a directory that has the Makefile, and a script as bin/benchctl.
+// The script can call the real program as $REAL.
+func newcomerShell(t *testing.T, script string) shell {
+	t.Helper()
+	dir := t.TempDir()
+	makefile := testenv.Path("Makefile")
+	s := shell{dir, append(os.Environ(),
+		"PATH="+filepath.Join(dir, "bin")+":"+os.Getenv("PATH"),
+		"REAL="+filepath.Join(installed(t), "benchctl"),
+		"SCRIPT=#!/bin/sh\n"+script,
+		"TMPDIR="+t.TempDir(),
+		"BENCHCTL_ARCHIVE=", "COLUMNS=", "LINES=", "MAKEFLAGS=",
+		adviceLogVariable+"="+newAdviceLog(t),
+	)}
+	orFatal(t, os.Symlink(makefile, filepath.Join(dir, "Makefile")))
+	s.must(t, `mkdir bin && printf '%s\n' "$SCRIPT" > bin/benchctl && chmod +x bin/benchctl`)
+	return s
+}
+
+const (
+	// makeDemo uses the programs in bin/ instead of building them.
+	makeDemo = "make --old-file=build MAKE=true demo"
+	// shortSuite holds the flags with which a suite takes seconds.
+	shortSuite = " --repeat 1 --warmup 100ms --duration 500ms --param keys=20"
+	// withShortRuns is a script for [newcomerShell].
+	withShortRuns = `[ "$1" != suite ] || set -- "$@"` + shortSuite + `
+exec "$REAL" "$@"`
+)
+
+var queryCommand = regexp.MustCompile(`^benchctl (compare|experiments|history|plot|report|runs|sql)\b`)
+
+// TestREADMEFromTopToBottom types the queries directly after the demo, and then every command in order.
+func TestREADMEFromTopToBottom(t *testing.T) {
+	t.Parallel()
+	testenv.Quiet(t) // the sizing has real failovers
+	drivertest.Needs(t, zookeeper.Driver())
+	testenv.NeedProgram(t, testenv.Etcd, "/usr/bin/etcd")
+	needNamespaces(t)
+	needSeccomp(t)
+	text := page(t, "../README.md")
+	// Fewer setups and shorter timeouts save time, and the tests have a plugin named mystore already.
+	adapt := strings.NewReplacer(
+		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
+		"etcd,zookeeper", "etcd,zookeeper --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags="+quickCompiler,
+		"etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64",
+		"run etcd --nodes 1", "run etcd --nodes 1 --warmup 100ms --duration 500ms",
+		"mystore", "another",
+	)
+	var lines []string
+	for _, d := range commandLines("README.md", text) {
+		lines = append(lines, adapt.Replace(d.line))
+	}
+	queries := slices.DeleteFunc(slices.Clone(lines), func(line string) bool { return !queryCommand.MatchString(line) })
+	if len(queries) < 6 || !strings.Contains(text, "\n    make demo ") {
+		t.Fatalf("the README lacks the demo or its queries: %q", lines)
+	}
+	s := newcomerShell(t, withShortRuns)
+	// No assertion depends on a measured value, so a short stall need not void a run (see TestMain).
+	s.env = append(s.env, testenv.StageVariable+"=")
+	s.must(t, makeDemo)
+	s.typeLines(t, queries...)
+	s.must(t, "test ! -e benchctl.db && rm -r review *.svg *.png")
+	s.typeLines(t, lines...)
+	s.typeLines(t, "benchctl report", "benchctl runs", "benchctl compare etcd zookeeper")
+}
+
+// typeLines expects each line to succeed, and each query to give a short answer.
+func (s shell) typeLines(t *testing.T, lines ...string) {
+	t.Helper()
+	for _, line := range lines {
+		began := time.Now()
+		stdout, stderr, code, err := s.runOnTerminal(t, line)
+		missed := code == cmdenv.ExitThreshold && strings.Contains(line, "--require") // that depends on the machine
+		if err != nil || code != cmdenv.ExitDone && !missed {
+			t.Errorf("%s\nexits with %d, %v:\n%s%s", line, code, err, stdout, stderr)
+		}
+		height := strings.Count(stdout+stderr, "\n")
+		t.Logf("exit code %d, %d lines, %.0f s: %.60s", code, height, time.Since(began).Seconds(), line)
+		if !queryCommand.MatchString(line) {
+			continue
+		}
+		if height == 0 || height > cmdenv.UsualHeight {
+			t.Errorf("%s prints %d lines:\n%s%s", line, height, stdout, stderr)
+		}
+		if !strings.HasPrefix(line, "benchctl sql") { // a query chooses its own columns
+			expectFits(t, line, stdout, cmdenv.UsualHeight)
+		}
+	}
+}
+
+func TestTheDemoLeavesOtherFilesAlone(t *testing.T) {
+	t.Parallel()
+	s := newcomerShell(t, `while [ "$1" != --archive ]; do shift; done; echo demo > "$2"; mkdir "$4"`)
+	const own = "benchctl.db demo/benchctl.db demo/report/index.html"
+	s.must(t, "mkdir -p demo/report && echo mine | tee "+own)
+	s.must(t, makeDemo+" && "+makeDemo)
+	if got := s.must(t, "readlink "+archivecmd.DemoLink); got != "demo-3/benchctl.db\n" {
+		t.Errorf("the link leads to %s", got)
+	}
+	s.must(t, "rm "+archivecmd.DemoLink+" && echo mine > "+archivecmd.DemoLink+" && "+makeDemo+" && make clean")
+	if got := s.must(t, "cat "+own+" "+archivecmd.DemoLink); got != strings.Repeat("mine\n", 4) {
+		t.Errorf("the user's files hold:\n%s", got)
+	}
+}
+
+func TestTheDemoAnswersBeforeItBuildsTheOtherPlugins(t *testing.T) {
+	t.Parallel()
+	s := newcomerShell(t, "")
+	before, after, _ := strings.Cut(s.must(t, "make --dry-run demo"), "suite run compare-stores")
+	if !strings.Contains(before, "./plugins/etcd/") || strings.Contains(before, "./plugins/...") || !strings.Contains(after, "./plugins/...") {
+		t.Errorf("before its run, the demo executes:\n%s\nand afterwards:\n%s", before, after)
+	}
+}
+
+func TestOnlyQueriesReadTheDemo(t *testing.T) {
+	t.Parallel()
+	s := newcomerShell(t, `exec "$REAL" "$@"`)
+	orFatal(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, archivecmd.DemoLink)))
+	for line, want := range map[string]int{
+		"benchctl history":                           cmdenv.ExitDone,
+		"benchctl history --fail-on 'p99>+90%'":      cmdenv.ExitArchive,
+		"benchctl runs --archive benchctl.db":        cmdenv.ExitArchive,
+		"BENCHCTL_ARCHIVE=benchctl.db benchctl runs": cmdenv.ExitArchive,
+		"benchctl archive upgrade":                   cmdenv.ExitArchive,
+	} {
+		_, stderr, code, err := s.run(line)
+		if err != nil || code != want {
+			t.Errorf("%s: exit code %d, want %d; %v\n%s", line, code, want, err, stderr)
+		}
+	}
+	orFatal(t, os.Rename(releaseArchive(t, "2ea75c2"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+	if out := s.must(t, "benchctl runs"); strings.Contains(out, "mystore") {
+		t.Errorf("the demo hides the user's archive:\n%s", out)
+	}
+}

@@ -1,0 +1,103 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// quotedOutput matches a page's excerpt of the program's output.
+var quotedOutput = regexp.MustCompile("(?s)```text\n(.*?)```")
+
+// screenOf returns a command's output at the usual width of a terminal, which the pages quote.
+func screenOf(t *testing.T, file string, args ...string) string {
+	t.Helper()
+	return string(archiveOutputWith(t, map[string]string{"COLUMNS": strconv.Itoa(cmdenv.UsualWidth)}, file, args...))
+}
+
+func TestTheREADMEShowsTheFirstSlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	dir := t.TempDir()
+	archiveOutput(t, unpackArchive(t, manualArchive), "report", "-o", dir)
+	expectFreshImage(t, filepath.Join(dir, "slides", "review.svg"), firstSlideImage)
+}
+
+// An excerpt marks each omission with "…".
+func TestPagesQuoteTheirArchives(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	collapse := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	for _, c := range []struct {
+		page             string
+		excerpt          int
+		archive, command string
+	}{
+		{"../../README.md", 1, "archives/before-after.db.gz", "compare 4 5"},
+		{"start.md", 0, manualArchive, "report 1"},
+		{"history.md", 0, "archives/both-suites-4-repeated.db.gz", "history workload:put-then-get"},
+		{"sizing.md", 0, manualArchive, "report 2"},
+		{"sizing.md", 1, manualArchive, "report 2"},
+		{"trust.md", 0, "archives/fsync-matrix.db.gz", "report last"},
+		{"hardware.md", 0, "archives/fsync-matrix.db.gz", "report last"},
+	} {
+		t.Run(c.page, func(t *testing.T) {
+			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
+			excerpts := quotedOutput.FindAllStringSubmatch(page(t, "guides/"+c.page), -1)
+			if len(excerpts) <= c.excerpt {
+				t.Fatal("the page quotes no output")
+			}
+			for part := range strings.SplitSeq(excerpts[c.excerpt][1], "…") {
+				if !strings.Contains(collapse(printed), collapse(part)) {
+					t.Errorf("the page quotes\n%s\nand the output is\n%s", part, printed)
+				}
+			}
+		})
+	}
+}
+
+func TestAReportAndPlotDrawTheSameSlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
+	dir := t.TempDir()
+	archiveOutput(t, archive, "report", "-o", dir)
+	archiveOutput(t, archive, "plot", "answers", "--brief", "--preset", "slide", "-o", filepath.Join(dir, "plotted.svg"))
+	read := func(name string) string {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		orFatal(t, err)
+		return string(content)
+	}
+	description := regexp.MustCompile(`(?s)<desc>.*</desc>`)
+	slide := description.FindString(read("slides/stores.svg"))
+	plotted := description.FindString(read("plotted.svg"))
+	if slide != plotted || !strings.Contains(slide, "Writes per second") {
+		t.Errorf("the report has\n%s\nand plot draws\n%s", slide, plotted)
+	}
+	markdown := read("report.md")
+	for _, want := range []string{"Put to etcd and setData to ZooKeeper", "once its headline is decided", "**Caveat:** All nodes shared 2 cores"} {
+		if !strings.Contains(markdown, want) {
+			t.Errorf("the report lacks %q", want)
+		}
+	}
+	if regexp.MustCompile(`inconclusive[^|]*\| (ZooKeeper is [\d.]+× as fast|etcd is [\d.]+× lower)`).MatchString(markdown) {
+		t.Errorf("the report has a second verdict on throughput, or one on reserved memory:\n%s", markdown)
+	}
+}
+
+func TestThreeRoundsOfAnArchiveGiveLeadsWithoutACaution(t *testing.T) {
+	t.Parallel()
+	archive := unpackArchive(t, "archives/compare-stores-2.db.gz")
+	runs, _ := queryRows(t, archive, "select group_concat(id) from runs where repeat < 3")[0][0].(string)
+	screen := strings.Join(strings.Fields(screenOf(t, archive, "report", "run:"+runs)), " ")
+	expectMentions(t, screen, "Geometric means of 3 runs", "95 % intervals", "ZooKeeper writes 1.8× and", "shared 2 cores")
+	if strings.Contains(screen, "Too few") || strings.Contains(screen, "±") {
+		t.Errorf("the leads have intervals, but the screen is:\n%s", screen)
+	}
+}

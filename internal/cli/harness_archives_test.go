@@ -1,0 +1,34 @@
+package cli
+
+import (
+	"compress/gzip"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+)
+
+// unpackArchive returns the path of a copy of an archive in testdata, which may be compressed.
+func unpackArchive(t testing.TB, name string) string {
+	t.Helper()
+	original, err := os.Open(filepath.Join("testdata", name))
+	orFatal(t, err)
+	defer original.Close()
+	var unpacked io.Reader = original
+	if strings.HasSuffix(name, ".gz") {
+		unpacked, err = gzip.NewReader(original)
+		orFatal(t, err)
+	}
+	content, err := io.ReadAll(unpacked)
+	orFatal(t, err)
+	file := filepath.Join(t.TempDir(), "archive.db")
+	orFatal(t, os.WriteFile(file, content, 0o600))
+	return file
+}
+
+// bothSuites returns an archive of a comparison and a sizing, from release 0.10.0.
+func bothSuites(t *testing.T) string {
+	t.Helper()
+	return unpackArchive(t, "archives/both-suites-5.db.gz")
+}

@@ -1,0 +1,163 @@
+package cli
+
+import (
+	"context"
+	"net"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/plugins/memory"
+)
+
+// limited is the memory store with a known capacity and a known outage. Its nodes run inside the
+// plugin, hold no data, and only answer probes.
+type limited struct {
+	driver.Driver
+	name string
+
+	mu        sync.Mutex
+	setup     driver.Setup
+	addresses map[string]string
+	listeners map[string]net.Listener
+	free      time.Time // when the store has served all operations that it has accepted
+	resumes   time.Time // when the last outage ends
+}
+
+func newLimited(name string) driver.Driver {
+	return &limited{Driver: memory.Driver(), name: name, addresses: map[string]string{}, listeners: map[string]net.Listener{}}
+}
+
+func (d *limited) Info() driver.Info {
+	info := d.Driver.Info()
+	info.Name = d.name
+	info.Session = (*limitedSession)(nil)
+	info.MaxNodes = 0
+	info.Options = append(info.Options,
+		driver.Option{Name: "capacity", Type: driver.Int, Default: "100000", Help: "the operations that it serves in a second"},
+		driver.Option{Name: "outage", Type: driver.Duration, Default: "1s", Help: "how long it serves nothing after a node is killed"},
+		driver.Option{Name: "drops", Type: driver.Bool, Default: "false", Help: "a write that arrives during the outage times out"},
+	)
+	return info
+}
+
+func (d *limited) Guarantees(context.Context, driver.Setup) (driver.Guarantees, error) {
+	return driver.Guarantees{Durability: driver.DurableMemory, HeldBy: driver.Majority, Reads: driver.Linearizable}, nil
+}
+
+func (*limited) Ports(context.Context, driver.Setup) (int, error) { return 1, nil }
+
+func (d *limited) Provision(_ context.Context, setup driver.Setup, places []driver.Place) (nodes []driver.Node, _ error) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.setup = setup
+	for i, place := range places {
+		n := driver.Node{Name: driver.NodeName(i), Endpoint: place.Address(0), Ready: driver.Probe{Address: place.Address(0)}}
+		n.Leads = driver.Probe{Address: n.Endpoint, Expect: driver.NodeName(0)}
+		d.addresses[n.Name] = n.Endpoint
+		nodes = append(nodes, n)
+	}
+	return nodes, nil
+}
+
+// StartNode starts a node that answers every connection with its name.
+func (d *limited) StartNode(_ context.Context, node string) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	listener, err := net.Listen("tcp", d.addresses[node])
+	if err != nil {
+		return err
+	}
+	d.listeners[node] = listener
+	go func() {
+		for {
+			c, err := listener.Accept()
+			if err != nil {
+				return
+			}
+			_, _ = c.Write([]byte(node))
+			_ = c.Close()
+		}
+	}()
+	return nil
+}
+
+func (d *limited) StopNode(_ context.Context, node string) error {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	listener := d.listeners[node]
+	if listener == nil {
+		return nil
+	}
+	delete(d.listeners, node)
+	return listener.Close()
+}
+
+func (d *limited) KillNode(ctx context.Context, node string) error {
+	d.mu.Lock()
+	d.resumes = time.Now().Add(d.setup.Duration("outage"))
+	d.free = d.resumes
+	d.mu.Unlock()
+	return d.StopNode(ctx, node)
+}
+
+// serve waits for the operation's turn. An operation whose turn falls into an outage queues again.
+func (d *limited) serve() {
+	for {
+		time.Sleep(time.Until(d.nextTurn()))
+		if !d.isDown() {
+			return
+		}
+	}
+}
+
+func (d *limited) isDown() bool {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	return time.Now().Before(d.resumes)
+}
+
+func (d *limited) nextTurn() time.Time {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	turn := time.Now()
+	if d.free.After(turn) {
+		turn = d.free
+	}
+	d.free = turn.Add(time.Second / time.Duration(d.setup.Int("capacity")))
+	return turn
+}
+
+func (d *limited) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	setup.Nodes = 1
+	opened, err := d.Driver.Open(ctx, setup)
+	return limitedStore{opened, d, setup}, err
+}
+
+type limitedStore struct {
+	driver.Store
+	of    *limited
+	setup driver.Setup
+}
+
+func (s limitedStore) Session(ctx context.Context, number int) (driver.Session, error) {
+	opened, err := s.Store.Session(ctx, number)
+	return &limitedSession{opened, s.of, s.setup}, err
+}
+
+type limitedSession struct {
+	driver.Session
+	of    *limited
+	setup driver.Setup
+}
+
+func (s *limitedSession) Set(ctx context.Context, key, value []byte) error {
+	if s.setup.Bool("drops") && s.of.isDown() {
+		ctx, cancel := context.WithTimeout(ctx, s.setup.Timeout)
+		defer cancel()
+		<-ctx.Done()
+		return driver.ErrTimeout
+	}
+	s.of.serve()
+	return s.Session.Set(ctx, key, value)
+}

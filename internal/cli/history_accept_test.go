@@ -1,0 +1,78 @@
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func (s shell) expectExit(t *testing.T, command string, want int) string {
+	t.Helper()
+	stdout, stderr, code, err := s.run(command)
+	if err != nil || code != want {
+		t.Fatalf("%s exits with %d, want %d: %v\n%s%s", command, code, want, err, stdout, stderr)
+	}
+	return stdout
+}
+
+func (s shell) failingGate(t *testing.T, command string, want int) (h historygate.History) {
+	t.Helper()
+	if err := json.Unmarshal([]byte(s.expectExit(t, command+" --json", want)), &h); err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
+func (s shell) importCSV(t *testing.T, text string) {
+	t.Helper()
+	if err := os.WriteFile(filepath.Join(s.dir, "more.csv"), []byte(text), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.must(t, "benchctl import more.csv")
+}
+
+func TestAcceptanceSurvivesMaintenanceUntilItIsWithdrawn(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", nil, func(int) []string { return nil })
+	const gate, reason = "benchctl history --fail-on 'p99>+20%'", "fsync is on"
+	command := s.failingGate(t, gate, cmdenv.ExitThreshold).AcceptCommand
+	s.expectExit(t, command, cmdenv.ExitUsage)
+	id := regexp.MustCompile(`withdraw (\w+)`).FindStringSubmatch(s.must(t, strings.Replace(command, "REASON", "'"+reason+"'", 1)))[1]
+	s.expectExit(t, "benchctl history accept --fail-on 'p99>+20%' --reason again", cmdenv.ExitFailed)
+	s.must(t, "benchctl archive prune etcd && benchctl archive verify --repair && benchctl archive merge benchctl.db --archive copy.db")
+	for _, arguments := range []string{"", " threads:10", " --archive copy.db"} {
+		if out := s.must(t, gate+arguments); !strings.Contains(out, id) {
+			t.Errorf("%s lacks the acceptance:\n%s", arguments, out)
+		}
+	}
+	if svg := s.must(t, "benchctl plot history -o h.svg && cat h.svg"); !strings.Contains(svg, ">accepted<") {
+		t.Error("the chart lacks the acceptance")
+	}
+	s.expectExit(t, "benchctl history withdraw nothing", cmdenv.ExitUsage)
+	s.must(t, "benchctl history withdraw "+id+" && benchctl archive merge copy.db && benchctl archive merge benchctl.db --archive copy.db")
+	s.expectExit(t, gate, cmdenv.ExitThreshold)
+	s.expectExit(t, gate+" --archive copy.db", cmdenv.ExitThreshold)
+}
+
+func TestHistoryGatesOnlyTheNightlySeries(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", nil, func(int) []string { return nil })
+	const gate, header = "benchctl history --fail-on 'p99>+80%'", "store,nodes,threads,op,ops,throughput,p99_ns,started_at"
+	s.importCSV(t, header+",label.bisection\netcd,3,10,set,10000,4000,99000000,2026-11-20T12:00:00Z,b\netcd,3,10,set,10000,4000,99000000,2026-11-20T15:00:00Z,b\n")
+	s.expectExit(t, gate, cmdenv.ExitDone)
+	s.expectExit(t, gate+" label.bisection:b", cmdenv.ExitFailed)
+	s.importCSV(t, header+"\netcd,3,10,set,10000,4000,27000000,2026-11-21\n")
+	command := s.failingGate(t, gate, cmdenv.ExitFailed).RetireCommand
+	s.must(t, strings.Replace(command, "REASON", "unused", 1))
+	s.expectExit(t, gate, cmdenv.ExitDone)
+}

@@ -1,0 +1,123 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"html"
+	"math"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// plantedChanges describes one import of weekly results. An upgrade lets etcd's writes gain 45 % with 64 threads,
+// and later those of five ZooKeeper nodes lose 40 %.
+type plantedChanges struct {
+	weeks, repeats int
+	upgrade, loss  int  // the first week of each change
+	other          bool // the first week also has another workload
+}
+
+func weekStart(week int) time.Time { return time.Date(2026, 9, 7+7*week, 10, 0, 0, 0, time.UTC) }
+
+func (p plantedChanges) importInto(t *testing.T, s shell) {
+	t.Helper()
+	random := rand.New(rand.NewPCG(uint64(p.weeks), 1))
+	var b strings.Builder
+	b.WriteString("workload,store,store_version,nodes,threads,op,ops,throughput,p50_ns,p99_ns,started_at\n")
+	for i := range p.weeks * p.repeats {
+		week := i / p.repeats
+		started := weekStart(week).Add(time.Duration(i%p.repeats) * time.Minute).Format(time.RFC3339)
+		add := func(workload, store, version string, nodes, threads int, factor float64) {
+			rate := factor * 4000 * math.Exp(0.02*random.NormFloat64())
+			fmt.Fprintf(&b, "%s,%s,%s,%d,%d,put,6000,%.0f,%.0f,%.0f,%s\n", workload, store, version, nodes, threads, rate, 1e10/rate, 4e10/rate, started)
+		}
+		for _, nodes := range []int{1, 3, 5} {
+			for _, threads := range []int{16, 64} {
+				version, gain, loss := "3.5.17", 1.0, 1.0
+				if week >= p.upgrade {
+					version = "3.6.4"
+				}
+				if week >= p.upgrade && threads == 64 {
+					gain = 1.45
+				}
+				if week >= p.loss && nodes == 5 {
+					loss = 0.6
+				}
+				add("kv", "etcd", version, nodes, threads, gain)
+				add("kv", "zookeeper", "3.9.2", nodes, threads, loss)
+			}
+		}
+		if p.other && week == 0 {
+			add("other", "nats", "2.11", 1, 1, 1)
+		}
+	}
+	orFatal(t, os.WriteFile(filepath.Join(s.dir, "weeks.csv"), []byte(b.String()), 0o600))
+	s.must(t, "benchctl import weeks.csv")
+}
+
+func TestLawEveryViewBeginsWithTheFirstChange(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	for name, p := range map[string]plantedChanges{
+		"both analyses find both":  {weeks: 10, repeats: 1, upgrade: 5, loss: 7},
+		"one change is recent":     {weeks: 12, repeats: 3, upgrade: 4, loss: 10},
+		"older than the tables":    {weeks: 112, repeats: 1, upgrade: 4, loss: 8},
+		"too short for the search": {weeks: 5, repeats: 3, upgrade: 2, loss: 4, other: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := historyShell(t)
+			s.env = append(s.env, "TZ=UTC")
+			p.importInto(t, s)
+			var h historygate.History
+			orFatal(t, json.Unmarshal([]byte(s.must(t, "benchctl history --json workload:kv")), &h))
+			if len(h.Changes) != 2 || !h.Changes[0].Time.Equal(weekStart(p.loss)) || !h.Changes[1].Time.Equal(weekStart(p.upgrade)) || h.Unconfirmed != nil {
+				t.Fatalf("want the loss and then the upgrade: %+v", h)
+			}
+			views := map[string]string{}
+			for _, command := range []string{"history", "history --notes", "history --format markdown", "experiments", "report 1", "report --notes"} {
+				views[command] = s.unwrapped(t, command+" workload:kv")
+			}
+			for _, command := range []string{"plot history", "plot history --brief"} {
+				s.must(t, "benchctl "+command+" -o chart.svg")
+				views[command] = textsOfChart(t, filepath.Join(s.dir, "chart.svg"))[0]
+			}
+			address := served(t, filepath.Join(s.dir, "benchctl.db"))
+			for _, page := range []string{"charts/history", "compare", "files/report.html"} {
+				views[page] = html.UnescapeString(fetchPage(t, address+page+"?select=workload:kv"))
+			}
+			claim := regexp.MustCompile(`\w+'s [\w ]+ (rose|fell) by \d+ %`)
+			want := claim.FindString(h.Changes[0].Sentence)
+			for view, text := range views {
+				got := claim.FindString(strings.ReplaceAll(text, " (kv)", ""))
+				if got != want || got == "" {
+					t.Errorf("%s begins with %q, want %q:\n%.1000s", view, got, want, text)
+				}
+			}
+		})
+	}
+}
+
+// The tables have no median, so only the search can state its change.
+func TestHistoryListsAChangeThatNoTableHas(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", []string{"p50_ns"}, func(night int) []string {
+		median := 2_000_000 + night*7%5*10_001
+		if night >= 6 {
+			median *= 2
+		}
+		return []string{fmt.Sprint(median)}
+	})
+	for _, command := range []string{"history", "experiments"} {
+		text := s.unwrapped(t, command)
+		expectMentions(t, text, "on 7 Nov 2026", "13 Nov")
+	}
+}

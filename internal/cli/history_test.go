@@ -1,0 +1,177 @@
+package cli
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/text/escape"
+)
+
+// awkward is a label that a shell, a selection and Markdown would each misread.
+const awkward = "it's \"$(touch oops)\" `id` <b>*a*</b> | 1..2,(x) \\"
+
+func historyShell(t *testing.T) shell {
+	t.Helper()
+	dir := t.TempDir()
+	return shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=benchctl.db", "TMPDIR="+dir)}
+}
+
+// importNights imports 20 nights of two series. From the 13th night, p99 is 60 % higher and the
+// columns have the values that `changed` returns.
+func (s shell) importNights(t *testing.T, flags string, columns []string, changed func(night int) []string) {
+	t.Helper()
+	var text strings.Builder
+	rows := [][]string{append([]string{"store", "nodes", "threads", "op", "ops", "throughput", "p99_ns", "started_at"}, columns...)}
+	for night := range 20 {
+		p99 := 17_000_000 + night*7%5*100_001
+		if night >= 12 {
+			p99 += p99 * 6 / 10
+		}
+		for _, threads := range []string{"1", "10"} {
+			row := []string{"etcd", "3", threads, "set", "10000", strconv.Itoa(4000 + night*3%7), strconv.Itoa(p99), fmt.Sprintf("2026-11-%02d", night+1)}
+			rows = append(rows, append(row, changed(night)...))
+		}
+	}
+	if err := csv.NewWriter(&text).WriteAll(rows); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(s.dir, "nights.csv"), []byte(text.String()), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	s.must(t, "benchctl import nights.csv "+flags)
+}
+
+// onlyChange returns the single change of a history, after checking that the text and Markdown
+// outputs print its command.
+func (s shell) onlyChange(t *testing.T, arguments string) *history.Change {
+	t.Helper()
+	var h historygate.History
+	if out := s.must(t, "benchctl history --json "+arguments); json.Unmarshal([]byte(out), &h) != nil || len(h.Changes) != 1 {
+		t.Fatalf("want one change:\n%s", out)
+	}
+	c := h.Changes[0]
+	expectMentions(t, s.must(t, "benchctl history --notes "+arguments), c.Sentence)
+	if text := s.must(t, "benchctl history "+arguments); !strings.Contains(text, "\n  "+c.Command+"\n") {
+		t.Errorf("the text lacks %s:\n%s", c.Command, text)
+	}
+	markdown := s.must(t, "benchctl history --format markdown "+arguments)
+	if prose, _, found := strings.Cut(markdown, "```sh\n"+c.Command+"\n"); !found || regexp.MustCompile(`[^\\](<b>|\*a)`).MatchString(prose) {
+		t.Errorf("the Markdown lacks the command, or is not escaped:\n%s", markdown)
+	}
+	return c
+}
+
+// pasteComparison runs a change's command, which must confirm its first effect.
+func (s shell) pasteComparison(t *testing.T, c *history.Change, before, after int) {
+	t.Helper()
+	var document struct {
+		Differences []struct {
+			Sides  []struct{ Runs int }
+			Tables []struct {
+				Metric string
+				Rows   []struct{ Cells []struct{ Outcome string } }
+			}
+		}
+	}
+	out := s.must(t, c.Command+" --json")
+	if err := json.Unmarshal([]byte(out), &document); err != nil || len(document.Differences) != 1 {
+		t.Fatalf("%s: %v\n%s", c.Command, err, out)
+	}
+	d, differs := document.Differences[0], false
+	for _, table := range d.Tables {
+		differs = differs || table.Metric == c.Effects[0].Name && table.Rows[0].Cells[1].Outcome == string(finding.Differs)
+	}
+	if !differs || d.Sides[0].Runs != before || d.Sides[1].Runs != after {
+		t.Errorf("%s compares %+v", c.Command, d)
+	}
+	if c.Effects[0].Name == "p99" {
+		conclusion := strings.Split(s.must(t, c.Command), "\n\n")[2] // after the heading and what differs
+		if !strings.Contains(conclusion, "p99") {
+			t.Errorf("the conclusion of %s omits the changed metric:\n%s", c.Command, conclusion)
+		}
+	}
+	if _, err := os.Stat(filepath.Join(s.dir, "oops")); err == nil {
+		t.Errorf("the shell executed a label: %s", c.Command)
+	}
+}
+
+func TestHistoryOfImportedResults(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	s := historyShell(t)
+	const archive = "--archive 'my nights.db'"
+	s.importNights(t, archive, []string{"store_version", "label.build", "label.note"}, func(night int) []string {
+		return []string{fmt.Sprint("3.5.", 15+night/12), fmt.Sprint(awkward, night), fmt.Sprint(awkward, night/9)}
+	})
+	for _, selection := range []string{"", "threads:1,10 last:38", "'threads:1 OR threads:10'"} {
+		c := s.onlyChange(t, selection+" "+archive)
+		if e := c.Events[0]; e.From != "3.5.15" || e.To != "3.5.16" || c.Time.Day() != 13 || !c.Regression || len(c.Effects[0].Series) != 2 {
+			t.Errorf("%q: %+v", selection, c)
+		}
+		s.pasteComparison(t, c, 12-strings.Count(selection, "last"), 8)
+	}
+	for arguments, want := range map[string]int{
+		"--fail-on 'p99>+20%'":                  cmdenv.ExitThreshold,
+		"--fail-on 'p99>+20%' --margin 90%":     cmdenv.ExitThreshold,
+		"--fail-on 'p99>+20%' --json":           cmdenv.ExitThreshold,
+		"--fail-on 'p99>+80%'":                  cmdenv.ExitDone,
+		"--fail-on 'p99>+20%' since:2026-11-08": cmdenv.ExitThreshold,
+		"--fail-on 'p99>+20%' last:16":          cmdenv.ExitDone,
+		"--fail-on 'p99>+20%' last:14":          cmdenv.ExitFailed,
+		"--fail-on 'p99>+20%' store:nats":       cmdenv.ExitFailed,
+		"--fail-on 'p50>+20%'":                  cmdenv.ExitFailed,
+		"--fail-on p99":                         cmdenv.ExitUsage,
+		"--margin none":                         cmdenv.ExitUsage,
+		"--json --format markdown":              cmdenv.ExitUsage,
+		"last:4":                                cmdenv.ExitDone,
+	} {
+		if stdout, stderr, code, err := s.run("TZ=UTC benchctl history " + archive + " " + arguments); err != nil || code != want {
+			t.Errorf("%s exits with %d, want %d: %v\n%s%s", arguments, code, want, err, stdout, stderr)
+		}
+	}
+}
+
+func TestHistoryReportsAChangeOfWorkloadWithoutComparing(t *testing.T) {
+	t.Parallel()
+	s := historyShell(t)
+	s.importNights(t, "", []string{"workload", "workload_version"}, func(night int) []string {
+		return []string{"create-set-delete", strconv.Itoa(1 + night/12)}
+	})
+	c := s.onlyChange(t, "")
+	if !c.Conditions || c.Regression || c.Comparable {
+		t.Errorf("%+v", c)
+	}
+	if out := s.must(t, c.Command); !strings.Contains(out, "create-set-delete@1") || !strings.Contains(out, "create-set-delete@2") {
+		t.Errorf("%s:\n%s", c.Command, out)
+	}
+}
+
+func TestHistoryOfMeasuredRuns(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	s := historyShell(t)
+	for night := range 12 {
+		s.must(t, "benchctl run read-write --param keys=10 --store memory --nodes 1 --threads 1,2 --duration 100ms --warmup 20ms --label "+
+			escape.Shell(fmt.Sprint("build=", strings.ReplaceAll(awkward, ",", ""), night)))
+	}
+	// The measured values depend on the machine's load, so they are replaced.
+	s.change(t, `update summaries set seconds = ops / 1000.0, throughput = 1000, throughput_per_thread = 1000.0 / (select threads from runs where id = run_id),
+		p50_ns = iif(run_id > 12, 27000, 17000) + run_id * 37 % 101, p90_ns = 30001, p95_ns = 30001, p99_ns = 30001, p999_ns = 30001, max_ns = 30001 where ops > 0`)
+	c := s.onlyChange(t, "")
+	if len(c.Events) != 1 || c.Events[0].Key != "label.build" || !strings.HasSuffix(c.Events[0].To, "6") {
+		t.Errorf("%+v", c)
+	}
+	s.pasteComparison(t, c, 6, 6)
+}

@@ -1,0 +1,415 @@
+package cli
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"math"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+	"syscall"
+	"testing"
+	"time"
+
+	diff "github.com/google/go-cmp/cmp"
+	"golang.org/x/sys/unix"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/testing/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// machines creates five SSH hosts, each with its own network address: n1 to n3 for nodes,
+// and n4 and n5 for load generators. benchctl's ssh client runs on a sixth host. The clock
+// of n5 is ahead by the given duration.
+func machines(t *testing.T, ahead time.Duration) (*network.Network, []*sshtest.Server) {
+	t.Helper()
+	testenv.NeedRoot(t) // to run sshd and ssh in network namespaces
+	links, err := network.Start(t.Context(), network.Options{Hosts: []network.HostOptions{4: {Clock: ahead}, 5: {}}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(links.Close)
+	return links, sshtest.On(t, links.Hosts)
+}
+
+// onMachines runs benchctl with three nodes on n1 to n3.
+func onMachines(t *testing.T, servers []*sshtest.Server, args ...string) *started {
+	t.Helper()
+	return startIn(t, "", []string{"PATH=" + servers[0].Path}, filepath.Join(t.TempDir(), "a.db"),
+		append(args, "--nodes", "3", "--node-hosts", "ssh:n1,ssh:n2,ssh:n3")...)
+}
+
+// notes names an environment variable that holds a directory. The driver logs each
+// thread's operations in that directory, with timestamps from the thread's host.
+const notes = "HOSTS_TEST_NOTES"
+
+// noting wraps a driver so that it logs its operations if the environment variable [notes]
+// is set.
+func noting(d driver.Driver) driver.Driver {
+	if dir := os.Getenv(notes); dir != "" {
+		return noted{d, d.(driver.Provisioner), dir}
+	}
+	return d
+}
+
+type noted struct {
+	driver.Driver
+	driver.Provisioner
+	dir string
+}
+
+func (d noted) Info() driver.Info {
+	info := d.Driver.Info()
+	info.Session = (*notedSession)(nil)
+	return info
+}
+
+func (d noted) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
+	store, err := d.Driver.Open(ctx, setup)
+	return notedStore{store, d.dir}, err
+}
+
+type notedStore struct {
+	driver.Store
+	dir string
+}
+
+func (s notedStore) Session(ctx context.Context, thread int) (driver.Session, error) {
+	file, err := os.OpenFile(filepath.Join(s.dir, strconv.Itoa(thread)), os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	if err != nil {
+		return nil, err
+	}
+	session, err := s.Store.Session(ctx, thread)
+	return &notedSession{session, file}, err
+}
+
+type notedSession struct {
+	driver.Session
+	file *os.File // stays open until the process exits
+}
+
+func (s *notedSession) note(op string, key, value []byte) error {
+	now := monotonic()
+	_, err := fmt.Fprintf(s.file, "%s %s %x %d\n", op, key, value, now)
+	return err
+}
+
+func (s *notedSession) Create(ctx context.Context, key, value []byte) error {
+	return cmp.Or(s.note("create", key, value), s.Session.Create(ctx, key, value))
+}
+
+func (s *notedSession) Set(ctx context.Context, key, value []byte) error {
+	return cmp.Or(s.note("set", key, value), s.Session.Set(ctx, key, value))
+}
+
+// monotonic reads CLOCK_MONOTONIC as this host's processes see it.
+func monotonic() time.Duration {
+	var now unix.Timespec
+	_ = unix.ClockGettime(unix.CLOCK_MONOTONIC, &now) // it cannot fail
+	return time.Duration(now.Nano())
+}
+
+// sinceMonotonicZero returns the offset of the wall clock from the monotonic clock.
+func sinceMonotonicZero() time.Duration {
+	least := time.Duration(math.MaxInt64)
+	for range 100 { // the thread may be descheduled between the two readings
+		least = min(least, -monotonic()+time.Duration(time.Now().UnixNano()))
+	}
+	return least
+}
+
+// readNotes returns each thread's logged operations and their times.
+func readNotes(t *testing.T, dir string) (did map[int][]string, at map[int][]time.Duration) {
+	t.Helper()
+	did, at = map[int][]string{}, map[int][]time.Duration{}
+	files, err := os.ReadDir(dir)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, file := range files {
+		text, err := os.ReadFile(filepath.Join(dir, file.Name()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		thread, _ := strconv.Atoi(file.Name())
+		for line := range strings.Lines(string(text)) {
+			i := strings.LastIndex(line, " ")
+			did[thread] = append(did[thread], line[:i])
+			at[thread] = append(at[thread], time.Duration(integer(t, line[i:])))
+		}
+	}
+	return did, at
+}
+
+func integer(t *testing.T, text string) int64 {
+	t.Helper()
+	n, err := strconv.ParseInt(strings.TrimSpace(text), 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
+// rows runs a query on the archive. Every column of the result must be an integer.
+func (s *started) rows(query string) (rows [][]int64) {
+	s.t.Helper()
+	for line := range strings.Lines(s.ask(query)) {
+		var row []int64
+		for value := range strings.SplitSeq(line, ",") {
+			row = append(row, integer(s.t, value))
+		}
+		rows = append(rows, row)
+	}
+	return rows
+}
+
+// countedPhases is the number of phases in the test workload. Each phase ends after a
+// fixed number of operations, so the operations are the same on any number of hosts.
+const countedPhases = 16
+
+func counted(t *testing.T) string {
+	t.Helper()
+	text := `name: counted
+version: 1
+summary: writes that are counted
+source: this test
+keys: {space: thread}
+values: {size: 20}
+phases:
+  - {name: create, mix: {create: 1}, ops: 40}
+`
+	for i := range countedPhases - 1 {
+		text += fmt.Sprintf("  - {name: set-%d, mix: {set: 1}, ops: 10}\n", i+1)
+	}
+	file := filepath.Join(t.TempDir(), "counted.yaml")
+	writeFile(t, file, text)
+	return file
+}
+
+// TestManyHostsExecuteOneLoad checks the run against the drivers' own logs of each
+// thread's operations. The timestamps are comparable because all hosts share this
+// machine's kernel clock, apart from the known offset of n5.
+func TestManyHostsExecuteOneLoad(t *testing.T) {
+	testenv.Quiet(t)
+	const ahead = 90 * time.Minute
+	_, servers := machines(t, ahead)
+	workload := counted(t)
+	var one map[int][]string
+	for _, of := range []struct{ store, hosts, parts string }{
+		{"etcd", "ssh:n4", "client 950"},
+		{"etcd", "ssh:n4,ssh:n5", "client 380 / client-2 570"},
+		{"zookeeper", "ssh:n4,ssh:n5", "client 380 / client-2 570"},
+	} {
+		t.Run(of.store+" from "+of.hosts, func(t *testing.T) {
+			dir := t.TempDir()
+			t.Setenv("BENCHCTL_PLUGIN_PATH", testPlugin(t, of.store))
+			s := onMachines(t, servers, "run", workload, "--store", of.store, "--threads", "5", "--hosts", of.hosts, "--env", notes+"="+dir)
+			if code := s.wait(); code != cmdenv.ExitDone {
+				t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
+			}
+			s.expect("select state, (select sum(ops + errors) from summaries), (select min(result) || max(result) from verdicts) from runs", "complete,950,heldheld")
+			s.expect(`select group_concat(process || ' ' || n, ' / ') from (select process, count(*) as n from hosts
+				join samples on thread >= first_thread and thread < first_thread + threads group by process order by process)`, of.parts)
+			s.expectSums()
+			did, at := readNotes(t, dir)
+			if one == nil {
+				one = did
+			} else if d := diff.Diff(one, did); d != "" {
+				t.Errorf("one load generator does something else: %s", d)
+			}
+			if strings.Contains(of.hosts, ",") {
+				for thread := 2; thread < 5; thread++ { // the threads on n5
+					for i := range at[thread] {
+						at[thread][i] -= ahead
+					}
+				}
+				s.expectClocks(at)
+			}
+			s.verify()
+			s.noneLeft()
+			for _, server := range servers {
+				if left := remains(server.Temp); left != "" {
+					t.Errorf("left on %s: %s", server.Name, left)
+				}
+			}
+		})
+	}
+}
+
+// glance is the minimum time between the engine's clock reading and the driver's.
+const glance = 20 * time.Microsecond
+
+// expectClocks checks that the sample times from two load generators differ from the true
+// times by no more than the archived bounds, and that both wait for each phase's common start.
+// The second load generator starts at thread 2.
+func (s *started) expectClocks(at map[int][]time.Duration) {
+	s.t.Helper()
+	zero := time.Duration(s.rows("select zero_unix_ns from runs")[0][0]) - sinceMonotonicZero()
+	var off, began [2][countedPhases]time.Duration // per load generator: the largest difference and the earliest start
+	for i := range began {
+		for phase := range began[i] {
+			off[i][phase], began[i][phase] = math.MinInt64, math.MaxInt64
+		}
+	}
+	next := map[int]int{}
+	for _, row := range s.rows("select thread, phases.phase, start_ns from samples join phases on name = samples.phase order by thread, start_ns") {
+		thread, phase, told := int(row[0]), row[1], time.Duration(row[2])
+		actualStart := at[thread][next[thread]] - zero
+		next[thread]++
+		of := min(thread/2, 1)
+		off[of][phase], began[of][phase] = max(off[of][phase], told-actualStart), min(began[of][phase], actualStart)
+	}
+	bounds := s.rows("select least_ns, most_ns from clocks order by process, at_ns") // two for each phase
+	if len(bounds) != 2*2*countedPhases {
+		s.t.Fatalf("of clocks is archived: %v", bounds)
+	}
+	starts := s.rows("select started_ns from phases order by phase")
+	apart := make([]time.Duration, countedPhases)
+	for phase := range apart {
+		for of := range off {
+			before, after := bounds[2*(of*countedPhases+phase)], bounds[2*(of*countedPhases+phase)+1]
+			least, most := time.Duration(min(before[0], after[0])), time.Duration(max(before[1], after[1]))
+			if is := off[of][phase]; is > most || is < least-glance {
+				s.t.Errorf("phase %d: times of load generator %d are off by %v, which is not within %v and %v", phase, of+1, is, least, most)
+			}
+			// How much later it begins depends on the machine's load. The packages generators and engine
+			// test that with an injected clock.
+			if early := time.Duration(starts[phase][0]) - began[of][phase]; early > most {
+				s.t.Errorf("phase %d: load generator %d began %v before the common start, but its clock is at most %v ahead", phase, of+1, early, most)
+			}
+		}
+		apart[phase] = (began[1][phase] - began[0][phase]).Abs()
+	}
+	s.t.Logf("the load generators began the phases within %v of each other, and their times were off by %v", apart, off)
+}
+
+// TestWatchersOnManyHosts runs writers and watchers on two hosts whose clocks are 90
+// minutes apart, and verifies their combined history.
+func TestWatchersOnManyHosts(t *testing.T) {
+	_, servers := machines(t, 90*time.Minute)
+	workload := filepath.Join(t.TempDir(), "watched.yaml")
+	writeFile(t, workload, `name: watched
+version: 1
+summary: keys that are changed, read and watched
+source: this test
+keys: {space: shared, choose: uniform, count: 5}
+values: {size: 20}
+phases:
+  - {name: fill, warmup: true, mix: {create: 1}, fill: true}
+  - {name: change, mix: {set: 1, get: 1}, rate: 200, for: 2s, watchers: 4}
+`)
+	s := onMachines(t, servers, "run", workload, "--store", "etcd", "--threads", "4", "--hosts", "ssh:n4,ssh:n5", "--verify", "linearizable")
+	if code := s.wait(); code != cmdenv.ExitDone {
+		t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
+	}
+	s.expect("select group_concat(property || ' ' || result, ' / ' order by property) from verdicts where phase = 'change'", "linearizable held / read-back held / watch held")
+	s.expect(`select count(*) = 4 * (select count(*) from samples where phase = 'change' and op = 'set'), count(distinct thread), max(latency_ns) < 60e9
+		from samples where op = 'watch'`, "1,4,1")
+	s.expect("select group_concat(key, ' ' order by key) from phases, json_each(phases.hosts) where name = 'change'", "ssh:n1 ssh:n2 ssh:n3 ssh:n4 ssh:n5")
+	t.Logf("99 %% of the changes were told within %s µs", s.ask("select p99_ns / 1000 from summaries where op = 'watch'"))
+	s.verify()
+	s.noneLeft()
+}
+
+// TestCleanupOnManyHosts disrupts a run in several ways. It logs what the archive keeps
+// and how long the affected host takes to clean up.
+func TestCleanupOnManyHosts(t *testing.T) {
+	cut := func(number int) func(*testing.T, *network.Network, *started, *sshtest.Server) {
+		return func(t *testing.T, links *network.Network, _ *started, _ *sshtest.Server) {
+			others := slices.Delete([]int{0, 1, 2, 3, 4, 5}, number, number+1)
+			if err := links.Cut(t.Context(), network.Between([]int{number}, others)...); err != nil {
+				t.Fatal(err)
+			}
+		}
+	}
+	for _, c := range []struct {
+		name   string // short, because it becomes part of a socket path
+		inject func(*testing.T, *network.Network, *started, *sshtest.Server)
+		on     int // index of the host to check
+		code   int // benchctl's exit code
+		kept   string
+		reason string
+	}{
+		{"benchctl killed", func(t *testing.T, _ *network.Network, s *started, _ *sshtest.Server) {
+			if err := s.cmd.Process.Kill(); err != nil {
+				t.Fatal(err)
+			}
+		}, 0, -1, "interrupted,0", ""},
+		{"agent killed", func(t *testing.T, _ *network.Network, _ *started, server *sshtest.Server) {
+			killAgent(t, server)
+		}, 4, cmdenv.ExitInterrupted, "interrupted,0", "host n5 is no longer reachable"},
+		{"load cut off", cut(4), 4, cmdenv.ExitInterrupted, "interrupted,0", "host n5 is no longer reachable"},
+		{"node cut off", cut(2), 2, cmdenv.ExitInterrupted, "interrupted,0", "host n3 is no longer reachable"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			links, servers := machines(t, 0)
+			s := onMachines(t, servers, "run", creating(t), "--store", "etcd", "--threads", "4", "--timeout", "1s", "--duration", "30s", "--hosts", "ssh:n4,ssh:n5", "--notes")
+			s.measuring()
+			began, faultTarget := time.Now(), servers[c.on]
+			c.inject(t, links, s, faultTarget)
+			var looking sync.WaitGroup
+			looking.Go(func() {
+				if left := remains(faultTarget.Temp); left != "" {
+					t.Errorf("left on %s: %s", faultTarget.Name, left)
+					return
+				}
+				t.Logf("nothing was left on %s after %.1f s", faultTarget.Name, time.Since(began).Seconds())
+			})
+			if c.code == cmdenv.ExitInterrupted {
+				s.interruptAfterVoidRun()
+			}
+			code := s.wait()
+			t.Logf("benchctl had ended after %.1f s", time.Since(began).Seconds())
+			if said := s.stdout.String() + s.stderr.String() + s.ask("select error from runs"); code != c.code || !strings.Contains(said, c.reason) {
+				t.Errorf("exit code %d, want %d and %q:\n%s", code, c.code, c.reason, said)
+			}
+			looking.Wait()
+			if out, err := exec.Command(filepath.Join(s.bin, "benchctl"), "archive", "upgrade", "--archive", s.archive).CombinedOutput(); err != nil {
+				t.Errorf("%v: %s", err, out)
+			}
+			s.expect("select state, lost_nodes from runs where id = 1", c.kept)
+			s.expect("select (select sum(ops + errors) from summaries) = (select count(*) from samples), count(distinct thread) from samples", "1,4")
+			t.Logf("kept are %s operations, of the last %s s", s.ask("select count(*) from samples"), s.ask("select round((max(start_ns) - min(start_ns)) / 1e9, 1) from samples"))
+			s.verify()
+			s.noneLeft()
+			for _, server := range servers {
+				if left := remains(server.Temp); left != "" {
+					t.Errorf("left on %s: %s", server.Name, left)
+				}
+			}
+		})
+	}
+}
+
+func killAgent(t *testing.T, server *sshtest.Server) {
+	t.Helper()
+	killed := false
+	running := processes(server.Temp)
+	for pid, name := range running {
+		if name == "benchctl-agent -programs" {
+			orFatal(t, syscall.Kill(pid, syscall.SIGKILL))
+			killed = true
+		}
+	}
+	if !killed {
+		t.Fatalf("no agent among %v", running)
+	}
+}
+
+// interruptAfterVoidRun spares a test the wait for the host and for the repeat.
+func (s *started) interruptAfterVoidRun() {
+	s.t.Helper()
+	eventually(s.t, "a void run", func() bool {
+		return s.is("exists (select 1 from runs where state = 'interrupted' and warning_details like '%host-lost%')")
+	})
+	orFatal(s.t, s.cmd.Process.Signal(syscall.SIGINT))
+}

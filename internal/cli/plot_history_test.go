@@ -1,0 +1,41 @@
+package cli
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"html"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func TestHistoryChartHasTheListedChanges(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := unpackArchive(t, "archives/invented-weeks.db.gz")
+	file, again := filepath.Join(t.TempDir(), "first.svg"), filepath.Join(t.TempDir(), "again.svg")
+	archiveOutput(t, archive, "plot", "history", "-o", file)
+	archiveOutput(t, archive, "plot", "--from", file, "-o", again)
+	svg, err := os.ReadFile(file)
+	orFatal(t, err)
+	redrawn, err := os.ReadFile(again)
+	orFatal(t, err)
+	if !bytes.Equal(svg, redrawn) {
+		t.Error("--from draws another chart")
+	}
+	var answer struct {
+		Changes []struct{ Effects []struct{ Effect float64 } }
+	}
+	orFatal(t, json.Unmarshal(archiveOutput(t, archive, "history", "--json"), &answer))
+	for _, change := range answer.Changes {
+		label := strings.Replace(fmt.Sprintf("%+.0f %%", 100*change.Effects[0].Effect), "-", "−", 1)
+		expectMentions(t, html.UnescapeString(string(svg)), label)
+	}
+	if len(answer.Changes) == 0 {
+		t.Error("the history lists no change")
+	}
+}

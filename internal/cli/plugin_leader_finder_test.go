@@ -1,0 +1,122 @@
+package cli
+
+import (
+	"context"
+	"io"
+	"net/http"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/driver/drivertest"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/sshtest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/plugins/etcd"
+)
+
+// probeless is a driver whose nodes have no leader probe.
+type probeless struct {
+	drivertest.Provisioned
+	driver.LeaderFinder
+}
+
+func withoutProbes(d driver.Driver) probeless {
+	provision := func(ctx context.Context, own driver.Provisioner, setup driver.Setup, places []driver.Place) ([]driver.Node, error) {
+		nodes, err := own.Provision(ctx, setup, places)
+		for i := range nodes {
+			nodes[i].Leads = driver.Probe{}
+		}
+		return nodes, err
+	}
+	return probeless{drivertest.Provisioned{Driver: d, By: provision}, d.(driver.LeaderFinder)}
+}
+
+// probelessIfAsked removes a driver's leader probes if the variable FINDER is set. Its value says what
+// remains: the driver's own LeaderFinder, a wrong one, or none.
+func probelessIfAsked(d driver.Driver) driver.Driver {
+	switch os.Getenv("FINDER") {
+	case "own":
+		return withoutProbes(d)
+	case "wrong":
+		return probeless{withoutProbes(d).Provisioned, wrongFinder{}}
+	case "none":
+		return withoutProbes(d).Provisioned
+	}
+	return d
+}
+
+type wrongFinder struct{}
+
+func (wrongFinder) Leader(_ context.Context, setup driver.Setup) (int, error) {
+	return len(setup.Endpoints), nil
+}
+
+func TestLeaderFinderNamesTheNodeThatLeads(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	deployed := drivertest.Deploy(t, withoutProbes(etcd.Driver()), driver.Setup{Nodes: 3})
+	find := func() string {
+		leader, err := deployed.Leader(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		reply, err := http.Get("http://" + deployed.Endpoints()[slices.Index(deployed.Names(), leader)] + "/metrics")
+		if err != nil {
+			t.Fatal(err)
+		}
+		defer reply.Body.Close()
+		metrics, err := io.ReadAll(reply.Body)
+		if err != nil || !strings.Contains(string(metrics), "etcd_server_is_leader 1") {
+			t.Fatalf("%s does not lead: %v", leader, err)
+		}
+		return leader
+	}
+	err := deployed.PauseNode(find())
+	if err != nil {
+		t.Fatal(err)
+	}
+	find()
+}
+
+func TestLeaderFaultsThroughLeaderFinder(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	run := func(t *testing.T, finder string, env []string, more ...string) *started {
+		args := []string{
+			"run", creating(t), "--store", "etcd", "--nodes", "3", "--threads", "1", "--duration", "5s",
+			"--env", "FINDER=" + finder, "--fault", "kill:leader@500ms+500ms",
+		}
+		env = append(env, "BENCHCTL_PLUGIN_PATH="+testPlugin(t, "etcd"))
+		return startIn(t, "", env, filepath.Join(t.TempDir(), "a.db"), append(args, more...)...)
+	}
+	for name, begin := range map[string]func(*testing.T) *started{
+		"local": func(t *testing.T) *started { return run(t, "own", nil, "--clients", "followers") },
+		"emulated network": func(t *testing.T) *started {
+			needNamespaces(t)
+			return run(t, "own", nil, "--distance", "1ms")
+		},
+		"remote hosts": func(t *testing.T) *started {
+			return run(t, "own", []string{"PATH=" + sshtest.Servers(t, 3)[0].Path}, "--node-hosts", "ssh:n1,ssh:n2,ssh:n3")
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			s := begin(t)
+			if code := s.wait(); code != cmdenv.ExitDone {
+				t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
+			}
+			s.expect("select sum(kind = 'clients-placed'), sum(kind = 'node-killed'), (select count(*) from faults) from events", "1,1,1")
+		})
+	}
+	t.Run("an answer that matches no node", func(t *testing.T) {
+		s := run(t, "wrong", nil)
+		s.wait()
+		s.expect("select sum(kind = 'clients-placed'), sum(kind = 'node-killed'), (select count(*) from faults) from events", "0,0,0")
+		if !strings.Contains(s.stdout.String(), "no leader was found: LeaderFinder returned the index 3 for 3 endpoints") {
+			t.Errorf("standard output:\n%s", s.stdout.String())
+		}
+	})
+}

@@ -1,0 +1,86 @@
+package cli
+
+import (
+	"io"
+	"net/http"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+var (
+	svgReference = regexp.MustCompile(`<use [^>]*href="#([^"]+)"`)
+	elementID    = regexp.MustCompile(` id="([^"]+)"`)
+)
+
+func expectReferencesDefined(t *testing.T, name, page string) {
+	t.Helper()
+	missing := map[string]bool{}
+	for _, m := range svgReference.FindAllStringSubmatch(page, -1) {
+		missing[m[1]] = true
+	}
+	used := len(missing)
+	for _, m := range elementID.FindAllStringSubmatch(page, -1) {
+		delete(missing, m[1])
+	}
+	if used == 0 || len(missing) > 0 {
+		t.Errorf("%s uses %d glyphs, and lacks the definitions of %d", name, used, len(missing))
+	}
+}
+
+// expectPagesDefineTheirGlyphs checks index.html, and the web UI's first page, full report and download.
+func expectPagesDefineTheirGlyphs(t *testing.T, file string) {
+	t.Helper()
+	dir := t.TempDir()
+	archiveOutput(t, file, "report", "-o", dir)
+	expectReferencesDefined(t, "index.html", string(fileBytes(t, filepath.Join(dir, "index.html"))))
+	address := served(t, file)
+	for _, path := range []string{"?slides=yes", "compare", "files/report.html"} {
+		request, err := http.NewRequestWithContext(t.Context(), http.MethodGet, address+path, nil)
+		orFatal(t, err)
+		response, err := http.DefaultClient.Do(request)
+		orFatal(t, err)
+		page, err := io.ReadAll(response.Body)
+		orFatal(t, err)
+		orFatal(t, response.Body.Close())
+		expectReferencesDefined(t, "/"+path, string(page))
+	}
+}
+
+func TestPagesOfRecordedArchivesDefineTheirGlyphs(t *testing.T) {
+	testenv.Slow(t)
+	testenv.WithoutRace(t)
+	t.Parallel()
+	for _, pattern := range []string{"archives/*.db.gz", "nights/*.db.gz", "compat/*/archive.db"} {
+		names, err := filepath.Glob(filepath.Join("testdata", pattern))
+		orFatal(t, err)
+		if len(names) == 0 {
+			t.Errorf("no archive matches %s", pattern)
+		}
+		for _, name := range names {
+			name = strings.TrimPrefix(name, "testdata/")
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				expectPagesDefineTheirGlyphs(t, unpackArchive(t, name))
+			})
+		}
+	}
+}
+
+// The report of these experiments draws charts that it does not show.
+func TestPagesOfTwoDurationsDefineTheirGlyphs(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	file := filepath.Join(t.TempDir(), "a.db")
+	for _, duration := range []string{"1s", "900ms"} {
+		s := start(t, file, "run", "--store", "etcd,raftembed", "--nodes", "1", "--repeat", "1", "--warmup", "0s", "--duration", duration)
+		if code := s.wait(); code != cmdenv.ExitDone {
+			t.Fatalf("exit code %d\n%s", code, s.stderr.String())
+		}
+	}
+	expectPagesDefineTheirGlyphs(t, file)
+}

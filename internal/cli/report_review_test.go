@@ -1,0 +1,140 @@
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	stdhtml "html"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func reviewOf(t *testing.T, archive string, selected ...string) *conclusion.Review {
+	t.Helper()
+	var document struct{ Review *conclusion.Review }
+	orFatal(t, json.Unmarshal(archiveOutput(t, archive, slices.Concat([]string{"report", "--json"}, selected)...), &document))
+	if document.Review == nil {
+		t.Fatalf("the report of %q has no review", selected)
+	}
+	return document.Review
+}
+
+// cellsOf returns the texts of a review's rows, by their group and name.
+func cellsOf(r *conclusion.Review) map[string]string {
+	rows := map[string]string{}
+	for _, row := range r.Rows {
+		var texts []string
+		for _, cell := range row.Cells {
+			texts = append(texts, cell.Text)
+		}
+		rows[row.Group+": "+row.Name] = strings.Join(texts, " | ")
+	}
+	return rows
+}
+
+// expectOneScreen checks an answer at the usual width of a terminal.
+func expectOneScreen(t *testing.T, answer string) {
+	t.Helper()
+	if strings.Count(answer, "\n") > 30 {
+		t.Errorf("the answer has more than 30 lines:\n%s", answer)
+	}
+}
+
+func TestAReportBeginsWithOneTable(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const ms = time.Millisecond
+	stores := map[string]storeModel{
+		"alpha": {workers: 6, read: 12 * ms, write: map[int]time.Duration{1: 8 * ms, 3: 12 * ms}, shared: 0.75, crash: time.Second, silence: time.Second},
+		"beta":  {workers: 6, read: 4 * ms, write: map[int]time.Duration{1: 4 * ms, 3: 6 * ms}, shared: 1, crash: time.Second, silence: 8 * time.Second},
+	}
+	archive := runModelledSuite(t, "compare-stores", stores, "--threads", "8").archive
+	compared := reviewOf(t, archive)
+	runModelledSuite(t, "sizing", stores, "--archive", archive, "--nodes", "3", "--duration", "10s",
+		"--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100ms")
+	sized := reviewOf(t, archive, "2")
+	whole := reviewOf(t, archive)
+	if !strings.Contains(compared.Command, "sizing") || !strings.Contains(sized.Command, "compare-stores") || whole.Command != "" || len(whole.Columns) != 2 {
+		t.Errorf("the commands are %q, %q and %q, and the columns %v", compared.Command, sized.Command, whole.Command, whole.Columns)
+	}
+	cells := cellsOf(whole)
+	for id, part := range map[string]*conclusion.Review{"1": compared, "2": sized} {
+		for name, texts := range cellsOf(part) {
+			if cells[name] != texts {
+				t.Errorf("%s is %q, and %q in the review of experiment %s", name, cells[name], texts, id)
+			}
+		}
+		own := screenOf(t, archive, "report", id)
+		expectOneScreen(t, own)
+		first := part.Rows[0]
+		if id == "2" {
+			first = part.Rows[1]
+		}
+		expectMentions(t, own, first.Cells[0].Text, first.Cells[1].Text)
+	}
+	for _, row := range whole.Rows {
+		ahead := slices.IndexFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
+		want, ranked := map[string]int{"The leader crashes: store accepts writes after": -1, "The leader's process freezes: store accepts writes after": 0}[row.Group+": "+row.Name]
+		if ranked && ahead != want || strings.HasPrefix(row.Name, "writes/s") && ahead != 1 {
+			t.Errorf("%s marks column %d: %+v", row.Name, ahead, row.Cells)
+		}
+	}
+
+	dir := filepath.Join(t.TempDir(), "review")
+	archiveOutput(t, archive, "report", "-o", dir)
+	read := func(name string) string {
+		content, err := os.ReadFile(filepath.Join(dir, name))
+		orFatal(t, err)
+		return strings.ReplaceAll(stdhtml.UnescapeString(string(content)), `\<`, "<")
+	}
+	markdown, _, hasAppendix := strings.Cut(read("report.md"), "\n# Appendix")
+	html, _, isFolded := strings.Cut(read("index.html"), `<details id="appendix">`)
+	prose := regexp.MustCompile(`(?m)^(\||!\[).*$`).ReplaceAllString(markdown, "")
+	if !hasAppendix || !isFolded || len(strings.Fields(prose)) > 500 {
+		t.Errorf("the page before its appendix is:\n%s", markdown)
+	}
+	for _, view := range []string{screenOf(t, archive, "report"), markdown, html, read("slides/review.svg")} {
+		for _, row := range whole.Rows[:2] {
+			expectMentions(t, view, row.Name, row.Cells[0].Text, row.Cells[1].Text, row.Cells[1].Lead)
+		}
+		expectMentions(t, view, "store accepts writes after")
+	}
+	for _, view := range []string{markdown, html} {
+		expectMentions(t, view, "headroom")
+	}
+
+	archiveOutput(t, archive, "archive", "prune", "experiment:1,2")
+	pruned := cellsOf(reviewOf(t, archive))
+	if fmt.Sprint(pruned) != fmt.Sprint(cells) {
+		t.Errorf("the prune changed the cells from\n%q\nto\n%q", cells, pruned)
+	}
+}
+
+func TestAReviewNeverMixesVersions(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const ms = time.Millisecond
+	model := storeModel{workers: 6, read: 4 * ms, write: map[int]time.Duration{3: 6 * ms}, crash: time.Second, silence: time.Second}
+	archive := runModelledSuite(t, "sizing", map[string]storeModel{"alpha": model}, "--nodes", "3", "--duration", "10s",
+		"--param", "writes=50", "--param", "reads=50", "--param", "keys=50", "--require", "p99<100ms").archive
+	file := filepath.Join(t.TempDir(), "week.csv")
+	orFatal(t, os.WriteFile(file, []byte(inventedWeek{"99", 1, 1}.csv(1)), 0o600))
+	archiveOutput(t, archive, "import", file)
+	r := reviewOf(t, archive, "1,2")
+	if len(r.Columns) != 3 || r.Columns[0].Version != "99" || r.Columns[2].Name != "alpha" {
+		t.Fatalf("the columns are %v", r.Columns)
+	}
+	for _, row := range r.Rows {
+		if row.Group != "Features" && (row.Cells[0].State == scorecard.Measured) == (row.Cells[2].State == scorecard.Measured) {
+			t.Errorf("%s has the cells %+v", row.Name, row.Cells)
+		}
+	}
+}

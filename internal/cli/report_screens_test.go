@@ -1,0 +1,44 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+)
+
+// These files pin the layout of answers, so that other tests need not. UPDATE=1 rewrites them.
+func TestAnswerScreens(t *testing.T) {
+	t.Parallel()
+	for _, c := range []struct {
+		name, archive, command string
+		code                   int
+	}{
+		{"two-sweeps", "tryouts", "compare etcd zookeeper", cmdenv.ExitDone},
+		{"three-stores", "notebook", "compare etcd zookeeper raftembed", cmdenv.ExitDone},
+		{"option", "both-suites-5", "compare --by option.connections experiment:1 store:etcd", cmdenv.ExitDone},
+		{"gate", "notebook", "compare 4 5 --fail-on 'throughput<-10%' --fail-on 'p99>+20%'", cmdenv.ExitThreshold},
+		{"suite", "both-suites-5", "report 1", cmdenv.ExitDone},
+		{"threads", "notebook", "report 1", cmdenv.ExitDone},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			t.Parallel()
+			s := historyShell(t)
+			s.env = append(s.env, "COLUMNS=80", "LC_ALL=C.UTF-8", "TZ=UTC")
+			orFatal(t, os.Rename(unpackArchive(t, "archives/"+c.archive+".db.gz"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
+			got := "$ benchctl " + c.command + "\n" + s.expectExit(t, "benchctl "+c.command, c.code)
+			golden := filepath.Join("testdata", "answers", c.name+".golden")
+			if os.Getenv("UPDATE") != "" {
+				writeFile(t, golden, got)
+			}
+			want, err := os.ReadFile(golden)
+			orFatal(t, err)
+			if diff := cmp.Diff(string(want), got); diff != "" {
+				t.Errorf("%s differs (-want +got):\n%s", golden, diff)
+			}
+		})
+	}
+}

@@ -1,0 +1,214 @@
+package cli
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/testing/slidetest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+// deckOf writes a report, checks the layout of all its slides, and returns their texts by the file's stem.
+func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]string {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	args = slices.Concat([]string{"report", "-o", dir, "--archive", archive}, args)
+	run(t.Context(), cmdenv.Environment{Args: args, Stdout: &stdout, Stderr: &stderr, Getenv: func(string) string { return "" }}) // a verdict sets the exit code
+	written := regexp.MustCompile(`(?m)^wrote (.*)`).FindAllStringSubmatch(stderr.String(), -1)
+	if len(written) != 2 || filepath.Base(written[0][1]) != "index.html" || filepath.Base(written[1][1]) != "slides.pdf" {
+		t.Fatalf("the output should name the page and the deck:\n%s", &stderr)
+	}
+	files, err := filepath.Glob(filepath.Join(dir, "slides", "*.svg"))
+	orFatal(t, err)
+	deck := map[string][]string{}
+	for _, file := range files {
+		svg, err := os.ReadFile(file)
+		orFatal(t, err)
+		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = slidetest.Check(t, filepath.Base(file), svg)
+	}
+	return deck
+}
+
+func TestLawADeckCanBeShownAsItIs(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const longName = "/production-cluster-in-eu-west-behind-the-proxy"
+	const violation = `update runs set state = 'failed', error = 'read-back violated' where id = (select max(id) from runs where experiment = 9);
+		update verdicts set result = 'violated' where run_id = (select max(id) from runs where experiment = 9)`
+	renamed := fmt.Sprintf(`update runs set store = store || '%s';
+		update experiments set plan = replace(replace(plan, '"store":"etcd"', '"store":"etcd%[1]s"'), '"store":"zookeeper"', '"store":"zookeeper%[1]s"')`, longName)
+	for name, c := range map[string]struct{ change, args, title string }{
+		"both suites":     {"", "", "etcd and ZooKeeper meet the target"},
+		"one store":       {"", "9,10 store:etcd", "etcd meets the target"},
+		"two versions":    {"", "6", "etcd"},
+		"four listed":     {"", "5,6,9,10", "meet the target"},
+		"interrupted":     {"", "7", ""},
+		"long names":      {renamed, "9,10", ""},
+		"a missed target": {"", "10 --require p50<1ms", "No store meets the target"},
+		"a violation":     {violation, "9,10", "violated a guarantee"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			file := releaseArchive(t, "5cb01816")
+			changeArchive(t, file, c.change)
+			first := deckOf(t, t.TempDir(), file, strings.Fields(c.args)...)["review"]
+			if len(first) == 0 || !strings.Contains(first[0], c.title) {
+				t.Errorf("the first slide is %q, want the title %q", first, c.title)
+			}
+		})
+	}
+}
+
+func TestTheDeckBeginsWithTheTarget(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := bothSuites(t)
+	dir := t.TempDir()
+	deck := deckOf(t, dir, archive)
+	first := deck["review"]
+	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
+		t.Errorf("the first slide is %q", first)
+	}
+	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "loopback", "Local reads can be stale")
+	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
+	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
+	orFatal(t, err)
+	pages := len(regexp.MustCompile(`/Type /Page\s`).FindAll(pdf, -1))
+	if pages != len(deck) || !bytes.Contains(pdf, []byte("/ToUnicode")) {
+		t.Errorf("the PDF has %d pages for %d slides, or no text", pages, len(deck))
+	}
+	for _, released := range []string{"slide-1-target-cache-directory-3.png", "slide-3-failover-cache-directory-3.svg", "headroom-cache-directory-3.svg"} {
+		_, err = os.Stat(filepath.Join(dir, released))
+		orFatal(t, err)
+	}
+	markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
+	orFatal(t, err)
+	words := len(strings.Fields(string(markdown)))
+	if words > 4000 {
+		t.Errorf("report.md has %d words", words)
+	}
+}
+
+func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	archive := unpackArchive(t, "archives/fsync-matrix.db.gz")
+	dir := t.TempDir()
+	changeArchive(t, archive, "update runs set store = store || '/production-cluster-in-eu-west' where store = 'etcd'")
+	if deckOf(t, dir, archive)["latency-part2"] == nil {
+		t.Fatal("three operations of a store with a long name fit one slide")
+	}
+	if deckOf(t, dir, archive, "op:set")["latency-part2"] != nil {
+		t.Error("the page of an earlier report is left")
+	}
+	if deckOf(t, dir, unpackArchive(t, "archives/sizing-1.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
+		t.Error("a slide of another kind of experiment is left")
+	}
+}
+
+func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for _, c := range []struct{ selection, absent, slides, onFirst string }{
+		{"store:zookeeper", "etcd", "target failover replication threads latency", "writes/s, 3 shared connections"},
+		{"store:etcd nodes:3", "ZooKeeper", "target failover stores", "writes/s"},
+		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "How does etcd perform?"},
+		{"experiment:1 option.connections:3", "64 connections", "stores", "etcd 3.7.4 with connections=3; ZooKeeper 3.8.0 with connections=3"},
+		{"nodes:5", "3 nodes", "target headroom", "(heap=512m)"},
+	} {
+		t.Run(c.selection, func(t *testing.T) {
+			t.Parallel()
+			deck := deckOf(t, t.TempDir(), bothSuites(t), c.selection)
+			for name, texts := range deck {
+				if slidetest.Contains(texts, c.absent) {
+					t.Errorf("%s mentions %s: %q", name, c.absent, texts)
+				}
+			}
+			for name := range strings.FieldsSeq(c.slides) {
+				if deck[name] == nil {
+					t.Errorf("the deck lacks %s", name)
+				}
+			}
+			expectMentions(t, strings.Join(deck["review"], " "), c.onFirst)
+		})
+	}
+}
+
+func TestTwoBuildsHaveTheSameNamesOnEverySlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), "6")
+	for name, texts := range deck {
+		if !slices.Contains(texts, "etcd 3.4.23") || slidetest.Contains(texts, "etcd/old") {
+			t.Errorf("%s has %q", name, texts)
+		}
+	}
+	if strings.Count(strings.Join(deck["features"], " "), "built by the driver") != 2 {
+		t.Errorf("the builds differ in their features: %q", deck["features"])
+	}
+}
+
+// etcd's clients were watched for 10 s, and ZooKeeper's needed 11.7 s.
+func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	texts := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), "10")["failover"]
+	if !slidetest.Contains(texts, "not within 10 s") || strings.Contains(texts[0], "10 s") {
+		t.Errorf("the slide has %q", texts)
+	}
+}
+
+func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	for selection, want := range map[string]string{"6": "Some phases", "9,10": "Speed: Some phases"} {
+		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
+		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
+		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")
+	}
+}
+
+func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	dir := t.TempDir()
+	deckOf(t, dir, releaseArchive(t, "5cb01816"), "10", "--require", "p50<8ms")
+	svg, err := os.ReadFile(filepath.Join(dir, "slides", "target.svg"))
+	orFatal(t, err)
+	position := func(pattern string) float64 {
+		found := regexp.MustCompile(pattern).FindSubmatch(svg)
+		if found == nil {
+			t.Fatalf("nothing matches %s", pattern)
+		}
+		x, err := strconv.ParseFloat(string(found[1]), 64)
+		orFatal(t, err)
+		return x
+	}
+	line := position(`<path d="M([\d.]+),[^>]*dasharray`)
+	near := position(`<text x="([\d.]+)"[^>]*>7\.80`)
+	far := position(`<text x="([\d.]+)"[^>]*>5\.24`)
+	if near < line || far > line {
+		t.Errorf("the values begin at %g and %g, and the line is at %g", far, near, line)
+	}
+}
+
+// The review has no room for experiment 1 in its table.
+func TestEveryListedExperimentHasASlide(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const own = "stores-put-then-get-2-experiment-1"
+	for selection, want := range map[string]bool{"1,2,3,9,10": true, "9,10": false} {
+		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
+		if (deck[own] != nil) != want {
+			t.Errorf("%s: the slide of experiment 1 is %q", selection, deck[own])
+		}
+	}
+}

@@ -1,0 +1,281 @@
+package reportcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+func Compare(a *cmdenv.App) *cobra.Command {
+	var by, versus, baseline, layout, margin string
+	var metrics []string
+	var failOn, accept, require []string
+	var self, explain, strict, asJSON bool
+	cmd := &cobra.Command{
+		Use:   "compare [A B] | compare --by KEY[,KEY] [--vs VALUE] [SELECT] | compare --baseline FILE [SELECT] | compare --self [SELECT]",
+		Short: "Compare runs, with confidence intervals and significance tests",
+		Long: `Compare the runs of two selections, or group the runs of one selection by a key.
+A and B are selections, as in ` + "`benchctl runs`" + `. Each is one argument, so quote a
+selection that contains spaces. A name alone selects a store, workload or named
+setup, and a number selects an experiment. If you give more than two names, each
+becomes one group. Without A and B, compare takes the stores of the newest
+experiment, or of the one whose number you give.
+
+The first name is the baseline. With --by, name the baseline with --vs, which
+--fail-on requires. Otherwise the baseline is the default of the key, or the value
+that you gave first (see docs/reference/selections.md).
+
+The answer shows what differs between the groups, and then a table: the value of
+each group, its change from the baseline with a confidence interval, and a
+verdict. Stores get a lead, such as "etcd 1.4×", instead of a signed change.
+With too few runs, there is no verdict. --notes adds every workload, metric and
+warning, and the p-values. The verdicts are:
+
+  better, worse  the interval excludes zero; a clear lead has no such word
+  equivalent     the interval lies within --margin
+  unclear        neither; JSON calls it inconclusive
+  may be chance  inconclusive only after the correction for many tests
+
+Within an experiment, each run is compared with the baseline's run of the same
+repeat, which cancels the machine's performance drift. Neither group is called
+better if they differ in a guarantee that the workload uses, or if only one of
+them uses TLS or runs its store inside the load generator's process.
+
+--fail-on exits with code 6 if a result is significantly worse, and its estimate
+is beyond a threshold, such as p99>+10% or throughput<-5%. To test one operation
+or phase, put its name first: set p99>+10%.
+A threshold on the error rate may be in percentage points, as in
+error-rate>+0.1pp. Every use of --fail-on includes that threshold, unless you set
+another for error-rate. Every selected result is judged, unless a newer experiment
+repeated it under the same conditions. The exit code is 1 if a result is missing
+or invalid, and 7 if a run failed verification. It is also 1 if the newest result
+of a benchmark cannot be compared with the baseline's, or if the baseline has all
+compared runs itself. A new benchmark is named, and counts as inconclusive.
+
+--metric and --fail-on accept the metrics below. Latency counts from the time at
+which an operation was due, and service time from the time at which it started.
+
+` + cmdenv.MetricsHelp(),
+		Example: `  benchctl compare store:etcd store:zookeeper
+  benchctl compare previous last
+  benchctl compare 'store:etcd nodes:1' 'store:etcd nodes:3'
+  benchctl compare --by store --vs etcd workload:create-set-delete
+  benchctl compare label.build:a label.build:b --fail-on 'p99>+10%' --fail-on 'throughput<-5%'
+  benchctl compare --baseline release.db --fail-on 'throughput<-5%'`,
+		Args:        cobra.ArbitraryArgs,
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			cmdenv.PostponeGC()
+			hasSideFlags := by != "" || baseline != "" || versus != ""
+			hasGateFlags := strict || len(failOn)+len(accept)+len(require) > 0
+			hasResultFlags := explain || layout != "" || margin != "" || len(metrics) > 0
+			switch {
+			case self && (hasSideFlags || hasGateFlags || hasResultFlags):
+				return cmdenv.Usagef("--self cannot be used with other comparison flags, except --json")
+			case self:
+				return compareSelf(a, cmd.Context(), args, asJSON)
+			case baseline != "" && by != "":
+				return cmdenv.Usagef("--baseline cannot be used with --by: --baseline compares two archives, --by compares runs within one")
+			case len(require) > 0 && (baseline != "" || len(failOn) > 0):
+				return cmdenv.Usagef("--require cannot be used with --baseline or --fail-on: check the targets with `benchctl report --require`")
+			case by == "" && versus != "":
+				return cmdenv.Usagef("--vs chooses the baseline among the values of --by: add --by KEY")
+			case by == "" && baseline == "" && len(args) == 2 && cmdenv.AreFiles(args):
+				return cmdenv.Usagef("%s and %s are files: compare them with --baseline %s --archive %s",
+					args[0], args[1], escape.Shell(args[0]), escape.Shell(args[1]))
+			}
+			if err := cmdenv.CheckGateFlags(failOn, accept, strict, layout, asJSON); err != nil {
+				return err
+			}
+			criteria, err := cmdenv.GateCriteria(margin, metrics, failOn, accept)
+			if err != nil {
+				return err
+			}
+			criteria.FailOnInconclusive = strict
+			if by != "" && versus == "" && len(failOn) > 0 {
+				return cmdenv.Usagef("a gate with --by needs --vs: add --vs VALUE to say which value of %s is the baseline", by)
+			}
+			// A gate must name its sides, so that an empty variable in a script cannot make it pass.
+			if by == "" && baseline == "" && len(failOn)+len(require) == 0 && meansOneExperiment(args) {
+				by = "store"
+				args, err = experimentWithStores(a, cmd.Context(), args)
+				if err != nil {
+					return err
+				}
+			}
+			sides, err := a.ExpandSides(cmd.Context(), args, by != "" || baseline != "", baseline != "")
+			if err != nil {
+				return err
+			}
+			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
+			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
+			return compare(a, cmd.Context(), q, sides.Selections, compareFlags{cmp.Or(by, sides.ListKey), baseline, layout, asJSON})
+		},
+	}
+	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
+	cmd.Flags().StringVar(&versus, "vs", "", "use the group with this `VALUE` of --by as the baseline (required with --fail-on)")
+	cmd.Flags().StringVar(&baseline, "baseline", "", "use the runs in the archive `FILE` as the baseline, such as those of the last release")
+	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 if a significant change is beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().BoolVar(&explain, "explain", false, "list the server metrics and profiled functions that changed most (needs 4 repeats)")
+	cmd.Flags().BoolVar(&self, "self", false, "A/A test: split identical runs into groups and report this machine's false positive rate")
+	cmdenv.FormatFlag(cmd, &layout)
+	cmdenv.RequireFlag(cmd.Flags(), &require)
+	cmdenv.AcceptFlag(cmd.Flags(), &accept)
+	cmdenv.InconclusiveFlag(cmd.Flags(), &strict)
+	cmdenv.MarginFlag(cmd, &margin)
+	cmdenv.MetricFlag(cmd, &metrics, "also compare")
+	a.NotesFlag(cmd)
+	cmdenv.JsonFlag(cmd, &asJSON)
+	return cmd
+}
+
+// meansOneExperiment reports whether the arguments are absent, or only a number or "last".
+func meansOneExperiment(args []string) bool {
+	_, err := cmdenv.ParseNumber(strings.Join(args, " "))
+	return len(args) == 0 || err == nil
+}
+
+// experimentWithStores selects an experiment, by default the newest. It rejects one that has a single store.
+func experimentWithStores(a *cmdenv.App, ctx context.Context, args []string) ([]string, error) {
+	from, err := a.OpenQuietly(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	from.OnDamage(func(archive.Problem) {}) // the comparison reports corrupt runs
+	word := cmp.Or(strings.Join(args, " "), selection.Last)
+	id, _ := cmdenv.ParseNumber(word) // see meansOneExperiment
+	if id == cmdenv.Newest {
+		_, id, err = from.Newest(ctx)
+		if err != nil {
+			return nil, err
+		}
+	}
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil {
+		return nil, err
+	}
+	if len(runs) > 0 && !slices.ContainsFunc(runs, func(r record.Run) bool { return r.Store != runs[0].Store }) {
+		return nil, cmdenv.Usagef("experiment %d has only the store %s: name two selections, or use --by KEY or --baseline FILE", id, runs[0].Store)
+	}
+	return []string{word}, nil
+}
+
+// compareFlags holds the flags of `compare` that choose the sides and the output.
+type compareFlags struct {
+	by, baseline, layout string
+	asJSON               bool
+}
+
+// compare compares two selections, two archives, or the groups of one selection.
+func compare(a *cmdenv.App, ctx context.Context, q results.Query, args []string, f compareFlags) error {
+	from, err := a.ReadArchive(ctx)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	switch {
+	case f.baseline != "":
+		if q.Baseline, err = openBaseline(a, ctx, f.baseline); err != nil {
+			return err
+		}
+		defer q.Baseline.Close()
+		q.BaselineSelection, err = cmdenv.Selected(ctx, from, args[1:])
+		if err != nil {
+			return err
+		}
+		args = args[:1]
+	case f.by == "":
+		if q.Other, err = cmdenv.Selected(ctx, from, args[1:]); err != nil {
+			return err
+		}
+		args = args[:1]
+	default:
+		q.By = strings.Split(f.by, ",")
+	}
+	if q.Selection, err = cmdenv.Selected(ctx, from, args); err != nil {
+		return err
+	}
+	for _, name := range q.By {
+		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
+			return cmdenv.Usagef("--by %s", selection.NoKeyOfRuns(name))
+		}
+	}
+	r, err := results.Of(ctx, from, q)
+	if errors.Is(err, difference.ErrSides) { // another setup of a named store may be the missing side
+		a.NoteOtherBuilds(ctx, from, q.Selection, q.Other)
+	}
+	if err != nil {
+		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
+	}
+	a.WarnOfUnmatched(ctx, from, r.Missing)
+	a.WarnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
+	cmdenv.NoteAge(r.Verdict, r.Until)
+	err = printComparison(a, ctx, from, q, r, f)
+	if err != nil {
+		return err
+	}
+	if len(q.Criteria.Thresholds) > 0 {
+		a.WarnOfThresholds(r.Verdict)
+	}
+	if f.asJSON || f.layout == "markdown" { // these usually go to a file, so the error is all that a log has
+		return r.Err()
+	}
+	return withoutResults(r)
+}
+
+// withoutResults returns the error of a comparison. That of a regression names only the thresholds, because the table has the results.
+func withoutResults(r *results.Result) error {
+	if !errors.Is(r.Err(), results.ErrRegression) || errors.Is(r.Err(), experiment.ErrViolated) {
+		return r.Err()
+	}
+	var exceeded []string
+	for _, result := range r.Verdict.Gate.With(gate.Regressed) {
+		exceeded = append(exceeded, result.Threshold.String())
+	}
+	return fmt.Errorf("%w: %s", results.ErrRegression, strings.Join(slices.Compact(exceeded), ", "))
+}
+
+func printComparison(a *cmdenv.App, ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, f compareFlags) error {
+	if f.asJSON {
+		err := r.AddSearches(ctx, from, q)
+		if err != nil {
+			return err
+		}
+		return terminal.WriteJSON(a.Json, terminal.NewDifferences(r.Differences, r.ForJSON()))
+	}
+	choice, err := a.Lead(ctx, from, q, r, a.Stdout, f.layout)
+	if err != nil {
+		return err
+	}
+	terminal, err := TerminalFor(a, ctx, from, q, r, choice)
+	if err != nil {
+		return err
+	}
+	if f.layout == "markdown" {
+		return terminal.MarkdownDifferences(a.Stdout, r.Differences, r.Comparison)
+	}
+	page := a.Page(a.AllNotes || q.Explain || len(q.Criteria.Metrics)+len(q.Criteria.Thresholds) > 0)
+	err = terminal.PrintDifferences(page, r.Differences, r.Comparison)
+	if err != nil || len(q.Require) == 0 {
+		return err
+	}
+	return tables.PrintTargets(page, r.Targets)
+}

@@ -1,0 +1,105 @@
+package reportcmd
+
+import (
+	"fmt"
+	"math"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// listedExperiments is the number of experiments that a terminal shows without last:N.
+const listedExperiments = 20
+
+// ExperimentsDocument is the JSON output of `experiments`.
+type ExperimentsDocument struct {
+	Version int    `json:"version"`
+	Archive string `json:"archive"`
+	*results.Listing
+}
+
+func Experiments(a *cmdenv.App) *cobra.Command {
+	var all, asJSON bool
+	cmd := &cobra.Command{
+		Use:   "experiments [SELECT]",
+		Short: "List experiments with their findings",
+		Long: `List experiments with their start time, what they measured, and their finding.
+An experiment holds the runs of one benchmark, suite, gate, capacity search,
+bisection step or import. Unless it is complete, the list gives its state:
+failed, interrupted, running, imported, or unknown if it cannot be read.
+Each entry has the endpoints, labels and options that you gave. If experiments
+of one workload differ in a version or a parameter, their entries name it.
+
+SELECT is a selection, as in ` + "`benchctl runs`" + `. An experiment is listed if any of its
+runs matches, and its finding is about all of its runs. The oldest comes first.
+A terminal shows as many of the 20 newest experiments as fit, unless you pass
+--all. With the term last:N, the list has the N newest.`,
+		Example: `  benchctl experiments
+  benchctl experiments raftembed since:30d
+  benchctl experiments last:100`,
+		Args:        cobra.ArbitraryArgs,
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			defer cmdenv.CollectRarely()()
+			from, err := a.ReadArchive(cmd.Context())
+			if err != nil {
+				return err
+			}
+			defer from.Close()
+			expression, err := cmdenv.Selected(cmd.Context(), from, args)
+			if err != nil {
+				return err
+			}
+			most := listedExperiments
+			if all || asJSON || !a.OnTerminal() {
+				most = math.MaxInt32
+			}
+			list, err := results.List(cmd.Context(), from, expression, most)
+			if err != nil {
+				return a.ExplainNoRuns(cmd.Context(), from, err)
+			}
+			a.WarnOfUnmatched(cmd.Context(), from, list.Missing)
+			if asJSON {
+				err = terminal.WriteJSON(a.Json, ExperimentsDocument{terminal.DocumentVersion, a.ArchivePath, list})
+			} else {
+				page := a.Page(all || expression.Last() > 0)
+				page.DefaultWidth = cmdenv.UsualWidth // an entry has several lines anyway
+				list.Experiments, err = printExperiments(page, list.Experiments)
+			}
+			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
+				note := fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)
+				tables.Notes(a.Stderr, "·", []string{note})
+			}
+			return err
+		},
+	}
+	cmdenv.AllFlag(cmd, &all)
+	cmdenv.JsonFlag(cmd, &asJSON)
+	return cmd
+}
+
+// printExperiments prints the newest experiments that fit a page, and returns them.
+func printExperiments(page cmdenv.ScreenOutput, list []results.Listed) ([]results.Listed, error) {
+	for ; ; list = list[1:] {
+		var text strings.Builder
+		err := ExperimentTable(list, page.Width(), page.CompleteCommands).Write(&text)
+		if err != nil {
+			return nil, err
+		}
+		if len(list) <= 1 || page.Height() == 0 || strings.Count(text.String(), "\n") <= page.Height() {
+			_, err = fmt.Fprint(page, text.String())
+			return list, err
+		}
+	}
+}
+
+// ExperimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
+func ExperimentTable(list []results.Listed, width int, complete func(string) string) tables.Table {
+	return cmdenv.DescribedExperiments(list, width, complete, cmdenv.DescribeExperiment)
+}

@@ -1,0 +1,127 @@
+package reportcmd
+
+import (
+	"context"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+func History(a *cmdenv.App) *cobra.Command {
+	var layout, margin string
+	var metrics, failOn, accept []string
+	var strict, all, asJSON bool
+	cmd := &cobra.Command{
+		Use:   "history [SELECT]",
+		Short: "Say when results changed, by how much, and what else changed then",
+		Long: `List the changes of the selected results, with lasting regressions first. Each has
+its date, its size, the movement of the other stores, and what else changed then.
+The first change gets a table. Without a clear change, the table compares the
+first and the newest results. Sizings get a table of their verdicts.
+
+--notes adds the other tables, the confidence intervals, a command that compares
+before and after each change, and a line for each experiment.
+
+A result is the value of a series in one experiment, as in its report; --fail-on
+always takes the median. A level is the value at which consecutive results stay
+between two changes. Two experiments with repeats can show a change. A change
+that all stores share needs 8 results, and so does --fail-on. If nothing changed,
+the chance that the command lists any change is below 5 %.
+
+--fail-on exits with code 6 while results are clearly worse than a reference
+level, and beyond a threshold. The reference is the best level that lasted for
+8 results, or the last one that you accepted with history accept. Write
+thresholds as for compare. The exit code is 1 if the newest result is missing
+or invalid, if there are too few results, or if nothing of the newest selected
+experiment can be judged. It is 7 if one of the newest runs failed verification.
+A series that is measured together with a setup named baseline is judged by its
+ratio to that setup.`,
+		Example: `  benchctl history
+  benchctl history store:etcd since:2026-01-01 --margin 10%
+  benchctl history --fail-on 'p99>+20%' --format markdown`,
+		Args:        cobra.ArbitraryArgs,
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			cmdenv.PostponeGC()
+			if err := cmdenv.CheckGateFlags(failOn, accept, strict, layout, asJSON); err != nil {
+				return err
+			}
+			criteria, err := cmdenv.GateCriteria(margin, metrics, failOn, accept)
+			if err != nil {
+				return err
+			}
+			criteria.FailOnInconclusive = strict
+			return history(a, cmd.Context(), args, criteria, layout, all, asJSON)
+		},
+	}
+	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest results are clearly worse, and beyond `THRESHOLD` (repeatable)")
+	cmd.Flags().StringVar(&margin, "margin", "", "do not list changes smaller than `PERCENT`; print only their number (default 5%)")
+	cmdenv.FormatFlag(cmd, &layout)
+	cmdenv.AcceptFlag(cmd.Flags(), &accept)
+	cmdenv.InconclusiveFlag(cmd.Flags(), &strict)
+	cmdenv.MetricFlag(cmd, &metrics, "also search")
+	cmdenv.AllFlag(cmd, &all)
+	a.NotesFlag(cmd)
+	cmdenv.JsonFlag(cmd, &asJSON)
+	cmd.AddCommand(acceptCommand(a), withdrawCommand(a))
+	return cmd
+}
+
+func readHistory(a *cmdenv.App, ctx context.Context, words []string, criteria difference.Criteria, withSearches bool) (*results.History, error) {
+	from, err := a.ReadArchive(ctx)
+	if err != nil {
+		return nil, err
+	}
+	defer from.Close()
+	expression, err := cmdenv.Selected(ctx, from, words)
+	if err != nil {
+		return nil, err
+	}
+	h, err := results.HistoryOf(ctx, from, expression, criteria)
+	if err == nil && withSearches {
+		err = h.AddSearches(ctx, from, expression, criteria)
+	}
+	if err != nil {
+		return nil, a.ExplainNoRuns(ctx, from, err)
+	}
+	a.WarnOfUnmatched(ctx, from, h.Missing)
+	return h, nil
+}
+
+func history(a *cmdenv.App, ctx context.Context, words []string, criteria difference.Criteria, layout string, all, asJSON bool) error {
+	h, err := readHistory(a, ctx, words, criteria, asJSON)
+	if err != nil {
+		return err
+	}
+	cmdenv.NoteAge(h.Verdict, h.Until)
+	setAcceptCommands(a, h.History, criteria)
+	for _, c := range h.Changes {
+		if c.ExtraMetric != "" {
+			c.AddFlags(" --metric " + c.ExtraMetric)
+		}
+		c.AddFlags(a.ArchiveFlag())
+	}
+	t := terminal.Terminal{More: "--notes"}
+	t.Plot = "benchctl plot history" + format.If(h.Selection != "", " "+escape.Shell(h.Selection)) + a.ArchiveFlag()
+	if a.AllNotes {
+		t.More = ""
+	}
+	switch document := terminal.NewHistory(h.History); {
+	case asJSON:
+		err = terminal.WriteJSON(a.Json, document)
+	case layout == "markdown":
+		err = t.MarkdownHistory(a.Stdout, document)
+	default:
+		err = t.PrintHistory(a.Page(all || a.AllNotes), document)
+	}
+	if err != nil {
+		return err
+	}
+	return h.Err()
+}

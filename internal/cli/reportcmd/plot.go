@@ -1,0 +1,250 @@
+package reportcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/plotting"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// plotFlags holds the flags of `plot`.
+type plotFlags struct {
+	output, from, format            string
+	look                            chartStyle
+	options                         plotpkg.Options
+	metrics, serverMetrics, require []string
+	names                           []string
+}
+
+func Plot(a *cmdenv.App) *cobra.Command {
+	var f plotFlags
+	cmd := &cobra.Command{
+		Use:   "plot KIND|all [SELECT] [-o FILE|DIR]",
+		Short: "Draw a chart: " + strings.Join(mainKinds, ", ") + " and more",
+		Long: `Draw a chart of runs into KIND.png, or with -o as SVG, PNG or PDF.
+
+` + kindsHelp() + `
+SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
+If it has several workloads, the chart shows the experiment that a report begins
+with, or else the workload that has all named stores and to which KIND applies.
+` + cmdenv.SidesHelp + `
+
+` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
+explains why it skipped the others.
+
+A chart with more than six panels (nine in a history), more than six lines in a
+panel, or more bars than fit a page is split into parts. FILE holds all parts,
+below each other. With --preset slide, it holds only the first, whose text shrinks
+until all its rows fit. Later slides, and parts that FILE cannot hold, get files
+of their own, such as cdf-part2.svg.
+
+Every chart file records the runs that it was drawn from. --from CHART replaces
+KIND and SELECT: it redraws that chart from the same runs in the archive, with any
+changes that other flags make. Without -o, it overwrites CHART.`,
+		Example: `  benchctl plot threads
+  benchctl plot throughput workload:create-set-delete op:create,set -o writes.pdf
+  benchctl plot sweep workload:read-write --over reads -o reads.svg
+  benchctl plot verdict --by store --vs etcd workload:create-set-delete
+  benchctl plot stores zookeeper,etcd --name etcd=Today --title Options --preset slide
+  benchctl plot all -o charts
+  benchctl plot --from reads.svg --dark --size 1280x720 -o reads.png`,
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		Args: func(cmd *cobra.Command, args []string) error {
+			if f.from != "" {
+				return nil // RunE checks the arguments
+			}
+			return cobra.MinimumNArgs(1)(cmd, args)
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			switch {
+			case f.from != "" && len(args) > 0:
+				return cmdenv.Usagef("--from %s already determines the chart kind and the runs: remove %q", f.from, strings.Join(args, " "))
+			case f.from == "" && args[0] == cmdenv.EveryKind:
+				return plotAll(a, cmd, strings.Join(args[1:], " "), &f)
+			case f.format != "":
+				return cmdenv.Usagef("--format applies only to `benchctl plot all`: for one chart, the file extension sets the format")
+			case f.from == "":
+				return plot(a, cmd, chart.Provenance{Kind: args[0], Selection: strings.Join(args[1:], " ")}, &f)
+			}
+			drawn, err := f.restore(cmd.Flags())
+			if err != nil {
+				return err
+			}
+			return plot(a, cmd, drawn, &f)
+		},
+	}
+	cmd.Flags().StringVarP(&f.output, "output", "o", "",
+		"write to `FILE` (.svg, .png or .pdf), or for plot all to a directory (default KIND.png, or charts)")
+	cmd.Flags().StringVar(&f.format, "format", "", "file `FORMAT` for plot all: svg, png or pdf (default svg)")
+	cmd.Flags().StringVar(&f.from, "from", "", "redraw `CHART` from the runs recorded in it")
+	cmd.Flags().StringVar(&f.options.Over, "over", "",
+		"for sweep and tradeoff, the parameter `NAME`, threads, nodes or option.NAME to plot over; for grid, two "+
+			"of them as X,Y; for history, a label or key to plot over instead of time")
+	cmd.Flags().StringVar(&f.options.By, "by", "",
+		"for verdict, group the runs by `KEY`, or by several keys separated by commas (default: the first key "+
+			"that varies); for history, draw every setup, the stores in one setup, a line for each number of threads, "+
+			"or the lines that changed (setup, store, threads or series; default: setup)")
+	cmd.Flags().StringVar(&f.options.Versus, "vs", "",
+		"for verdict and grid, use the group with this `VALUE`, such as a store, as the baseline")
+	cmdenv.MarginFlag(cmd, &f.options.Margin)
+	cmd.Flags().Lookup("margin").Usage += "; for history, mark only changes of at least that size"
+	cmd.Flags().IntVar(&f.options.Change, "change", 0, "for history, draw only the `N`th change that benchctl history lists")
+	cmdenv.MetricFlag(cmd, &f.metrics, "draw")
+	cmd.Flags().StringArrayVar(&f.require, "require", nil,
+		"draw `TARGET`, such as 'p99<50ms', and say who meets it (repeatable; default: the targets of the runs' "+
+			"experiment)")
+	cmd.Flags().StringSliceVar(&f.serverMetrics, "server-metric", nil,
+		"for timeline, draw the server metrics with these `NAMES`, such as backend_commits, instead of resource "+
+			"usage")
+	cmd.Flags().BoolVar(&f.options.Published, "published", false, "add published results for the same workload")
+	cmd.Flags().BoolVar(&f.options.Floor, "floor", false,
+		"for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies "+
+			"as multiples of it")
+	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
+	cmdenv.NameFlag(cmd, &f.names)
+	f.look.flags(cmd.Flags())
+	return cmd
+}
+
+// plot draws one chart. `asked` has its kind and selection or, with --from, all that the file records.
+func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlags) error {
+	ctx := cmd.Context()
+	given := cmd.Flags().Changed
+	chosen, needs, err := f.chart(asked, given)
+	if err != nil {
+		return err
+	}
+	theme, err := f.look.chartTheme()
+	if err != nil {
+		return err
+	}
+	file := cmp.Or(f.output, defaultPlotFile(asked.Kind))
+	err = cmdenv.CheckOutput("-o", f.output)
+	if err != nil {
+		return err
+	}
+	format, err := chart.ParseFormat(file)
+	if err != nil {
+		return &cmdenv.UsageError{Err: err}
+	}
+	from, err := a.ReadArchive(ctx)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	write := func(figure chart.Figure) error {
+		err := f.look.apply(&figure, given)
+		if err != nil {
+			return err
+		}
+		AddProvenance(&figure, asked.Selection, f.look.given(given))
+		if asked.Picture != 0 {
+			return redrawPart(a, figure, asked, file, format, theme)
+		}
+		_, err = WritePictures(a, a.WriterFor(f.output), figure, file, format, theme)
+		return err
+	}
+	runs, err := SelectChartRuns(a, ctx, from, asked, f.from, needs)
+	if err != nil {
+		return err
+	}
+	ctx, err = a.WithSides(ctx, from, runs.Expression, f.names, runs.IDs, asked.Options)
+	if err != nil {
+		return err
+	}
+	runs.AsInDeck = chosen.Name != asked.Kind
+	notes, err := runs.Draw(ctx, chosen, write)
+	if errors.Is(err, plotting.ErrOtherNumbers) {
+		return fmt.Errorf("%w; plot the chart without --from", err)
+	}
+	if err != nil {
+		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
+	}
+	tables.Notes(a.Stderr, "·", notes.Omissions)
+	tables.Notes(a.Stderr, "!", notes.Warnings)
+	return nil
+}
+
+// chart checks the flags of a kind, and returns the chart to draw and the data that it needs.
+func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) (chosen plotpkg.Chosen, needs difference.Needs, err error) {
+	chosen, known := plotting.FindKind(asked.Kind)
+	if !known {
+		return chosen, needs, unknownKind(asked.Kind)
+	}
+	err = checkKindFlags(chosen.Kind, given)
+	if err != nil {
+		return chosen, needs, err
+	}
+	options := f.options
+	options.Metric = strings.Join(f.metrics, ",")
+	options.ServerMetric = strings.Join(f.serverMetrics, ",")
+	options.Basis = asked.Basis
+	chosen, needs, err = plotting.WithOptions(chosen, options)
+	if err != nil {
+		return chosen, needs, cmdenv.Usagef("--metric: %v", err)
+	}
+	needs.Targets = strings.Join(f.require, "\n")
+	needs.Listed = f.from != ""
+	return chosen, needs, nil
+}
+
+// JudgedWorkload returns the only workload of a comparison, with the verdict of its gate.
+func JudgedWorkload(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (*conclusion.Workload, error) {
+	l, err := plotting.OnlyWorkload(c)
+	if err != nil {
+		return nil, err
+	}
+	return l, cmdenv.AsRequireError(results.JudgeGates(ctx, from, c))
+}
+
+// SelectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
+func SelectChartRuns(a *cmdenv.App,
+	ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs difference.Needs,
+) (*plotting.Runs, error) {
+	expression, err := cmdenv.Selected(ctx, from, []string{of.Selection})
+	if err != nil {
+		return nil, err
+	}
+	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file, LeftOut: of.LeftOut}
+	if file == "" {
+		r.Warn = func(absent []string) { tables.Notes(a.Stderr, "!", absent) }
+		var unmatched []selection.Missing
+		r.IDs, unmatched, err = reader.Find(ctx, from, expression)
+		if err != nil {
+			return nil, a.ExplainNoRuns(ctx, from, err)
+		}
+		a.WarnOfUnmatched(ctx, from, unmatched)
+		a.NoteOtherBuilds(ctx, from, expression)
+		return r, nil
+	}
+	var missing []string
+	r.IDs, missing, err = from.Identified(ctx, of.Runs)
+	if err != nil {
+		return nil, err
+	}
+	if len(missing) > 0 {
+		return nil, fmt.Errorf(
+			"%s has %d of the %d runs that %s was drawn from (%s is missing): use --archive to choose an archive that"+
+				" has them all",
+			a.ArchivePath, len(r.IDs), len(of.Runs), file, missing[0])
+	}
+	if !needs.Alone {
+		r.IDs, err = withUnfinished(ctx, from, r.IDs, expression)
+	}
+	return r, err
+}

@@ -1,0 +1,152 @@
+package reportcmd
+
+import (
+	"cmp"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/pflag"
+
+	"github.com/benchctl/benchctl/internal/cli/buildinfo"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// PresetFlag adds the flag that selects a preset.
+func PresetFlag(flags *pflag.FlagSet, preset *string) {
+	flags.StringVar(preset, "preset", "", "size the chart and its text for `USE`: slide (16:9, 1280x720) or column (of a document)")
+}
+
+// WithPreset returns the named preset, or the theme if the name is empty.
+func WithPreset(theme chart.Theme, name string) (chart.Theme, error) {
+	if name == "" {
+		return theme, nil
+	}
+	preset, ok := cmdenv.Presets[name]
+	if !ok {
+		return theme, cmdenv.Usagef("invalid --preset %q: want slide or column", name)
+	}
+	return preset, nil
+}
+
+// chartStyle holds the flags that control a chart's appearance.
+type chartStyle struct {
+	preset, theme, size, title, yRange string
+	dark, xLog, yLog                   bool
+}
+
+// lookFlags names the appearance flags, which are recorded in the chart file.
+var lookFlags = []string{"preset", "theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
+
+func (l *chartStyle) flags(flags *pflag.FlagSet) {
+	PresetFlag(flags, &l.preset)
+	flags.StringVar(&l.theme, "theme", "slide", "chart `THEME` if there is no --preset: slide or page")
+	flags.BoolVar(&l.dark, "dark", false, "use a dark background")
+	flags.StringVar(&l.size, "size", "", "chart size in points, as `WIDTHxHEIGHT`, such as 1280x720; a PNG has two pixels per point")
+	flags.StringVar(&l.title, "title", "", "replace the chart's `TITLE`")
+	flags.BoolVar(&l.xLog, "x-log", false, "use a logarithmic x axis (=false forces a linear one)")
+	flags.BoolVar(&l.yLog, "y-log", false, "use logarithmic y axes (=false forces linear ones)")
+	flags.StringVar(&l.yRange, "y-range", "", "limit the y axis to `FROM..TO`, such as 0..5000, or 1ms..1s for latencies")
+}
+
+// The limits of a chart's width and height, in points.
+var (
+	leastSize    = 240
+	greatestSize = limits.ChartSize.Int()
+)
+
+// chartTheme returns the theme that the flags select.
+func (l *chartStyle) chartTheme() (chart.Theme, error) {
+	theme, ok := cmdenv.Themes[l.theme]
+	if !ok {
+		return theme, cmdenv.Usagef("invalid --theme %q: want slide or page", l.theme)
+	}
+	theme, err := WithPreset(theme, l.preset)
+	if err != nil {
+		return theme, err
+	}
+	if l.dark {
+		theme = theme.Dark()
+	}
+	if l.size == "" {
+		return theme, nil
+	}
+	width, height, _ := strings.Cut(l.size, "x")
+	w, errW := strconv.Atoi(width)
+	h, errH := strconv.Atoi(height)
+	if errW != nil || errH != nil || min(w, h) < leastSize || max(w, h) > greatestSize {
+		return theme, cmdenv.Usagef("--size %q: write WIDTHxHEIGHT in points, such as 1280x720, each from %d to %d", l.size, leastSize, greatestSize)
+	}
+	return theme.Sized(float64(w), float64(h)), nil
+}
+
+// apply sets a figure's title and axes from the flags.
+func (l *chartStyle) apply(figure *chart.Figure, given func(flag string) bool) error {
+	if l.title != "" {
+		figure.Title = l.title
+	}
+	axes := chart.Axes{Y: l.yRange}
+	if given("x-log") {
+		axes.XLog = &l.xLog
+	}
+	if given("y-log") {
+		axes.YLog = &l.yLog
+	}
+	if err := figure.SetAxes(axes); err != nil {
+		return &cmdenv.UsageError{Err: err}
+	}
+	return nil
+}
+
+// given returns the flags that were set, for recording in the chart file.
+func (l *chartStyle) given(given func(flag string) bool) map[string]string {
+	values := map[string]string{
+		"preset": l.preset, "theme": l.theme, "dark": strconv.FormatBool(l.dark), "size": l.size, "title": l.title,
+		"x-log": strconv.FormatBool(l.xLog), "y-log": strconv.FormatBool(l.yLog), "y-range": l.yRange,
+	}
+	for _, name := range lookFlags {
+		if !given(name) {
+			delete(values, name)
+		}
+	}
+	return values
+}
+
+// program returns the name and version that are recorded in generated files.
+func program() string {
+	return "benchctl " + cmdenv.BuildVersion() + ", commit " + cmp.Or(buildinfo.Read().Commit, "unknown")
+}
+
+// AddProvenance adds the program version, the selection and the appearance flags to a figure's
+// provenance.
+func AddProvenance(figure *chart.Figure, selected string, look map[string]string) {
+	if expression, err := selection.Parse(selected); err == nil {
+		selected = expression.String() // without the secrets in labels
+	}
+	p := &figure.Provenance
+	p.Program, p.Selection = program(), selected
+	for name, value := range look {
+		if p.Options == nil {
+			p.Options = map[string]string{}
+		}
+		p.Options[name] = value
+	}
+}
+
+// ReadChart reads the provenance recorded in a chart file.
+func ReadChart(path string) (chart.Provenance, error) {
+	file, err := os.Open(path)
+	if err != nil {
+		return chart.Provenance{}, fmt.Errorf("read the chart: %w", err)
+	}
+	defer file.Close()
+	p, err := chart.ReadProvenance(file)
+	if err != nil {
+		return p, fmt.Errorf("%s: %w", path, err)
+	}
+	return p, nil
+}

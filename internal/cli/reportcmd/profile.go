@@ -1,0 +1,208 @@
+package reportcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/model/profiles"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+func Profile(a *cmdenv.App) *cobra.Command {
+	var dir string
+	cmd := &cobra.Command{
+		Use:   "profile [SELECT] -o DIR",
+		Short: "Write the servers' profiles for go tool pprof",
+		Long: `Write the profiles that ` + "`benchctl run --profile`" + ` captured, and print the commands
+that open them. SELECT is a selection, as in ` + "`benchctl runs`" + `.
+
+Each series gets a directory, with one file for each phase and kind of profile.
+A file holds the sum over the nodes and the mean over the repeats. If several
+series have the same store, nodes and threads, the printed commands compare the
+later ones with the first, using pprof's -diff_base. Java Flight Recorder files
+are written unmerged, one for each run, phase and node.`,
+		Example:     `  benchctl profile store:etcd profile:cpu+heap -o profiles`,
+		Args:        cobra.ArbitraryArgs,
+		Annotations: map[string]string{cmdenv.Selects: "yes"},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if dir == "" {
+				return cmdenv.Usagef("name the output directory with -o DIR")
+			}
+			ctx := cmd.Context()
+			from, err := a.ReadArchive(ctx)
+			if err != nil {
+				return err
+			}
+			defer from.Close()
+			expression, err := cmdenv.Selected(ctx, from, args)
+			if err != nil {
+				return err
+			}
+			c, err := reader.Select(ctx, from, expression, difference.Needs{Lost: true, Alone: true})
+			if err != nil {
+				return a.ExplainNoRuns(ctx, from, err)
+			}
+			a.WarnOfUnmatched(ctx, from, c.Missing)
+			w := profileFiles{App: a, dir: dir, taken: map[string]bool{}}
+			for _, l := range c.Workloads {
+				if err := w.workload(ctx, from, l); err != nil {
+					return err
+				}
+			}
+			if len(w.taken) == 0 {
+				return errors.New("the selected complete runs have no profiles: capture some with `benchctl run --store etcd --profile cpu,heap`; " +
+					"pruning deletes them")
+			}
+			return nil
+		},
+	}
+	cmd.Flags().StringVarP(&dir, "output", "o", "", "write to the directory `DIR`")
+	return cmd
+}
+
+// profileFiles writes profiles to a directory tree.
+type profileFiles struct {
+	*cmdenv.App
+	dir   string
+	taken map[string]bool // the directory and file paths that are already in use
+}
+
+// workload writes the profiles of each series of a workload.
+func (w profileFiles) workload(ctx context.Context, from *archive.Archive, l *comparison.Workload) error {
+	type subject struct {
+		store, phase, kind string
+		nodes, threads     int
+	}
+	bases := map[subject]string{}
+	for _, s := range l.Series {
+		groups, err := profilesOf(ctx, from, s)
+		if err != nil {
+			return err
+		}
+		if len(groups) == 0 {
+			continue
+		}
+		dir := w.path(filepath.Join(w.dir, format.FileName(l.Name)), shortName(l, s), "")
+		if err := os.MkdirAll(dir, 0o777); err != nil {
+			return err
+		}
+		fmt.Fprintf(w.Stdout, "# %s: %s\n", l.Ref(), s.Name)
+		for _, group := range groups {
+			first := group[0]
+			if first.Format == profiles.JFR {
+				if err := w.recordings(dir, group); err != nil {
+					return err
+				}
+				continue
+			}
+			mean, err := profiles.Mean(group)
+			if err != nil {
+				return err
+			}
+			path, err := w.WriteOwn(w.path(dir, first.Phase+"."+first.Kind, ".pb.gz"), cmdenv.Writing(mean))
+			if err != nil {
+				return err
+			}
+			of, diff := subject{s.Store, first.Phase, first.Kind, s.Rows[0].Nodes, s.Rows[0].Threads}, ""
+			if base, ok := bases[of]; ok {
+				diff = "-diff_base " + escape.Shell(base) + " "
+			} else {
+				bases[of] = path
+			}
+			fmt.Fprintf(w.Stdout, "go tool pprof -top %s%s\n", diff, escape.Shell(path))
+		}
+	}
+	return nil
+}
+
+// shortName names a series by its store, and by the values that distinguish it from the
+// store's other series.
+func shortName(l *comparison.Workload, s *comparison.Series) string {
+	name := strings.ReplaceAll(s.Store, "/", "-") // a named cluster
+	for i, key := range l.Keys {
+		differs := func(other *comparison.Series) bool { return other.Store == s.Store && other.Values[i] != s.Values[i] }
+		if s.Values[i] != "" && slices.ContainsFunc(l.Series, differs) {
+			name += "_" + selection.Short(key) + "-" + filepath.Base(s.Values[i])
+		}
+	}
+	return name
+}
+
+// recordings writes Java Flight Recorder files. It decompresses them, because Java's tools
+// cannot read compressed recordings.
+func (w profileFiles) recordings(dir string, group []record.Profile) error {
+	for _, p := range group {
+		path := w.path(dir, fmt.Sprintf("%s.run-%d.%s", p.Phase, p.RunID, p.Node), ".jfr")
+		path, err := w.StreamOwn(path, func(to io.Writer) error {
+			_, err := limits.RecordingSize.Gunzip(to, p.Data)
+			return err
+		})
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(w.Stdout, "jfr summary", escape.Shell(path))
+	}
+	return nil
+}
+
+// path returns a path in dir that this command has not used yet.
+func (w profileFiles) path(dir, name, extension string) string {
+	stem := filepath.Join(dir, format.FileName(name))
+	path := stem + extension
+	for n := 2; w.taken[path]; n++ {
+		path = fmt.Sprintf("%s-%d%s", stem, n, extension)
+	}
+	w.taken[path] = true
+	return path
+}
+
+// profilesOf returns the profiles of a series' selected phases, grouped by phase and kind.
+func profilesOf(ctx context.Context, from *archive.Archive, s *comparison.Series) (groups [][]record.Profile, err error) {
+	var ids []int64
+	var phases []string
+	for _, row := range s.Rows {
+		if len(row.Setup.Profile) > 0 && !slices.Contains(ids, row.ID) {
+			ids = append(ids, row.ID)
+		}
+		if !slices.Contains(phases, row.Phase) {
+			phases = append(phases, row.Phase)
+		}
+	}
+	if len(ids) == 0 {
+		return nil, nil
+	}
+	all, err := from.Profiles(ctx, ids...)
+	if err != nil {
+		return nil, err
+	}
+	for _, phase := range phases {
+		byKind := map[string][]record.Profile{}
+		for _, p := range all {
+			if p.Phase == phase {
+				byKind[p.Kind] = append(byKind[p.Kind], p)
+			}
+		}
+		for _, kind := range slices.Sorted(maps.Keys(byKind)) {
+			groups = append(groups, byKind[kind])
+		}
+	}
+	return groups, nil
+}

@@ -1,0 +1,180 @@
+package runcmd
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	bisectpkg "github.com/benchctl/benchctl/internal/app/bisect"
+	"github.com/benchctl/benchctl/internal/app/runner"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+func Bisect(a *cmdenv.App) *cobra.Command {
+	f := &bisectFlags{}
+	cmd := &cobra.Command{
+		Use:   "bisect WORKLOAD --store NAME --repo DIR --good REV --bad REV --build COMMAND --binary PATH | bisect WORKLOAD --store NAME --binaries FILES",
+		Short: "Find the commit that changed a metric",
+		Long: `Find the commit that changed a metric, by building and measuring commits.
+
+benchctl first compares the two ends, --good and --bad. It then narrows the range
+by comparing a commit in between with both ends. Finally, it compares the
+remaining commit with its parent. If that does not confirm the commit, the result
+is a range. Run the same command again to resume. See docs/guides/regressions.md.
+
+The exit code is 6 if the bad end is significantly worse than the good end.`,
+		Example: `  benchctl bisect compact-under-load --store etcd --repo etcd --good v3.5.15 --bad v3.5.16 \
+      --build 'make build' --binary bin/etcd --metric p99
+  benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd --metric 'set p50'`,
+		Args: cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			f.archived = archivedWorkloads(a, cmd.Context())
+			request, err := f.request(args[0], cmd.Flags().Changed)
+			if err != nil {
+				return err
+			}
+			noteOrigins(a, f.archived, request.Spec.Workloads)
+			return bisect(a, cmd.Context(), f, request)
+		},
+	}
+	f.registerBisect(cmd)
+	a.RegisterKube(cmd.Flags())
+	return cmd
+}
+
+// bisect runs a bisection and prints its result, or prints its plan in a dry run.
+func bisect(a *cmdenv.App, ctx context.Context, f *bisectFlags, request bisectpkg.Request) (err error) {
+	x, shown := newExecution(a, &f.RunFlags), &cmdenv.LineSet{}
+	warn := x.runner.Warn
+	x.runner.Warn = func(text string) { shown.Once(text, warn) }
+	x.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
+		_, err := x.observe(ctx, job)
+		p := NewProgress(x.console, job.Plan, a.ArchivePath)
+		p.verbose = a.Verbose
+		return stepProgress{p, shown}, err
+	}
+	request.Progress = func(line string) { fmt.Fprintln(x.console, line) }
+	request.Status = func(text string) {
+		x.console.Clear() // the progress bar of the previous step
+		x.console.Status("%s", text)
+	}
+	request.Resuming = func(steps int) {
+		fmt.Fprintf(x.console, "resuming from %s in %s; pass --fresh to start again\n", format.Count(steps, "step"), a.ArchivePath)
+	}
+	b, err := bisectpkg.Prepare(ctx, x.runner, request)
+	if errors.Is(err, runner.ErrRejected) {
+		return &cmdenv.UsageError{Err: f.attributeToFlag(request.Spec, err)}
+	} else if err != nil {
+		return err
+	}
+	defer func() { err = errors.Join(err, b.Close()) }()
+	if f.dryRun {
+		return printBisectionPlan(a, b.Plan(), f.asJSON)
+	}
+	result, err := b.Run(ctx)
+	if x.console.Clear(); result == nil {
+		return err
+	}
+	if result.Details != "" {
+		result.Details += a.ArchiveFlag()
+	}
+	err = errors.Join(err, printBisection(a, result, f), plotBisection(a, result, f))
+	if result.Resumable() {
+		fmt.Fprintln(a.Stderr, "to resume:", a.BisectAgain())
+	}
+	if ctx.Err() != nil {
+		return err
+	}
+	return errors.Join(result.Err(), err)
+}
+
+func printBisectionPlan(a *cmdenv.App, plan bisectpkg.Plan, asJSON bool) error {
+	if asJSON {
+		return terminal.WriteJSON(a.Json, plan)
+	}
+	total := time.Duration(float64(plan.FewestRuns) * plan.RunSeconds * float64(time.Second))
+	takes := "about " + Roughly(total) + " plus the builds"
+	if plan.DurationUnknown {
+		takes = UnknownDuration
+	}
+	fmt.Fprintf(a.Stdout, "%s\na large change needs %s, %s; a small one needs more\n", plan, format.Count(plan.FewestRuns, "run"), takes)
+	tables.Notes(a.Stdout, "·", plan.Notes)
+	return nil
+}
+
+func printBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) error {
+	switch {
+	case f.asJSON:
+		return terminal.WriteJSON(a.Json, result)
+	case f.layout == "markdown":
+		return result.WriteMarkdown(a.Stdout)
+	}
+	return result.WriteText(a.Stdout)
+}
+
+// plotBisection writes the chart, unless nothing was measured.
+func plotBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) error {
+	figure, err := result.Figure()
+	if errors.Is(err, chart.ErrEmpty) {
+		return nil
+	} else if err != nil {
+		return err
+	}
+	file := cmp.Or(f.plot, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-bisect-"+result.ID+".svg")
+	theme, badPreset := reportcmd.WithPreset(chart.Slide, f.preset)
+	picture, badFormat := chart.ParseFormat(file)
+	if err := errors.Join(badPreset, badFormat); err != nil {
+		return err
+	}
+	reportcmd.AddProvenance(&figure, "label."+bisectpkg.Label+":"+result.ID, nil)
+	_, err = reportcmd.WritePictures(a, a.WriterFor(f.plot), figure, file, picture, theme)
+	return err
+}
+
+// stepProgress shows the runs of a bisection's step only in the status line, unless it is verbose.
+type stepProgress struct {
+	*progress
+	shown *cmdenv.LineSet
+}
+
+func (p stepProgress) ExperimentStarted(id int64, runs []experiment.Run) {
+	if p.verbose {
+		p.progress.ExperimentStarted(id, runs)
+		return
+	}
+	p.showBar(runs)
+}
+
+func (p stepProgress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+	if p.verbose {
+		p.progress.RunEnded(run, id, state, took, failure)
+		return
+	}
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.TimeLeft.End(time.Now(), state == record.Complete)
+}
+
+func (p stepProgress) Left(what string) { p.shown.Once(what, p.progress.Left) }
+
+// bisectionResumed returns how to continue the bisection of which a plan is a step, or "".
+func bisectionResumed(plan *experiment.Plan) string {
+	if id := plan.Labels[bisectpkg.Label]; id != "" {
+		return fmt.Sprintf("this experiment is one step of bisection %s: to continue the bisection, run its `benchctl bisect` command again", id)
+	}
+	return ""
+}

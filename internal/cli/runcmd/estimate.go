@@ -1,0 +1,191 @@
+package runcmd
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file says how long a plan takes, for the dry run and for the progress display.
+
+const UnknownDuration = "duration unknown"
+
+// TotalEstimate adds up the estimates of a plan's runs. Only a capacity search cuts a run short for its budget.
+func TotalEstimate(plan *experiment.Plan, runs []experiment.Run) (total experiment.RunEstimate) {
+	for _, e := range plan.Estimates(runs) {
+		total = total.Add(e)
+	}
+	if budget := budgetOf(plan); plan.Capacity != nil && budget > 0 {
+		total.Typical = min(total.Typical, budget)
+		total.Longest = min(total.Longest, budget)
+	}
+	return total
+}
+
+// budgetOf returns the budget of a whole plan, or 0.
+func budgetOf(plan *experiment.Plan) time.Duration {
+	switch {
+	case plan.Adaptive():
+		return plan.Gate.Budget
+	case plan.Capacity != nil:
+		stores := map[string]bool{}
+		for _, run := range plan.Runs {
+			stores[run.Store] = true
+		}
+		return plan.Capacity.Budget * time.Duration(len(stores))
+	}
+	return plan.Budget
+}
+
+// awaitsFirstRepeat reports whether a budget limits the repeats of a plan, and its scheduler has chosen the
+// needed runs without knowing how long a repeat takes.
+func awaitsFirstRepeat(plan *experiment.Plan, needed []experiment.Run) bool {
+	return (plan.Budget > 0 || plan.Adaptive()) && len(needed) > 0 && needed[0].Repeat == 0
+}
+
+// ExpectedRuns returns those of the needed runs that the plan's budget will allow.
+func ExpectedRuns(plan *experiment.Plan, needed []experiment.Run) []experiment.Run {
+	if !awaitsFirstRepeat(plan, needed) {
+		return needed
+	}
+	return simulateBudget(plan, needed, !plan.Adaptive())
+}
+
+// simulateBudget returns the runs that a plan's stopping rule chooses if each takes its estimated time, and the
+// results are always decided, or never.
+func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided bool) (executed []experiment.Run) {
+	takes := map[int]time.Duration{}
+	for i, e := range plan.Estimates(pending) {
+		takes[pending[i].Position] = e.Typical
+	}
+	var archived []record.Run
+	var now time.Time
+	for {
+		var next []experiment.Run
+		if plan.Adaptive() {
+			next = executor.WithinBudget(plan, pending, archived, func(string) bool { return !decided })
+		} else {
+			next = executor.HeadlineRuns(plan, pending, archived, decided)
+		}
+		switch {
+		case len(next) == 0, plan.Adaptive() && next[0].Repeat > 0: // a gate now knows all its durations
+			return append(executed, next...)
+		case plan.Adaptive():
+			next = next[:1]
+		default:
+			next = FirstRepeats(next, next[0].Repeat+1)
+		}
+		for _, run := range next {
+			end := now.Add(takes[run.Position])
+			archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: now, EndedAt: end})
+			now = end
+		}
+		executed = append(executed, next...)
+		last := next[len(next)-1].Position
+		pending = pending[slices.IndexFunc(pending, func(r experiment.Run) bool { return r.Position == last })+1:]
+	}
+}
+
+// FirstRepeats returns those of some runs that belong to the first n repeats.
+func FirstRepeats(runs []experiment.Run, n int) []experiment.Run {
+	return slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return r.Repeat >= n })
+}
+
+// DescribeDuration says how long the expected runs of a plan will take, if that can be known.
+func DescribeDuration(plan *experiment.Plan, total experiment.RunEstimate) string {
+	switch {
+	case total.Known() && plan.StopsEarly() && !plan.Kind().Grows:
+		return "up to about " + Roughly(total.Typical)
+	case total.Known():
+		return "about " + Roughly(total.Typical)
+	case budgetOf(plan) >= total.Typical && budgetOf(plan) > 0:
+		return "up to about " + Roughly(budgetOf(plan))
+	}
+	return UnknownDuration
+}
+
+// describePlannedRuns says how many runs are about to be executed, and how long they will take.
+func describePlannedRuns(plan *experiment.Plan, needed []experiment.Run) string {
+	expected := ExpectedRuns(plan, needed)
+	count := atMost(plan) + formatRunCount(len(needed), len(plan.Runs))
+	if plan.Kind().Grows && len(plan.Runs) > 1 {
+		count = fmt.Sprintf("probably %d of at most %s", len(expected), format.Count(len(plan.Runs), "run"))
+	}
+	return count + ", " + DescribeDuration(plan, TotalEstimate(plan, expected))
+}
+
+// DescribeLeastTime says how long a plan with a budget needs for a verdict, or returns "". If the budget is
+// too small for that, it names one that is enough.
+func DescribeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
+	if !awaitsFirstRepeat(plan, needed) {
+		return ""
+	}
+	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	if plan.Adaptive() {
+		fewest = stats.FirstLookEach
+	}
+	fewest = min(fewest, repeatsOf(plan))
+	required := FirstRepeats(plan.Runs, fewest)
+	least := TotalEstimate(plan, required)
+	if !least.Known() {
+		return ""
+	}
+	text := fmt.Sprintf("it needs about %s for %s", Roughly(least.Typical), format.Count(fewest, "repeat"))
+	allowed := simulateBudget(plan, plan.Runs, false)
+	switch {
+	case len(FirstRepeats(allowed, fewest)) < len(required):
+		enough := design.BudgetFor(fewest, slowestRepeat(plan, required))
+		return text + ", and will probably stop before that: use --budget " + format.ExactDuration(enough)
+	case len(allowed) > len(required):
+		return text + ", and up to " + Roughly(plan.Estimate(allowed)) + " if it goes on"
+	}
+	return ""
+}
+
+func slowestRepeat(plan *experiment.Plan, runs []experiment.Run) (slowest time.Duration) {
+	takes := map[int]time.Duration{}
+	for i, e := range plan.Estimates(runs) {
+		takes[runs[i].Repeat] += e.Typical
+		slowest = max(slowest, takes[runs[i].Repeat])
+	}
+	return slowest
+}
+
+// describeWarmUps says which automatic warm-ups will probably reach their maximum, and how long the
+// needed runs take if all do. It returns "" if there is nothing to add to the estimate.
+func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
+	expected := ExpectedRuns(plan, needed)
+	var stores, lines []string
+	for i, e := range plan.Estimates(expected) {
+		if e.FullWarmUp && !slices.Contains(stores, expected[i].Store) {
+			stores = append(stores, expected[i].Store)
+		}
+	}
+	if len(stores) > 0 {
+		lines = append(lines, "the warm-up will probably reach its maximum on "+strings.Join(stores, ", "))
+	}
+	total := TotalEstimate(plan, expected)
+	longest := Roughly(total.Longest)
+	if budgetOf(plan) == 0 && total.Known() && longest != Roughly(total.Typical) { // a budget is announced as the limit
+		lines = append(lines, "it takes up to "+longest+" if every warm-up reaches its maximum")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// longestDuration returns how long the expected runs take if every automatic warm-up runs to its maximum.
+func longestDuration(plan *experiment.Plan, expected []experiment.Run) time.Duration {
+	total := TotalEstimate(plan, expected)
+	if budgetOf(plan) == 0 {
+		return total.Longest
+	}
+	first := TotalEstimate(plan, FirstRepeats(expected, 1))
+	return min(total.Longest, max(budgetOf(plan), first.Longest, total.Typical))
+}

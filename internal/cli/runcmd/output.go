@@ -1,0 +1,120 @@
+package runcmd
+
+import (
+	"context"
+	"fmt"
+	"path/filepath"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/app/plotting"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// printExperiment prints an experiment's results.
+func printExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) error {
+	var decisions *terminal.Decisions
+	if r.Deciding != nil {
+		decisions = terminal.NewDecisions(*r.Deciding, r.Decided)
+	}
+	switch {
+	case r.Selected == 0:
+		return nil // the experiment ended before its first run
+	case asJSON:
+		return reportcmd.WriteExperiment(a, ctx, from, r.Experiment, r.Comparison, decisions)
+	}
+	choice, err := r.Lead(ctx, from, results.Query{})
+	if err != nil {
+		return err
+	}
+	terminal, err := reportcmd.TerminalFor(a, ctx, from, results.Query{}, r, choice)
+	if err != nil {
+		return err
+	}
+	if decisions == nil {
+		return terminal.PrintWithTargets(a.Screen(), r.Comparison)
+	}
+	err = terminal.PrintDecided(a.Screen(), r.Comparison, decisions)
+	if err != nil {
+		return err
+	}
+	return tables.PrintTargets(a.Screen(), r.Targets)
+}
+
+// plotExperiment draws an experiment's results, choosing the kind of chart by which
+// settings vary.
+func plotExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64, file, preset string) error {
+	theme, err := reportcmd.WithPreset(chart.Slide, preset)
+	if err != nil {
+		return err
+	}
+	picture, err := chart.ParseFormat(file)
+	if err != nil {
+		return &cmdenv.UsageError{Err: err}
+	}
+	needs := plot.NeedsOf(plot.All...)
+	needs.Lost = true
+	c, err := conclusion.OfRead(reader.Experiment(ctx, from, id, needs))
+	if err != nil {
+		return err
+	}
+	if len(c.Workloads) == 0 {
+		return fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+	}
+	load, err := reportcmd.JudgedWorkload(ctx, from, c)
+	if err != nil {
+		return err
+	}
+	kind, options := plot.Fitting(load)
+	figure, err := plotting.FigureOf(ctx, from, kind, load, options)
+	if err != nil {
+		return err
+	}
+	recorded := map[string]string{}
+	if preset != "" {
+		recorded["preset"] = preset
+	}
+	reportcmd.AddProvenance(&figure, "", recorded)
+	_, err = reportcmd.WritePictures(a, cmdenv.WriteNamed, figure, file, picture, theme)
+	return err
+}
+
+// writeHistories writes the evidence for each violation to a file in the archive's
+// directory.
+func writeHistories(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64) error {
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil || len(runs) == 0 {
+		return err
+	}
+	ids := make([]int64, len(runs))
+	for i, run := range runs {
+		ids[i] = run.ID
+	}
+	verdicts, err := from.Verdicts(ctx, ids...)
+	if err != nil {
+		return err
+	}
+	for _, v := range verdicts {
+		if v.History == "" {
+			continue
+		}
+		stem := strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))
+		name := fmt.Sprintf("%s-run-%d-%s-%s.txt", stem, v.RunID, format.FileName(v.Phase), format.FileName(v.Property))
+		text := fmt.Sprintf("run %d, phase %s: %s %s: %s\n\n%s\n", v.RunID, v.Phase, v.Property, v.Result, v.Detail, strings.TrimSpace(v.History))
+		written, err := a.WriteOwn(name, cmdenv.Writing([]byte(text)))
+		if err != nil {
+			return err
+		}
+		fmt.Fprintln(a.Stderr, "wrote", written)
+	}
+	return nil
+}

@@ -1,0 +1,100 @@
+package runcmd
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/launch"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+func Plugin(a *cmdenv.App) *cobra.Command {
+	cmd := &cobra.Command{Use: "plugin", Short: "List, describe, check, lock, install and create plugins"}
+	cmd.AddCommand(pluginListCommand(a), pluginLockCommand(a), pluginInstallCommand(a))
+	var asJSON bool
+	var setup cmdenv.SetupFlags
+	describe := &cobra.Command{
+		Use:     "describe NAME",
+		Short:   "Show a plugin's capabilities and options, and the guarantees of a setup",
+		Example: "  benchctl plugin describe etcd --nodes 3",
+		Args:    cobra.ExactArgs(1),
+		RunE: func(cmd *cobra.Command, args []string) error {
+			path, err := launch.NewSearch(a.Getenv).Find(args[0])
+			if err != nil {
+				return err
+			}
+			if err := setup.Read(1); err != nil {
+				return err
+			}
+			d, err := setup.Ask(cmd.Context(), a.Plugins(), args[0])
+			if err != nil {
+				return err
+			}
+			d.Options = experiment.OptionsWithLibraries(d.Description)
+			if asJSON {
+				return terminal.WriteJSON(a.Json, d)
+			}
+			return printDescription(a, d, path)
+		},
+	}
+	setup.Register(describe.Flags())
+	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/json.md)")
+	cmd.AddCommand(describe, checkCommand(a), pluginNewCommand(a))
+	return cmd
+}
+
+func printDescription(a *cmdenv.App, d cmdenv.Described, path string) error {
+	facts := tables.Table{Columns: []tables.Column{{Name: ""}, {Name: ""}}}
+	add := func(name, value string) { facts.Rows = append(facts.Rows, []string{name, value}) }
+	add("plugin", d.Name+" "+d.Version)
+	add("summary", d.Summary)
+	if d.StoreVersion != "" {
+		add("store", d.StoreVersion)
+	}
+	add("path", path)
+	add("SDK, protocol", fmt.Sprintf("%s, %d", d.SDKVersion, d.ProtocolVersion))
+	if d.Engine != nil && !*d.Engine {
+		add("engine", "none: benchctl's own engine generates the load in a separate process")
+	}
+	ops, capabilities := []string{}, []string{}
+	for _, op := range d.Ops {
+		ops = append(ops, op.String())
+	}
+	for _, c := range d.Capabilities {
+		capabilities = append(capabilities, string(c))
+	}
+	add("operations", strings.Join(ops, ", "))
+	if len(capabilities) > 0 {
+		add("capabilities", strings.Join(capabilities, ", "))
+	}
+	for _, fact := range d.GuaranteeRows() {
+		add(fact[0], fact[1])
+	}
+	if err := facts.Write(a.Stdout); err != nil {
+		return err
+	}
+	if len(d.Options) == 0 {
+		return nil
+	}
+	t := tables.Table{Columns: []tables.Column{{Name: "option"}, {Name: "type"}, {Name: "default"}, {Name: "meaning"}}}
+	for _, o := range d.Options {
+		kind := string(o.Type)
+		if len(o.Allowed) > 0 {
+			kind = strings.Join(o.Allowed, " or ")
+		}
+		value := o.Default
+		for _, from := range slices.Sorted(maps.Keys(o.Defaults)) {
+			value += fmt.Sprintf("; with %d or more nodes: %s", from, o.Defaults[from])
+		}
+		t.Rows = append(t.Rows, []string{d.Name + "." + o.Name, kind, value, o.Help})
+	}
+	fmt.Fprintln(a.Stdout)
+	return t.Write(a.Stdout)
+}

@@ -1,0 +1,245 @@
+package runcmd
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"slices"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// progress displays an experiment's progress.
+type progress struct {
+	*cmdenv.Console
+	plan    *experiment.Plan
+	archive string                                         // the archive's path
+	verbose bool                                           // print details
+	ReadRun func(id int64) (*comparison.Comparison, error) // nil if throughputs are not shown
+
+	mu       sync.Mutex
+	TimeLeft TimeLeft
+	bar      ProgressBar
+	name     string    // of the current run, in parentheses; empty for a round
+	at       time.Time // when the phase began
+}
+
+var (
+	_ safety.AdviceObserver   = (*progress)(nil)
+	_ executor.DetailObserver = (*progress)(nil)
+	_ safety.NoticeObserver   = (*progress)(nil)
+	_ executor.RoundObserver  = (*progress)(nil)
+)
+
+func NewProgress(c *cmdenv.Console, plan *experiment.Plan, archive string) *progress {
+	return &progress{Console: c, plan: plan, archive: archive}
+}
+
+// showThroughputs makes each complete run print its throughput, even if an interrupt follows the run.
+func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) {
+	p.ReadRun = func(id int64) (*comparison.Comparison, error) {
+		return reader.Alone(context.WithoutCancel(ctx), from, id, difference.Needs{})
+	}
+}
+
+// showBar starts the progress bar, which covers the given runs.
+func (p *progress) showBar(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	runs = ExpectedRuns(p.plan, runs)
+	p.TimeLeft.Plan(runs, p.plan.Estimates(runs))
+	now := time.Now()
+	if budget := budgetOf(p.plan); p.plan.Capacity != nil && budget > 0 {
+		p.TimeLeft.Deadline = now.Add(budget)
+	}
+	p.bar = NewProgressBar(now, p.TimeLeft.At(now))
+	p.Animate(p.DrawBar)
+}
+
+func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
+	p.showBar(runs)
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	fmt.Fprintf(p, "experiment %d: %s, %s, archived in %s\n",
+		id, p.plan.Title(), describePlannedRuns(p.plan, runs), p.archive)
+	if warmUps := describeWarmUps(p.plan, runs); warmUps != "" {
+		fmt.Fprintln(p, warmUps)
+	}
+	if p.plan.Budget > 0 {
+		fmt.Fprintln(p, describeStoppingRule(p.plan))
+	}
+	if least := DescribeLeastTime(p.plan, runs); least != "" {
+		fmt.Fprintln(p, least)
+	}
+}
+
+func (p *progress) RunStarted(run experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.TimeLeft.Start(time.Now(), run)
+	p.name = ""
+	if run.String() != "" {
+		p.name = " (" + run.String() + ")"
+	}
+}
+
+func (p *progress) RoundStarted(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.TimeLeft.Start(time.Now(), runs...)
+	p.name = ""
+}
+
+// Doing puts the run's name last, because a narrow terminal cuts off the end.
+func (p *progress) Doing(what string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.Status("%s%s", what, p.name)
+}
+
+func (p *progress) Left(what string) { fmt.Fprintln(p, what) }
+
+// Detail prints a line only with --verbose.
+func (p *progress) Detail(what string) {
+	if p.verbose {
+		p.Left(what)
+	}
+}
+
+// Advise shows a caveat, and the flag that removes it.
+func (p *progress) Advise(caveat error) { p.Left(cmdenv.Hinted(caveat)) }
+
+func (p *progress) PhaseStarted(phase load.Phase) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.at = time.Now()
+	p.Status("%s%s", phase.Name, p.name)
+}
+
+func (p *progress) Progress(phase load.Phase, _ time.Duration, ops, failed int64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	activity := phase.Name
+	if ops > 0 { // a verification reports none
+		activity += " " + format.Number(float64(ops)/time.Since(p.at).Seconds()) + "/s"
+	}
+	if failed > 0 {
+		activity += ", " + format.Integer(failed) + " failed"
+	}
+	p.Status("%s%s", activity, p.name)
+}
+
+// locked reports that another process has locked or released the archive.
+func (p *progress) locked(locked bool) {
+	if !locked {
+		fmt.Fprintf(p, "archive %s is no longer locked\n", p.archive)
+		return
+	}
+	fmt.Fprintf(p, "archive %s is locked by another program: buffering results in memory until the lock is released\n", p.archive)
+}
+
+// DrawBar returns the start of the status line.
+func (p *progress) DrawBar(columns int) string {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.bar.Advance(time.Now(), &p.TimeLeft)
+	return p.bar.Draw(columns, &p.TimeLeft)
+}
+
+// longExperiment is the remaining time from which the permanent progress lines show it.
+const longExperiment = 2 * time.Minute
+
+func (p *progress) Looked(runs []experiment.Run) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if awaitsFirstRepeat(p.plan, runs) { // the estimate still knows best which further repeats will fit
+		runs = slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool {
+			return run.Position != runs[0].Position && !p.TimeLeft.expects(run)
+		})
+	}
+	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.TimeLeft.expects(run) })
+	p.TimeLeft.Plan(runs, p.plan.Estimates(runs))
+	if more && !p.TimeLeft.unknown {
+		now := time.Now()
+		p.bar.Extend(now, p.TimeLeft.At(now))
+	}
+}
+
+func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	now := time.Now()
+	left := ""
+	last := p.TimeLeft.End(now, state == record.Complete)
+	if last {
+		p.Status("")
+	}
+	if last && state == record.Complete && p.TimeLeft.At(now) >= longExperiment {
+		bound := atMost(p.plan)
+		if bound == "" || p.plan.Kind().Grows {
+			bound = "about "
+		}
+		left = fmt.Sprintf("; %s%s left", bound, Roughly(p.TimeLeft.At(now)))
+	}
+	fmt.Fprintln(p, p.describeEnd(run, id, state, took)+left)
+	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
+		fmt.Fprintf(p, "  %s\n", cmdenv.Hinted(failure))
+	}
+}
+
+// describeEnd returns a run's progress line. That of a run without a valid result says where to look it up.
+func (p *progress) describeEnd(run experiment.Run, id int64, state record.State, took time.Duration) string {
+	title := fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs))
+	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))
+	if state != record.Complete || p.ReadRun == nil {
+		return full
+	}
+	archived, err := p.ReadRun(id)
+	if err != nil {
+		return full + ", but its results cannot be read: " + err.Error()
+	}
+	text, valid := describeThroughput(archived)
+	switch {
+	case !valid:
+		return full + ", but " + text
+	case p.verbose:
+		return full + ": " + text
+	}
+	return title + distinguishRun(run, p.plan.Runs) + ": " + text
+}
+
+// printAnalyses returns a function that prints the results of an interim analysis that differ
+// from those of the previous one.
+func printAnalyses(w io.Writer) func([]difference.Decided) {
+	printed := map[int]string{} // by pair
+	return func(decided []difference.Decided) {
+		names, _ := terminal.NamesOf(decided)
+		for i, pair := range decided {
+			analyzed := slices.ContainsFunc(pair.Parts, func(look difference.Look) bool { return look.Difference != nil })
+			if line := terminal.Looked(names[i], pair); analyzed && line != printed[i] {
+				printed[i] = line
+				fmt.Fprintf(w, "look: %s\n", line)
+			}
+		}
+	}
+}
+
+// atMost returns the prefix for the run count of an experiment that may stop early.
+func atMost(plan *experiment.Plan) string {
+	if !plan.StopsEarly() {
+		return ""
+	}
+	return "at most "
+}

@@ -1,0 +1,129 @@
+package runcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// reportFlag returns the flag that makes a resumed experiment write its report to the same
+// file.
+func (f *RunFlags) reportFlag() string {
+	if f.report == "" {
+		return ""
+	}
+	return " --report " + escape.Shell(f.report)
+}
+
+// printConclusion prints the results of an experiment. The steps of a search are a result even if it
+// has not ended.
+func printConclusion(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, finished, asJSON bool) error {
+	if finished {
+		err := r.AddEarlierExecutions(ctx, from)
+		if err != nil { // an unreadable earlier experiment must not cost this one its answer
+			tables.Notes(a.Stderr, "!", []string{"cannot compare with earlier executions: " + err.Error()})
+		}
+	}
+	k := r.Plan.Kind()
+	if !asJSON && !k.Search && r.Remaining > 0 && len(r.Workloads) > 0 {
+		fmt.Fprintf(a.Stdout, "Provisional result, from the complete %ss:\n\n", stepNoun(r.Plan))
+	}
+	if asJSON || !k.OnePager || !finished && !k.Search {
+		return printExperiment(a, ctx, from, r, asJSON)
+	}
+	page := onePagerOf(a, r)
+	if !k.Judged && page.Scorecard == nil {
+		return printExperiment(a, ctx, from, r, false)
+	}
+	if k.Slides {
+		return page.WriteText(a.Screen())
+	}
+	return errors.Join(page.WriteText(a.Stdout), tables.PrintTargets(a.Stdout, r.Targets))
+}
+
+// writeFiles writes the reports, slides and charts of an experiment.
+func writeFiles(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *RunFlags) (err error) {
+	k := r.Plan.Kind()
+	file := reportFile(a, r.Plan, f)
+	switch {
+	case k.Slides && finished:
+		if k.OnePager && f.report != "" {
+			err = writeOnePager(a, r, f)
+		}
+		return errors.Join(err, writeExperimentReport(a, ctx, from, r.Experiment, reportDirectory(a, r.Plan, f)))
+	case k.Slides, !k.OnePager:
+		return nil
+	case k.Search:
+		return errors.Join(writeOnePager(a, r, f), drawCapacities(a, ctx, from, r, file))
+	case finished, k.Judged && cmdenv.AreFiles([]string{file}): // a pipeline must not post an earlier verdict
+		return writeOnePager(a, r, f)
+	}
+	return nil
+}
+
+// writeExperimentReport writes what `benchctl report ID -o DIR` would.
+func writeExperimentReport(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64, dir string) error {
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
+	if err != nil {
+		return err
+	}
+	q := results.Query{Selection: own, Contrast: true, Needs: plot.NeedsOf(plot.All...), OverTime: true, Review: true}
+	r, err := results.Of(ctx, from, q)
+	if err == nil {
+		err = reportcmd.KeepEarlierReport(a, ctx, from, dir, id)
+	}
+	if err != nil {
+		return err
+	}
+	if len(r.Workloads) == 0 {
+		fmt.Fprintln(a.Stderr, "no report and no slides:", r.Nothing())
+		return nil
+	}
+	return reportcmd.WriteReport(a, ctx, from, dir, "", "", q, r, nil)
+}
+
+func writeOnePager(a *cmdenv.App, r *results.Result, f *RunFlags) error {
+	file := reportFile(a, r.Plan, f)
+	written, err := a.WriterFor(f.report)(file, onePagerOf(a, r).WriteMarkdown)
+	if err != nil {
+		return err
+	}
+	fmt.Fprintln(a.Stderr, "wrote", written)
+	return nil
+}
+
+// onePagerOf returns the one-page report of an experiment with a gate or a scorecard.
+func onePagerOf(a *cmdenv.App, r *results.Result) page.OnePager {
+	page := page.OnePager{
+		Title: results.Title(r.Plan), Comparison: r.Comparison,
+		Missing: r.Attempts.Missing + r.Attempts.Lost, Violated: r.Attempts.Violated,
+	}
+	for _, skip := range r.Plan.Skipped {
+		page.Notes = append(page.Notes, skip.String())
+	}
+	if s := r.Plan.Suite; s != nil && len(s.Overridden) > 0 {
+		page.Notes = append(page.Notes, "not the standard suite: changed with --"+strings.Join(s.Overridden, ", --"))
+	}
+	if gate := r.Plan.Gate; gate != nil {
+		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.ArchiveFlag())
+	} else if r.Selected > 0 {
+		if len(r.Workloads) > 0 { // a report needs a complete run
+			page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.ArchiveFlag())
+		}
+		if !r.Plan.Kind().Search {
+			page.Scorecard = r.Scorecard()
+		}
+	}
+	return page
+}

@@ -1,0 +1,38 @@
+package runcmd
+
+import (
+	"cmp"
+	"path/filepath"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// checkReport checks that the report can be written, before the runs start.
+func checkReport(a *cmdenv.App, terms design.Terms, f *RunFlags) error {
+	switch k := terms.Kind(); {
+	case k.Slides && !k.OnePager:
+		return cmdenv.CheckReportDirectory(f.report)
+	case !k.OnePager && f.report != "":
+		return cmdenv.Usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
+	case f.report != "" && filepath.Clean(f.report) == filepath.Clean(a.ArchivePath): // the archive may not exist yet
+		return cmdenv.Usagef("--report %s is the archive: name another file", f.report)
+	}
+	return cmdenv.CheckWritable("--report", f.report)
+}
+
+// reportDirectory returns the directory for an experiment's HTML report and slides.
+func reportDirectory(a *cmdenv.App, plan *experiment.Plan, f *RunFlags) string {
+	if k := plan.Kind(); k.OnePager { // --report names that page
+		return strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath)) + "-" + format.FileName(k.Listed)
+	}
+	return cmp.Or(f.report, strings.TrimSuffix(reportFile(a, plan, f), ".md"))
+}
+
+// reportFile returns the file for the report of a gate or scorecard.
+func reportFile(a *cmdenv.App, plan *experiment.Plan, f *RunFlags) string {
+	return cmp.Or(f.report, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
+}

@@ -1,0 +1,137 @@
+package runcmd
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/app/runner"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+)
+
+// This file lets the suite compare-stores go on with more threads until the stores are at their limit.
+// Each step is a new experiment, and the last one that succeeds gives the answer.
+
+// ContinuableSpec returns the spec from which a plan was made, if its experiment may go on with more
+// threads. Otherwise it returns nil.
+func ContinuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Spec {
+	if spec.Adaptable == nil || !spec.Adaptable.Threads {
+		return nil
+	}
+	// Others may depend on an existing cluster, and more load could miss a target that the first experiment met.
+	unsuited := func(r experiment.Run) bool { return r.Here() || len(r.Endpoints) > 0 }
+	if slices.ContainsFunc(plan.Runs, unsuited) || len(plan.Require) > 0 {
+		return nil
+	}
+	return &spec
+}
+
+// continuation is an experiment that follows another with more threads.
+type continuation struct {
+	spec    experiment.Spec
+	command string
+}
+
+// planContinuation returns the experiment that follows a successful one, which took some time, or nil.
+func (x *execution) planContinuation(result *runner.Result, took time.Duration) *continuation {
+	if x.continuable == nil || result.Verdict != nil || len(result.Workloads) != 1 {
+		return nil
+	}
+	measured := result.Workloads[0]
+	if s := measured.Summary; s == nil || len(s.NotAtLimit) == 0 || len(s.Invalid) > 0 {
+		return nil
+	}
+	highest, rounds := 0, 0
+	for _, run := range measured.Runs {
+		highest = max(highest, run.Threads)
+		rounds = max(rounds, run.Repeat+1)
+	}
+	threads := nextcommand.MoreThreads(highest)
+	left := max(result.Plan.Budget-took, 0).Truncate(time.Second)
+	fewest := design.FirstStop(result.Plan.Paired, result.Plan.Precision)
+	needed := took / time.Duration(rounds) * time.Duration(min(rounds, fewest))
+	switch {
+	case len(threads) == 0 || slices.Max(threads) > nextcommand.SafeThreads:
+		fmt.Fprintf(x.Stderr, "not going on, because the suite chooses at most %d threads\n", nextcommand.SafeThreads)
+		return nil
+	case left < needed:
+		fmt.Fprintf(x.Stderr, "not going on, because more threads need about %s, and the budget has %s left\n", Roughly(needed), Roughly(left))
+		return nil
+	}
+	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), nextcommand.WithThreads(x.runner.Command, threads)}
+}
+
+// continueSpec returns a spec that continues an experiment with other thread counts and a fixed budget.
+func continueSpec(spec experiment.Spec, earlier int64, threads []int, budget time.Duration) experiment.Spec {
+	spec.Threads = threads
+	spec.Budget = budget
+	adaptable := *spec.Adaptable
+	adaptable.Threads = false
+	adaptable.Budget = false
+	spec.Adaptable = &adaptable
+	suite := *spec.Suite
+	suite.Continues = earlier
+	spec.Suite = &suite
+	spec.NoteAdaptation(fmt.Sprintf("more threads than experiment %d, in which throughput still rose", earlier))
+	return spec
+}
+
+// goOn writes the files of a successful experiment, closes its job, and executes its continuation.
+func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.Result, next *continuation) error {
+	summary := earlier.Workloads[0].Summary
+	fmt.Fprintf(x.Stderr, "experiment %d: %s\n", earlier.Experiment, strings.Join(summary.Sentences, " "))
+	err := x.writeResults(ctx, job, earlier)
+	if err != nil {
+		return errors.Join(err, x.printEarlier(ctx, earlier))
+	}
+	x.stopServing()
+	x.stopServing = func() {}
+	job.Close() // there may be no room for a second set of pods
+
+	fmt.Fprintf(x.Stderr, "going on for at most %s: %s\n", Roughly(next.spec.Budget), next.command)
+	x.began = time.Now()
+	x.runner.Command = next.command
+	job, err = x.runner.Prepare(ctx, next.spec)
+	if errors.Is(err, runner.ErrRejected) && ctx.Err() == nil {
+		x.runner.Warn("cannot go on with more threads: " + err.Error())
+		return x.printEarlier(ctx, earlier)
+	}
+	if err != nil {
+		return x.fallBack(ctx, earlier, err)
+	}
+	defer job.Close()
+	result, err := x.executeRuns(ctx, job)
+	x.console.Clear()
+	if err == nil {
+		return x.conclude(ctx, job, result)
+	}
+	if result != nil {
+		x = x.onArchive(result.Archive)
+		earlier.Archive = result.Archive
+		err = errors.Join(err, writeHistories(x.App, context.WithoutCancel(ctx), job.Archive(), result.Outcome.Experiment))
+		x.adviseResume(job, result)
+	}
+	return x.fallBack(ctx, earlier, err)
+}
+
+// fallBack prints the answer of the last successful experiment, and returns the failure of its continuation.
+func (x *execution) fallBack(ctx context.Context, earlier *runner.Result, failure error) error {
+	failure = fmt.Errorf("the answer is that of experiment %d, because the experiment with more threads did not succeed: %w", earlier.Experiment, failure)
+	return errors.Join(failure, x.printEarlier(ctx, earlier))
+}
+
+// printEarlier prints the results of an experiment whose job may have been closed.
+func (x *execution) printEarlier(ctx context.Context, earlier *runner.Result) error {
+	reading := context.WithoutCancel(ctx)
+	from, err := x.OpenToRead(reading, earlier.Archive)
+	if err != nil {
+		return err
+	}
+	defer from.Close()
+	return printConclusion(x.App, reading, from, earlier.Result, true, x.flags.asJSON)
+}

@@ -1,0 +1,62 @@
+package runcmd
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/workload/workloaddiff"
+)
+
+func workloadDiffCommand(a *cmdenv.App) *cobra.Command {
+	var asJSON bool
+	cmd := &cobra.Command{
+		Use:   "diff OLD NEW",
+		Short: "List the fields in which two workloads differ",
+		Long: `List the fields in which the loads of two workloads differ. OLD and NEW are
+files, or WORKLOAD@VERSION of a shipped or archived workload. A dash means that
+the field is not set.`,
+		Example: "  benchctl workload diff kubernetes@1 kubernetes@2",
+		Args:    cobra.ExactArgs(2),
+		RunE:    func(cmd *cobra.Command, args []string) error { return diffWorkloads(a, cmd.Context(), args, asJSON) },
+	}
+	cmdenv.JsonFlag(cmd, &asJSON)
+	return cmd
+}
+
+// DiffDocument is the JSON form of the differences between two workloads.
+type DiffDocument struct {
+	Old     WorkloadDocument      `json:"old"`
+	New     WorkloadDocument      `json:"new"`
+	Changes []workloaddiff.Change `json:"changes"`
+}
+
+func diffWorkloads(a *cmdenv.App, ctx context.Context, refs []string, asJSON bool) error {
+	found, err := findWorkloads(a, ctx, refs...)
+	if err != nil {
+		return err
+	}
+	before, after := found[0], found[1]
+	changes := workloaddiff.Between(before, after)
+	if asJSON {
+		return terminal.WriteJSON(a.Json, DiffDocument{documentOf(before), documentOf(after), changes})
+	}
+	names := []string{before.Ref(), after.Ref()}
+	if names[0] == names[1] {
+		names = refs
+	}
+	if len(changes) == 0 {
+		fmt.Fprintf(a.Stdout, "%s and %s have the same load\n", names[0], names[1])
+		return nil
+	}
+	t := tables.Table{Columns: []tables.Column{{Name: "field"}, {Name: names[0]}, {Name: names[1]}}}
+	for _, c := range changes {
+		t.Rows = append(t.Rows, []string{c.Field, cmp.Or(c.Old, "-"), cmp.Or(c.New, "-")})
+	}
+	return t.Write(a.Stdout)
+}

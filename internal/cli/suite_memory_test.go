@@ -1,0 +1,31 @@
+package cli
+
+import (
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
+)
+
+func TestASizingSaysIfItsDataDoesNotFitIntoMemory(t *testing.T) {
+	t.Parallel()
+	needSeccomp(t)
+	dir := t.TempDir()
+	here, err := machine.Read(t.Context(), dir)
+	orFatal(t, err)
+	onDisk := !machine.KeptInMemory(here.Filesystem)
+	const terabytes = "--param size=100000 --param writes=500 --duration 1h"
+	for flags, want := range map[string]bool{
+		terabytes:                        onDisk,
+		terabytes + " --data-dir " + dir: false,
+	} {
+		args := "suite run sizing --store etcd --nodes 3 --hardware cloud --require p99<50ms --dry-run " + flags
+		s := start(t, filepath.Join(dir, "a.db"), strings.Fields(args)...)
+		code := s.wait()
+		if code != cmdenv.ExitDone || strings.Contains(s.stderr.String(), "/dev/shm is unusable or too small") != want {
+			t.Errorf("%s: exit code %d, want a warning: %t\n%s", flags, code, want, &s.stderr)
+		}
+	}
+}

@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"context"
+	"encoding/json"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/execute/executor"
+	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+)
+
+func sizingOf(t *testing.T, s *started) *sizing.Sizing {
+	t.Helper()
+	var document struct{ Verdict verdict.Verdict }
+	err := json.Unmarshal(s.stdout.Bytes(), &document)
+	if err != nil || document.Verdict.Sizing == nil {
+		t.Fatalf("no sizing in the output (%v):\n%s\n%s", err, &s.stdout, &s.stderr)
+	}
+	return document.Verdict.Sizing
+}
+
+// interruptedMachine cancels a command when it deploys its second cluster.
+type interruptedMachine struct {
+	*modelledMachine
+	cancel context.CancelFunc
+}
+
+func (m interruptedMachine) Install(x *executor.Executor) {
+	m.modelledMachine.Install(x)
+	x.Deploy = func(ctx context.Context, d node.Deployment) (executor.Cluster, error) {
+		if len(m.clusters) > 0 {
+			m.cancel()
+			return nil, ctx.Err()
+		}
+		return m.deploy(ctx, d)
+	}
+}
+
+// TestSizingFindsPlantedLimits sizes two modelled stores for 100 writes a second. It interrupts the
+// experiment after one run, and resumes it.
+func TestSizingFindsPlantedLimits(t *testing.T) {
+	t.Parallel()
+	testenv.Slow(t)
+	planted := map[string]struct {
+		capacity float64
+		outage   time.Duration
+		result   sizing.StepResult
+	}{"small": {0.65, time.Second, sizing.StepFail}, "large": {2.7, 2 * time.Second, sizing.StepPass}}
+	dir := t.TempDir()
+	stores := map[string]storeModel{}
+	for name, p := range planted {
+		write := time.Duration(float64(time.Second) / (100 * p.capacity))
+		stores[name] = storeModel{workers: 1, write: map[int]time.Duration{3: write}, crash: p.outage, silence: p.outage}
+		orFatal(t, os.WriteFile(filepath.Join(dir, protocol.BinaryPrefix+name), nil, 0o700))
+	}
+	s := &started{t: t, bin: installed(t), archive: filepath.Join(dir, "a.db")}
+	variables := map[string]string{"BENCHCTL_PLUGIN_PATH": dir, "BENCHCTL_ARCHIVE": s.archive}
+	benchctl := func(ctx context.Context, args ...string) int {
+		s.stdout.Reset()
+		s.stderr.Reset()
+		return run(ctx, cmdenv.Environment{Args: args, Stdout: &s.stdout, Stderr: &s.stderr, Getenv: func(name string) string { return variables[name] }})
+	}
+	synctest.Test(t, func(t *testing.T) {
+		machine := &modelledMachine{t: t, stores: stores, clusters: map[string]*modelledCluster{}}
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		code := benchctl(launcher.WithModel(ctx, interruptedMachine{machine, cancel}),
+			"suite", "run", "sizing", "latency-at-rate", "--store", "small,large", "--nodes", "3", "--seed", "1", "--data-dir", dir,
+			"--param", "rate=100", "--param", "reads=0", "--param", "keys=10", "--duration", "3s", "--warmup", "100ms", "--require", "p90<500ms")
+		if code != cmdenv.ExitInterrupted || !strings.Contains(s.stderr.String(), "--resume 1") {
+			t.Fatalf("exit code %d after an interrupt:\n%s", code, &s.stderr)
+		}
+		code = benchctl(launcher.WithModel(t.Context(), machine), "run", "--resume", "1", "--json")
+		if code != cmdenv.ExitDone {
+			t.Errorf("exit code %d, although a candidate passes:\n%s", code, &s.stderr)
+		}
+	})
+	candidates := sizingOf(t, s).Candidates
+	if len(candidates) != len(planted) {
+		t.Errorf("%d candidates, want %d", len(candidates), len(planted))
+	}
+	for _, c := range candidates {
+		want := planted[c.Store]
+		t.Logf("%s: %s, headroom %s, failover %s", c.Store, c.Result, c.FormatHeadroom(), c.FormatOutages())
+		if c.Headroom != nil && *c.Headroom > want.capacity || c.MissedAt != nil && *c.MissedAt < want.capacity {
+			t.Errorf("%s has the headroom %s, which excludes its capacity of %v", c.Store, c.FormatHeadroom(), want.capacity)
+		}
+		if c.Result != want.result {
+			t.Errorf("%s has the result %q at a capacity of %v", c.Store, c.Result, want.capacity)
+		}
+		for _, o := range c.Outages {
+			if o.Duration < want.outage*8/10 {
+				t.Errorf("%s has an outage of %v, want %v", c.Store, o.Duration, want.outage)
+			}
+		}
+		if c.Survives == nil || *c.Survives != 1 {
+			t.Errorf("%s survives %v failed nodes, want 1", c.Store, c.Survives)
+		}
+	}
+	s.expect("select count(*) >= 4 from faults f join runs r on r.id = f.run_id where r.state = 'complete'", "1")
+	s.expect("select count(*) from phases p where name like '%failover' and exists (select 1 from phases q where q.run_id = p.run_id and q.started_ns > p.started_ns)", "0")
+}
+
+// briefSizing has the flags of a light and short sizing experiment.
+const briefSizing = " --store etcd --threads 8 --param rate=40 --param keys=10 --duration 500ms --warmup 100ms --repeat 2 --require max<1min"
+
+func TestSizingOmitsWhatLacksConsent(t *testing.T) {
+	t.Parallel()
+	c := startUsersEtcd(t, 1, 1<<30)
+	for flags, phases := range map[string]string{
+		"":                 "load",
+		"--allow overload": "load load_2x load_4x",
+	} {
+		args := strings.Fields("suite run sizing latency-at-rate" + briefSizing + " " + flags + " --endpoints " + c.members[0])
+		s := start(t, filepath.Join(t.TempDir(), "a.db"), args...)
+		s.ends("sizing "+flags, cmdenv.ExitDone, cmdenv.ExitThreshold)
+		s.expect("select group_concat(name, ' ' order by phase) from phases where run_id = 1 and warmup = 0", phases)
+		s.expect("select count(*) from faults", "0")
+		text := s.stdout.String()
+		if !strings.Contains(text, "failover was omitted") || strings.Contains(text, "not allowed overload") != (flags == "") {
+			t.Errorf("the result does not say what was omitted:\n%s", text)
+		}
+	}
+}

@@ -1,0 +1,287 @@
+// Package node starts, monitors, stops and kills the server processes of a store deployed
+// for a run, and samples their resource usage. It is independent of any store: the plugin
+// specifies the commands and the readiness probes.
+package node
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/disk"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+)
+
+// Event is an event in a node's lifecycle.
+type Event struct {
+	At     time.Time
+	Kind   EventKind
+	Node   string
+	Detail string
+	Cause  string // of an exit: the line of the node's log that shows a known cause, if any
+	// OutOfMemory is set for an exit after the kernel killed a process for the node's own memory limit.
+	OutOfMemory bool
+}
+
+// EventKind is the kind of an event.
+type EventKind string
+
+// The kinds of events.
+const (
+	Started   EventKind = "node-started"
+	Serving   EventKind = "node-ready"
+	Stopped   EventKind = "node-stopped"
+	Killed    EventKind = "node-killed"
+	Exited    EventKind = "node-exited"    // exited unexpectedly
+	Restarted EventKind = "node-restarted" // about to be restarted because it did not recover
+	Paused    EventKind = "node-paused"
+	Resumed   EventKind = "node-resumed"
+	PowerLost EventKind = "node-power-lost" // follows Killed
+	DataLost  EventKind = "node-data-lost"  // follows Killed
+)
+
+// Cluster is the set of nodes of one deployed store.
+type Cluster struct {
+	inside     Controller // controls nodes that run in the plugin's process
+	report     func(Event)
+	secret     string // see driver.Setup; may be empty
+	nodes      []*member
+	allocation *allocation
+	disks      map[host.Host]*disk.Server // serve the nodes' directories; empty without disk faults
+
+	findLeader func(ctx context.Context, endpoints []string) (int, error) // see Deployment.FindLeader; may be nil
+
+	closing sync.Once
+	logs    map[string]string
+
+	readStartup sync.Once
+	startupLogs map[string]string // see StartupWarning
+}
+
+// Controller starts, stops and kills nodes that run in the plugin's process.
+type Controller interface {
+	StartNode(ctx context.Context, node string) error // returns once the node runs, even if it is not ready
+	StopNode(ctx context.Context, node string) error  // flushes and shuts down gracefully
+	KillNode(ctx context.Context, node string) error  // stops abruptly, like SIGKILL
+}
+
+// NewCluster returns a local cluster that is not yet started. The nodes' directories are
+// in dir. The controller `inside` runs the nodes that have no command. The callback
+// `report` is called for every event, from any goroutine.
+func NewCluster(dir string, nodes []driver.Node, places []driver.Place, inside Controller, report func(Event)) (*Cluster, error) {
+	return newCluster(here(dir, places), nodes, inside, report)
+}
+
+func newCluster(g *allocation, nodes []driver.Node, inside Controller, report func(Event)) (*Cluster, error) {
+	if len(nodes) != len(g.places) {
+		return nil, fmt.Errorf("the plugin returned %d nodes, want %d", len(nodes), len(g.places))
+	}
+	c := &Cluster{inside: inside, report: report, allocation: g}
+	for i, n := range nodes {
+		m := &member{Node: n, place: g.places[i], host: g.hosts[i]}
+		m.users = usersOf(m, g)
+		if err := c.add(m); err != nil {
+			return nil, fmt.Errorf("node %s %w: report this to the plugin's author", n.Name, err)
+		}
+	}
+	return c, nil
+}
+
+// add validates a node and adds it to the cluster.
+func (c *Cluster) add(m *member) error {
+	if len(m.Command) == 0 && (c.inside == nil || len(m.Helpers) > 0) {
+		return errors.New("has no command, and the plugin cannot run it in-process")
+	}
+	if slices.Contains(c.Names(), m.Name) {
+		return errors.New("is listed twice")
+	}
+	if m.place.Host != Host && !strings.Contains(m.Endpoint, m.place.Host) {
+		return fmt.Errorf("has endpoint %s, but was placed on %s", m.Endpoint, m.place.Host)
+	}
+	if err := checkProfileSource(m.Profile); err != nil {
+		return err
+	}
+	for _, name := range m.After {
+		before, err := c.member(name)
+		if err != nil {
+			return fmt.Errorf("must start after %s, which is not listed before it", name)
+		}
+		m.after = append(m.after, before)
+	}
+	names := map[string]bool{"": true, mainProcess: true}
+	for _, h := range m.Helpers {
+		if names[h.Name] || filepath.Base(h.Name) != h.Name || len(h.Command) == 0 {
+			return fmt.Errorf("has a helper %q without a command or a valid, unique name", h.Name)
+		}
+		names[h.Name] = true
+	}
+	c.nodes = append(c.nodes, m)
+	return nil
+}
+
+// Endpoints returns the nodes' client endpoints.
+func (c *Cluster) Endpoints() []string {
+	var endpoints []string
+	for _, m := range c.nodes {
+		endpoints = append(endpoints, m.Endpoint)
+	}
+	return endpoints
+}
+
+// Cgroups returns the local cgroups of nodes whose processes are started by another
+// program (see driver.Node).
+func (c *Cluster) Cgroups() []string {
+	var groups []string
+	for _, m := range c.nodes {
+		if m.Cgroup != "" && m.host == host.This {
+			groups = append(groups, m.Cgroup)
+		}
+	}
+	return groups
+}
+
+// Names returns the names of the nodes.
+func (c *Cluster) Names() []string {
+	var names []string
+	for _, m := range c.nodes {
+		names = append(names, m.Name)
+	}
+	return names
+}
+
+// Start starts all nodes, each after its dependencies are ready. It returns when all nodes
+// are ready or ctx is done.
+func (c *Cluster) Start(ctx context.Context) error {
+	var written errgroup.Group
+	for _, m := range c.nodes {
+		written.Go(func() error { return m.writeFiles(ctx) })
+	}
+	if err := written.Wait(); err != nil {
+		return err
+	}
+	type outcome struct {
+		known  chan struct{} // closed once the field `serves` is set
+		serves bool
+	}
+	outcomes := map[*member]*outcome{}
+	for _, m := range c.nodes {
+		outcomes[m] = &outcome{known: make(chan struct{})}
+	}
+	group, ctx := errgroup.WithContext(ctx)
+	for _, m := range c.nodes {
+		group.Go(func() error {
+			mine := outcomes[m]
+			defer close(mine.known)
+			for _, before := range m.after {
+				if <-outcomes[before].known; !outcomes[before].serves {
+					return nil // the dependency reports the error
+				}
+			}
+			err := c.start(ctx, m)
+			mine.serves = err == nil
+			return err
+		})
+	}
+	return group.Wait()
+}
+
+// StartNode restarts a node with the same directory and ports, and waits until it is
+// ready.
+func (c *Cluster) StartNode(ctx context.Context, name string) error {
+	m, err := c.member(name)
+	if err != nil {
+		return err
+	}
+	err = c.start(ctx, m)
+	if err != nil {
+		return blameMemory(err, m)
+	}
+	return nil
+}
+
+func (c *Cluster) start(ctx context.Context, m *member) error {
+	p, err := c.launch(ctx, m)
+	if err != nil {
+		return fmt.Errorf("start node %s: %w", m.Name, err)
+	}
+	if err := c.awaitReady(ctx, m, p, m.Ready); err != nil {
+		return err
+	}
+	c.event(Serving, m.Name, "")
+	return nil
+}
+
+// AwaitNode waits until a node is ready. The node must have its own process.
+func (c *Cluster) AwaitNode(ctx context.Context, name string) error {
+	m, err := c.member(name)
+	if err != nil {
+		return err
+	}
+	processes, running := m.state()
+	if !running || len(processes) == 0 {
+		return fmt.Errorf("node %s has no running process", name)
+	}
+	return c.awaitReady(ctx, m, processes[len(processes)-1], m.Ready)
+}
+
+// Running returns the names of the running nodes.
+func (c *Cluster) Running() []string {
+	var names []string
+	for _, m := range c.nodes {
+		if _, running := m.state(); running {
+			names = append(names, m.Name)
+		}
+	}
+	return names
+}
+
+// Close kills every node, since its data is no longer needed, and removes the cluster's
+// directory unless keep is set. It may be called at any time, even while nodes are
+// starting.
+func (c *Cluster) Close(keep bool) error {
+	var err error
+	c.closing.Do(func() {
+		ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
+		defer cancel()
+		var all []*process
+		for _, m := range c.nodes {
+			processes, running := m.close()
+			all = append(all, processes...)
+			if running && len(m.Command) == 0 {
+				_ = c.inside.KillNode(ctx, m.Name) // fails if the plugin has already exited
+			}
+		}
+		survivors := kill(all)
+		if survivors != nil {
+			survivors = fmt.Errorf("stop the nodes: %w", survivors)
+		}
+		for _, m := range c.nodes {
+			m.removeAttachSockets(ctx)
+			survivors = errors.Join(survivors, m.limited.Close())
+		}
+		err = c.closeDisks()
+		c.logs = c.readLogs()
+		err = errors.Join(survivors, err, c.allocation.leave(keep))
+	})
+	return err
+}
+
+func (c *Cluster) member(name string) (*member, error) {
+	i := slices.IndexFunc(c.nodes, func(m *member) bool { return m.Name == name })
+	if i < 0 {
+		return nil, fmt.Errorf("unknown node %s; the nodes are %s", name, strings.Join(c.Names(), ", "))
+	}
+	return c.nodes[i], nil
+}
+
+func (c *Cluster) event(kind EventKind, node, detail string) {
+	c.report(Event{At: time.Now(), Kind: kind, Node: node, Detail: detail})
+}

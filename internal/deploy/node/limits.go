@@ -1,0 +1,115 @@
+package node
+
+import (
+	"errors"
+	"fmt"
+	"syscall"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+)
+
+// ErrOutOfMemory matches errors about a node that was killed for its memory limit while it started.
+var ErrOutOfMemory = errors.New("out of memory")
+
+// memoryKillsEvery is how often a node with a memory limit is checked for a killed process.
+const memoryKillsEvery = 100 * time.Millisecond
+
+// limit gives each node a cgroup with the setup's limits, if it has any. Close removes them.
+func (c *Cluster) limit(setup driver.Setup) error {
+	limits := hardware.ParseNodeLimits(setup.NodeCPU, setup.NodeMemory)
+	if limits == (hardware.NodeLimits{}) {
+		return nil
+	}
+	for _, m := range c.nodes {
+		if len(m.Command) == 0 || m.Cgroup != "" || !m.host.About().Here {
+			return fmt.Errorf("cannot limit node %s: benchctl does not start its processes on this machine", m.Name)
+		}
+		var err error
+		m.limited, err = cgroup.New(limits)
+		if err != nil {
+			return fmt.Errorf("limit node %s: %w", m.Name, err)
+		}
+	}
+	return nil
+}
+
+// Throttling counts the periods of a node's CPU quota since the cluster was deployed, across restarts.
+type Throttling struct {
+	Periods   int64 // in which the node ran under its quota
+	Throttled int64 // in which it used the quota up
+}
+
+// Throttling returns the counts by node name. It omits a node that has no quota, or whose counts cannot be read.
+func (c *Cluster) Throttling() map[string]Throttling {
+	all := map[string]Throttling{}
+	for _, m := range c.nodes {
+		periods, throttled, known := m.limited.Throttling()
+		if known {
+			all[m.Name] = Throttling{Periods: periods, Throttled: throttled}
+		}
+	}
+	return all
+}
+
+// LiftCPUQuota rounds the nodes' CPU quota up to whole cores, or restores it. It does nothing if they have none.
+func (c *Cluster) LiftCPUQuota(lifted bool) error {
+	var errs []error
+	for _, m := range c.nodes {
+		err := m.limited.LiftCPUQuota(lifted)
+		if err != nil {
+			errs = append(errs, fmt.Errorf("change the CPU quota of node %s: %w", m.Name, err))
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// awaitExit waits until a process has ended. It kills the process if another of the node was killed for
+// memory, because cgroup v1 kills only the largest, and a server such as PostgreSQL would replace that one.
+func (m *member) awaitExit(p *process) {
+	var check <-chan time.Time
+	if m.limited != nil && m.limited.Limits.Memory > 0 {
+		check = time.Tick(memoryKillsEvery)
+	}
+	for {
+		select {
+		case <-p.Ended():
+			return
+		case <-check:
+			if m.limited.OutOfMemory() {
+				p.Signal(syscall.SIGKILL)
+			}
+		}
+	}
+}
+
+// MemoryKill returns the event of a node that was killed for its memory limit. A client can notice such a kill
+// before the cluster has reported it.
+func (c *Cluster) MemoryKill() (_ Event, killed bool) {
+	for _, m := range c.nodes {
+		if m.limited.OutOfMemory() {
+			return Event{At: time.Now(), Kind: Exited, Node: m.Name, Detail: m.describeMemoryKill(), OutOfMemory: true}, true
+		}
+	}
+	return Event{}, false
+}
+
+func (m *member) describeMemoryKill() string {
+	return "killed for exceeding its memory limit of " + format.ExactSize(float64(m.limited.Limits.Memory))
+}
+
+// blameMemory replaces the error of a start if one of the nodes was killed for memory. Another
+// node's timeout, for example, is then only a consequence.
+func blameMemory(failure error, nodes ...*member) error {
+	for _, m := range nodes {
+		if m.limited.OutOfMemory() {
+			m.watchers.Wait() // they report the exit
+			return usererr.Errorf(ErrOutOfMemory, "node %s was %s while it started", m.Name, m.describeMemoryKill())
+		}
+	}
+	return failure
+}

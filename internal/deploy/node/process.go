@@ -1,0 +1,65 @@
+package node
+
+import (
+	"context"
+	"errors"
+	"sync"
+	"sync/atomic"
+	"syscall"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+)
+
+// process is a process of a node.
+type process struct {
+	host.Process
+	name string      // unique within the node
+	at   time.Time   // start time
+	told atomic.Bool // the process was asked to exit
+}
+
+// start starts a process in the node's directory and logs its output there.
+func (m *member) start(ctx context.Context, what driver.Process) (*process, error) {
+	started, err := m.host.Start(ctx, host.Command{
+		Args:    m.limited.Command(what.Command),
+		Env:     what.Env,
+		Dir:     m.place.Dir,
+		Log:     m.logOf(what.Name),
+		Finally: what.Finally,
+		User:    m.userOf(what.Name),
+		Tree:    m.Cgroup == "", // otherwise another program manages the processes, and the cgroup counts their usage
+	})
+	if err != nil {
+		return nil, err
+	}
+	return &process{Process: started, name: what.Name, at: time.Now()}, nil
+}
+
+// deliver sends a signal. It fails if SIGSTOP or SIGKILL left a process running, provided that
+// the host can tell. Signal 0 makes the host search for the process's descendants.
+func (p *process) deliver(s syscall.Signal) error {
+	err := errors.ErrUnsupported
+	if d, ok := p.Process.(interface{ Deliver(syscall.Signal) error }); ok {
+		err = d.Deliver(s)
+	}
+	if !errors.Is(err, errors.ErrUnsupported) {
+		return err
+	}
+	if s != 0 {
+		p.Signal(s)
+	}
+	return nil
+}
+
+// concurrently calls `do` for all processes at the same time, so that none waits for another's search.
+func concurrently(processes []*process, do func(*process) error) error {
+	errs := make([]error, len(processes))
+	var doing sync.WaitGroup
+	for i, p := range processes {
+		doing.Go(func() { errs[i] = do(p) })
+	}
+	doing.Wait()
+	return errors.Join(errs...)
+}

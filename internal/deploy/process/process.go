@@ -1,0 +1,118 @@
+package process
+
+import (
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+
+	"github.com/prometheus/procfs"
+)
+
+// process is an entry of the process table.
+type process struct {
+	id, parent, group int
+	name              string
+	started           uint64 // in clock ticks since boot
+
+	// handle identifies a process that /proc hides, whose parent and start time are zero. It is nil for the others.
+	handle *os.Process
+}
+
+// listProcesses returns the IDs of all visible processes.
+func listProcesses() (ids []int) {
+	all, _ := procfs.AllProcs() // an unreadable table has no entries
+	for _, entry := range all {
+		ids = append(ids, entry.PID)
+	}
+	return ids
+}
+
+// readFile returns a file of a process, or nil if the process has exited or hides the file.
+func readFile(id int, name string) []byte {
+	content, _ := os.ReadFile("/proc/" + strconv.Itoa(id) + "/" + name)
+	return content
+}
+
+// readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
+func readProcess(id int) (p process, found bool) {
+	entry, err := procfs.NewProc(id)
+	if err != nil {
+		return process{}, false
+	}
+	stat, err := entry.Stat()
+	if err != nil {
+		return process{}, false
+	}
+	return process{id: id, parent: stat.PPID, group: stat.PGRP, name: stat.Comm, started: stat.Starttime}, true
+}
+
+func (p process) is(other process) bool { return p.id == other.id && p.started == other.started }
+
+// exists reports whether the process still has its ID.
+func (p process) exists() bool {
+	if p.hidden() {
+		return p.holdsID()
+	}
+	now, found := readProcess(p.id)
+	return found && now.is(p)
+}
+
+// signal never reaches a later process with the same ID: the handle is a pidfd, and the
+// start time is checked after it was opened.
+func (p process) signal(s syscall.Signal) error {
+	handle := p.handle
+	if handle == nil {
+		handle, _ = os.FindProcess(p.id) // neither call can fail on Unix
+		defer func() { _ = handle.Release() }()
+	}
+	if !p.exists() {
+		return os.ErrProcessDone
+	}
+	return handle.Signal(s)
+}
+
+// threads returns the IDs of the threads, or nil if the process has exited or is hidden.
+func (p process) threads() (ids []string) {
+	entries, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task")
+	for _, entry := range entries {
+		ids = append(ids, entry.Name())
+	}
+	return ids
+}
+
+// threadStates returns the state letter of each thread, as in proc(5).
+func (p process) threadStates() string {
+	var states strings.Builder
+	threads, _ := procfs.AllThreads(p.id) // a process that has exited has none
+	for _, thread := range threads {
+		stat, err := thread.Stat()
+		if err == nil {
+			states.WriteString(stat.State)
+		}
+	}
+	return states.String()
+}
+
+// exited reports whether the process has released its ports and files.
+func (p process) exited() bool {
+	if p.hidden() {
+		return !p.exists() || p.isZombie()
+	}
+	return strings.Trim(p.threadStates(), "ZX") == ""
+}
+
+// stopped reports whether the process cannot run after SIGSTOP. The kernel delivers the signal
+// to one thread, and the others keep running until that one is scheduled. A blocked thread (D)
+// cannot return to its code if another thread has stopped, or if it is the only one.
+// The state of a hidden process is unknown, but no process can refuse a SIGSTOP that the kernel has accepted.
+func (p process) stopped() bool {
+	if p.hidden() {
+		return p.exited() || p.signal(syscall.SIGSTOP) == nil
+	}
+	states := p.threadStates()
+	if states == "D" {
+		return p.signal(syscall.SIGSTOP) == nil // it may not have been signalled yet
+	}
+	return strings.Trim(states, "ZX") == "" || strings.ContainsAny(states, "Tt") && strings.Trim(states, "TtDZX") == ""
+}

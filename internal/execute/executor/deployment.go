@@ -1,0 +1,232 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+// deployment is a launched plugin and, if the plugin provisions its store, the cluster. It
+// is used by one run at a time.
+type deployment struct {
+	plugin experiment.Plugin
+	// generators lists the load generators, if the plan names hosts for them.
+	generators []loadGenerator
+	cluster    Cluster                  // nil: nothing is deployed
+	links      *links                   // the emulated network, or nil
+	disk       *experiment.EmulatedDisk // nil unless syncs are delayed
+	// warmed holds the workloads whose automatic warm-up has run on this cluster.
+	warmed map[string]bool
+	// history is set if the store is JIT-compiled.
+	history experiment.ColdStartHistory
+	// grown is set if the next step of a capacity search may add its keys to the cluster.
+	grown grown
+	// borrowed means that the cluster belongs to another deployment, which closes it.
+	borrowed bool
+
+	mu      sync.Mutex
+	report  func(node.Event) // event handler of the current run; nil between runs
+	unheard []node.Event     // events buffered between runs
+	guests  []*deployment    // receive the events too
+}
+
+// invite prepares another deployment to use this one's cluster, before that is started.
+func (d *deployment) invite(guest *deployment) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.guests, guest.borrowed = append(d.guests, guest), true
+}
+
+// attach sends node events to report, starting with any buffered events.
+func (d *deployment) attach(report func(node.Event)) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.report = report
+	for _, e := range d.unheard {
+		report(e)
+	}
+	d.unheard = nil
+}
+
+// detach detaches the current run. Later events are buffered for the next run.
+func (d *deployment) detach() {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	d.report = nil
+}
+
+func (d *deployment) event(e node.Event) {
+	d.mu.Lock()
+	defer d.mu.Unlock()
+	for _, guest := range d.guests {
+		guest.event(e)
+	}
+	if d.report == nil {
+		d.unheard = append(d.unheard, e)
+		return
+	}
+	d.report(e)
+}
+
+// lost returns the nodes of a reused deployment that are down or unresponsive.
+func (d *deployment) lost(ctx context.Context) []string {
+	if d.cluster == nil {
+		return nil
+	}
+	return d.cluster.Lost(ctx)
+}
+
+// close shuts down the cluster and the plugin.
+func (d *deployment) close(keepData bool) error {
+	var err error
+	if d.cluster != nil && !d.borrowed {
+		err = d.cluster.Close(keepData)
+	}
+	if d.disk != nil && !d.borrowed {
+		err = errors.Join(err, d.disk.Release())
+	}
+	err = errors.Join(err, d.closeGenerators(), d.plugin.Close())
+	if d.links != nil {
+		err = errors.Join(err, d.links.leave())
+	}
+	return err
+}
+
+// deployments manages an experiment's deployments. Each run gets a fresh deployment. If
+// clusters are reused, compatible runs share a deployment instead.
+type deployments struct {
+	launcher experiment.Launcher
+	hosts    func(ctx context.Context, names []string) ([]host.Host, error)
+	deploy   func(context.Context, node.Deployment) (Cluster, error)
+	network  func(ctx context.Context, names []string) (Network, error)
+	terms    design.Terms
+	kept     map[string]*deployment // for later runs, by experiment.Run.Deployment
+	// networks has a key for each experiment.Run.Cluster that runs of the current round share. The value is nil
+	// until an emulated network has been created for it.
+	networks map[string]*links
+	// mostNodes is the size of the plan's largest cluster with pinned cores.
+	mostNodes int
+}
+
+// take returns the deployment for a run. Its nodes may not have been started yet. A reused
+// cluster that has lost a node is closed and replaced, with a warning.
+func (k *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment, _ []record.Warning, err error) {
+	at := r.Deployment()
+	d := k.kept[at]
+	if d == nil {
+		d, err = k.launch(ctx, r)
+		return d, nil, err
+	}
+	lost := d.lost(ctx)
+	if err := ctx.Err(); err != nil {
+		return nil, nil, err
+	}
+	if len(lost) == 0 {
+		return d, nil, nil
+	}
+	delete(k.kept, at)
+	if err := d.close(k.terms.KeepData); err != nil {
+		return nil, nil, err
+	}
+	fresh, err := k.launch(ctx, r)
+	if err != nil {
+		return nil, nil, err
+	}
+	d.attach(fresh.event)
+	for name, log := range d.cluster.Logs() {
+		if slices.Contains(lost, name) {
+			fresh.event(logKept(name, log))
+		}
+	}
+	return fresh, []record.Warning{warning.ClusterReplaced.New(warning.Detail(strings.Join(lost, ", ")))}, nil
+}
+
+func (k *deployments) launch(ctx context.Context, r experiment.Run) (*deployment, error) {
+	if r.Networked() {
+		return k.launchOnNetwork(ctx, r)
+	}
+	plugin, err := k.launcher.Launch(ctx, r.Store, r.Env)
+	if err != nil {
+		return nil, &runFault{err}
+	}
+	d := &deployment{plugin: plugin}
+	if err := k.launchGenerators(ctx, d, r); err != nil {
+		return nil, errors.Join(&runFault{err}, d.close(false))
+	}
+	return d, nil
+}
+
+// Start starts a deployment's cluster unless it is already running.
+func (k *deployments) Start(ctx context.Context, d *deployment, name string, p prepared) error {
+	if d.cluster != nil {
+		return nil
+	}
+	wrap, err := k.prepareHardware(ctx, d, p)
+	if err != nil {
+		return err
+	}
+	var findLeader func(context.Context, driver.Setup) (int, error)
+	if finder, ok := d.generator().Loads.(driver.LeaderFinder); ok && p.description.FindsLeader {
+		findLeader = finder.Leader
+	}
+	d.cluster, err = k.deploy(ctx, node.Deployment{
+		Hosts:      d.hosts(p.site),
+		Dir:        p.site.dir,
+		LogDir:     p.run.LogDir,
+		Name:       name,
+		Setup:      p.setup,
+		Ports:      p.ports,
+		Provision:  d.plugin.Nodes.Provision,
+		Own:        d.plugin.Own,
+		Initiate:   d.generator().Nodes.Initiate,
+		Inside:     d.plugin.Nodes,
+		Report:     d.event,
+		Within:     k.terms.ReadyTimeout,
+		Keep:       k.terms.KeepData,
+		Disks:      p.run.NeedsDisks(),
+		Wrap:       wrap,
+		FindLeader: findLeader,
+	})
+	return err
+}
+
+// release closes a deployment after a run, or keeps it for reuse. A deployment is never
+// reused after a failed run.
+func (k *deployments) release(d *deployment, r experiment.Run, failed bool) error {
+	if (k.terms.ReuseClusters || d.grown.keys > 0) && !failed {
+		k.kept[r.Deployment()] = d
+		return nil
+	}
+	delete(k.kept, r.Deployment())
+	return d.close(k.terms.KeepData)
+}
+
+// keepFor closes each deployment that was kept for reuse, unless one of the given runs
+// will use it.
+func (k *deployments) keepFor(runs []experiment.Run) error {
+	used := map[string]bool{}
+	for _, run := range runs {
+		used[run.Deployment()] = true
+	}
+	var errs []error
+	for at, d := range k.kept {
+		if !used[at] {
+			errs = append(errs, d.close(k.terms.KeepData))
+			delete(k.kept, at)
+		}
+	}
+	return errors.Join(errs...)
+}
+
+// close closes all kept deployments.
+func (k *deployments) close() error { return k.keepFor(nil) }

@@ -1,0 +1,220 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// links is a deployment's emulated network. Its hosts are the nodes, in order, followed by
+// the load generator. Overlapping faults on the same link direction are combined.
+type links struct {
+	Network
+	distance time.Duration // round-trip time between nodes
+	users    int           // the deployments that have not left
+
+	mu         sync.Mutex // held while links are reconfigured
+	linkFaults []*linkFault
+}
+
+// linkFault is an active network fault on a set of link directions.
+type linkFault struct {
+	directions []network.Way
+	shape      network.Shape // the zero value cuts the links
+}
+
+func (h *linkFault) isPartition() bool { return h.shape == network.Shape{} }
+
+// load returns the index of the load generator's host.
+func (l *links) load() int { return len(l.Hosts()) - 1 }
+
+// leave closes the network once its last deployment has left.
+func (l *links) leave() error {
+	if l.users--; l.users > 0 {
+		return nil
+	}
+	return l.Close()
+}
+
+// separate sets the round-trip time between the nodes. No fault may be active.
+func (l *links) separate(ctx context.Context, distance time.Duration) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	if distance == l.distance {
+		return nil
+	}
+	nodes := upTo(l.load())
+	if err := l.Shape(ctx, network.Shape{Delay: distance / 2}, network.Ways(nodes, nodes)...); err != nil {
+		return err
+	}
+	l.distance = distance
+	return nil
+}
+
+// begin activates a network fault.
+func (l *links) begin(ctx context.Context, h *linkFault) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.linkFaults = append(l.linkFaults, h)
+	return l.apply(ctx, h)
+}
+
+// end removes a network fault. Other faults on the same links stay in effect.
+func (l *links) end(ctx context.Context, h *linkFault) error {
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	l.linkFaults = slices.DeleteFunc(l.linkFaults, func(other *linkFault) bool { return other == h })
+	return l.apply(ctx, h)
+}
+
+// apply reconfigures the links of a fault that has just begun or ended.
+func (l *links) apply(ctx context.Context, h *linkFault) error {
+	cut := map[bool][]network.Way{}
+	shaped := map[network.Shape][]network.Way{}
+	for _, direction := range h.directions {
+		shape, isCut := l.state(direction)
+		cut[isCut] = append(cut[isCut], direction)
+		shaped[shape] = append(shaped[shape], direction)
+	}
+	var errs []error
+	if !h.isPartition() {
+		for shape, directions := range shaped {
+			errs = append(errs, l.Shape(ctx, shape, directions...))
+		}
+		return errors.Join(errs...)
+	}
+	if len(cut[true]) > 0 {
+		errs = append(errs, l.Cut(ctx, cut[true]...))
+	}
+	if len(cut[false]) > 0 {
+		errs = append(errs, l.Heal(ctx, cut[false]...))
+	}
+	return errors.Join(errs...)
+}
+
+// state combines the base delay and all active faults for one link direction.
+func (l *links) state(direction network.Way) (s network.Shape, cut bool) {
+	if l.load() != direction.From && l.load() != direction.To {
+		s.Delay = l.distance / 2
+	}
+	for _, h := range l.linkFaults {
+		if !slices.Contains(h.directions, direction) {
+			continue
+		}
+		cut = cut || h.isPartition()
+		s.Delay += h.shape.Delay
+		s.Loss = 1 - (1-s.Loss)*(1-h.shape.Loss)
+		if rate := h.shape.Rate; rate > 0 && (s.Rate == 0 || rate < s.Rate) {
+			s.Rate = rate
+		}
+	}
+	return s, cut
+}
+
+// partition is the two groups of hosts that a network fault separates.
+type partition struct {
+	nodes     []int // the target nodes
+	others    []int // the hosts on the other side: nodes, the load generator or both
+	direction load.Way
+}
+
+// partitionGroups returns the groups that a fault separates, given the fault's target nodes
+// (targetNodes). The targets can still reach each other. The exception is a fault that
+// targets all nodes, which isolates every node.
+func partitionGroups(f load.Fault, targetNodes []int, nodes int) partition {
+	s := partition{nodes: targetNodes, direction: f.Way}
+	for i := range nodes {
+		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(targetNodes, i)) {
+			s.others = append(s.others, i)
+		}
+	}
+	if f.From != load.FromNodes {
+		s.others = append(s.others, nodes)
+	}
+	return s
+}
+
+// directions returns the affected link directions, without duplicates.
+func (s partition) directions() []network.Way {
+	var directions []network.Way
+	if s.direction != load.In {
+		directions = network.Ways(s.nodes, s.others)
+	}
+	if s.direction != load.Out {
+		for _, direction := range network.Ways(s.others, s.nodes) {
+			if !slices.Contains(directions, direction) {
+				directions = append(directions, direction)
+			}
+		}
+	}
+	return directions
+}
+
+// describe names the hosts on each side of the fault, and its direction.
+func (s partition) describe(names []string) string {
+	list := func(places []int) string {
+		var words []string
+		for _, i := range places {
+			words = append(words, append(slices.Clone(names), record.ClientNode)[i])
+		}
+		return strings.Join(words, ", ")
+	}
+	switch s.direction {
+	case load.In:
+		return "from " + list(s.others) + " to " + list(s.nodes)
+	case load.Out:
+		return "from " + list(s.nodes) + " to " + list(s.others)
+	}
+	return "between " + list(s.nodes) + " and " + list(s.others)
+}
+
+// upTo returns the integers from 0 to n-1.
+func upTo(n int) []int {
+	numbers := make([]int, n)
+	for i := range numbers {
+		numbers[i] = i
+	}
+	return numbers
+}
+
+// partitionOf returns the groups that a fault on the named nodes separates.
+func (v faultTarget) partitionOf(f load.Fault, nodes []string) partition {
+	names := v.names()
+	places := make([]int, len(nodes))
+	for i, name := range nodes {
+		places[i] = slices.Index(names, name)
+	}
+	return partitionGroups(f, places, len(names))
+}
+
+// detail describes the magnitude of a fault and, for a network fault, the affected links.
+func (v faultTarget) detail(f load.Fault, nodes []string) string {
+	text := f.By.String()
+	if f.NeedsNetwork() {
+		text = strings.TrimSpace(text + " " + v.partitionOf(f, nodes).describe(v.names()))
+	}
+	return text
+}
+
+// injectLinkFault injects a network fault. The returned function removes it and waits until the
+// nodes are ready.
+func injectLinkFault(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
+	h := &linkFault{directions: v.partitionOf(f, nodes).directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
+	if err := v.links.begin(ctx, h); err != nil {
+		return nil, nil, err
+	}
+	return nodes, func(ctx context.Context) error {
+		if err := v.links.end(ctx, h); err != nil {
+			return err
+		}
+		_, err := all(nodes, func(name string) error { return v.cluster.AwaitNode(ctx, name) })
+		return err
+	}, nil
+}

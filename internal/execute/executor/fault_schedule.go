@@ -1,0 +1,101 @@
+package executor
+
+import (
+	"cmp"
+	"math/rand/v2"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// scheduledFault is a fault that is scheduled for its first or next injection.
+type scheduledFault struct {
+	load.Fault
+	index  int           // index among the phase's faults
+	next   time.Duration // offset from the phase start
+	turn   int           // number of the next occurrence, from 1
+	before int           // number of earlier injections
+	on     bool          // still active; guarded by faults.mu
+}
+
+// injectInOrder injects the faults of a phase in time order. Faults scheduled for the same time
+// pick their targets in the order of definition.
+func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
+	if slices.ContainsFunc(stage.Faults, load.Fault.NeedsDisk) {
+		// Sync the disks first. Otherwise a newly created store could lose its initial
+		// files.
+		if err := f.store.cluster.SyncDisks(); err != nil {
+			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
+		}
+	}
+	if stage.Failover {
+		f.openLibrary(stage)
+	}
+	var coming []*scheduledFault
+	for i, fault := range stage.Faults {
+		coming = append(coming, &scheduledFault{Fault: fault, index: i, next: max(fault.At, fault.Every), turn: 1})
+	}
+	for len(coming) > 0 {
+		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
+		early := headStart(f.transit, stage, next.Fault, f.store.names())
+		if f.store.finderFor(next.Do) != nil {
+			early += 2 * f.transit.ToNodes(f.store.names()) // a round trip finds the processes
+		}
+		if !sleepUntil(f.coming, began.Add(next.next-early)) {
+			for _, d := range coming {
+				if d.turn == 1 {
+					f.skip(d.Fault, "the phase had already ended")
+				}
+			}
+			return
+		}
+		f.inject(stage, next)
+		next.turn, next.next = next.turn+1, next.next+next.Every
+		if next.Every == 0 || stage.For > 0 && next.next >= stage.For {
+			coming = slices.DeleteFunc(coming, func(d *scheduledFault) bool { return d == next })
+		}
+	}
+}
+
+// inject starts a fault, unless its previous occurrence is still active.
+func (f *faults) inject(stage load.Stage, d *scheduledFault) {
+	f.mu.Lock()
+	on := d.on
+	d.on = true
+	f.mu.Unlock()
+	if on {
+		f.skip(d.Fault, "its previous injection was still active")
+		return
+	}
+	names := f.store.names()
+	order := rand.New(rand.NewPCG(f.run.Seed, uint64(stage.Of)<<48|uint64(d.index)<<32|uint64(d.turn))).Perm(len(names))
+	before := d.before
+	d.before++
+	injectInto := func(leader string) {
+		nodes, why := f.choose(d.Fault, names, leader, order, before)
+		f.each.Go(func() {
+			if why != "" {
+				f.skip(d.Fault, why)
+			} else {
+				f.injectInto(stage, d.Fault, nodes)
+			}
+			f.mu.Lock()
+			defer f.mu.Unlock()
+			d.on = false
+		})
+	}
+	if !looksUpLeader(d.Fault, names) {
+		injectInto(names[0])
+		return
+	}
+	f.each.Go(func() {
+		leader, err := f.store.cluster.Leader(f.coming)
+		if err != nil {
+			f.skip(d.Fault, "no leader was found: "+err.Error())
+			return
+		}
+		injectInto(leader)
+	})
+}

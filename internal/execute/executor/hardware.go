@@ -1,0 +1,125 @@
+package executor
+
+import (
+	"context"
+	"errors"
+	"os"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/cgroup"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/syncdelay"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+)
+
+// checkLimits is replaced by tests whose clusters have no processes.
+var checkLimits = cgroup.Check
+
+// checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned or limited.
+func checkWrapping(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) error {
+	if !r.WrapsNodes() {
+		return nil
+	}
+	what := "pin the nodes of "
+	if r.DelaysSyncs() {
+		what = "emulate a disk for "
+	} else if r.HasLimits() {
+		what = "limit the nodes of "
+	}
+	refuse := func(why string) error { return &experiment.Refused{Reason: "cannot " + what + r.Where() + ": " + why} }
+	switch {
+	case setup.External || !r.Here() || !plugin.Has(driver.CapabilityProvision):
+		return refuse("benchctl does not start its nodes on this machine")
+	case r.DelaysSyncs() && r.NeedsDisks():
+		return refuse("the workload has disk faults, whose disks have delays of their own")
+	case r.NodeCores > 0 && !p.LoadIsLocal():
+		return refuse("the load must come from one load generator on this machine")
+	}
+	described, err := node.Describe(ctx, node.Deployment{
+		Dir:       os.TempDir(),
+		Name:      "described",
+		Setup:     setup,
+		Ports:     ports,
+		Provision: nodes.Provision,
+		Inside:    nodes,
+	})
+	if err != nil {
+		return err
+	}
+	managed := func(n driver.Node) string {
+		return format.If(n.Cgroup != "", "another program starts the node's processes")
+	}
+	for _, n := range described {
+		if lacks := lacksFor(managed, n, plugin); lacks != "" {
+			return refuse(lacks)
+		}
+	}
+	if r.HasLimits() {
+		err = checkLimits(hardware.ParseNodeLimits(r.NodeCPU, r.NodeMemory))
+		if err != nil {
+			return usererr.Errorf(&experiment.Refused{Reason: err.Error()}, "cannot limit the nodes: %w", err) // keeps the hint
+		}
+	}
+	if r.NodeCores > 0 {
+		if _, err := hardware.DivideCores(p.MostPinnedNodes(), r.NodeCores, machine.CPUQuota()); err != nil {
+			return &experiment.Refused{Reason: err.Error()}
+		}
+	}
+	if !r.DelaysSyncs() {
+		return nil
+	}
+	if err = experiment.CheckSyncDelay(); errors.Is(err, syncdelay.ErrUnavailable) {
+		return &experiment.Refused{Reason: err.Error() + ": use Linux 5.19 or later and allow seccomp filters in the container, or run without the emulation"}
+	}
+	return err
+}
+
+// prepareHardware starts a deployment's emulated disk, and returns the function that wraps the
+// command lines of its nodes.
+func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prepared) (wrap func(int, []string) []string, err error) {
+	var cores hardware.Cores
+	if p.run.NodeCores > 0 {
+		if cores, err = hardware.DivideCores(k.mostNodes, p.run.NodeCores, machine.CPUQuota()); err != nil {
+			return nil, err
+		}
+	}
+	if p.run.DelaysSyncs() {
+		disk := &experiment.EmulatedDisk{Delay: experiment.SyncDelay(p.run.Latencies())}
+		if disk.Dir, err = host.This.MakeFolder(ctx, host.Folder{Name: "fsync"}); err != nil {
+			return nil, err
+		}
+		if disk.Supervisor, err = syncdelay.Start(disk.Dir, disk.Delay, p.site.fsync); err != nil {
+			return nil, errors.Join(err, host.This.RemoveFolder(ctx, disk.Dir))
+		}
+		d.disk = disk
+	}
+	return func(node int, command []string) []string {
+		if p.run.NodeCores > 0 {
+			command = cores.OnNode(node, command)
+		}
+		if d.disk != nil {
+			command = d.disk.Command(command...)
+		}
+		return command
+	}, nil
+}
+
+// emulate changes the latencies of a running cluster. No load may be running on it.
+func (d *deployment) emulate(ctx context.Context, l hardware.Latencies) error {
+	if delay := experiment.SyncDelay(l); d.disk != nil && d.disk.Delay != delay {
+		if err := d.disk.SetDelay(delay); err != nil {
+			return err
+		}
+		d.disk.Delay = delay
+	}
+	if d.links == nil {
+		return nil
+	}
+	return d.links.separate(ctx, l.Distance)
+}

@@ -1,0 +1,72 @@
+package executor
+
+import (
+	"time"
+
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// nodeEvent handles an event from one of the run's nodes.
+func (r *running) nodeEvent(e node.Event) {
+	e = r.side.onClock(e)
+	r.journal.add(e)
+	r.metrics.Load().nodeEvent(e)
+	if e.OutOfMemory {
+		r.failOnMemoryKill(e)
+	}
+	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
+		if n, counts := r.losses.add(e); counts {
+			r.storeFailures.addCrash(e)
+			_ = r.writer.LostNodes(n)
+		}
+	}
+	switch e.Kind {
+	case node.Exited:
+		r.failOnExit(e)
+		r.endWithoutNodes()
+	case node.Restarted:
+		r.mu.Lock()
+		faults := r.faults
+		r.mu.Unlock()
+		if faults != nil { // otherwise the load has not begun
+			faults.warn(warning.NodeRestarted.New(warning.Node(e.Node), warning.Detail(e.Detail)))
+		}
+	}
+}
+
+// exitExpected reports whether a node's exit is expected because of an active fault. Such
+// a node is restarted when the fault ends.
+func (r *running) exitExpected(name string) bool {
+	r.mu.Lock()
+	faults := r.faults
+	r.mu.Unlock()
+	return faults != nil && faults.mayEnd(name)
+}
+
+// endWithoutNodes stops the load after the delay lastFailures if no node is left running.
+func (r *running) endWithoutNodes() {
+	r.mu.Lock()
+	stop := r.stop
+	r.mu.Unlock()
+	if stop != nil && r.noneRuns() {
+		time.AfterFunc(lastFailures, func() {
+			if r.noneRuns() {
+				stop()
+			}
+		})
+	}
+}
+
+// noneRuns reports whether all deployed nodes have exited and none will be restarted at
+// the end of a fault.
+func (r *running) noneRuns() bool {
+	r.mu.Lock()
+	faults := r.faults
+	r.mu.Unlock()
+	return r.deployment.cluster != nil && len(r.deployment.cluster.Running()) == 0 && (faults == nil || !faults.holds())
+}
+
+// lastFailures is how long a run continues after its last node exits unexpectedly. That is
+// enough for in-flight operations to fail and be counted.
+const lastFailures = time.Second

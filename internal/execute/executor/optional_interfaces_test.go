@@ -1,0 +1,17 @@
+package executor
+
+import (
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/deploy/client"
+	"github.com/benchctl/benchctl/internal/execute/scrape"
+)
+
+// These interfaces are satisfied only through type assertions, which fail silently.
+var (
+	_ guaranteesWriter    = (*archive.RunWriter)(nil)
+	_ scrape.Writer       = (*archive.RunWriter)(nil)
+	_ driver.LeaderFinder = (*client.Client)(nil)
+	_ libraryLoader       = (*client.Client)(nil)
+	_ recoveryLoader      = (*client.Client)(nil)
+)

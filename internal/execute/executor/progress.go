@@ -1,0 +1,46 @@
+package executor
+
+import (
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+// Observer receives the progress of an experiment for display.
+type Observer interface {
+	ExperimentStarted(experiment int64, runs []experiment.Run) // `runs` lists the runs to be executed
+	RunStarted(run experiment.Run)
+	RunEnded(run experiment.Run, id int64, state record.State, took time.Duration, failure error)
+	Looked(runs []experiment.Run) // called after each interim analysis with the runs that remain
+	RunObserver
+}
+
+// RoundObserver is an Observer that shows the runs of a paired round together. Its
+// RoundStarted is called instead of RunStarted.
+type RoundObserver interface {
+	RoundStarted(runs []experiment.Run)
+}
+
+// DetailObserver is an Observer that shows background, such as the outcome of a warm-up, only on
+// request. Any other observer gets these lines through Left.
+type DetailObserver interface {
+	Detail(what string)
+}
+
+func showDetail(observer RunObserver, what string) {
+	if o, ok := observer.(DetailObserver); ok {
+		o.Detail(what)
+	} else {
+		observer.Left(what)
+	}
+}
+
+// RunObserver receives the progress of the current run.
+type RunObserver interface {
+	Doing(what string)
+	Left(what string) // prints a permanent line, such as one on leftover data
+	PhaseStarted(phase load.Phase)
+	Progress(phase load.Phase, at time.Duration, ops, failures int64)
+}

@@ -1,0 +1,71 @@
+package monitor
+
+import (
+	"context"
+	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+// RunWriter stores one run and must be safe for concurrent use. If a method fails, the
+// archive accepts no more data for the run and Finish also fails, so callers may ignore
+// the earlier error.
+type RunWriter interface {
+	ID() int64
+	LoadWriter
+	NoteWriter
+	// Finish archives how the run ended. The argument `failure` is empty unless the run
+	// failed.
+	Finish(ctx context.Context, state record.State, failure string) error
+}
+
+// LoadWriter stores the output of a load. Times are relative to the run start.
+type LoadWriter interface {
+	Started(zero time.Time, storeVersion string) error
+	PhaseStarted(phase int, at time.Duration) error
+	Offered(phase int, o record.Offered) error
+	Chunk(header sample.Header, data []byte) error
+	PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error
+	Failure(phase int, f record.Failure) error // the phase is not set in f
+	Surroundings(phase int, s record.Surroundings) error
+	OtherHosts(phase int, did map[string]record.Surroundings) error // keyed by host name
+	Verdict(v record.Verdict) error
+}
+
+// NoteWriter stores a run's events, faults, resource usage and other metadata.
+type NoteWriter interface {
+	Event(e record.Event) error
+	// Fault stores a fault, replacing any earlier record with the same number.
+	Fault(f record.Fault) error
+	NodeSecond(s record.NodeSecond) error
+	Client(c record.Client) error
+	Host(h record.Host) error
+	Clock(c record.Clock) error
+	LostNodes(n int) error // number of nodes that have exited unexpectedly so far
+	Warn(texts ...string) error
+}
+
+// WarningWriter is a RunWriter that archives warnings in structured form. Other writers
+// receive the texts through Warn.
+type WarningWriter interface {
+	AddWarnings(warnings ...record.Warning) error
+}
+
+// Warn archives warnings under the name of their run. It drops errors: see RunWriter.
+func Warn(into RunWriter, run experiment.Run, warnings ...record.Warning) {
+	if len(warnings) == 0 {
+		return
+	}
+	named := make([]record.Warning, len(warnings))
+	for i, w := range warnings {
+		named[i] = warning.Named(run.String(), w)
+	}
+	if structured, ok := into.(WarningWriter); ok {
+		_ = structured.AddWarnings(named...)
+		return
+	}
+	_ = into.Warn(warning.Texts(named)...)
+}

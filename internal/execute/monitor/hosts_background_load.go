@@ -1,0 +1,118 @@
+package monitor
+
+import (
+	"cmp"
+	"context"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// lookWithin is the timeout for reading a remote machine's activity counters.
+const lookWithin = 2 * time.Second
+
+// RemoteUsage measures interference during a phase on the remote machines that run load
+// generators or nodes.
+type RemoteUsage struct {
+	Machines []*OtherMachine
+	Cgroups  func() []string // returns the nodes' cgroups
+	groups   []string        // the nodes' cgroups at the start of the phase
+	External bool            // see around.external
+	began    time.Duration
+}
+
+type OtherMachine struct {
+	Place
+	On     host.Host
+	before chan machine.Activity // counters at the start of the phase; closed without a value on failure
+}
+
+// Start reads the machines' counters in the background, so as not to delay the phase.
+func (e *RemoteUsage) Start(at time.Duration) {
+	groups := e.Cgroups()
+	e.began, e.groups = at, groups
+	for _, m := range e.Machines {
+		before := make(chan machine.Activity, 1)
+		m.before = before
+		go func() {
+			defer close(before)
+			if a, err := m.readActivity(groups); err == nil {
+				before <- a
+			}
+		}()
+	}
+}
+
+func (m *OtherMachine) readActivity(groups []string) (machine.Activity, error) {
+	ctx, cancel := context.WithTimeout(context.Background(), lookWithin)
+	defer cancel()
+	return m.On.Activity(ctx, groups)
+}
+
+// hostActivity is the activity of a remote host during a phase.
+type hostActivity struct {
+	answered     bool
+	interference *record.Surroundings // nil if the host's kernel does not provide it
+	own          float64              // the CPU seconds of the processes that benchctl started there
+}
+
+func (m *OtherMachine) activityIn(phase time.Duration, groups []string) hostActivity {
+	before, known := <-m.before
+	if !known {
+		return hostActivity{}
+	}
+	after, err := m.readActivity(groups)
+	if err != nil {
+		return hostActivity{}
+	}
+	window := after.At - before.At
+	a := hostActivity{answered: true, interference: before.Until(after), own: max(after.Own-before.Own, 0)}
+	prorate(a.interference, phase, window)
+	if window > phase {
+		a.own *= phase.Seconds() / window.Seconds()
+	}
+	return a
+}
+
+// End returns the interference on each machine during the phase, by name, and any warnings
+// about it. Machines without measurements are omitted.
+func (e *RemoteUsage) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+	took := at - e.began
+	found := make([]hostActivity, len(e.Machines))
+	var asking sync.WaitGroup
+	for i, m := range e.Machines {
+		asking.Go(func() { found[i] = m.activityIn(took, e.groups) })
+	}
+	asking.Wait()
+	did = map[string]record.Surroundings{}
+	for i, m := range e.Machines {
+		if !found[i].answered && took >= DisturbedLeast {
+			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.Name)))
+		}
+		s := found[i].interference
+		if s == nil {
+			continue
+		}
+		// The run's other pods on the same machine are no background load.
+		for j, other := range e.Machines {
+			if j != i && HostID(other.On.About()) == HostID(m.On.About()) {
+				s.ForeignCPUSeconds = max(s.ForeignCPUSeconds-found[j].own, 0)
+			}
+		}
+		did[m.Name] = *s
+		warnings = append(warnings, m.interferenceWarnings(*s, took, e.External)...)
+	}
+	return did, warnings
+}
+
+// HostID returns the value of [record.Environment.HostID].
+func HostID(about host.About) string {
+	if about.Here {
+		return ""
+	}
+	return cmp.Or(about.Node, about.Address)
+}

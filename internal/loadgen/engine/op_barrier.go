@@ -1,0 +1,93 @@
+package engine
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"sync/atomic"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
+)
+
+// lastRoundDone records that a thread has finished a barrier round, counted from 1, and
+// reports whether that was the last round. The argument `over` is true if the phase's
+// deadline has passed. Even then the thread cannot stop immediately, because other threads
+// may already be waiting for it in the next round. No thread can be more than one round
+// ahead, so the next round becomes the last.
+func (m *meeting) lastRoundDone(round int64, over bool) bool {
+	if over || m.ending.Load() {
+		m.lastRound.CompareAndSwap(0, round+1)
+	}
+	last := m.lastRound.Load()
+	return last != 0 && round >= last
+}
+
+// end ends a phase early. At a barrier all threads first agree on a last round, because a
+// thread that stopped immediately would leave the others waiting.
+func (m *meeting) end(p load.Phase, stop *atomic.Bool) {
+	if meets(p) {
+		m.ending.Store(true)
+		return
+	}
+	stop.Store(true)
+}
+
+// meets reports whether the threads of a phase wait for each other in every
+// operation.
+func meets(p load.Phase) bool {
+	return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Target() == sample.TargetBarrier })
+}
+
+// enterAndLeave passes a double barrier (Hunt et al., 2010). Each thread waits until all
+// threads have entered, and then waits again until all threads have left.
+func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
+	keyPrefix := string(key)
+	own := fmt.Appendf(nil, "%st%d", keyPrefix, r.thread)
+	open := strings.TrimSuffix(keyPrefix, "/") + "-open"
+	err := step("create the participant's key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
+	if err == nil {
+		err = r.awaitAll(ctx, keyPrefix, string(own), open)
+	}
+	if !r.part(sample.OpBarrierEnter, err) {
+		return
+	}
+	err = step("delete the participant's key", r.session.Delete(ctx, own))
+	if err == nil {
+		err = r.awaitNone(ctx, keyPrefix)
+	}
+	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {
+		_ = r.session.Delete(ctx, []byte(open)) // a later round uses a different key
+	}
+}
+
+// awaitAll returns once all threads have entered. A thread that sees that all have entered
+// opens the barrier for the others.
+func (r *recipe) awaitAll(ctx context.Context, keyPrefix, own, open string) error {
+	entered, err := r.listAfterCreate(ctx, keyPrefix, own)
+	if err != nil {
+		return step("list the barrier's participants", err)
+	}
+	if len(entered) < r.meeting.threads {
+		return step("wait for the other participants", r.able.awaiter.AwaitPresent(ctx, []byte(open)))
+	}
+	if err := r.session.Create(ctx, []byte(open), nil); err != nil && driver.Classify(err) != sample.Exists {
+		return step("open the barrier", err)
+	}
+	return nil
+}
+
+// awaitNone returns once all threads have left.
+func (r *recipe) awaitNone(ctx context.Context, keyPrefix string) error {
+	for {
+		left, err := r.session.List(ctx, []byte(keyPrefix))
+		if err != nil || len(left) == 0 {
+			return step("list the remaining participants", err)
+		}
+		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(left[0])); err != nil {
+			return step("wait for the other participants to leave", err)
+		}
+	}
+}

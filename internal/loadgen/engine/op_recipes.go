@@ -1,0 +1,164 @@
+package engine
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"slices"
+	"sync/atomic"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+)
+
+// meeting is the state that the threads of a phase share for locks, elections and
+// barriers.
+type meeting struct {
+	threads   int          // number of participating threads
+	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds since the run start
+	lastRound atomic.Int64 // the barrier round after which all threads end the phase; 0 if not decided
+	ending    atomic.Bool  // the phase must end early
+
+	nativeLock, nativeElection bool       // use the store's native implementation
+	exclusion                  *exclusion // nil if mutual exclusion is not verified
+}
+
+func (e *engine) newMeeting(phase load.Phase) *meeting {
+	offered := e.offeredBy(e.Driver.Info().Session)
+	m := &meeting{
+		threads:        e.Threads,
+		nativeLock:     protocol.UsesNativeLock(phase, sample.OpLock, offered),
+		nativeElection: protocol.UsesNativeLock(phase, sample.OpElection, offered),
+	}
+	if phase.Native && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
+		m.exclusion = &exclusion{locks: map[string]holder{}}
+	}
+	return m
+}
+
+// recipes are the operations that consist of several requests. They record their own
+// samples, one per step.
+var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
+	sample.OpCompareAndSet: (*recipe).compareAndSet,
+	sample.OpOpenSession:   (*recipe).openAndClose,
+	sample.OpExpire:        (*recipe).expire,
+	sample.OpLock:          (*recipe).lockAndUnlock,
+	sample.OpElection:      (*recipe).elect,
+	sample.OpBarrierEnter:  (*recipe).enterAndLeave,
+}
+
+// compose executes a recipe, and returns the end time and status of its last sample.
+func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
+	r := &recipe{worker: w, run: ctx, intended: intended, start: start}
+	within, cancel := context.WithTimeout(ctx, protocol.RecipeTimeouts*w.setup.Timeout)
+	defer cancel()
+	recipes[op](r, within, bytes.Clone(w.operations.Key()))
+	return r.end, r.status, !r.cut
+}
+
+// recipe is the state of a multi-request operation in progress.
+type recipe struct {
+	*worker
+	run             context.Context
+	intended, start time.Duration
+	end             time.Duration
+	status          sample.Status
+	cut             bool
+}
+
+// step prefixes an error with the name of the recipe step that failed.
+func step(name string, err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("%s: %w", name, err)
+}
+
+// part records a sample for the step that has just ended. The next step starts at the same
+// time.
+func (r *recipe) part(op sample.Op, err error) (ok bool) {
+	r.end = time.Since(r.zero)
+	status, whole := r.record(r.run, op, r.intended, r.start, r.end, err)
+	r.status, r.cut = status, !whole
+	r.intended, r.start = r.end, r.end
+	return whole && err == nil
+}
+
+// listAfterCreate lists a prefix below which the thread has created the key `own`. A stale read may come from a
+// replica that lacks that key, and so is repeated. A listing with the key also reflects all earlier writes.
+func (r *recipe) listAfterCreate(ctx context.Context, keyPrefix, own string) ([]string, error) {
+	const longestPause = 10 * time.Millisecond
+	began := time.Now()
+	for {
+		keys, err := r.session.List(ctx, []byte(keyPrefix))
+		if err != nil || r.setup.Reads != driver.Stale || slices.Contains(keys, own) {
+			return keys, err
+		}
+		waited := time.Since(began)
+		if waited >= r.setup.Timeout || ctx.Err() != nil {
+			return nil, driver.Classed(sample.Unavailable, fmt.Errorf("stale reads do not show %s: the replica lags, or the session has expired", own))
+		}
+		time.Sleep(min(waited/4+time.Microsecond, longestPause))
+	}
+}
+
+// compareAndSet reads a key's version, and then writes the key if the version is
+// unchanged.
+func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
+	began := r.start
+	value, version, err := r.able.compareAndSetter.GetVersion(ctx, key)
+	r.noteRead(value, err)
+	ok := r.part(sample.OpGet, err)
+	r.note(sample.OpGet, r.status, began, r.end)
+	if !ok {
+		return
+	}
+	began = r.start
+	_, err = r.able.compareAndSetter.CompareAndSet(ctx, key, r.operations.Value(), version)
+	r.part(sample.OpCompareAndSet, err)
+	r.note(sample.OpCompareAndSet, r.status, began, r.end)
+}
+
+// openAndClose opens an extra session and closes it. The session counts as open once it
+// has completed a request, because many clients connect lazily.
+func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
+	opened, err := r.store.Session(ctx, r.number)
+	if err != nil {
+		r.part(sample.OpOpenSession, err)
+		return
+	}
+	_, err = opened.Get(ctx, slices.Concat(r.operations.Folder(), []byte("none")))
+	if driver.Classify(err) == sample.NotFound {
+		err = nil
+	}
+	if !r.part(sample.OpOpenSession, err) {
+		_ = opened.Close() // not measured
+		return
+	}
+	r.part(sample.OpCloseSession, opened.Close())
+}
+
+// expire simulates the crash of a client that holds an ephemeral key. It measures the time
+// from the crash until another session sees that the key is gone.
+func (r *recipe) expire(ctx context.Context, key []byte) {
+	mortal, err := r.store.Session(ctx, r.number)
+	if err != nil {
+		r.part(sample.OpExpire, step("open the session to be expired", err))
+		return
+	}
+	defer mortal.Close()
+	if err := mortal.(driver.EphemeralCreator).CreateEphemeral(ctx, key, r.operations.Value()); err != nil {
+		r.part(sample.OpExpire, step("create the ephemeral key", err))
+		return
+	}
+	r.start = time.Since(r.zero)
+	r.intended = r.start
+	if err := mortal.(driver.Abandoner).Abandon(); err != nil {
+		r.part(sample.OpExpire, step("abandon the session", err))
+		return
+	}
+	r.part(sample.OpExpire, step("wait for the ephemeral key to be deleted", r.able.awaiter.AwaitAbsent(ctx, key)))
+}

@@ -1,0 +1,108 @@
+package engine
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// incidentsKept is the number of incidents per run that are archived individually. Further
+// incidents are counted but not archived.
+const incidentsKept = 1000
+
+// endpointsKept limits the number of endpoints for which lost connections are counted.
+const endpointsKept = 100
+
+// incidents counts the session incidents of a run and forwards them to the outbox.
+type incidents struct {
+	mu     sync.Mutex
+	zero   time.Time
+	clock  *protocol.Stopwatch // in a paired run, used instead of the field `zero`; otherwise nil
+	outbox *Outbox             // nil until the run has begun
+	counts map[driver.IncidentKind]int
+	lost   map[string]int // lost connections by endpoint
+	total  int
+}
+
+func (i *incidents) begin(zero time.Time, outbox *Outbox) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.zero, i.outbox, i.counts, i.lost = zero, outbox, map[driver.IncidentKind]int{}, map[string]int{}
+}
+
+// countFrom changes the origin of incident times.
+func (i *incidents) countFrom(zero time.Time) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.zero = zero
+}
+
+// tell records an incident. It ignores incidents from before the run start.
+func (i *incidents) tell(incident driver.Incident) {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	if i.outbox == nil {
+		return
+	}
+	i.counts[incident.Kind]++
+	if _, known := i.lost[incident.Node]; incident.Kind == driver.SessionLost && (known || len(i.lost) < endpointsKept) {
+		i.lost[incident.Node]++
+	}
+	if i.total++; i.total > incidentsKept {
+		return
+	}
+	at := time.Since(i.zero)
+	if i.clock != nil {
+		at = i.clock.Elapsed()
+	}
+	// If this fails, the encoder gets the same error and reports it.
+	_ = i.outbox.Put(protocol.Incident(at, incident))
+}
+
+// expired reports whether a session has expired.
+func (i *incidents) expired() bool {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	return i.counts[driver.SessionExpired] > 0
+}
+
+// warnings summarizes the incidents so far. Incidents that occur after this call are
+// ignored.
+func (i *incidents) warnings() []record.Warning {
+	i.mu.Lock()
+	defer i.mu.Unlock()
+	i.outbox = nil
+	var warnings []record.Warning
+	if n := i.counts[driver.SessionExpired]; n > 0 {
+		warnings = append(warnings, warning.SessionsExpired.New(warning.Count("times", n, "time")))
+	}
+	if n := i.counts[driver.SessionLost]; n > 0 {
+		warnings = append(warnings, warning.ConnectionsLost.New(warning.Count("times", n, "time"), warning.Detail(i.where())))
+	}
+	if n := i.counts[driver.SessionAdded]; n > 0 {
+		warnings = append(warnings, warning.SessionsAdded.New(warning.Count("sessions", n, "extra session")))
+	}
+	if i.total > incidentsKept {
+		warnings = append(warnings, warning.EventsTruncated.New(warning.Int("kept", incidentsKept), warning.Int("events", i.total)))
+	}
+	return warnings
+}
+
+// where lists the endpoints to which connections were lost, as far as they are known.
+func (i *incidents) where() string {
+	var places []string
+	for _, endpoint := range slices.Sorted(maps.Keys(i.lost)) {
+		if endpoint != "" {
+			places = append(places, fmt.Sprintf("%s (%d)", endpoint, i.lost[endpoint]))
+		}
+	}
+	return strings.Join(places, ", ")
+}

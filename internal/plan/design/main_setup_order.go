@@ -1,0 +1,25 @@
+package design
+
+import "cmp"
+
+// Size describes a setup by what is known before it runs.
+type Size struct {
+	Nodes, Threads int
+	Stores         int // the number of stores for which the setup was planned
+}
+
+// MainFirst orders setups by their claim to the headline. Among those that the most stores share,
+// the one most like production comes first: three nodes or else the nearest replicated size, with
+// the most threads.
+func MainFirst(a, b Size) int {
+	const usual = 3
+	replicas := func(s Size) int { return min(s.Nodes, 2) }
+	distance := func(s Size) int { return max(s.Nodes-usual, usual-s.Nodes) }
+	return cmp.Or(
+		b.Stores-a.Stores,
+		replicas(b)-replicas(a),
+		distance(a)-distance(b),
+		b.Nodes-a.Nodes,
+		b.Threads-a.Threads,
+	)
+}

@@ -1,0 +1,54 @@
+package design
+
+import (
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// lengthenedBy is a generous guess of the time that a run gains when its phases get their default durations.
+const lengthenedBy = 30 * time.Second
+
+// Pace is how quickly an experiment spent its budget. The zero value is that of an experiment without one.
+type Pace struct {
+	Budget  time.Duration
+	repeat  time.Duration // the duration of the largest repeat
+	runs    int           // in that repeat
+	focused bool          // it may use only half of its budget to refine a decided headline
+}
+
+// Pace needs all archived runs of the plan's experiment. Paired runs overlap, so a part of them
+// would seem to take as long as the whole round.
+func (p *Plan) Pace(archived []*record.Run) Pace {
+	budget := p.Budget
+	if p.Gate != nil {
+		budget = p.Gate.Budget
+	}
+	if budget == 0 {
+		return Pace{}
+	}
+	size := RepeatSize(p.Runs, func(r Run) int { return r.Repeat })
+	return Pace{
+		Budget:  budget,
+		repeat:  RepeatTime(archived, size),
+		runs:    size,
+		focused: p.Gate == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.WarmUpFactor > 0 }),
+	}
+}
+
+// BudgetFor returns the budget with which a new experiment can have a number of repeats. It is never
+// below the present one. `lengthened` means that short phases get their default durations.
+func (p Pace) BudgetFor(repeats int, lengthened bool) time.Duration {
+	if p.Budget == 0 {
+		return 0
+	}
+	each := p.repeat
+	if lengthened {
+		each += time.Duration(p.runs) * lengthenedBy
+	}
+	if p.focused {
+		each *= 2
+	}
+	return max(p.Budget, BudgetFor(repeats, each))
+}

@@ -1,0 +1,80 @@
+// Package design describes the design of an experiment: its archived plan, which of its runs
+// share a cluster or a series, and the kind that decides how many of them are executed. The
+// executor and the statistics both take these from here, so they cannot disagree.
+package design
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+
+	"github.com/benchctl/benchctl/internal/model/dimension"
+)
+
+// FirstVersion is the lowest version of the plan format. Later versions only add fields.
+const FirstVersion = 1
+
+// LatestVersion returns the version with which plans are written. A new dimension raises it, so
+// that an older benchctl refuses to resume a plan that it would execute wrongly.
+func LatestVersion() int {
+	latest := FirstVersion
+	for _, d := range dimension.All {
+		latest = max(latest, d.PlanVersion)
+	}
+	return latest
+}
+
+// Plan is the archived plan of an experiment, which docs/format/archive.md describes. The plan of
+// an import has no version and no runs.
+type Plan struct {
+	Version int `json:"version"`
+	Terms
+	Runs []Run `json:"runs"`
+	// Secrets distinguishes the masked values of a setting. By variable, it lists the number of
+	// each run's value.
+	Secrets map[string][]int `json:"secret_numbers,omitempty"`
+	// Unshuffled lists the positions of the first repeat in the order of the spec's lists, from
+	// which an extension shuffles further repeats.
+	Unshuffled []int `json:"unshuffled,omitempty"`
+	// End, unless it is 0, is the position at which an extension was ended. The runs from there on
+	// are cancelled, but stay in the plan because the statistics depend on them.
+	End int `json:"end,omitempty"`
+}
+
+// ErrBareRuns is returned for a plan of archive schema 1, which is only an array of runs.
+var ErrBareRuns = errors.New("the plan is a bare array of runs")
+
+// Decode decodes an archived plan. It does not check that the plan can be executed.
+func Decode(document []byte) (*Plan, error) {
+	if bytes.HasPrefix(bytes.TrimSpace(document), []byte("[")) {
+		return nil, ErrBareRuns
+	}
+	var p Plan
+	if err := json.Unmarshal(document, &p); err != nil {
+		return nil, err
+	}
+	return &p, nil
+}
+
+// Encode returns the plan's document. It does not mask secrets.
+func (p *Plan) Encode() ([]byte, error) { return json.Marshal(p) }
+
+// MayHaveCriteria reports whether a plan has a gate or targets, or mentions them and is corrupt.
+// It decodes only the plans that mention them, because an archive can hold thousands.
+func MayHaveCriteria(document []byte) bool {
+	mentions := func(field string) bool { return bytes.Contains(document, []byte(field)) }
+	if !mentions(`"gate":`) && !mentions(`"require":`) && !mentions(`"capacity":`) && !mentions(`"sizing":`) {
+		return false
+	}
+	p, err := Decode(document)
+	return err != nil || p.Kind().Judged || len(p.Require) > 0
+}
+
+// CountRuns returns the number of planned runs, or 0 if the plan cannot be decoded.
+func CountRuns(document []byte) int {
+	p, err := Decode(document)
+	if err != nil {
+		return 0
+	}
+	return p.Len()
+}

@@ -1,0 +1,32 @@
+package experiment
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+)
+
+// CheckGuarantees rejects a run whose load needs an operation or size that the setup does
+// not support.
+func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarantees) error {
+	if err := r.RefuseTarget("shares connections among sessions"); err != nil && g.SharedConnections != 0 {
+		return err
+	}
+	lacks := Lacking(r.Bound, description, g)
+	if len(lacks) == 0 {
+		return nil
+	}
+	what := "the operation " + lacks[0].What
+	if slices.Contains(load.Features, load.Feature(lacks[0].What)) {
+		what = "`" + lacks[0].What + "`"
+	}
+	reason := fmt.Sprintf("workload %s needs %s, and %s %s", r.Workload, what, r.Where(), lacks[0].But)
+	if len(r.Endpoints) > 0 && len(g.Lacks) > 0 && len(g.Notes) > 0 { // the notes name the missing setting or permission
+		reason += " (" + strings.Join(g.Notes, "; ") + ")"
+	}
+	return &Refused{reason}
+}

@@ -1,0 +1,69 @@
+package experiment
+
+import (
+	"fmt"
+	"net"
+	"net/netip"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+)
+
+// CheckEnv rejects a variable that cannot be added to the environment of plugins and
+// nodes.
+func CheckEnv(name, value string) error { return process.CheckEnv(name, value) }
+
+// CheckEndpoints rejects unusable and duplicate endpoints. Each endpoint must be a
+// different node.
+func CheckEndpoints(store string, endpoints []string) error {
+	first := map[string]string{}
+	for _, endpoint := range endpoints {
+		if strings.Contains(endpoint, "@") {
+			return fmt.Errorf("an endpoint of %s contains a user name or password: remove it, and use the option `credentials` if the store has one", store)
+		}
+		address := Address(endpoint)
+		if address == "" {
+			return usererr.Errorf(ErrEndpoints, "an endpoint of %s is empty: give each node's address, such as 10.0.0.1:2379", store)
+		}
+		if other, twice := first[address]; twice {
+			same := fmt.Sprintf("%s twice", endpoint)
+			if other != endpoint {
+				same = fmt.Sprintf("%s and %s, which are the same address", other, endpoint)
+			}
+			return usererr.Errorf(ErrEndpoints, "the endpoints of %s include %s: name each node once", store, same)
+		}
+		first[address] = endpoint
+	}
+	return nil
+}
+
+// defaultPorts gives the port, by scheme, for URLs that omit it.
+var defaultPorts = map[string]string{"http": "80", "https": "443"}
+
+// Address returns an endpoint's normalized host:port, or "" if the endpoint is empty.
+func Address(endpoint string) string {
+	endpoint = strings.ToLower(strings.TrimSpace(endpoint))
+	scheme, rest, ok := strings.Cut(endpoint, "://")
+	if !ok {
+		scheme, rest = "", endpoint
+	}
+	if rest = strings.TrimRight(rest, "/"); strings.Trim(rest, ":[]") == "" {
+		return ""
+	}
+	host, port, err := net.SplitHostPort(rest)
+	if err != nil {
+		host, port = strings.Trim(rest, "[]"), defaultPorts[scheme]
+	}
+	if n, err := strconv.Atoi(port); err == nil {
+		port = strconv.Itoa(n)
+	}
+	if host = strings.TrimSuffix(host, "."); host == "localhost" {
+		host = "127.0.0.1"
+	}
+	if ip, err := netip.ParseAddr(host); err == nil {
+		host = ip.Unmap().String()
+	}
+	return net.JoinHostPort(host, port)
+}

@@ -1,0 +1,30 @@
+package experiment
+
+import (
+	"regexp"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/text/yamlfile"
+)
+
+var (
+	namePattern  = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
+	titlePattern = regexp.MustCompile(`^[\pL\pN][\pL\pM\pN._+-]*$`) // of an experiment or a setup
+)
+
+// name reads the name of the experiment or of a setup.
+func (p *reading) name(e yamlfile.Entry) string {
+	name := p.NameOf(e)
+	if !titlePattern.MatchString(name) || strings.Contains(name, "..") { // in a selection, 1..2 is a range
+		p.Report(p.At(e.Value), "invalid name %q: want letters and digits, joined by any of - _ . +", name)
+	}
+	return name
+}
+
+func (p *reading) store(e yamlfile.Entry) string {
+	name := p.NameOf(e)
+	if !namePattern.MatchString(name) {
+		p.Fail(p.At(e.Value), "%s: invalid store name %q: want a name such as etcd", e.Name, name)
+	}
+	return name
+}

@@ -1,0 +1,375 @@
+package experiment
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/loadgen/quota"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/secret"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// ExistingClusters holds what a plan has learned about its existing clusters. The name of a run's
+// cluster is [Run.Where].
+type ExistingClusters struct {
+	Names quota.Names
+	Found map[string]protocol.Inspection // the latest, by name
+}
+
+// NeedsConsent reports whether a run has effects on an existing cluster that the user has not
+// allowed.
+func (p *Plan) NeedsConsent(run Run) bool {
+	essential, optional := run.Bound.Effects()
+	return len(run.Endpoints) > 0 && len(protocol.Inspection{}.Forbidden(slices.Concat(essential, optional), p.Allow)) > 0
+}
+
+func EffectNames(effects []load.Effect) []string {
+	var names []string
+	for _, e := range effects {
+		names = append(names, string(e))
+	}
+	return names
+}
+
+// EffectOverload is the effect of every capacity search on an existing cluster.
+const EffectOverload load.Effect = "overload"
+
+func (p *Plan) MostPinnedNodes() (most int) {
+	for _, run := range p.Runs {
+		if run.NodeCores > 0 {
+			most = max(most, run.Nodes)
+		}
+	}
+	return most
+}
+
+// RemoteHosts returns the names of the remote hosts that the runs use.
+func (p *Plan) RemoteHosts(runs []Run) []string {
+	names := slices.DeleteFunc(slices.Clone(p.Hosts), func(name string) bool { return name == Local })
+	for _, run := range runs {
+		if !run.Here() {
+			names = append(names, run.NodeHosts[:min(len(run.NodeHosts), run.Nodes)]...)
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// UsesController reports whether a node or a load generator of a run is on benchctl's own machine.
+func (p *Plan) UsesController(r Run) bool {
+	return len(p.Hosts) == 0 || slices.Contains(p.Hosts, Local) || slices.Contains(r.NodeHosts, Local)
+}
+
+// Spec describes a requested experiment. Its runs are the Cartesian product of its lists,
+// minus the exclusions.
+type Spec struct {
+	design.Terms
+	Stores    []string
+	Setups    []Setup
+	Workloads []Workload
+	Threads   []int
+	Repeat    int
+	Exclude   []*selection.Expression
+	// SkipUnsupported asks the caller to list the combinations that cannot run in Skipped,
+	// instead of failing. If only one side of a paired workload remains, that side runs
+	// unpaired.
+	SkipUnsupported bool
+	// Adaptable, unless it is nil, lets the caller change a suite's defaults: see [Spec.Adapt].
+	Adaptable *Adaptable
+	// Required lists the stores that must not be skipped as a whole.
+	Required []string
+	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
+	// those that a store cannot deploy.
+	DefaultNodes bool
+	// Fair asks the caller to choose the read mode and the options that make the sides like for like.
+	// The options in Setups stay as they are, and so do all read modes if FixedReads is set.
+	Fair       bool
+	FixedReads bool
+	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first SizingRuns
+	// runs, or two, then measure the stated load for at least SizingHold in all, unless the workload is given a duration.
+	SizingPooled bool
+	SizingHold   time.Duration
+	SizingRuns   int
+	// BriefSingleNode measures single nodes only to show what replication costs: with the most threads,
+	// and after a brief warm-up. It applies if every store also has a larger cluster.
+	BriefSingleNode bool
+	// OtherSetupsFor, unless it is 0, spends the time of a paired comparison on its main setup. The measured phases
+	// of the other setups last at most this long, and the main setup's reads half as long as its writes. Brief single
+	// nodes run in one repeat, and only JIT-compiled servers get a long warm-up.
+	OtherSetupsFor time.Duration
+	// OtherSizesFor, unless it is 0, replaces OtherSetupsFor for the other cluster sizes with the main setup's threads,
+	// and warms them up as fully. These sizes also run with one thread if Threads has it. Larger clusters get
+	// the other thread counts only if the user chose them. Single nodes run in every repeat if two sizes are larger.
+	OtherSizesFor time.Duration
+	// ShareConnections asks the caller to list the stores whose threads can share connections in SharingStores.
+	// These also run the main setup of a paired comparison with one connection for each node.
+	ShareConnections bool
+	SharingStores    []string
+	// ShareIfCompared asks the caller to leave SharingStores empty if it would list only one of several stores.
+	ShareIfCompared bool
+}
+
+// Setup describes how stores are deployed. Its lists are also part of the Cartesian
+// product of a [Spec].
+type Setup struct {
+	Name      string // optional; archived as the label "setup"
+	Nodes     []int
+	Reads     []driver.Consistency
+	Options   map[string]map[string][]string // values by store and option, as the user gave them
+	Env       map[string]string              // variables added to the environment of plugins and nodes
+	Endpoints map[string][]string            // external clusters, by store; other stores are deployed
+	NodeHosts []string                       // hosts for the nodes, assigned round-robin; empty means this machine
+	// Distance lists emulated round-trip times between nodes, in addition to the network's
+	// own latency. It may be empty.
+	Distance []time.Duration
+	// Disk lists emulated disks, by the mean sync time of etcd's fio test on each. It may be empty,
+	// and cannot be combined with Fsync.
+	Disk []time.Duration
+	// Fsync lists emulated minimum durations of the nodes' syncs. It may be empty.
+	Fsync []time.Duration
+	// Hardware lists named combinations of Disk and Distance, such as "cloud", in place of those
+	// lists. It may be empty.
+	Hardware []string
+	// NodeCores pins each node to this many cores of its own, and the load generator to the cores
+	// that the largest cluster leaves. It may be 0.
+	NodeCores int
+	// NodeCPU lists CPU quotas for each node, such as 0.5 or 500m, and NodeMemory memory limits, such as 256MiB.
+	// LogDir lists directories for the nodes' write-ahead logs. In each list, "" means runs without the setting.
+	NodeCPU    []string
+	NodeMemory []string
+	LogDir     []string
+	// Clients lists placements of the clients: spread, leader or followers. Empty means spread.
+	Clients []string
+	// NoServerMetrics turns the collection of server metrics off.
+	NoServerMetrics bool
+	// DefaultNodes is like [Spec.DefaultNodes], for this setup only.
+	DefaultNodes bool
+	// Libraries lists, by store, the adapters of further client libraries for failovers: the names of shipped
+	// adapters, and the absolute paths of programs. Package runner moves the option `libraries` here,
+	// because it is neither a sweep nor a setting of the store.
+	Libraries map[string][]string
+}
+
+// Workload is a workload definition together with the parameter values to sweep.
+type Workload struct {
+	Definition *workload.Definition
+	Params     map[string][]string
+	// Unversioned means that the user gave only the workload's name, without a version.
+	Unversioned bool
+	// Axis is set by [Spec.Raise].
+	Axis *design.Axis
+
+	// Each of these fields, if it is not zero, overrides the corresponding setting of the
+	// Spec and its setups.
+	Threads []int
+	Nodes   []int
+	Reads   []driver.Consistency
+	Repeat  int
+	Paired  *bool
+}
+
+// Plan is the ordered list of an experiment's runs.
+type Plan struct {
+	design.Terms
+	Runs []Run `json:"runs"`
+
+	plugins    map[string]protocol.Description // by store; see NotePlugin
+	archived   map[[2]string][]archivedRun     // by store and workload hash; see NoteArchived
+	hashes     map[string]string               // of the workloads, by name@version; see NoteArchived
+	secrets    secretNumbers                   // of an archived plan
+	unshuffled []int                           // of an archived plan: see design.Plan
+	cancelled  []Run                           // follow Runs, if an extension was ended
+	shortages  []string                        // see Spec.withSizingPhases
+	Clusters   ExistingClusters                `json:"-"` // see Admit
+
+	comparesSizes bool // of a new plan: see Spec.comparesSizes
+}
+
+// NewPlan expands a spec into runs. Each repeat executes every combination once, in an
+// order reshuffled from the seed, so that performance drift affects all combinations
+// equally. A run's seed depends only on its repeat, so within a repeat every store gets
+// the same operations.
+func NewPlan(spec Spec) (*Plan, error) {
+	spec.rememberSecrets()
+	plan, err := newPlan(spec)
+	return plan, secret.Input.Error(err)
+}
+
+func newPlan(spec Spec) (*Plan, error) {
+	if err := spec.check(); err != nil {
+		return nil, err
+	}
+	sized, shortages, err := spec.withSizingPhases()
+	if err != nil {
+		return nil, err
+	}
+	combinations, err := sized.combinations()
+	if err != nil {
+		return nil, err
+	}
+	left := spec.withFocus(spec.withBriefSingleNode(spec.included(combinations)))
+	if len(left) == 0 {
+		return nil, errors.New("every run is excluded: nothing is left to run")
+	}
+	for _, run := range left {
+		if err := spec.checkDivided(run); err != nil {
+			return nil, err
+		}
+	}
+	if err := spec.checkGroups(left); err != nil {
+		return nil, err
+	}
+	if err := spec.checkTargets(left); err != nil {
+		return nil, err
+	}
+	if err := checkKeyPrefix(spec.KeyPrefix, left); err != nil {
+		return nil, err
+	}
+	if err := checkTotalDuration(left); err != nil {
+		return nil, err
+	}
+	if err := checkUnmasked(left); err != nil {
+		return nil, err
+	}
+	plan := &Plan{Terms: maskTerms(spec.Terms), shortages: shortages}
+	plan.comparesSizes = spec.comparesSizes(pointersTo(left))
+	plan.Paired = spec.settlePairing(left)
+	if spec.Capacity == nil {
+		plan.addRuns(left)
+	} else if err := plan.planSearches(spec, left); err != nil {
+		return nil, err
+	}
+	plan.name()
+	if _, err := plan.FitRounds(0, func(Run) Footprint { return Footprint{} }); err != nil {
+		return nil, err
+	}
+	if err := plan.checkPairs(); err != nil {
+		return nil, err
+	}
+	return plan, nil
+}
+
+// Sentinel errors for an invalid spec, for use with errors.Is.
+var (
+	ErrNoStore   = errors.New("no store")
+	ErrNumber    = errors.New("number out of range") // repeats, threads or nodes
+	ErrEndpoints = errors.New("want one endpoint per node")
+	ErrOption    = errors.New("option for a store that is not in the experiment")
+	ErrHosts     = errors.New("unusable load generator hosts")
+)
+
+// size returns the number of runs before exclusions. It is a float because the product
+// could overflow an integer.
+func (s Spec) size() (runs float64) {
+	for _, w := range s.Workloads {
+		own, deployed := s.of(w), 0.0
+		for _, setup := range own.Setups {
+			for _, store := range s.Stores {
+				deployed += float64(len(setup.Nodes)) * choices(setup.Options[store]) * setup.sweepSize()
+			}
+		}
+		runs += deployed * float64(len(own.Threads)) * choices(w.Params) * float64(own.Repeat)
+	}
+	return runs
+}
+
+// combinations returns one run for each distinct combination, even if lists overlap.
+func (s Spec) combinations() ([]Run, error) {
+	// Workloads with the same settings are expanded together. If no workload has its own
+	// settings, a seed therefore gives the same run order as in earlier versions.
+	var batches []batch
+	for _, w := range s.Workloads {
+		bound, err := w.bind()
+		if err != nil {
+			return nil, err
+		}
+		bound, err = s.of(w).fitThreads(bound)
+		if err != nil {
+			return nil, err
+		}
+		if last := len(batches) - 1; last >= 0 && batches[last].shared && !w.hasSettings() {
+			batches[last].loads = append(batches[last].loads, bound...)
+		} else {
+			batches = append(batches, batch{s.of(w), bound, !w.hasSettings()})
+		}
+	}
+	var runs []Run
+	var conflict error
+	index := map[string]int{}
+	add := func(run Run) {
+		id := run.Combination()
+		first, seen := index[id]
+		if !seen {
+			index[id] = len(runs)
+			runs = append(runs, run)
+		} else if !slices.Equal(runs[first].Libraries, run.Libraries) {
+			conflict = fmt.Errorf("two setups of %s differ only in their libraries: list them all in one", run.Store)
+		}
+	}
+	for _, b := range batches {
+		b.expand(add)
+	}
+	return runs, conflict
+}
+
+// batch holds workloads and the settings that they run with.
+type batch struct {
+	Spec
+	loads  []Run // only the workload fields are set
+	shared bool  // the settings are those of the experiment
+}
+
+func (b batch) expand(add func(Run)) {
+	for _, store := range b.Stores {
+		for _, run := range b.deployed(store) {
+			run.Paired, run.repeats = b.Paired, b.Repeat
+			for _, threads := range b.Threads {
+				for _, load := range b.loads {
+					run.Threads = cmp.Or(load.Bound.GroupThreads(), threads)
+					run.Workload, run.Params, run.Parsed, run.Bound = load.Workload, load.Params, load.Parsed, load.Bound
+					run.Axis = load.Axis
+					add(run.onNetwork())
+				}
+			}
+		}
+	}
+}
+
+// deployed returns one run for each deployment configuration of a store.
+func (s Spec) deployed(store string) []Run {
+	var runs []Run
+	for _, setup := range s.Setups {
+		for _, nodes := range setup.Nodes {
+			for _, reads := range setup.Reads {
+				for _, options := range products(setup.Options[store]) {
+					run := Run{Run: design.Run{
+						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,
+						Options: options, Env: setup.Env, Endpoints: setup.Endpoints[store],
+						NoServerMetrics: setup.NoServerMetrics,
+						Libraries:       setup.Libraries[store],
+					}}
+					runs = append(runs, setup.sweep(run)...)
+				}
+			}
+		}
+	}
+	return runs
+}
+
+// PlainSetup returns the setup of a run whose plugin failed to describe itself. It uses
+// the options as given, without defaults.
+func (p *Plan) PlainSetup(run Run) (driver.Setup, error) {
+	unknown := protocol.Description{Name: run.Store, Ops: run.Bound.Ops(), LoadFeatures: run.Bound.Features()}
+	for name := range run.Options {
+		unknown.Options = append(unknown.Options, driver.Option{Name: name, Type: driver.String})
+	}
+	return p.DriverSetup(unknown, run)
+}

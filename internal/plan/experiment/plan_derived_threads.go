@@ -1,0 +1,77 @@
+package experiment
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/workload/target"
+)
+
+// fitThreads returns the runs of one workload with the derived threads that the experiment needs.
+func (s Spec) fitThreads(runs []Run) ([]Run, error) {
+	// An existing cluster gets no failover, and its connections are scarce.
+	if s.Sizing != nil && s.usesOnlyExistingClusters() {
+		var err error
+		runs, err = withThreadParam(runs, target.NoOutageParam, func(Run) string { return "true" })
+		if err != nil {
+			return nil, err
+		}
+	}
+	return withThreadParam(runs, target.LimitParam, func(run Run) string {
+		own, _ := run.Parsed.Require(run.Params) // these parameters are already bound
+		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Bound, run.Bound.GroupThreads()))
+		if limit <= 0 {
+			return ""
+		}
+		return limit.String()
+	})
+}
+
+func (s Spec) usesOnlyExistingClusters() bool {
+	for _, setup := range s.Setups {
+		if slices.ContainsFunc(s.Stores, func(store string) bool { return len(setup.Endpoints[store]) == 0 }) {
+			return false
+		}
+	}
+	return true
+}
+
+// withThreadParam sets a parameter of the derived threads in each run that has a value for it. If that
+// changes no thread count, the runs keep their parameters, and so stay comparable with other runs.
+func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, error) {
+	fitted := slices.Clone(runs)
+	changed := false
+	for i, run := range runs {
+		if !run.Bound.Pooled() || run.Params[name] != "" {
+			continue
+		}
+		params := maps.Clone(run.Params)
+		params[name] = valueOf(run)
+		if params[name] == "" {
+			continue
+		}
+		var err error
+		fitted[i].Bound, fitted[i].Params, err = run.Parsed.Bind(params)
+		if err != nil {
+			return nil, err
+		}
+		changed = changed || fitted[i].Bound.GroupThreads() != run.Bound.GroupThreads()
+	}
+	if !changed {
+		return runs, nil
+	}
+	return fitted, nil
+}
+
+// WithSessionsOf returns the run with the sessions that a plugin opens for the workload's clients.
+func (r Run) WithSessionsOf(plugin protocol.Description) Run {
+	if r.Bound.Clients == 0 {
+		return r
+	}
+	fitted := *r.Bound
+	fitted.SerialSessions = fitted.SerialSessions || !plugin.Has(driver.CapabilityShare)
+	r.Bound = &fitted
+	return r
+}

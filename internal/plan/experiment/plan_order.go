@@ -1,0 +1,56 @@
+package experiment
+
+import (
+	"math/rand/v2"
+	"slices"
+)
+
+// repeated returns the runs of the combinations in the order of execution, without positions.
+func (p *Plan) repeated(combinations []Run) (runs []Run) {
+	order := rand.New(rand.NewPCG(p.Seed, 0))
+	for repeat := 0; ; repeat++ {
+		block := slices.DeleteFunc(slices.Clone(combinations), func(run Run) bool { return !run.inRepeat(repeat) })
+		if len(block) == 0 {
+			return runs
+		}
+		order.Shuffle(len(block), func(i, j int) { block[i], block[j] = block[j], block[i] })
+		for _, run := range p.groupPairedSides(block) {
+			run.Repeat = repeat
+			run.Seed = p.Seed + uint64(repeat)
+			runs = append(runs, run)
+		}
+	}
+}
+
+// addRuns fills a new plan with the repeats of its combinations.
+func (p *Plan) addRuns(combinations []Run) {
+	for i := range combinations {
+		combinations[i].listed = i
+	}
+	p.Runs = p.repeated(combinations)
+	for position := range p.Runs {
+		p.Runs[position].Position = position
+	}
+}
+
+// unshuffledPositions returns the value of design.Plan.Unshuffled.
+func (p *Plan) unshuffledPositions() []int {
+	if !slices.ContainsFunc(p.Runs, func(r Run) bool { return r.listed > 0 }) {
+		return p.unshuffled
+	}
+	first := p.firstRepeat()
+	slices.SortFunc(first, func(a, b Run) int { return a.listed - b.listed })
+	return positionsOfRuns(first)
+}
+
+func (p *Plan) firstRepeat() []Run {
+	return slices.DeleteFunc(slices.Clone(p.Runs), func(r Run) bool { return r.Repeat > 0 })
+}
+
+func positionsOfRuns(runs []Run) []int {
+	positions := make([]int, len(runs))
+	for i, run := range runs {
+		positions[i] = run.Position
+	}
+	return positions
+}

@@ -1,0 +1,123 @@
+package experiment
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// MostBlocks is the default maximum number of blocks for an experiment that runs until
+// decided.
+const MostBlocks = 40
+
+// ParseMargin parses a percentage within which two results count as equal, and returns it
+// as a fraction.
+func ParseMargin(text string) (float64, error) { return stats.ParseMargin(text) }
+
+func isMargin(share float64) bool { return share > 0 && share < 1 }
+
+// DecideWithin makes the experiment stop as soon as every pair is decided within the
+// margin. A repeat count of 1 is raised to MostBlocks.
+func (s *Spec) DecideWithin(margin float64) {
+	s.UntilDecided = margin
+	if s.Repeat == 1 {
+		s.Repeat = MostBlocks
+	}
+}
+
+// checkDecided rejects a repeat count for which interim analyses cannot be planned.
+func (s Spec) checkDecided() error {
+	if s.UntilDecided == 0 {
+		return nil
+	}
+	if _, err := stats.PlanLooks(s.Repeat); err != nil {
+		invalid := usererr.Errorf(ErrNumber, "invalid repeat count for an experiment that runs until decided (each repeat is one block): %w", err)
+		return usererr.With(usererr.ChangeRepeat, invalid)
+	}
+	return nil
+}
+
+// ErrNoPair matches the error for a plan that has no pair to decide.
+var ErrNoPair = errors.New("no pair to compare")
+
+// maxPairs limits the number of pairs, so that an interim analysis takes negligible time.
+var maxPairs = limits.Pairs.Int()
+
+func (p *Plan) checkPairs() error {
+	if p.UntilDecided == 0 {
+		return nil
+	}
+	n := 0
+	groups, _ := p.Compared()
+	for _, group := range groups {
+		n += len(group) * (len(group) - 1) / 2
+	}
+	switch {
+	case n == 0:
+		return usererr.Errorf(ErrNoPair, "there is nothing to decide: "+
+			"a comparison needs two stores or setups with the same workload, parameters, threads and nodes; name two stores or two setups")
+	case n > maxPairs:
+		return fmt.Errorf("the experiment has %d pairs to compare, and the limit is %d: shorten the lists or split the experiment", n, maxPairs)
+	}
+	return nil
+}
+
+// Compared groups the plan's combinations by workload, parameters, threads and nodes. It
+// also returns the selection keys that are needed to tell all combinations apart.
+func (p *Plan) Compared() (groups [][]Planned, keys []string) {
+	var first []Planned
+	for _, run := range p.Runs {
+		if run.Repeat == 0 {
+			first = append(first, run.Planned(p.Labels))
+		}
+	}
+	keys = selection.Series(first)
+	at := map[string]int{}
+	for _, named := range selection.GroupBy(first, keys...) {
+		slices.SortFunc(named.Rows, func(a, b Planned) int { return cmp.Compare(a.Combination(), b.Combination()) })
+		for _, row := range named.Rows {
+			alike := row.ComparisonKey()
+			i, known := at[alike]
+			if !known {
+				i = len(groups)
+				at[alike] = i
+				groups = append(groups, nil)
+			}
+			groups[i] = append(groups[i], row)
+		}
+	}
+	return groups, keys
+}
+
+// Sides maps each position in the plan to the position of the same combination in the
+// first block.
+func (p *Plan) Sides() []int {
+	sides, first := make([]int, len(p.Runs)), map[string]int{}
+	for i, run := range p.Runs {
+		id := run.Combination()
+		if _, known := first[id]; !known {
+			first[id] = i
+		}
+		sides[i] = first[id]
+	}
+	return sides
+}
+
+// NameAmong names a combination by the keys that distinguish it from the others. If none
+// of those keys is set, the name is the endpoints or "default".
+func (p Planned) NameAmong(keys, values []string) string {
+	switch name := selection.Name(keys, values); {
+	case name != "":
+		return name
+	case len(p.Endpoints) > 0:
+		return "at " + strings.Join(p.Endpoints, " ")
+	}
+	return "default"
+}

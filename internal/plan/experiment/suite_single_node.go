@@ -1,0 +1,58 @@
+package experiment
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+)
+
+// This file implements Spec.BriefSingleNode.
+
+// withBriefSingleNode keeps the single nodes only at the most threads, and at one for [Spec.OtherSizesFor],
+// which also keeps the thread counts that the user chose. It shortens their warm-ups. It changes nothing in a
+// workload for which some store has no larger cluster, because single nodes are then where that store is compared.
+func (s Spec) withBriefSingleNode(combinations []Run) []Run {
+	if !s.BriefSingleNode {
+		return combinations
+	}
+	isSingle := func(r Run) bool { return r.Nodes == 1 }
+	isReplicated := func(r Run) bool { return r.Nodes > 1 }
+	mostThreads := map[string]int{} // by load, if its single nodes are brief
+	for _, runs := range GroupBy(combinations, Run.loadKey) {
+		stores := GroupBy(runs, func(r Run) string { return r.Store })
+		if slices.ContainsFunc(stores, func(own []Run) bool { return !slices.ContainsFunc(own, isReplicated) }) {
+			continue
+		}
+		for _, run := range slices.DeleteFunc(runs, isReplicated) {
+			mostThreads[run.loadKey()] = max(mostThreads[run.loadKey()], run.Threads)
+		}
+	}
+	chosen := s.Adaptable != nil && !s.Adaptable.Threads
+	var kept []Run
+	for _, run := range combinations {
+		most, brief := mostThreads[run.loadKey()]
+		run.BriefWarmUp = brief && isSingle(run) && len(run.Endpoints) == 0
+		if !run.BriefWarmUp || run.Threads == most || (run.Threads == 1 || chosen) && s.OtherSizesFor > 0 {
+			kept = append(kept, run)
+		}
+	}
+	return kept
+}
+
+// WithBriefWarmUp returns a copy of a load whose automatic warm-ups are brief. Only the first keeps the
+// store's minimums, and the others get those of the `planned` load.
+func WithBriefWarmUp(l, planned *load.Load) *load.Load {
+	brief := *l
+	brief.Phases = slices.Clone(l.Phases)
+	for i, phase := range l.Phases {
+		if phase.Auto != nil {
+			auto := *phase.Auto
+			if followsWarmUp(l, phase) {
+				auto = *planned.Phases[i].Auto
+			}
+			auto.Brief = true
+			brief.Phases[i].Auto = &auto
+		}
+	}
+	return &brief
+}

@@ -1,0 +1,21 @@
+package nextcommand
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/text/escape"
+)
+
+// WithTargets returns a command line that runs the same experiment with other targets. It returns "" if the
+// command did not run an experiment.
+func WithTargets(command string, targets []string) string {
+	words := word.FindAllString(command, -1)
+	if !slices.Contains(words, "run") || slices.Contains(words, "--") {
+		return ""
+	}
+	command = withoutFlags(command, "require")
+	for _, target := range targets {
+		command += " --require " + escape.Shell(target)
+	}
+	return command
+}

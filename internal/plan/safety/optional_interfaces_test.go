@@ -1,0 +1,10 @@
+package safety
+
+import (
+	"github.com/benchctl/benchctl/internal/deploy/client"
+)
+
+// These interfaces are satisfied only through type assertions, which fail silently.
+var (
+	_ Inspector = (*client.Client)(nil)
+)

@@ -1,0 +1,57 @@
+package format
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/sample"
+)
+
+// This file joins the parts of sentences.
+
+// If returns the text if it is needed, or else "".
+func If(needed bool, text string) string {
+	if !needed {
+		return ""
+	}
+	return text
+}
+
+// Capitalize capitalizes a text, unless it starts with a percentile such as p99. It must not start
+// with the name of a store or setup, which keeps its case.
+func Capitalize(text string) string {
+	if text == "" || text[0] < 'a' || text[0] > 'z' || len(text) > 1 && text[1] >= '0' && text[1] <= '9' {
+		return text
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+// Only describes a load that consists of one operation, as in "only writes (set)".
+func Only(operation string) string {
+	op, err := sample.ParseOp(operation)
+	if err == nil && op.Writes() && !op.Reads() && !op.Recipe() {
+		return "only writes (" + operation + ")"
+	}
+	return "only " + operation + " operations"
+}
+
+// JoinNames joins the names that are not empty with commas.
+func JoinNames(names ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == "" }), ", ")
+}
+
+// JoinFew joins the first few names, and counts the others.
+func JoinFew(names []string, between string) string {
+	const most = 6
+	if more := len(names) - most; more > 1 {
+		names = append(slices.Clone(names[:most]), "and "+Integer(more)+" more")
+	}
+	return strings.Join(names, between)
+}
+
+// ThreeDigits rounds a number to three significant digits.
+func ThreeDigits(x float64) float64 {
+	rounded, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 3, 64), 64) // it parses all that it formats
+	return rounded
+}

@@ -1,6 +1,0 @@
-// Package recipetimeout holds the time limit of an operation that takes several requests, for the plugin that enforces
-// it and for the code that explains an outage.
-package recipetimeout
-
-// Multiple is that limit as a multiple of the operation timeout.
-const Multiple = 12

@@ -1,0 +1,123 @@
+// Package answer holds the answer of `run`, `report`, `compare` and every gate, and prints it as text, as Markdown
+// and for pages. Package report builds it. This package imports no analysis, so it cannot recognize a case, and every
+// rule of the layout holds for all answers.
+package answer
+
+import (
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// Answer is printed in the order of its fields.
+type Answer struct {
+	Verdict  document.Block // of a gate or a target
+	Alerts   []Note         // about no single workload
+	Sections []Section
+	Appendix document.Block // tables and notes about all workloads
+	Omitted  []string       // sentences on the selected results that no section shows
+	Next     []Command
+}
+
+// Section is the answer about one workload.
+type Section struct {
+	Heading  string // the conditions that all rows share
+	Sides    []string
+	Differs  []Setting
+	Alerts   []Note // what is violated, invalid, unlike, anomalous or not as the user asked
+	Finding  []string
+	Tables   []Table        // of faults and of operations
+	Appendix document.Block // the tables of other questions, such as targets
+	Warnings []Note
+	Further  string // names the warnings that are not shown
+	Footer   string // on the runs, their limits, failed requests and verification
+
+	// FooterOf returns the footer for the part of Tables that a terminal shows. It may be nil.
+	FooterOf func(shown []Table) string
+
+	// Headline stands for the section if a terminal is too short for several.
+	Headline string
+}
+
+// Setting is a setting with its value on each of [Section.Sides].
+type Setting struct {
+	Name   string
+	Values []string
+}
+
+// Note is a warning. The cells that it affects have its mark, unless it affects all.
+type Note struct {
+	Mark, Text string
+	Invalid    bool
+}
+
+// Unlike marks the changes between sides that are not like for like.
+const Unlike = "†"
+
+// Command is a next step.
+type Command struct{ Label, Line string }
+
+// Table has the values of one or more sides, and their changes from the first side.
+type Table struct {
+	Keys    []string // the headings of the keys; a terminal has a column for the last, and titles for the others
+	Subject string   // the heading of [Row.Op]
+	By      string   // the keys whose values name the sides, unless the names speak for themselves
+	Sides   []string
+	Beside  []Column
+	ValueAt int // the number of Beside that precede the value
+	Rows    []Row
+
+	Leads     bool // a change names the side that is ahead, and has no sign
+	Intervals bool // every value shows its confidence interval
+	Bars      bool // the terminal can draw bars
+}
+
+// Column is a metric that is shown, but not compared.
+type Column struct {
+	metric.Metric
+	Need Need
+}
+
+// Need says how long a narrow terminal keeps a column.
+type Need int
+
+// The needs, in the order in which their columns go.
+const (
+	Spare Need = iota
+	Usual
+	Kept
+)
+
+// Row is one metric of one operation, client group or fault in one setup.
+type Row struct {
+	Setup  []string // one value for each key
+	Title  string   // the values of all keys but the last, in words
+	Op     string
+	Metric metric.Metric
+	Cells  []Cell // one for each side
+}
+
+// Cell is the result of one side in a row.
+type Cell struct {
+	Ran    bool // the side has runs in the row's setup
+	Value  Value
+	Beside []Value // empty, or one for each of [Table.Beside]
+	Change Change
+	Marks  string
+}
+
+// Value is a measurement. The zero value is blank, and one that applies but has no runs is unknown.
+type Value struct {
+	stats.Estimate
+	Applies bool
+	Instead string // such as "not recovered"
+	Remark  string // such as "(timeout)"
+}
+
+// Change is the difference from the first side, as a judge has found it. The zero value means that there is none.
+type Change struct {
+	Effect, Interval, Verdict, Limit, P string
+
+	Tested bool // there were enough runs for a verdict
+	Unlike bool
+}

@@ -1,0 +1,339 @@
+package answer
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// layout is one arrangement of a table.
+type layout struct {
+	Table
+	flat    bool // every key has a column, and every row is complete in itself
+	stacked bool // each side has a row
+	terse   bool // a lead that has a verdict in words has no interval
+	titled  bool // each row has a title instead of a name
+	wrapped bool // a change is one text that can be wrapped
+	least   Need // of the columns that are shown
+	bars    int  // their width
+
+	arrange func(Table) Table // is costly, so it applies only if the layout is tried; may be nil
+}
+
+// line is a printed row. Unless the sides are stacked, it has the change of the last side.
+type line struct {
+	*Row
+	side     int
+	previous *Row // that of the line above, or nil
+}
+
+// Flat returns the table for Markdown or a page.
+func (t Table) Flat() document.Table {
+	return layout{Table: t, flat: true, stacked: len(t.Sides) > 2}.columns().Flat()
+}
+
+// Block returns the table for a terminal or for Markdown.
+func (t Table) Block() document.Block {
+	return document.Alternative{Text: blocksOf(t.layouts()), Markdown: document.Lazy(t.Flat)}
+}
+
+// layouts returns the arrangements for ever narrower terminals. A narrow terminal loses the columns beside the value.
+// Then each side gets a row, then all keys become titles, and then the changes are wrapped. At last the names of the rows
+// become titles, and each column that must be kept gets a row.
+func (t Table) layouts() (steps []layout) {
+	const longBar, shortBar = 12, 5
+	if t.Bars && len(t.Sides) == 1 && len(t.Keys) > 0 {
+		steps = []layout{{Table: t, bars: longBar}, {Table: t, bars: shortBar}}
+	}
+	for _, stacked := range slices.Compact([]bool{len(t.Sides) > 2, len(t.Sides) > 1}) {
+		for least := Spare; least <= Kept; least++ {
+			steps = append(steps, layout{Table: t, stacked: stacked, least: least})
+			if t.Leads {
+				steps = append(steps, layout{Table: t, stacked: stacked, least: least, terse: true})
+			}
+		}
+	}
+	for _, y := range []layout{{least: Usual}, {least: Kept}, {least: Kept, terse: true}} {
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: len(t.Sides) > 2, least: y.least, terse: y.terse})
+	}
+	if len(t.Sides) == 2 {
+		short := func(t Table) Table { return t.withKeysAsTitles().withSharedWordAbove() }
+		steps = append(steps, layout{Table: t, arrange: short, least: Kept}, layout{Table: t, arrange: short, least: Kept, wrapped: true})
+	}
+	several := len(t.Sides) > 1
+	if several {
+		steps = append(steps, layout{Table: t, arrange: Table.withKeysAsTitles, stacked: true, titled: true, least: Kept})
+	}
+	narrowest := func(t Table) Table { return t.withKeptAsRows().withKeysAsTitles() }
+	return append(steps, layout{Table: t, arrange: narrowest, stacked: several, titled: several, wrapped: several, least: Kept})
+}
+
+func blocksOf(layouts []layout) (blocks document.Layouts) {
+	for _, y := range layouts {
+		if y.wrapped {
+			blocks = append(blocks, document.Wrapping(y.text))
+		} else {
+			blocks = append(blocks, document.Lazy(y.text))
+		}
+	}
+	return blocks
+}
+
+// shownIn returns the table without the columns and intervals that a terminal of some width omits.
+func (t Table) shownIn(width int) Table {
+	layouts := t.layouts()
+	chosen, _ := blocksOf(layouts).Choose(width)
+	y := layouts[chosen]
+	t.Rows = document.Map(t.Rows, func(r Row) Row {
+		r.Cells = document.Map(r.Cells, func(c Cell) Cell {
+			c.Change.Interval = y.interval(c.Change, r.Metric)
+			c.Beside = slices.Clone(c.Beside)
+			for i := range c.Beside {
+				if t.Beside[i].Need < y.least {
+					c.Beside[i] = Value{}
+				}
+			}
+			return c
+		})
+		return r
+	})
+	return t
+}
+
+func (y layout) interval(c Change, m metric.Metric) string {
+	return format.If(!y.terse || !y.Leads || c.Verdict == "" || m.Unit == metric.Fraction, c.Interval)
+}
+
+func (y layout) text() document.Table {
+	if y.arrange != nil {
+		y.Table = y.arrange(y.Table)
+	}
+	name := Row.result
+	if y.soleMetric() != "" && !y.wrapped {
+		name = func(r Row) string { return r.Op }
+	}
+	return y.columns().Text(func(l line) string { return format.JoinNames(l.Title, format.If(y.titled, name(*l.Row))) })
+}
+
+func (t Table) withKeysAsTitles() Table {
+	if len(t.Keys) == 0 {
+		return t
+	}
+	last := len(t.Keys) - 1
+	places := map[string]int{}
+	t.Rows = document.Map(t.Rows, func(r Row) Row {
+		r.Title = format.JoinNames(r.Title, words(t.Keys[last], r.Setup[last]))
+		places[r.Title] = cmp.Or(places[r.Title], len(places)+1)
+		return r
+	})
+	slices.SortStableFunc(t.Rows, func(a, b Row) int { return places[a.Title] - places[b.Title] })
+	t.Keys = nil
+	return t
+}
+
+// withSharedWordAbove moves the word with which the names of two sides begin, such as "experiment", above their columns.
+func (t Table) withSharedWordAbove() Table {
+	word, first, _ := strings.Cut(t.Sides[0], " ")
+	second, isShared := strings.CutPrefix(t.Sides[1], word+" ")
+	if t.By != "" || first == "" || !isShared {
+		return t
+	}
+	t.By = word
+	t.Sides = []string{first, second}
+	return t
+}
+
+func (t Table) withKeptAsRows() Table {
+	narrow := t
+	narrow.Beside = nil
+	narrow.ValueAt = 0
+	narrow.Rows = nil
+	add := func(r Row) {
+		if slices.ContainsFunc(r.Cells, func(c Cell) bool { return c.Value.Applies }) {
+			narrow.Rows = append(narrow.Rows, r)
+		}
+	}
+	for _, r := range t.Rows {
+		add(r)
+		for i, column := range t.Beside {
+			own := r
+			own.Metric = column.Metric
+			own.Cells = document.Map(r.Cells, func(c Cell) Cell { return Cell{Ran: c.Ran, Value: c.beside(i)} })
+			if column.Need == Kept {
+				add(own)
+			}
+		}
+	}
+	return narrow
+}
+
+func (c Cell) beside(i int) Value {
+	if i >= len(c.Beside) {
+		return Value{}
+	}
+	return c.Beside[i]
+}
+
+func (y layout) lines() (lines []line) {
+	var previous *Row
+	for i := range y.Rows {
+		r := &y.Rows[i]
+		if !slices.ContainsFunc(r.Cells, y.showsAnything) {
+			continue
+		}
+		for side, c := range r.Cells {
+			if y.stacked && c.Ran || !y.stacked && side == len(r.Cells)-1 {
+				lines = append(lines, line{r, side, previous})
+				previous = r
+			}
+		}
+	}
+	return lines
+}
+
+// showsAnything reports whether a cell has a value in a column that the layout keeps.
+func (y layout) showsAnything(c Cell) bool {
+	for i, column := range y.Beside {
+		if column.Need >= y.least && c.beside(i).IsFilled() {
+			return true
+		}
+	}
+	return c.Value.Applies || c.Value.Instead != ""
+}
+
+// HasOneMetric reports whether no two rows differ in their metric.
+func (t Table) HasOneMetric() bool {
+	return !slices.ContainsFunc(t.Rows, func(r Row) bool { return r.Metric.Name != t.Rows[0].Metric.Name })
+}
+
+// soleMetric returns the heading of the metric that all rows have, or "".
+func (t Table) soleMetric() string {
+	if len(t.Rows) == 0 || !t.HasOneMetric() {
+		return ""
+	}
+	return Heading(t.Rows[0].Metric)
+}
+
+// IsFilled reports whether any side has something in a column beside the value.
+func (t Table) IsFilled(column int) bool {
+	isFilled := func(c Cell) bool { return c.beside(column).IsFilled() }
+	return slices.ContainsFunc(t.Rows, func(r Row) bool { return slices.ContainsFunc(r.Cells, isFilled) })
+}
+
+func (y layout) shows(column int) bool { return y.Beside[column].Need >= y.least && y.IsFilled(column) }
+
+func (y layout) columns() *document.Columns[line] {
+	t := document.ColumnsOf(y.lines())
+	if !y.titled {
+		y.addNames(t)
+	}
+	hasBeside := false
+	for i := range y.Beside {
+		hasBeside = hasBeside || y.shows(i)
+	}
+	heading := cmp.Or(y.soleMetric(), "value")
+	switch {
+	case y.stacked || len(y.Sides) == 1:
+		t.AddText(cmp.Or(y.By, format.If(y.Leads, "store"), "side"), func(l line) string { return format.If(y.stacked, y.Sides[l.side]) })
+		y.addValues(t, heading, func(l line) Cell { return l.Cells[l.side] })
+	case hasBeside || y.soleMetric() != "":
+		for side, name := range y.Sides {
+			t.Span(words(y.By, name), func() { y.addValues(t, heading, func(l line) Cell { return l.Cells[side] }) })
+		}
+	default:
+		t.Span(y.By, func() {
+			for side, name := range y.Sides {
+				y.addValues(t, name, func(l line) Cell { return l.Cells[side] })
+			}
+		})
+	}
+	y.addChanges(t)
+	return t
+}
+
+// addNames adds the columns that say what a row is about. A terminal omits a name that the line above has.
+func (y layout) addNames(t *document.Columns[line]) {
+	addKey := func(i int) {
+		add := t.AddNumbers
+		if slices.ContainsFunc(y.Rows, func(r Row) bool { return strings.IndexAny(r.Setup[i], "0123456789–") != 0 }) {
+			add = t.AddText
+		}
+		add(strings.Replace(y.Keys[i], " ", "\n", 1), func(l line) string { return format.If(y.flat || l.previous != l.Row, l.Setup[i]) })
+	}
+	for i := 0; y.flat && i < len(y.Keys)-1; i++ {
+		addKey(i)
+	}
+	heading := format.If(y.flat, "result")
+	name := Row.result
+	if y.soleMetric() != "" {
+		heading = y.Subject
+		name = func(r Row) string { return r.Op }
+	}
+	t.AddText(heading, func(l line) string {
+		repeats := l.previous != nil && l.previous.Title == l.Title && name(*l.previous) == name(*l.Row)
+		return format.If(y.flat || !repeats, name(*l.Row))
+	})
+	if len(y.Keys) > 0 {
+		addKey(len(y.Keys) - 1)
+	}
+}
+
+// addValues adds the value of one cell in each line, and the columns beside it.
+func (y layout) addValues(t *document.Columns[line], heading string, cellOf func(line) Cell) {
+	addBeside := func(from, to int) {
+		for i := from; i < to; i++ {
+			column := y.Beside[i]
+			if y.shows(i) {
+				t.AddValues(Heading(column.Metric), func(l line) (string, string) { return cellOf(l).beside(i).format(column.Unit, y.Intervals) })
+			}
+		}
+	}
+	highest := map[string]float64{}
+	for _, l := range t.Rows {
+		highest[l.Op] = max(highest[l.Op], cellOf(l).Value.Value)
+	}
+	addBeside(0, y.ValueAt)
+	t.AddValues(heading, func(l line) (string, string) {
+		c := cellOf(l)
+		value, suffix := c.Value.format(l.Metric.Unit, y.Intervals || len(y.Sides) == 1)
+		return value, words(bar(c.Value.Value/highest[l.Op], y.bars), suffix, format.If(value != "", c.Marks))
+	})
+	addBeside(y.ValueAt, len(y.Beside))
+}
+
+func (y layout) addChanges(t *document.Columns[line]) {
+	of := func(l line) Change { return l.Cells[l.side].Change }
+	tested := slices.ContainsFunc(t.Rows, func(l line) bool { return of(l).Tested })
+	heading := "change"
+	if y.Leads {
+		against := format.If(len(y.Sides) > 2, "against "+y.Sides[0])
+		namesMetric := y.soleMetric() != "" && (against == "" || y.ValueAt > 0) // a reader assumes the first column
+		heading = words("lead", format.If(namesMetric, "in "+y.soleMetric()), against)
+		heading += format.If(!tested, ",\nas measured")
+	}
+	inWords := func(l line) string {
+		c := of(l)
+		size := words(c.Effect, y.interval(c, l.Metric))
+		return words(format.JoinNames(size, c.Verdict), format.If(c.Unlike, Unlike))
+	}
+	switch {
+	case y.wrapped:
+		t.AddText(heading, func(l line) string {
+			return format.JoinNames(inWords(l), format.If(of(l).Limit != "", "limit "+of(l).Limit), format.If(of(l).P != "", "p "+of(l).P))
+		})
+		return
+	case y.Leads:
+		t.AddText(heading, inWords)
+	default:
+		t.AddValues(heading, func(l line) (string, string) {
+			return of(l).Effect, words(of(l).Interval, format.If(of(l).Unlike, Unlike))
+		})
+		t.AddText(format.If(y.flat, "verdict"), func(l line) string { return of(l).Verdict })
+	}
+	t.AddNumbers("limit", func(l line) string { return of(l).Limit })
+	t.AddNumbers("p", func(l line) string { return of(l).P })
+}

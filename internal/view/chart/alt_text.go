@@ -1,0 +1,126 @@
+package chart
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/storename"
+)
+
+// mostSaid is the maximum number of values in a description, which is read aloud by screen
+// readers.
+const mostSaid = 120
+
+// description returns the figure's alternative text.
+func (f Figure) description() string {
+	var said []string
+	add := func(before string, texts ...string) {
+		if text := strings.Join(texts, "; "); text != "" {
+			said = append(said, before+withFullStop(text))
+		}
+	}
+	for _, t := range f.Trellises {
+		add("", t.Title)
+		add("", t.Subtitle)
+		for _, note := range t.Key {
+			add(cmp.Or(note.Letter, "Shaded")+": ", note.Text)
+		}
+	}
+	for _, p := range f.Panels {
+		if len(f.Trellises) > 0 { // a long history has too many values to list them with these
+			add(p.Title+": ", p.Findings...)
+		}
+	}
+	add("", f.Findings...)
+	add("", f.Subtitle)
+	add("", f.Conditions...)
+	add("", f.SlideFooter...)
+	for _, row := range f.Table {
+		add("", strings.Trim(strings.Join(row, ", "), ", "))
+	}
+	var panels, names []string
+	labels := numbering{}
+	for _, p := range f.Panels {
+		if label := p.named(); labels.number(label) == len(panels) {
+			panels = append(panels, label)
+		}
+	}
+	for _, s := range f.Series {
+		names = append(names, storename.Label(s.Name()))
+	}
+	add("Panels: ", panels...)
+	add("Series: ", names...)
+	said = append(said, f.values()...)
+	add("", f.Notes...)
+	add("", f.Caption...)
+	add("", f.Missing...)
+	add("Warnings: ", f.Warnings...)
+	add("Caveats: ", f.Caveats...)
+	return strings.Join(said, "\n")
+}
+
+// named returns the panel's name for use in text.
+func (p Panel) named() string { return strings.Trim(p.Title+", "+p.YLabel, ", ") }
+
+// values returns a sentence for each estimate in the figure, or nil if there are too many.
+func (f Figure) values() []string {
+	var said []string
+	for _, p := range f.Panels {
+		leads := p.bars().Leads
+		if leads == nil && p.bars().LeadsTitle != "" {
+			leads = []string{p.bars().LeadsTitle}
+		}
+		for _, entry := range slices.Concat(p.Findings, leads, p.keyedPoints().Key) {
+			said = append(said, joined([]string{p.Title, entry})+".")
+		}
+		if p.labelsRows() {
+			for _, row := range slices.Backward(p.Rows) {
+				if len(said) == mostSaid {
+					return nil
+				}
+				said = append(said, row+".")
+			}
+		}
+		for _, m := range p.Marks {
+			of, ok := m.(interface{ estimates() Estimates })
+			if !ok {
+				continue
+			}
+			for i, values := range of.estimates() {
+				for place, e := range values {
+					if e.N == 0 {
+						continue
+					}
+					if len(said) == mostSaid {
+						return nil
+					}
+					text := joined([]string{p.named(), storename.Label(f.Series[p.entry(i)].Name()), p.place(place)}) + ": " + p.Y.Unit.median(e)
+					if e.Known() {
+						text += fmt.Sprintf(" (%s to %s)", p.Y.Unit.measured(e.Low), p.Y.Unit.measured(e.High))
+					}
+					if marked, is := m.(interface{ alerts() Alerts }); is {
+						text = joined([]string{text, marked.alerts().at(i, place)})
+					}
+					if bars, _ := m.(Bars); bars.Captions != nil {
+						text = joined([]string{text, bars.Captions[i][place]})
+					}
+					said = append(said, text+".")
+				}
+			}
+		}
+	}
+	return said
+}
+
+// place returns the label of an x position.
+func (p Panel) place(i int) string {
+	if p.X != nil {
+		return p.X.name(p.X.Places[i])
+	}
+	return p.Groups[i]
+}
+
+// labelsRows reports whether each row of the panel is one labelled value, as in a forest plot.
+func (p Panel) labelsRows() bool { return len(p.Rows) > 0 && p.X != nil }

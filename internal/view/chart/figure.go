@@ -1,0 +1,185 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
+)
+
+// Figure describes a chart: a title, a subtitle, the warnings, panels, and a footer, which has two lines unless
+// its notes and conditions need more. The description embedded in the chart file has all texts in full.
+type Figure struct {
+	Title    string
+	Findings []string // sentences that precede the subtitle
+	Subtitle string
+	// ListFindings has no effect.
+	ListFindings bool
+	// Conditions are sentences of the footer that are always shown, such as the testbed.
+	Conditions []string
+	Series     []Series
+	Panels     []Panel
+	// Table is drawn in place of panels. Its first row names the columns, and a row of one cell names a group.
+	Table    [][]string
+	Brief    *Brief   // may be nil
+	Tables   []Values // condensed tables for marks that have too many values to list
+	Columns  int      // panels per row, if they fit; 0 means automatic
+	XLabel   string   // shared by all panels
+	Notes    []string // explanations of the marks; always shown
+	Caption  []string // describes the underlying data
+	Missing  []string // the data that could not be shown, and why; always shown
+	Warnings []string // about the drawn results, the most severe first; drawn in red
+	Caveats  []string // all other caveats, the most important first
+
+	// Wordings has a short sentence for some entries of Missing, Warnings and Caveats, which is drawn in their place.
+	// Several entries may share one, and an empty one is not drawn. A caveat that has a sentence is always shown, in grey.
+	Wordings map[string]string
+
+	// SlideFooter holds further sentences of the footer, the most important first. Those that do not fit are
+	// omitted. If it is empty in a figure without a Provenance, Caveats and Caption take its place.
+	SlideFooter []string
+
+	// OnePerStore asks [Figure.Pictures] to separate the series of a store even if all would fit
+	// one panel, so that every line has its own colour. Sets of panels then share a picture only if they fit one row.
+	OnePerStore bool
+
+	// Finding, if set, returns the title for a figure with some of the series and panels. `part` has
+	// the words that select these series, if any. [Figure.Pictures] uses it, unless Title has been
+	// replaced and no longer equals the finding of the whole figure.
+	Finding func(shown Figure, part string) string
+
+	// Trellises, if set, arrange all panels, and divide the figure into its parts.
+	Trellises []Trellis
+
+	// Stores lists all stores of the document that the figure is part of, so that each keeps its colour in a
+	// figure that lacks the others. It may be nil.
+	Stores []string
+
+	// Experiments lists those whose results are drawn. The Provenance also has the runs that a brief chart omits.
+	Experiments []int64
+	// Placeholder means that the title only says why there is nothing to show. A deck omits such a figure.
+	Placeholder bool
+
+	Provenance Provenance
+
+	limited  bool     // the figure is a result of Pictures, and must stay within its limits
+	number   string   // such as "2 of 3"
+	heading  string   // the words that select the series of a part
+	stated   string   // the words that all series of the whole figure share, if its texts state them
+	page     int      // of a table or of bars, from 0
+	pageSize vg.Point // at which the pages were divided; zero if there is only one
+}
+
+// Series is one line of each panel, or one bar of each group.
+type Series struct {
+	// Words are the components of the name. All series of a figure have the same number of words in
+	// the same order, with "" for one that does not apply. Words common to all series are shown
+	// once, and a word with few values may split the figure into small multiples.
+	Words []string
+	Store string // determines the colour
+	Hue   int    // a hue index (from 1) or [Grey] overrides the store's colour; 0 keeps it
+	// Shade tells variants of a store apart. It moves the colour towards the background (up to 1) or the text (down to -1).
+	Shade float64
+}
+
+// Grey is the Hue for a series that is shown only for context.
+const Grey = -1
+
+// Name returns the full name of a series.
+func (s Series) Name() string { return joined(s.Words) }
+
+// joined joins the non-empty words with commas.
+func joined(words []string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), ", ")
+}
+
+func (f Figure) drawable() bool {
+	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
+}
+
+// withoutEmptyPanels drops the panels that have no value, unless nothing can be drawn at all.
+func (f Figure) withoutEmptyPanels() Figure {
+	if f.drawable() {
+		f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool {
+			return p.span().empty && !Figure{Panels: []Panel{p}}.estimated(endless)
+		})
+	}
+	return f
+}
+
+// said marks an axis label as logarithmic.
+func said(label string) string {
+	if label == "" {
+		return logarithmic
+	}
+	return label + ", " + logarithmic
+}
+
+const logarithmic = "logarithmic"
+
+// Intervals reports whether any interval is drawn.
+func (f Figure) Intervals() bool { return f.estimated(stats.Estimate.Known) }
+
+// Single reports whether the figure has estimates and each comes from a single run.
+func (f Figure) Single() bool {
+	some := func(stats.Estimate) bool { return true }
+	return f.estimated(some) && !f.estimated(func(e stats.Estimate) bool { return e.N > 1 })
+}
+
+// estimated reports whether any drawn estimate satisfies the predicate `is`.
+func (f Figure) estimated(is func(stats.Estimate) bool) bool {
+	return slices.ContainsFunc(f.Estimates(), is)
+}
+
+// Estimates returns the estimates that are drawn.
+func (f Figure) Estimates() (all []stats.Estimate) {
+	for _, p := range f.Panels {
+		for _, m := range p.Marks {
+			if of, ok := m.(interface{ drawn() []stats.Estimate }); ok {
+				all = append(all, of.drawn()...)
+			}
+		}
+	}
+	return slices.DeleteFunc(all, func(e stats.Estimate) bool { return e.N == 0 })
+}
+
+// WithoutEmpty returns a copy of the figure without the series and panels that have no values. It
+// also returns the removed series.
+func (f Figure) WithoutEmpty() (Figure, []Series) {
+	f = f.withoutEmptyPanels()
+	var kept []int
+	var empty []Series
+	for i, s := range f.Series {
+		has := func(m Mark) bool {
+			of, ok := m.(interface{ has(series int) bool })
+			return ok && of.has(i)
+		}
+		if slices.ContainsFunc(f.Panels, func(p Panel) bool { return slices.ContainsFunc(p.Marks, has) }) {
+			kept = append(kept, i)
+		} else {
+			empty = append(empty, s)
+		}
+	}
+	if len(empty) == 0 {
+		return f, nil
+	}
+	f.Series, f.Panels = chosen(f.Series, kept), slices.Clone(f.Panels)
+	for i, p := range f.Panels {
+		f.Panels[i].Marks = nil
+		for _, m := range p.Marks {
+			f.Panels[i].Marks = append(f.Panels[i].Marks, m.only(kept))
+		}
+	}
+	return f, empty
+}
+
+// allStores returns the stores that need a colour.
+func (f Figure) allStores() []string {
+	stores := slices.Clone(f.Stores)
+	for _, s := range f.Series {
+		stores = append(stores, s.Store)
+	}
+	return stores
+}

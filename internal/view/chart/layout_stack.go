@@ -1,0 +1,162 @@
+package chart
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// tallestStack is the largest page that PDF viewers accept, in points. It also bounds the memory
+// of a PNG.
+const tallestStack = 14_400
+
+const (
+	leastZoom     = 0.3 // below which no text is legible
+	leastBody     = 240 // the height below which a page of rows is useless
+	narrowestPage = 900
+)
+
+// stack is the layout of one file: sections below each other, between one title and one footer.
+type stack struct {
+	theme    Theme // in the coordinates of a slide
+	frame    slide.Frame
+	sections []section
+	height   vg.Length // of the file
+}
+
+// section is the body of one picture, or the heading above it.
+type section struct {
+	size vg.Point
+	draw func(draw.Canvas)
+}
+
+// stacked lays out a figure. The page grows if it may. Otherwise all of the figure is scaled down until it fits.
+func (f Figure) stacked(theme Theme) (stack, error) {
+	zoom := theme.zoom
+	if theme.sized {
+		zoom = max(min(theme.Width/slide.Width, theme.Height/slide.Height), documentZoom)
+	}
+	zoom = min(zoom, theme.Width/narrowestPage)
+	if f.Table != nil || f.pageSize.X > 0 {
+		zoom = min(zoom, theme.Width/slide.Width)
+	}
+	least := min(zoom, leastZoom)
+	if theme.shrinks {
+		least /= 3
+	}
+	for ; zoom >= least && zoom > 0; zoom *= 0.9 {
+		s := stack{theme: theme.unzoomed(zoom), height: theme.Height}
+		s.frame = f.frame(s.theme)
+		room := s.theme.body(s.frame)
+		s.sections = f.sections(s.theme, room)
+		excess := s.size().Sub(room)
+		const rounding = 0.01
+		if excess.X > rounding || theme.sized && excess.Y > rounding {
+			continue
+		}
+		s.height += vg.Length(math.Ceil(max((excess.Y-rounding)*zoom, 0).Points()))
+		return s, nil
+	}
+	return stack{}, usererr.With(usererr.LargerChart, usererr.Errorf(ErrSmall, "a chart of %g by %g points is too small for %s and %d series",
+		theme.Width, theme.Height, format.Count(len(f.Panels), "panel"), len(f.Series)))
+}
+
+// sections lays out the bodies of a figure's pictures. Each fills the room, or exceeds it.
+func (f Figure) sections(theme Theme, room vg.Point) (all []section) {
+	if len(f.Trellises) > 0 {
+		return f.trellisSections(theme, room)
+	}
+	forms := f.byForm()
+	if theme.sized {
+		room.Y = (room.Y+theme.Gap)/vg.Length(len(forms)) - theme.Gap
+	}
+	room.Y = max(room.Y, leastBody)
+	for _, form := range forms {
+		switch {
+		case form.hasRows():
+			all = append(all, form.rowSections(theme, room)...)
+		case f.limited:
+			all = append(all, form.arranged(theme, room).section())
+		case theme.sized || theme.Live:
+			all = append(all, form.multiplied().arranged(theme, room).section())
+		default:
+			parts := form.parts()
+			theme.Grows = theme.Grows || len(parts) > 1
+			for _, part := range parts {
+				all = append(all, part.arranged(theme, room).section().below(theme, part.headingIn(f)))
+			}
+		}
+	}
+	return all
+}
+
+// headingIn returns the words that set a part apart from the whole figure.
+func (f Figure) headingIn(whole Figure) string {
+	everywhere, _ := whole.labels()
+	common, _ := f.labels()
+	stated := strings.Split(everywhere+", "+f.heading, ", ")
+	words := slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) })
+	remark := strings.TrimSpace(strings.TrimPrefix(f.Subtitle, whole.Subtitle))
+	return strings.Trim(joined(append(words, f.heading))+". "+remark, ". ")
+}
+
+// below returns the section below a ruled heading, unless that is empty.
+func (s section) below(theme Theme, heading string) section {
+	lines := wrapped(theme.Panel, heading, s.size.X, mostLines)
+	if lines == nil {
+		return s
+	}
+	height := heightOf(theme.Panel, lines) + labelGap
+	return section{s.size.Add(vg.Point{Y: height}), func(c draw.Canvas) {
+		y := writeLines(c, theme.Panel, c.Min.X, c.Max.Y, draw.XLeft, lines...) - labelGap/2
+		c.StrokeLine2(draw.LineStyle{Color: theme.Axis, Width: gridWidth}, c.Min.X, y, c.Max.X, y)
+		c.Max.Y -= height
+		s.draw(c)
+	}}
+}
+
+// rowSections returns the pages of a table or of bars.
+func (f Figure) rowSections(theme Theme, room vg.Point) (all []section) {
+	if !theme.sized { // whatever fits a slide stays in one piece
+		room.Y = max(room.Y, SlidePreset.body(f.frame(SlidePreset)).Y)
+	}
+	size := vg.Point{X: max(room.X, f.pageSize.X), Y: max(room.Y, f.pageSize.Y)}
+	for _, page := range f.slide().Pages(theme.pen(), cmp.Or(f.pageSize, room)) {
+		all = append(all, section{size, page})
+	}
+	if f.pageSize.X > 0 {
+		return all[min(f.page, len(all)-1):][:1]
+	}
+	return all
+}
+
+// size returns the room that the sections need.
+func (s stack) size() vg.Point {
+	total := vg.Point{Y: -s.theme.Gap}
+	for _, part := range s.sections {
+		total.X = max(total.X, part.size.X)
+		total.Y += part.size.Y + s.theme.Gap
+	}
+	return total
+}
+
+func (s stack) paint(c vg.Canvas) {
+	page := draw.NewCanvas(&zoomed{Canvas: c, by: s.theme.zoom}, s.theme.Width, s.height/s.theme.zoom)
+	fill(page, page.Rectangle, s.theme.Background)
+	s.frame.Draw(page, func() {
+		body := draw.Crop(page, s.theme.Margin, -s.theme.Margin, 0, -s.frame.Top)
+		for _, part := range s.sections {
+			body.Min.Y = body.Max.Y - part.size.Y
+			part.draw(body)
+			body.Max.Y = body.Min.Y - s.theme.Gap
+		}
+	})
+}

@@ -1,0 +1,110 @@
+package chart
+
+import (
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// Bars draws a row of horizontal bars for each place, and labels them with their values. A bar must start at
+// zero, so if [Panel.Y] is logarithmic or does not start at zero, points are drawn instead. An [Endless]
+// estimate is an arrow across the panel, and a missing one is labelled as not measured.
+type Bars struct {
+	Estimates
+	// Flags selects bars that are labelled as overloaded.
+	Flags Flags
+	// Alerts follow the values, in red.
+	Alerts Alerts
+	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
+	Ranges bool
+	// Unjudged selects bars that are hollow, because their values decide nothing.
+	Unjudged Flags
+	// Texts replaces the values and remarks, by series and then by place. An empty one omits the bar. It may be nil.
+	Texts [][]string
+	// Remarks follow the values, by series and then by place. It may be nil.
+	Remarks [][]string
+	// Captions form a column after the bars, by series and then by place. It may be nil.
+	Captions [][]string
+	// Leads has a text for each row, which replaces the whiskers of its confidence intervals, but not those of Ranges. It may be nil.
+	Leads []string
+	// LeadsTitle names the column of Leads. If Leads is nil, it is the lead of the whole panel, and stands opposite its title.
+	LeadsTitle string
+	// Runs holds the values behind each estimate, by series and then by place. They are drawn
+	// as dots. It may be nil.
+	Runs [][][]float64
+}
+
+func (b Bars) alerts() Alerts { return b.Alerts }
+
+func (b Bars) asBars() Bars { return b }
+
+func (b Bars) bar(series, place int, unit Unit, on scale) (slide.Bar, string) {
+	e := b.Estimates[series][place]
+	bar := slide.Bar{Shape: slide.Solid, Length: on.share(e.Value), Text: unit.onSlide(e), Pale: b.Unjudged.at(series, place)}
+	if math.IsNaN(e.Value) {
+		return slide.Bar{Text: "unknown"}, ""
+	}
+	bar.Open = e.AtLeast || e.Value > on.high
+	if on.log || on.low != 0 {
+		bar.Shape = slide.Dot
+	}
+	tooltip := unit.estimated(e)
+	if b.Ranges {
+		tooltip = unit.ranged(e)
+		e = Estimates{{e}}.ranges()[0][0]
+	}
+	if e.Known() && !bar.Open {
+		bar.Low, bar.High = on.share(e.Low), on.share(e.High)
+	}
+	if b.Runs != nil {
+		bar.Runs = on.shares(b.Runs[series][place])
+	}
+	if b.Flags.at(series, place) {
+		bar.Text += ", overloaded"
+	}
+	return bar, joined([]string{tooltip, b.Alerts.at(series, place)})
+}
+
+func (Bars) layer() layer { return standing }
+
+func (Bars) draw(area) {} // see [rowMark]
+
+func (b Bars) only(series []int) Mark {
+	return Bars{
+		Estimates:  b.Estimates.only(series),
+		Flags:      chosen(b.Flags, series),
+		Alerts:     chosen(b.Alerts, series),
+		Ranges:     b.Ranges,
+		Unjudged:   chosen(b.Unjudged, series),
+		Texts:      chosen(b.Texts, series),
+		Remarks:    chosen(b.Remarks, series),
+		Captions:   chosen(b.Captions, series),
+		Leads:      b.Leads,
+		LeadsTitle: b.LeadsTitle,
+		Runs:       chosen(b.Runs, series),
+	}
+}
+
+// span covers the individual values as it covers intervals.
+func (b Bars) span() span {
+	s := b.Estimates.span()
+	if b.Ranges {
+		s = b.ranges().span()
+	}
+	for _, places := range b.Runs {
+		for _, value := range slices.Concat(places...) {
+			s = s.reaching(value)
+		}
+	}
+	return s
+}
+
+// median formats the value of an estimate.
+func (u Unit) median(e stats.Estimate) string {
+	if e.AtLeast {
+		return "at least " + u.measured(e.Value)
+	}
+	return u.measured(e.Value)
+}

@@ -1,0 +1,256 @@
+package chart
+
+import (
+	"image/color"
+	"math"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/model/stats"
+)
+
+// Lines connects each series' points at adjacent x positions. A missing value leaves a gap.
+type Lines struct {
+	Estimates
+	Flags  Flags // drawn hollow
+	Bridge bool  // connect points across missing values
+	Bands  bool  // draw the intervals as bands instead of whiskers
+	// Unjudged selects points that are drawn hollow, because their values decide nothing.
+	Unjudged Flags
+	// Alerts make their points hollow, and stand beside them if there is room.
+	Alerts Alerts
+	// Ranges makes the whiskers show the range of the repeats instead of the confidence intervals.
+	Ranges bool
+	// Labelled lists the x positions whose names and values follow the name of a line. If it is nil, the last value does.
+	Labelled []int
+}
+
+// whiskers returns the estimates with the intervals that are drawn.
+func (l Lines) whiskers() Estimates {
+	if l.Ranges {
+		return l.ranges()
+	}
+	return l.Estimates
+}
+
+func (l Lines) alerts() Alerts { return l.Alerts }
+
+func (l Lines) span() span { return l.whiskers().span() }
+
+func (Lines) layer() layer { return over }
+
+func (l Lines) only(series []int) Mark {
+	l.Estimates = l.Estimates.only(series)
+	l.Flags = chosen(l.Flags, series)
+	l.Unjudged = chosen(l.Unjudged, series)
+	l.Alerts = chosen(l.Alerts, series)
+	return l
+}
+
+// hasHollowPoints reports whether a line of the panel has a flagged or unjudged value, or an alert.
+func (p Panel) hasHollowPoints() bool {
+	return slices.ContainsFunc(p.Marks, func(m Mark) bool {
+		l, _ := m.(Lines)
+		return slices.Contains(slices.Concat(slices.Concat(l.Flags, l.Unjudged)...), true) || joined(slices.Concat(l.Alerts...)) != ""
+	})
+}
+
+// lacksLine reports whether a series of [Lines] has no two adjacent values.
+func (p Panel) lacksLine(series int) bool {
+	l, is := p.end(series).mark.(Lines)
+	if !is || l.Bridge {
+		return false
+	}
+	values := l.Estimates[series]
+	for i := 1; i < len(values); i++ {
+		if values[i-1].N > 0 && values[i].N > 0 {
+			return false
+		}
+	}
+	return true
+}
+
+func (l Lines) draw(a area) {
+	l.Estimates = l.whiskers()
+	banded := make(Flags, len(a.looks))
+	if l.Bands { // all bands lie behind all lines
+		for i, look := range a.looks {
+			a.begin(look)
+			banded[i] = a.band(look, l.Estimates[i])
+		}
+	}
+	for _, open := range []bool{true, false} { // an open marker would hide a filled one
+		for i, look := range a.looks {
+			if look.open == open {
+				l.drawSeries(a, i, banded)
+			}
+		}
+	}
+	a.end()
+}
+
+func (l Lines) drawSeries(a area, i int, banded Flags) {
+	const mostMarked = 30 // a line with more points marks only the special ones
+	look := a.looks[i]
+	a.begin(look)
+	values := l.Estimates[i]
+	stretches := l.stretches(a, i)
+	for _, stretch := range stretches {
+		a.join(look, lineWidth, stretch)
+	}
+	marksAll := len(values) <= mostMarked || slices.ContainsFunc(stretches, func(s []vg.Point) bool { return len(s) == 1 })
+	radius := max(min(markerRadius, 0.2*a.Size().X/vg.Length(len(values))), lineWidth)
+	for j, e := range values {
+		if e.N == 0 || math.IsNaN(e.Value) {
+			continue
+		}
+		tooltip := a.unit.estimated(e)
+		if l.Ranges {
+			tooltip = a.unit.ranged(e)
+		}
+		alert := l.Alerts.at(i, j)
+		a.value(vg.Point{X: a.at(j), Y: a.height(e.Value)}, look, j, joined([]string{tooltip, alert}))
+		if l.Bands && banded.at(i, j) {
+			e.Low, e.High = math.Inf(-1), math.Inf(1) // no whisker
+		}
+		_, outside := a.off(e.Value)
+		if look.open || l.Flags.at(i, j) || l.Unjudged.at(i, j) || alert != "" {
+			a.point(look.hollowed(), e, a.at(j), markerRadius+1.5)
+		} else if marksAll || outside || e.Known() {
+			a.point(look, e, a.at(j), radius)
+		}
+	}
+}
+
+func (l look) hollowed() look {
+	l.open = true
+	return l
+}
+
+// stretches returns the unbroken parts of a series' line.
+func (l Lines) stretches(a area, series int) (all [][]vg.Point) {
+	var stretch []vg.Point
+	for j, e := range l.Estimates[series] {
+		switch {
+		case e.N > 0 && !endless(e) && !math.IsNaN(e.Value):
+			stretch = append(stretch, vg.Point{X: a.at(j), Y: a.beyond(e.Value)})
+		case e.N > 0 || !l.Bridge:
+			all = append(all, stretch)
+			stretch = nil
+		}
+	}
+	return append(all, stretch)
+}
+
+// strokes returns the lines that labels must avoid.
+func (l Lines) strokes(a area) (all []segment) {
+	for i := range l.Estimates {
+		for _, stretch := range l.stretches(a, i) {
+			all = append(all, polyline(stretch, markerRadius)...)
+		}
+	}
+	if !l.Ranges {
+		return all
+	}
+	for _, values := range l.ranges() {
+		for j, e := range values {
+			if known(e) {
+				all = append(all, a.whiskerStroke(e, a.at(j)))
+			}
+		}
+	}
+	return all
+}
+
+// endAlert returns the alert of a series' last point, if there are several lines. It follows the line's name, because
+// a label between the ends of other lines would be ambiguous.
+func (l Lines) endAlert(series int) string {
+	if len(l.Estimates) == 1 {
+		return ""
+	}
+	for place, e := range slices.Backward(l.Estimates[series]) {
+		if e.N > 0 && !math.IsNaN(e.Value) {
+			return l.Alerts.at(series, place)
+		}
+	}
+	return ""
+}
+
+// drawLabels writes each alert beside its point. Of adjacent points with the same alert, only the first needs it.
+func (l Lines) drawLabels(a area) {
+	if l.Alerts == nil {
+		return
+	}
+	free := a.placer()
+	style := bold(a.theme.Value, a.theme)
+	sides := []vg.Length{1, -1}
+	if len(a.looks) == 1 { // a distant label cannot be taken for that of another line
+		sides = append(sides, 3, -3)
+	}
+	for i, look := range a.looks {
+		written := ""
+		last := len(l.Alerts[i]) - 1
+		for j, alert := range l.Alerts[i] {
+			e := l.Estimates[i][j]
+			if alert == written || e.N == 0 || math.IsNaN(e.Value) {
+				continue
+			}
+			written = ""
+			if j == last && l.endAlert(i) != "" || l.Labelled != nil && alert == l.endAlert(i) {
+				continue
+			}
+			for _, side := range sides {
+				if alert != written && free.label(style, look, vg.Point{X: a.at(j), Y: a.height(e.Value)}, side, alert) {
+					written = alert
+				}
+			}
+		}
+	}
+	a.end()
+}
+
+// join draws a line through the points if there are at least two.
+func (a area) join(look look, width vg.Length, points []vg.Point) {
+	if len(points) > 1 {
+		a.stroke(lineOf(look, width), points)
+	}
+}
+
+const (
+	lineWidth    = 3.5
+	markerRadius = 6
+)
+
+func lineOf(look look, width vg.Length) draw.LineStyle {
+	return draw.LineStyle{Color: look.color, Width: width, Dashes: look.pattern.dashes()}
+}
+
+// band shades the confidence intervals of a series between adjacent x positions. It returns
+// which estimates the band covers.
+func (a area) band(look look, values []stats.Estimate) (covered []bool) {
+	const opacity = 0x28
+	covered = make([]bool, len(values))
+	known := func(e stats.Estimate) bool { return e.N > 0 && e.Known() && !endless(e) }
+	for from := 0; from < len(values); from++ {
+		to := from
+		for to < len(values) && known(values[to]) {
+			to++
+		}
+		if to-from > 1 {
+			var upper, lower []vg.Point
+			for j := from; j < to; j++ {
+				upper = append(upper, vg.Point{X: a.at(j), Y: a.height(values[j].High)})
+				lower = append(lower, vg.Point{X: a.at(j), Y: a.height(values[j].Low)})
+				_, above := a.off(values[j].High)
+				_, below := a.off(values[j].Low)
+				covered[j] = !above && !below // a clipped interval needs its whisker's arrow
+			}
+			slices.Reverse(lower)
+			a.FillPolygon(color.NRGBA{R: look.color.R, G: look.color.G, B: look.color.B, A: opacity}, slices.Concat(upper, lower))
+		}
+		from = to
+	}
+	return covered
+}

@@ -1,0 +1,76 @@
+package chart
+
+import (
+	"errors"
+	"fmt"
+	"image"
+	"io"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"gonum.org/v1/plot/vg/vgimg"
+
+	"github.com/benchctl/benchctl/internal/text/usererr"
+)
+
+// Format is a file format.
+type Format string
+
+// The formats.
+const (
+	SVG Format = "svg"
+	PNG Format = "png"
+	PDF Format = "pdf"
+)
+
+// ParseFormat returns the format that matches a file name's extension.
+func ParseFormat(file string) (Format, error) {
+	format := Format(strings.ToLower(strings.TrimPrefix(filepath.Ext(file), ".")))
+	if slices.Contains([]Format{SVG, PNG, PDF}, format) {
+		return format, nil
+	}
+	return "", fmt.Errorf("%s: the chart file name must end in .svg, .png or .pdf", file)
+}
+
+// ErrEmpty is returned for a figure that has no values.
+var ErrEmpty = errors.New("nothing to draw")
+
+// Render draws the figure. The same figure gives the same SVG and PNG, except that text
+// beyond the bundled font depends on the installed fonts. If the theme has no fixed size, a figure
+// that has several [Figure.Pictures] is drawn as a tall stack of them.
+func (f Figure) Render(w io.Writer, format Format, theme Theme) error {
+	if !f.drawable() {
+		return ErrEmpty
+	}
+	if format != SVG {
+		theme = theme.escaping()
+	}
+	page, err := f.stacked(theme)
+	if err != nil {
+		return err
+	}
+	theme.Height = page.height
+	theme.zoom = page.theme.zoom
+	if !theme.sized && format != SVG && theme.Height > tallestStack {
+		return usererr.Errorf(ErrSmall, "a %s file is too small for %d parts: use SVG", strings.ToUpper(string(format)), len(page.sections))
+	}
+	switch format {
+	case SVG:
+		canvas := newSVG(theme)
+		page.paint(canvas)
+		return canvas.write(w, f)
+	case PNG:
+		canvas := vgimg.PngCanvas{Canvas: vgimg.NewWith(vgimg.UseWH(theme.Width, theme.Height), vgimg.UseDPI(theme.DPI))}
+		page.paint(shapingCanvas{canvas})
+		return writePNG(w, canvas.Image().(*image.RGBA), f)
+	case PDF:
+		canvas := newPDF(theme)
+		page.paint(canvas)
+		return canvas.write(w, f)
+	}
+	return fmt.Errorf("unknown format %q: want svg, png or pdf", format)
+}
+
+// ErrSmall marks errors for a chart size that is too small for the figure.
+var ErrSmall = errors.New("too small")

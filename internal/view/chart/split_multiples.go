@@ -1,0 +1,129 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/storename"
+)
+
+// multiplied splits a figure that has too many series into small multiples, for a page that cannot have parts.
+func (f Figure) multiplied() Figure {
+	if f.fitsPanel() {
+		return f
+	}
+	by, _, cut := groupSeries(f.Series, nil)
+	if cut {
+		return f
+	}
+	return f.multiples(by)
+}
+
+// multiples makes a small multiple for each value of the words at the given indexes.
+func (f Figure) multiples(by []int) Figure {
+	var titles []string       // one per multiple
+	var members [][]int       // the series of each multiple
+	var left []Series         // the series without these words
+	entry := map[string]int{} // index into `left`, by name
+	at := make([]int, len(f.Series))
+	for i, s := range f.Series {
+		title, rest := s.split(by)
+		multiple := slices.Index(titles, title)
+		if multiple < 0 {
+			multiple = len(titles)
+			titles, members = append(titles, title), append(members, nil)
+		}
+		members[multiple] = append(members[multiple], i)
+		if _, known := entry[rest.Name()]; !known {
+			entry[rest.Name()] = len(left)
+			left = append(left, rest)
+		}
+		at[i] = entry[rest.Name()]
+	}
+	if f.Columns == 0 && len(f.Panels) > 1 {
+		f.Columns = len(f.Panels) // a row for each multiple
+	}
+	panels := f.Panels
+	f.Panels, f.Series = nil, left
+	for m, title := range titles {
+		if title == "" {
+			title = "others" // series that do not have the word
+		}
+		for _, p := range panels {
+			q := p.withSeries(members[m])
+			q.Title = joined([]string{p.Title, title})
+			q.series = chosen(at, members[m])
+			f.Panels = append(f.Panels, q)
+		}
+	}
+	return f
+}
+
+// split separates a series name into the words at the given indexes and the rest.
+func (s Series) split(by []int) (title string, rest Series) {
+	of, left := make([]string, len(s.Words)), slices.Clone(s.Words)
+	for _, word := range by {
+		of[word], left[word] = s.Words[word], ""
+	}
+	s.Words = left
+	return joined(of), s
+}
+
+// dividing returns the indexes of the words that vary between series, except the store.
+func dividing(series []Series) []int {
+	var words []int
+	if len(series) == 0 {
+		return nil
+	}
+	for i, word := range series[0].Words {
+		differs := func(s Series) bool { return s.Words[i] != word }
+		other := func(s Series) bool { return s.Words[i] != s.Store }
+		if slices.ContainsFunc(series, differs) && slices.ContainsFunc(series, other) {
+			words = append(words, i)
+		}
+	}
+	return words
+}
+
+// numbering numbers names from 0, in the order in which they first appear.
+type numbering map[string]int
+
+func (n numbering) number(name string) int {
+	i, known := n[name]
+	if !known {
+		i = len(n)
+		n[name] = i
+	}
+	return i
+}
+
+// apart splits the series names into their common words and the remainder of each.
+func apart(series []Series) (common string, names []string) {
+	var shared []string
+	var constant []int // the words that all series have in common
+	if len(series) > 1 {
+		for i, word := range series[0].Words {
+			if !slices.ContainsFunc(series, func(s Series) bool { return s.Words[i] != word }) {
+				shared = append(shared, word)
+				constant = append(constant, i)
+			}
+		}
+	}
+	for _, s := range series {
+		left := slices.Clone(s.Words)
+		for _, i := range constant {
+			left[i] = ""
+		}
+		names = append(names, storename.Label(joined(left)))
+	}
+	return storename.Label(joined(shared)), names
+}
+
+// labels is like [apart], but labels a figure's only series by its first word.
+func (f Figure) labels() (common string, names []string) {
+	if len(f.Series) != 1 {
+		return apart(f.Series)
+	}
+	name, rest, _ := strings.Cut(storename.Label(f.Series[0].Name()), ", ")
+	return rest, []string{name}
+}

@@ -1,0 +1,193 @@
+package chart
+
+import (
+	"slices"
+	"sort"
+	"strings"
+	"unicode"
+
+	"gonum.org/v1/plot/font"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// written prepares text for drawing. It joins the text into one line, and escapes control
+// characters. For PNG and PDF, it also escapes the characters that no font has.
+func written(style draw.TextStyle, text string) string {
+	text = strings.Join(strings.Fields(format.Plain(text)), " ")
+	if h, _ := style.Handler.(scriptHandler); !h.escapes {
+		return text
+	}
+	face := font.DefaultCache.Lookup(style.Font, style.Font.Size)
+	lacks := func(r rune) bool { return !drawable(face, r) }
+	if !strings.ContainsFunc(text, lacks) {
+		return text
+	}
+	var b strings.Builder
+	for _, r := range text {
+		if lacks(r) {
+			b.WriteString(format.Escape(r))
+		} else {
+			b.WriteRune(r)
+		}
+	}
+	return b.String()
+}
+
+func (t Theme) text(c draw.Canvas, style draw.TextStyle, x, y vg.Length, xAlign draw.XAlignment, yAlign draw.YAlignment, text string) {
+	style.XAlign, style.YAlign = xAlign, yAlign
+	c.FillText(style, vg.Point{X: x, Y: y}, written(style, text))
+}
+
+// mostLines limits the number of lines in a title or label, so that a text of any length
+// leaves room for the data. The texts that the chart kinds generate need far fewer lines.
+const mostLines = 8
+
+const ellipsis = "…"
+
+// elided shortens text to a width by eliding its middle, because names tend to differ at their
+// ends.
+func elided(style draw.TextStyle, text string, width vg.Length) string {
+	text = written(style, text)
+	if lineLength(style, text) <= width {
+		return text
+	}
+	runes := []rune(text)
+	short := func(keep int) string {
+		head := (keep + 1) / 2
+		return string(runes[:head]) + ellipsis + tail(runes, keep-head)
+	}
+	if keep := mostThatFit(len(runes)-1, func(n int) bool { return lineLength(style, short(n)) <= width }); keep > 1 {
+		return short(keep)
+	}
+	return ellipsis
+}
+
+// tail returns the last n characters, except for marks whose base character is cut off.
+func tail(runes []rune, n int) string {
+	return strings.TrimLeftFunc(string(runes[len(runes)-n:]), unicode.IsMark)
+}
+
+// mostThatFit returns the largest number of characters that fit, at most `limit`, or 0 if
+// none fits. It doubles the number and then bisects, so it never measures much more text
+// than fits.
+func mostThatFit(limit int, fit func(n int) bool) int {
+	bound := 1
+	for bound < limit && fit(bound) {
+		bound *= 2
+	}
+	return sort.Search(min(bound, limit), func(n int) bool { return !fit(n + 1) })
+}
+
+// wrapped breaks text into lines that fit a width. If the text needs more than `most`
+// lines, the last line ends in an ellipsis.
+func wrapped(style draw.TextStyle, text string, width vg.Length, most int) []string {
+	if strings.TrimSpace(text) == "" || most < 1 {
+		return nil
+	}
+	var lines []string
+	line, long := "", vg.Length(0)
+	space := lineLength(style, " ")
+	for _, word := range withUnits(style, strings.Fields(written(style, text)), width) {
+		if len(lines) >= most {
+			break // the rest is cut off
+		}
+		more := lineLength(style, word)
+		if line != "" && long+space+more <= width {
+			line, long = line+" "+word, long+space+more
+			continue
+		}
+		if line != "" {
+			lines = append(lines, line)
+		}
+		line, long = word, more
+		for long > width && len(line) > 1 && len(lines) < most { // a word that is longer than a line
+			head := fitting(style, line, width)
+			if slash := strings.LastIndexAny(head, "/-"); slash > 0 {
+				head = head[:slash+1] // as in group/operation
+			}
+			lines, line = append(lines, head), line[len(head):]
+			long = lineLength(style, line)
+		}
+	}
+	lines = append(lines, line)
+	if len(lines) > most {
+		runes := []rune(lines[most-1])
+		short := func(keep int) string {
+			if keep == len(runes) {
+				return string(runes) + ellipsis
+			}
+			return strings.TrimRight(string(runes[:keep]), " ,;:") + ellipsis
+		}
+		lines = append(lines[:most-1], short(mostThatFit(len(runes), func(n int) bool { return lineLength(style, short(n)) <= width })))
+	}
+	return lines
+}
+
+// withUnits joins each unit to the number before it if both fit a line, so that no line starts with a unit.
+func withUnits(style draw.TextStyle, words []string, width vg.Length) (joined []string) {
+	for _, word := range words {
+		last := len(joined) - 1
+		isUnit := slices.Contains([]string{"µs", "ms", "s", "%", "node", "nodes", "thread", "threads"}, strings.TrimRight(word, ",.;:)"))
+		if isUnit && last >= 0 && strings.ContainsFunc(joined[last], unicode.IsDigit) && lineLength(style, joined[last]+" "+word) <= width {
+			joined[last] += " " + word
+		} else {
+			joined = append(joined, word)
+		}
+	}
+	return joined
+}
+
+// fitting returns the longest prefix of a word that fits a width, but at least one character.
+func fitting(style draw.TextStyle, word string, width vg.Length) string {
+	runes := []rune(word)
+	return string(runes[:max(1, mostThatFit(len(runes), func(n int) bool { return lineLength(style, string(runes[:n])) <= width }))])
+}
+
+func bold(style draw.TextStyle, theme Theme) draw.TextStyle {
+	style.Font.Weight = theme.Panel.Font.Weight
+	return style
+}
+
+// centre is the upward shift that centres text optically, as a fraction of the font size.
+const centre = 0.09
+
+// pitch returns the distance between lines of text.
+func pitch(style draw.TextStyle) vg.Length { return style.Font.Size * 1.15 }
+
+// heightOf returns the height of some lines of text.
+func heightOf(style draw.TextStyle, lines []string) vg.Length {
+	return pitch(style) * vg.Length(len(lines))
+}
+
+// widest returns the width of the widest text.
+func widest(style draw.TextStyle, texts ...string) (width vg.Length) {
+	for _, text := range texts {
+		width = max(width, lineLength(style, written(style, text)))
+	}
+	return width
+}
+
+// writeLines draws lines of text from `top` down, and returns where they end.
+func writeLines(c draw.Canvas, style draw.TextStyle, x, top vg.Length, align draw.XAlignment, lines ...string) vg.Length {
+	face := font.DefaultCache.Lookup(style.Font, style.Font.Size)
+	for _, line := range lines {
+		line = written(style, line)
+		c.SetColor(style.Color)
+		c.FillString(face, vg.Point{X: x + vg.Length(align)*lineLength(style, line), Y: top - 0.92*style.Font.Size}, line)
+		top -= pitch(style)
+	}
+	return top
+}
+
+// lineLength returns the width of one line. It is style.Width without the cost of measuring the height.
+func lineLength(style draw.TextStyle, line string) vg.Length {
+	if _, own := style.Handler.(scriptHandler); !own {
+		return style.Width(line)
+	}
+	return widths.Get(textInFont{style.Font, line}, func() vg.Length {
+		return measureText(font.DefaultCache.Lookup(style.Font, style.Font.Size), line)
+	})
+}

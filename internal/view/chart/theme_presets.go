@@ -1,0 +1,143 @@
+package chart
+
+import (
+	"image/color"
+
+	stdfont "golang.org/x/image/font"
+	"gonum.org/v1/plot"
+	"gonum.org/v1/plot/font"
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// Theme sets a figure's size in points, its colours and its fonts.
+type Theme struct {
+	Width, Height vg.Length
+	Grows         bool // the height grows to fit the panels
+	DPI           int  // for PNG output
+	Margin, Gap   vg.Length
+
+	Title, Subtitle, Panel, Label, Value, Caption, Warning draw.TextStyle
+
+	Background, Grid, Axis color.Color
+
+	// Text keeps SVG text as text, for pages that embed the font (Liberation Sans, regular and
+	// bold). Otherwise glyphs are drawn as outlines, which look the same everywhere.
+	Text bool
+
+	// Live selects an interactive SVG for embedding in a page. The SVG's elements are
+	// tagged with their series and values. It has no provenance, and it has no inline
+	// styles because a page may forbid them.
+	Live bool
+
+	palette palette
+	zoom    vg.Length // the size of a slide's point on the page
+	sized   bool      // the size was set explicitly and must not change
+	shrinks bool      // tiny text is better than an error
+	dark    bool
+	escapes bool // see escaping
+
+}
+
+// Slide is a 16:9 theme that is readable from the back of a room. It grows taller only if the
+// panels would otherwise be illegible.
+var Slide = newTheme(960, 540, 0.75)
+
+// Page is a theme for documents. It is narrower, has smaller fonts, and grows as tall as needed.
+var Page = growing(newTheme(640, 400, documentZoom))
+
+// SlidePreset fills a 16:9 slide exactly. If the figure does not fit, its text shrinks.
+var SlidePreset = shrinking(newTheme(slide.Width, slide.Height, 1))
+
+// ColumnPreset fits a column of a document, and grows as tall as needed.
+var ColumnPreset = growing(newTheme(480, 320, documentZoom))
+
+// documentZoom gives the footer a size of 8 points.
+const documentZoom = 0.5
+
+func shrinking(t Theme) Theme {
+	t.sized = true
+	t.shrinks = true
+	return t
+}
+
+func growing(t Theme) Theme {
+	t.Grows = true
+	return t
+}
+
+// Dark returns the theme with a dark background.
+func (t Theme) Dark() Theme {
+	t.dark = true
+	t.palette = onDark
+	return t.inked()
+}
+
+// Sized returns the theme with a fixed size, to which a figure is scaled as a whole.
+func (t Theme) Sized(width, height float64) Theme {
+	t.Width, t.Height = vg.Length(width), vg.Length(height)
+	t.Grows = false
+	t.shrinks = false
+	t.sized = true
+	return t
+}
+
+// unzoomed returns the theme in the coordinates of a slide, for a page that shows them at some zoom.
+func (t Theme) unzoomed(zoom vg.Length) Theme {
+	for _, style := range []*draw.TextStyle{&t.Title, &t.Subtitle, &t.Panel, &t.Label, &t.Value, &t.Caption, &t.Warning} {
+		style.Font.Size /= t.zoom
+	}
+	t.Margin /= t.zoom
+	t.Gap /= t.zoom
+	t.Width /= zoom
+	t.Height /= zoom
+	t.zoom = zoom
+	return t
+}
+
+// body returns the size that a frame leaves.
+func (t Theme) body(f slide.Frame) vg.Point {
+	return vg.Point{X: t.Width - 2*t.Margin, Y: t.Height - f.Top - f.Bottom}
+}
+
+// tick returns the style of the values along a y axis.
+func (t Theme) tick() draw.TextStyle {
+	t.Value.Color = t.Subtitle.Color
+	return t.Value
+}
+
+func (t Theme) inked() Theme {
+	inks := slide.InksOn(t.dark)
+	for _, style := range []*draw.TextStyle{&t.Title, &t.Panel, &t.Label, &t.Value} {
+		style.Color = inks.Black
+	}
+	t.Subtitle.Color = inks.Grey
+	t.Caption.Color = inks.Grey
+	t.Warning.Color = inks.Red
+	t.Background = inks.White
+	t.Grid = inks.Faint
+	t.Axis = inks.Grey
+	return t
+}
+
+func newTheme(width, height, zoom vg.Length) Theme {
+	style := func(size vg.Length, weight stdfont.Weight) draw.TextStyle {
+		return draw.TextStyle{
+			Font:    font.Font{Typeface: "Liberation", Variant: "Sans", Size: size * zoom, Weight: weight},
+			Handler: scriptHandler{Handler: plot.DefaultTextHandler},
+		}
+	}
+	return Theme{
+		Width: width, Height: height, DPI: 72 * pixelsPerPoint, Margin: slide.Margin * zoom, Gap: 32 * zoom,
+		Title:    style(slide.TitleSize, stdfont.WeightBold),
+		Subtitle: style(slide.TextSize, stdfont.WeightNormal),
+		Panel:    style(slide.HeadingSize, stdfont.WeightBold),
+		Label:    style(slide.TextSize, stdfont.WeightNormal),
+		Value:    style(slide.TickSize, stdfont.WeightNormal),
+		Caption:  style(slide.SmallSize, stdfont.WeightNormal),
+		Warning:  style(slide.TickSize, stdfont.WeightBold),
+		palette:  onLight, zoom: zoom,
+	}.inked()
+}

@@ -1,0 +1,183 @@
+package chart
+
+import (
+	"io"
+	"slices"
+
+	"gonum.org/v1/plot/vg"
+	"gonum.org/v1/plot/vg/draw"
+
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// This file hands tables and bars to package slide.
+
+// Brief holds the options of a table or of [Bars].
+type Brief struct {
+	// BySeries gives each series a group of bars, instead of each x position.
+	BySeries bool
+	// Labels replaces the values and remarks of a single panel's bars, by series and x position. An empty one omits the bar.
+	Labels [][]string
+	// Captions names the column of [Bars.Captions].
+	Captions string
+	// Highlighted names a group of Figure.Table.
+	Highlighted string
+	// Distrusted lists the cells of Figure.Table that are red, by their row and column.
+	Distrusted [][2]int
+}
+
+// hasRows reports whether package slide draws the panel.
+func (p Panel) hasRows() bool { return p.rowMark() != nil }
+
+func (f Figure) hasRows() bool { return f.Table != nil || slices.ContainsFunc(f.Panels, Panel.hasRows) }
+
+// byForm separates the panels of bars from those with two axes, because they cannot share a page.
+func (f Figure) byForm() []Figure {
+	f = f.withRowsApart().withoutEmptyPanels()
+	likeFirst := func(p Panel) bool { return p.hasRows() == f.Panels[0].hasRows() }
+	rest := f
+	rest.Panels = slices.DeleteFunc(slices.Clone(f.Panels), likeFirst)
+	if len(rest.Panels) == 0 || f.Table != nil {
+		return []Figure{f}
+	}
+	f.Panels = slices.DeleteFunc(slices.Clone(f.Panels), func(p Panel) bool { return !likeFirst(p) })
+	return []Figure{f, rest}
+}
+
+// pages divides a table or bars at the size of a slide, so that a page is the same in every theme.
+func (f Figure) pages() []Figure {
+	size := SlidePreset.body(f.frame(SlidePreset))
+	size.Y = max(size.Y, leastBody)
+	pages := slices.Repeat([]Figure{f}, len(f.slide().Pages(SlidePreset.pen(), size)))
+	if len(pages) < 2 {
+		return []Figure{f}
+	}
+	for i := range pages {
+		pages[i].page = i
+		pages[i].pageSize = size
+	}
+	return pages
+}
+
+// FirstSlide returns the first of a figure's [Figure.Pictures], together with the rows and panels that it would have
+// if its text were smaller, but still legible. It reports whether that is the whole figure.
+func (f Figure) FirstSlide() (first Figure, whole bool) {
+	pictures := f.Pictures()
+	first = pictures[0]
+	if len(pictures) == 1 || f.Table != nil || len(f.Trellises) > 0 {
+		return first, len(pictures) == 1
+	}
+	forms := f.byForm()
+	form := forms[0]
+	if form.hasRows() {
+		first.Panels = firstColumns(form.Panels)
+		first.pageSize = vg.Point{}
+		if len(first.pages()) == 1 {
+			return pictures[0], false
+		}
+		whole = len(first.Panels) == len(form.Panels)
+	} else {
+		bySeries := form.withThinnedPanels().bySeries()
+		byPanels := bySeries[0].withoutEmptyPanels().byPanels()
+		if !bySeries[0].drawable() || len(byPanels[0]) == len(first.Panels) {
+			return first, false
+		}
+		first.Panels = byPanels[0]
+		first.Title = f.Title
+		whole = len(bySeries) == 1 && len(byPanels) == 1
+	}
+	page, err := first.stacked(SlidePreset)
+	if err != nil || page.theme.zoom < leastZoom {
+		return pictures[0], false
+	}
+	first.Provenance.Picture = 0 // it is none of the pictures
+	whole = whole && len(forms) == 1
+	if whole {
+		first.number = ""
+	}
+	return first, whole
+}
+
+// firstColumns returns the first panels of bars that have the same metric and rows, and can stand side by side.
+func firstColumns(panels []Panel) []Panel {
+	const most = 3
+	n := 1
+	for n < min(len(panels), most) && panels[n].Set == panels[0].Set && slices.Equal(panels[n].Groups, panels[0].Groups) {
+		n++
+	}
+	return panels[:n]
+}
+
+// RenderDeck writes one PDF with a page for each figure, in the slide preset.
+func RenderDeck(w io.Writer, title string, figures []Figure) error {
+	if len(figures) == 0 {
+		return ErrEmpty
+	}
+	theme := SlidePreset.escaping()
+	canvas := newPDF(theme)
+	for i, f := range figures {
+		if i > 0 {
+			canvas.doc.AddPage()
+		}
+		page, err := f.stacked(theme)
+		if err != nil {
+			return err
+		}
+		page.paint(canvas)
+	}
+	return canvas.write(w, Figure{Title: title, Provenance: Provenance{Program: figures[0].Provenance.Program}})
+}
+
+func (t Theme) pen() slide.Pen {
+	wrap := func(style draw.TextStyle, text string, width vg.Length) []string {
+		return wrapped(style, text, width, mostLines)
+	}
+	return slide.Pen{
+		Style: t.Label, Background: t.Background, Dark: t.dark, Wrap: wrap,
+		Margin: t.Margin, Title: t.Title, Subtitle: t.Subtitle, Warning: t.Warning, Footer: t.Caption,
+	}
+}
+
+func (f Figure) slide() (s slide.Slide) {
+	s.Stores = f.allStores()
+	if f.Table != nil {
+		s.Table = f.slideTable()
+		return s
+	}
+	for _, p := range f.Panels {
+		s.Panels = append(s.Panels, f.barPanel(p))
+	}
+	return s
+}
+
+func (f Figure) slideTable() *slide.Table {
+	if f.Brief == nil {
+		f.Brief = &Brief{}
+	}
+	t := &slide.Table{}
+	if len(f.Table) == 0 || len(f.Table[0]) == 0 {
+		return t
+	}
+	for i, name := range f.Table[0][1:] {
+		t.Columns = append(t.Columns, slide.Column{Label: name})
+		if i < len(f.Series) {
+			t.Columns[i].Store = f.Series[i].Store
+		}
+	}
+	group := ""
+	for r, texts := range f.Table {
+		if len(texts) == 1 {
+			group = texts[0]
+		}
+		if r == 0 || len(texts) < 2 {
+			continue
+		}
+		row := slide.Row{Group: group, Name: texts[0], Highlighted: group != "" && group == f.Brief.Highlighted}
+		row.Cells = make([]slide.Cell, len(t.Columns))
+		for c := range min(len(row.Cells), len(texts)-1) {
+			row.Cells[c] = slide.Cell{Text: texts[c+1], Distrusted: slices.Contains(f.Brief.Distrusted, [2]int{r, c + 1})}
+		}
+		t.Rows = append(t.Rows, row)
+	}
+	return t
+}

@@ -1,0 +1,100 @@
+package chart
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/slide"
+)
+
+// frame lays out the texts around a figure's panels.
+func (f Figure) frame(theme Theme) slide.Frame {
+	s := slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts(), KeepDetails: f.Brief == nil && f.drawsRanges()}
+	return s.Frame(theme.pen(), theme.Width)
+}
+
+// drawsRanges reports whether whiskers show the range of the runs, which the footer must then explain.
+func (f Figure) drawsRanges() bool {
+	isRanged := func(m Mark) bool {
+		bars, _ := m.(Bars)
+		lines, _ := m.(Lines)
+		return bars.Ranges || lines.Ranges
+	}
+	return !f.Single() && slices.ContainsFunc(f.Panels, func(p Panel) bool { return slices.ContainsFunc(p.Marks, isRanged) })
+}
+
+// facts returns the sentences of the subtitle, the red line and the footer.
+func (f Figure) facts() (facts []slide.Fact) {
+	add := func(role slide.Role, texts ...string) {
+		for _, text := range texts {
+			if text != "" && role != slide.Subject {
+				text = withFullStop(text)
+			}
+			facts = append(facts, slide.Fact{Role: role, Text: text})
+		}
+	}
+	add(slide.Subject, f.sharedWords())
+	if len(f.Trellises) > 0 {
+		add(slide.Subject, f.Trellises[0].Subtitle)
+	}
+	add(slide.Subject, f.Findings...)
+	add(slide.Subject, f.Subtitle, f.describeScales())
+	for _, text := range f.Warnings {
+		add(slide.Warning, f.wording(text, format.If(!f.quotesInvalidResult(text), "Warning: "+text)))
+	}
+	for _, text := range f.Caveats {
+		add(slide.Note, f.wording(text, ""))
+	}
+	add(slide.Note, f.Notes...)
+	if slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.beyond(p.scale(mostTicks)) }) {
+		add(slide.Note, "An arrow points beyond the axis")
+	}
+	for _, text := range f.Missing {
+		add(slide.Note, f.wording(text, text))
+	}
+	add(slide.Detail, f.SlideFooter...)
+	if !f.statesConditions() && len(f.SlideFooter) == 0 {
+		add(slide.Detail, slices.Concat(f.Caveats, f.Caption)...)
+	}
+	add(slide.Condition, f.Conditions...)
+	return facts
+}
+
+// quotesInvalidResult reports whether a text, such as a review's doubt, repeats an invalid result that has its own sentence.
+func (f Figure) quotesInvalidResult(text string) bool {
+	return slices.ContainsFunc(f.Warnings, func(line string) bool {
+		cause, invalid := strings.CutPrefix(line, "Invalid result: ")
+		cause, _, _ = strings.Cut(cause, " [invalid: ")
+		return invalid && f.Wordings[line] != "" && strings.Contains(text, ": "+cause)
+	})
+}
+
+// wording returns the sentence that is drawn for a text.
+func (f Figure) wording(text, otherwise string) string {
+	short, has := f.Wordings[text]
+	if !has {
+		return otherwise
+	}
+	return short
+}
+
+// statesConditions reports whether benchctl built the figure. Its texts then cover all that its series have in common.
+func (f Figure) statesConditions() bool { return f.Provenance.Kind != "" }
+
+// sharedWords returns a sentence with the words that the labels omit because all series have them, or "".
+func (f Figure) sharedWords() string {
+	if f.statesConditions() && !f.limited || !slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.hasRows() && p.Rows == nil }) {
+		return ""
+	}
+	common, _ := f.labels()
+	stated := strings.Split(f.stated+", "+storename.Label(f.heading), ", ")
+	words := joined(slices.DeleteFunc(strings.Split(common, ", "), func(word string) bool { return slices.Contains(stated, word) }))
+	if words == "" {
+		return ""
+	}
+	return withFullStop(words)
+}
+
+func withFullStop(text string) string { return strings.TrimSuffix(text, ".") + "." }

@@ -1,0 +1,228 @@
+package deck
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"reflect"
+	"slices"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// Drawing draws the charts of one page.
+type Drawing struct {
+	From      sizing.Detailed
+	Program   string // recorded in the chart files
+	Selection string // recorded in the chart files
+	By        string // comma-separated keys that verdict charts group by; defaults to the first key that varies
+	Versus    string // the baseline group of verdict charts; defaults to the first
+	Margin    string // equivalence margin of verdict charts, such as 5%; empty for the default
+	Metric    string // comma-separated metrics that verdict charts show in addition to the default ones
+	// Inline skips rendering the standalone chart files, unless WithSlides is set.
+	Inline bool
+	// WithSlides makes [Page] show the slides below the conclusion. [Drawing.SlideFiles] then has their files.
+	WithSlides bool
+	// Say formats an error for readers. If it is nil, the error's own text is used.
+	Say func(error) string
+	// Link returns the links shown with a chart. It may be nil.
+	Link func(plot.Chosen, *conclusion.Workload) []page.Link
+	// LinkSlide is like Link, for the slides of [Drawing.OverTime] on a page without files.
+	LinkSlide func(chart.Provenance) []page.Link
+
+	onlyDeck   bool                   // see [Drawing.Deck]
+	compared   *conclusion.Comparison // of the page
+	review     *conclusion.Review     // of the page, or nil
+	stores     []string               // of the page, so that each has one colour in all charts
+	values     []chart.Values         // of the previous chart
+	files      []*namedFile
+	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
+	background *errgroup.Group
+
+	withoutSlide map[int64]string // the listed experiments that have no slide so far, with the reason
+	ownSlides    int              // the number of slides that show one listed experiment by itself
+}
+
+func (d *Drawing) errorText(err error) string {
+	if d.Say == nil {
+		return err.Error()
+	}
+	return d.Say(err)
+}
+
+// Workload draws a page's charts for one workload. suffix is appended to the base name of
+// each file.
+func (d *Drawing) Workload(ctx context.Context, l *conclusion.Workload, suffix string) ([]page.Figure, error) {
+	const mostSeries = 24
+	figures, err := d.Kinds(ctx, l, suffix, plot.ForPage(l)...)
+	ofLatency := func(f page.Figure) bool { return (f.Kind == "latency" || f.Kind == "cdf") && f.Missing == "" }
+	if err != nil || l.AboutSizing() || slices.ContainsFunc(figures, ofLatency) || len(l.Basis().Series) > mostSeries {
+		return figures, err
+	}
+	// Percentiles need no samples, and stay readable with more series than distributions do.
+	kind, _ := plot.Find("latency")
+	percentiles, err := d.Kinds(ctx, l, suffix, plot.Chosen{Kind: kind})
+	return append(figures, percentiles...), err
+}
+
+// Kinds draws the given charts of a workload. It skips charts that do not apply to the
+// runs.
+func (d *Drawing) Kinds(ctx context.Context, l *conclusion.Workload, suffix string, some ...plot.Chosen) ([]page.Figure, error) {
+	var figures []page.Figure
+	for _, chosen := range some {
+		if d.onlyDeck || chosen.Fits(l) != nil {
+			continue
+		}
+		err := chosen.Read(ctx, d.From, l)
+		if errors.Is(err, archive.ErrPruned) {
+			figures = append(figures, page.Figure{Kind: chosen.Name, Title: "No " + chosen.Name, Missing: d.errorText(err)})
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if chosen.Name == "verdict" {
+			chosen.Options.By, chosen.Options.Versus, chosen.Options.Margin, chosen.Options.Metric = d.By, d.Versus, d.Margin, d.Metric
+		}
+		figure, err := d.makeChart(l, chosen)
+		if errors.Is(err, plot.ErrBy) || errors.Is(err, difference.ErrSides) {
+			continue // there is only one group, or the groups have no setup in common
+		}
+		if err != nil {
+			return nil, err
+		}
+		for _, picture := range figure.Pictures() {
+			var shown page.Figure
+			if l.AboutSizing() {
+				shown, err = d.drawWhole(d.stampSlide(picture), chart.SlidePreset)
+			} else {
+				shown, err = d.Draw(picture, l)
+			}
+			if errors.Is(err, chart.ErrEmpty) {
+				continue
+			}
+			if err != nil {
+				return nil, err
+			}
+			shown.Kind, shown.File = chosen.Name, picture.FileName(chosen.Name+suffix+".svg")
+			if d.Link != nil {
+				chosen.Options.Picture = picture.Provenance.Picture
+				shown.Links = d.Link(chosen, l)
+			}
+			figures = append(figures, shown)
+		}
+	}
+	return figures, nil
+}
+
+// makeChart builds a chart of a page. Its title leaves it to the review to say who meets the targets of a sizing.
+func (d *Drawing) makeChart(l *conclusion.Workload, chosen plot.Chosen) (chart.Figure, error) {
+	if chosen.Name == "history" && d.compared != nil {
+		return plot.History(withWorkload(d.compared, l.Name), d.compared.MarkedHistory(difference.Criteria{}), chosen.Options)
+	}
+	if l.SearchVerdict() == nil && condition.ReviewJudges(d.review, l.RequiredTargets()) && chosen.Fits(l.WithoutTargets()) == nil {
+		l = l.WithoutTargets()
+	}
+	return chosen.Make(l, chosen.Options)
+}
+
+// stamp completes a figure's provenance, which is the information needed to draw the
+// figure again.
+func (d *Drawing) stamp(figure *chart.Figure) {
+	figure.Provenance.Program = d.Program
+	figure.Provenance.Selection = d.Selection
+	if d.stores != nil {
+		figure.Stores = d.stores
+	}
+}
+
+// Draw renders a figure of a workload and the tables of its values.
+func (d *Drawing) Draw(figure chart.Figure, _ *conclusion.Workload) (page.Figure, error) {
+	d.stamp(&figure)
+	return d.drawWhole(figure, chart.Slide)
+}
+
+// withFile returns a figure's texts and values, and the content of its file.
+func (d *Drawing) withFile(figure chart.Figure, theme chart.Theme) (shown page.Figure, err error) {
+	shown = describe(figure)
+	values := figure.Values()
+	repeated := figure.Provenance.Picture > 1 && reflect.DeepEqual(values, d.values) // the pages of bars share their tables
+	d.values = values
+	for i := 0; !repeated && i < len(values); i++ {
+		shown.Values = append(shown.Values, valuesTable(values[i]))
+	}
+	if !d.Inline || d.WithSlides {
+		shown.SVG, _, err = renderToFit(figure, theme)
+	}
+	return shown, err
+}
+
+func describe(figure chart.Figure) page.Figure {
+	shown := page.Figure{Title: figure.Title, Alt: figure.Title + ": " + figure.Subtitle}
+	if figure.Provenance.Picture > 1 { // all parts have the same title
+		shown.Title += fmt.Sprintf(" (part %d)", figure.Provenance.Picture)
+	}
+	return shown
+}
+
+// renderToFit renders a figure, increasing its height if it does not fit.
+func renderToFit(figure chart.Figure, theme chart.Theme) ([]byte, chart.Theme, error) {
+	for {
+		var svg bytes.Buffer
+		err := figure.Render(&svg, chart.SVG, theme)
+		if !errors.Is(err, chart.ErrSmall) || theme.Height > 4*chart.Page.Height {
+			return svg.Bytes(), theme, err
+		}
+		theme.Height += chart.Page.Height / 2
+	}
+}
+
+// inPage renders a figure for embedding, in the light and dark themes.
+func inPage(figure chart.Figure, theme chart.Theme) (light, dark []byte, err error) {
+	theme.Live = true
+	if light, theme, err = renderToFit(figure, theme); err != nil {
+		return nil, nil, err
+	}
+	var onDark bytes.Buffer
+	err = figure.Render(&onDark, chart.SVG, theme.Dark())
+	return light, onDark.Bytes(), err
+}
+
+// valuesTable returns the data table shown under a chart.
+func valuesTable(v chart.Values) tables.Named {
+	const mostColumns = 6
+	if v.Columns[0] == "series" && v.Words == 0 && len(v.Columns) > max(mostColumns, len(v.Rows)+1) {
+		v = transposed(v)
+	}
+	t := tables.Named{Name: v.Title}
+	for i, name := range v.Columns {
+		t.Columns = append(t.Columns, tables.Column{Name: name, Right: i > v.Words})
+	}
+	t.Rows = v.Rows
+	return t
+}
+
+// transposed returns a table with a column for each series, so that many setups fit the page.
+func transposed(v chart.Values) chart.Values {
+	var rows [][]string
+	for i, name := range v.Columns {
+		row := []string{name}
+		for _, series := range v.Rows {
+			row = append(row, series[i])
+		}
+		rows = append(rows, row)
+	}
+	rows[0][0] = "setup"
+	return chart.Values{Title: v.Title, Columns: rows[0], Rows: rows[1:]}
+}

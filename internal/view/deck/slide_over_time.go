@@ -1,0 +1,158 @@
+package deck
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/reader"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// mostOverTime is the number of tables of experiments that get a slide.
+const mostOverTime = 4
+
+// OverTime returns the sections that say what changed between experiments, with their slides.
+func (d *Drawing) OverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
+	sections, err := d.drawOverTime(ctx, from, c)
+	return sections, d.finish(err)
+}
+
+func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) ([]page.Section, error) {
+	sections := page.OverTimeSections(c.OverTime, c.OverTimeHistory)
+	drawn := 0
+	for i, t := range c.OverTime.ByFirstChange() {
+		if drawn == mostOverTime || t.OfSizings() || t.Reference == "" && !c.OverTimeOfSuite && !t.Changed() {
+			continue
+		}
+		figure, err := d.figureOverTime(ctx, from, c, t)
+		if err == nil {
+			err = d.addSlide(&sections[i], figure, nameOverTime(drawn))
+		}
+		if errors.Is(err, plot.ErrHistory) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		drawn++
+	}
+	for n := drawn; d.WithSlides && n < mostOverTime; n++ {
+		d.omit("slides/" + nameOverTime(n))
+	}
+	return sections, nil
+}
+
+func nameOverTime(n int) string { return "over-time" + format.If(n > 0, "-"+strconv.Itoa(n+1)) }
+
+// figureOverTime builds the slide of a table from c's history. It reads the runs of the table's series again only
+// if they are not exactly one workload of `c`, as with the earlier executions of a suite.
+func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *conclusion.Comparison, t *overtime.Table) (figure chart.Figure, err error) {
+	ids, experiments := runsOf(t.List)
+	if len(ids) == 0 {
+		return figure, chart.ErrEmpty
+	}
+	name := t.List.Lines[0].Series.Workload
+	own := withWorkload(c, name)
+	selected := d.Selection
+	if len(own.Workloads) < len(c.Workloads) {
+		selected = narrow(selected, "workload:"+name)
+	}
+	runs := 0
+	for _, l := range own.Workloads {
+		runs += len(l.Selected().Runs)
+	}
+	kind, _ := plot.Find("history")
+	if runs != len(ids) {
+		selected = narrow(format.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
+		e, err := selection.Parse(selected)
+		if err == nil {
+			own, err = conclusion.OfRead(reader.Again(ctx, from, ids, e, plot.NeedsOf(kind)))
+		}
+		if err != nil {
+			return figure, err
+		}
+	}
+	for _, l := range own.Workloads {
+		err = kind.Read(ctx, from, l)
+		if err != nil {
+			return figure, err
+		}
+	}
+	figure, err = plot.History(own, c.OverTimeHistory, plot.Options{By: "store", Brief: d.WithSlides})
+	figure = d.stampSlide(figure)
+	figure.Provenance.Selection = selected
+	return figure, err
+}
+
+// runsOf returns the runs and the experiments of a list's series.
+func runsOf(list *history.List) (ids []int64, experiments []string) {
+	seen := map[int64]bool{}
+	for i, l := range list.Lines {
+		if i > 0 && l.Series == list.Lines[i-1].Series {
+			continue
+		}
+		for _, p := range l.Series.Points {
+			for _, r := range p.Runs {
+				ids = append(ids, r.ID)
+				if !seen[r.Experiment] {
+					experiments = append(experiments, strconv.FormatInt(r.Experiment, 10))
+				}
+				seen[r.Experiment] = true
+			}
+		}
+	}
+	slices.Sort(ids)
+	return ids, experiments
+}
+
+// withWorkload narrows a comparison to the versions of one workload.
+func withWorkload(c *conclusion.Comparison, name string) *conclusion.Comparison {
+	return c.With(slices.DeleteFunc(slices.Clone(c.Workloads), func(l *conclusion.Workload) bool { return l.Name != name }))
+}
+
+// narrow adds a term to a selection. One that cannot be narrowed stays as it is.
+func narrow(selected, term string) string {
+	e, err := selection.Parse(format.If(selected != "", "("+selected+") ") + term)
+	if err != nil { // `last:N` cannot be in parentheses
+		return selected
+	}
+	return e.String()
+}
+
+// addChart makes a slide the chart of a section.
+func (d *Drawing) addChart(to *page.Section, figure chart.Figure, name string) error {
+	shown, err := d.drawWhole(figure, chart.SlidePreset)
+	if err != nil {
+		return err
+	}
+	shown.Kind = figure.Provenance.Kind
+	shown.File = name + ".svg"
+	if d.LinkSlide != nil {
+		shown.Links = d.LinkSlide(figure.Provenance)
+	}
+	to.Figure = &shown
+	return nil
+}
+
+// addSlide adds a slide to a section, and to the files of the slides if the page has any.
+func (d *Drawing) addSlide(to *page.Section, figure chart.Figure, name string) error {
+	if !d.WithSlides {
+		return d.addChart(to, figure, name)
+	}
+	slides, err := d.publish(figure, "what changed", "slides/"+name)
+	if !figure.Placeholder { // it only keeps its file
+		to.Conclusion.Slides = slides
+	}
+	return err
+}

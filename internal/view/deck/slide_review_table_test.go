@@ -1,0 +1,32 @@
+package deck
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
+	plain := scorecard.Cell{State: scorecard.Measured, Text: "1"}
+	absent := scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
+	unlike := plain
+	unlike.Incomparable = "not like for like"
+	built := plain
+	built.Lead = "2×"
+	built.Caution = warning.BuiltByDriver.Code
+	for want, cells := range map[string][]scorecard.Cell{
+		"row|1|1|–":                           {plain, plain, absent},
+		"row (not like for like)|1|1|–":       {unlike, unlike, absent},
+		"row|1|1|1 (not like for like)":       {plain, plain, unlike},
+		"row|1|1 (2×, built by the driver)|–": {plain, built, absent},
+	} {
+		f := tableFigure(&conclusion.Review{}, []scorecard.Row{{Name: "row", Cells: cells}})
+		got := strings.Join(f.Table[1], "|")
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,193 @@
+package document
+
+import (
+	"fmt"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// Heading returns a heading of a level from 1 to 6. In a terminal it is an ordinary line.
+func Heading(level int, text string) Block { return heading{level, text} }
+
+type heading struct {
+	level int
+	text  string
+}
+
+func (h heading) render(f Format) string {
+	if f == Markdown {
+		return strings.Repeat("#", h.level) + " " + escape.MarkdownBlock(h.text) + "\n"
+	}
+	return line(plain(h.text))
+}
+
+// Headline is the heading that states a verdict. It is underlined in a terminal.
+type Headline string
+
+func (h Headline) render(f Format) string {
+	const longestRule = 100
+	if f == Markdown {
+		return Heading(2, string(h)).render(f)
+	}
+	text := plain(string(h))
+	return text + "\n" + strings.Repeat("=", min(utf8.RuneCountInString(text), longestRule)) + "\n"
+}
+
+// Paragraph is prose. In Markdown, a benchctl command in backquotes becomes a code span.
+type Paragraph string
+
+func (p Paragraph) render(f Format) string {
+	if f == Markdown {
+		return line(escape.MarkdownProse(string(p)))
+	}
+	return line(format.Plain(string(p)))
+}
+
+// Literal is a paragraph in which backquotes have no meaning.
+type Literal string
+
+func (l Literal) render(f Format) string {
+	if f == Markdown {
+		return line(escape.MarkdownBlock(string(l)))
+	}
+	return Paragraph(l).render(f)
+}
+
+// Sentences is a paragraph that has one sentence per line in a terminal.
+type Sentences []string
+
+func (s Sentences) render(f Format) string {
+	if f == Markdown {
+		return Paragraph(strings.Join(s, " ")).render(f)
+	}
+	var b strings.Builder
+	for _, sentence := range s {
+		b.WriteString(format.Plain(sentence) + "\n")
+	}
+	return b.String()
+}
+
+// Caption introduces a table or a list. Its title is bold in Markdown.
+type Caption struct {
+	Title string
+	Rest  string // follows the title directly, so it begins with a space or punctuation
+}
+
+func (c Caption) render(f Format) string {
+	if f == Markdown && c.Title != "" {
+		return "**" + escape.MarkdownBlock(c.Title) + "**" + escape.MarkdownInline(c.Rest) + "\n"
+	}
+	return Paragraph(c.Title + c.Rest).render(f)
+}
+
+// Alert is a warning with an optional label. It is a block quote in Markdown.
+type Alert struct{ Label, Text string }
+
+func (a Alert) render(f Format) string {
+	text := Paragraph(a.Text).render(f)
+	if a.Label != "" {
+		text = Span{Text: a.Label + ":", Style: Bold}.inline(f) + " " + text
+	}
+	if f == Markdown {
+		return "> " + text
+	}
+	return text
+}
+
+// Command is shell commands on lines of their own, to be copied.
+type Command string
+
+func (c Command) render(f Format) string {
+	if c == "" {
+		return ""
+	}
+	if f == Markdown {
+		return escape.MarkdownFence("sh", string(c))
+	}
+	return "  " + format.Plain(string(c)) + "\n" // indenting later lines would change a quoted argument
+}
+
+// LabeledCommand is a [Command] below its label. In Markdown it is a code span after the label.
+type LabeledCommand struct{ Label, Command string }
+
+func (c LabeledCommand) render(f Format) string {
+	if c.Command == "" {
+		return ""
+	}
+	if f == Markdown {
+		return Paragraph(c.Label + " `" + c.Command + "`").render(f)
+	}
+	return Compact{Paragraph(c.Label), Command(c.Command)}.render(f)
+}
+
+// Code is preformatted text, such as a file or a log.
+type Code struct{ Language, Text string }
+
+func (c Code) render(f Format) string {
+	if f == Markdown {
+		return escape.MarkdownFence(c.Language, c.Text)
+	}
+	return "  " + indentRest(format.Plain(c.Text)) + "\n"
+}
+
+// Image refers to a picture. A terminal omits it.
+type Image struct{ Alt, File string }
+
+func (i Image) render(f Format) string {
+	if f == Markdown {
+		return "![" + escape.Markdown(i.Alt) + "](" + i.File + ")\n"
+	}
+	return ""
+}
+
+// Anchor is the target of links within a document. A terminal omits it.
+type Anchor string
+
+func (a Anchor) render(f Format) string {
+	if f == Markdown {
+		return fmt.Sprintf("<a id=%q></a>\n", string(a))
+	}
+	return ""
+}
+
+// Style is the emphasis of a span.
+type Style string
+
+// The styles, as Markdown delimiters.
+const (
+	Bold   Style = "**"
+	Italic Style = "*"
+	Struck Style = "~~"
+)
+
+// Span is text within a line. A terminal shows neither its link nor its style.
+type Span struct {
+	Text    string
+	Address string // optional; not escaped
+	Style   Style
+}
+
+func (s Span) inline(f Format) string {
+	if f == Text {
+		return plain(s.Text)
+	}
+	text := escape.Markdown(s.Text)
+	if s.Address != "" {
+		text = "[" + text + "](" + s.Address + ")"
+	}
+	return string(s.Style) + text + string(s.Style)
+}
+
+// line ends text with a newline, unless it is empty.
+func line(text string) string {
+	if text == "" {
+		return ""
+	}
+	return text + "\n"
+}
+
+// indentRest indents all lines but the first.
+func indentRest(text string) string { return strings.ReplaceAll(text, "\n", "\n  ") }

@@ -1,0 +1,138 @@
+package page
+
+import (
+	"bytes"
+	"html"
+	"io"
+	"os/exec"
+	"regexp"
+	"strings"
+	"testing"
+	"unicode/utf8"
+
+	"github.com/russross/blackfriday/v2"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+func printed(t *testing.T, write func(io.Writer) error) string {
+	t.Helper()
+	var b bytes.Buffer
+	if err := write(&b); err != nil {
+		t.Fatal(err)
+	}
+	if !utf8.Valid(b.Bytes()) || bytes.ContainsFunc(b.Bytes(), format.Steers) {
+		t.Errorf("the output has invalid UTF-8 or control characters:\n%q", b.String())
+	}
+	return b.String()
+}
+
+// rendered converts Markdown to HTML.
+func rendered(markdown string) string {
+	return string(blackfriday.Run([]byte(markdown), blackfriday.WithExtensions(blackfriday.NoIntraEmphasis|blackfriday.Tables|blackfriday.FencedCode|blackfriday.Strikethrough),
+		blackfriday.WithRenderer(blackfriday.NewHTMLRenderer(blackfriday.HTMLRendererParameters{}))))
+}
+
+// documentsOf returns the comparison and the report as HTML. It uses `name` for a store,
+// an operation and the report's title.
+func documentsOf(t *testing.T, name, command string) map[string]string {
+	t.Helper()
+	c := comparisontest.Compare(t, []comparisontest.Record{
+		{Run: 1, Store: "base", Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 4},
+		{Run: 2, Store: name, Nodes: 1, Threads: 1, Phase: "mix", Op: name, Ops: 100, Throughput: 5},
+	})
+	differences, err := difference.Criteria{}.Split(c.Comparison, nil, "base")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := New(Review{
+		Comparison: c, Differences: differences, Title: name, Command: "benchctl report", Experiments: []record.Experiment{{Command: command}},
+		Draw: func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil },
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
+	return map[string]string{
+		"compare":    rendered(printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, differences, c) })),
+		"report.md":  rendered(printed(t, page.WriteMarkdown)),
+		"index.html": printed(t, page.WriteHTML),
+	}
+}
+
+func TestNamesAreShownLiterally(t *testing.T) {
+	for title, names := range map[string][]string{
+		"invalid UTF-8": {"my_caf\xe9", "Get_caf\xe9"},
+		"HTML":          {"<b>x</b>"},
+		"backquotes":    {"```<img src=x>`", "`x`"},
+		"generated":     lawtest.AnyNames(1, 40),
+	} {
+		t.Run(title, func(t *testing.T) {
+			for _, name := range names {
+				// The renderer has no escape for $, and newlines and commands are meant to become markup.
+				name = strings.TrimSpace(strings.NewReplacer("$", "", "\n", "", "benchctl", "").Replace(name))
+				if name == "" {
+					continue
+				}
+				for file, page := range documentsOf(t, name, "") {
+					if tag := regexp.MustCompile(`<(img|b|em|del|blockquote)[ >]|<a href="b"`).FindString(page); tag != "" {
+						t.Errorf("%s: %q became the markup %s", file, name, tag)
+					}
+					if !strings.Contains(html.UnescapeString(strings.NewReplacer("<code>", "", "</code>", "").Replace(page)), format.Plain(name)+" 1.2×") {
+						t.Errorf("%s does not show %q:\n%s", file, name, page)
+					}
+				}
+			}
+		})
+	}
+}
+
+func TestNamesNeitherMentionNorLink(t *testing.T) {
+	code := regexp.MustCompile(`(?s)<code.*?</code>`)
+	for _, name := range []string{"@octocat", "#4321", "https://example.com", ":smile:"} {
+		documents := documentsOf(t, "fix "+name, "")
+		for _, file := range []string{"compare", "report.md"} {
+			if page := documents[file]; !strings.Contains(page, name) || strings.Contains(code.ReplaceAllString(page, ""), name) {
+				t.Errorf("%s has %s outside code:\n%s", file, name, page)
+			}
+		}
+	}
+}
+
+func TestCommandsKeepTheirArguments(t *testing.T) {
+	const label = "note=one\ntwo\t\x1b caf\xe9 ``` <b>"
+	documents := documentsOf(t, "other", "printf %s '"+label+"'") // as earlier releases archived it
+	for _, file := range []string{"report.md", "index.html"} {
+		command := html.UnescapeString(regexp.MustCompile(`printf %s [^<]*`).FindString(documents[file]))
+		if out, err := exec.Command("sh", "-c", command).Output(); err != nil || string(out) != label {
+			t.Errorf("%s: the command %q passes %q: %v", file, command, out, err)
+		}
+	}
+}
+
+func TestQueryCSV(t *testing.T) {
+	for name, c := range map[string]struct {
+		rows *queryResult
+		want string
+	}{
+		"a lone null is not an empty line": {rowsOf("a", []any{nil}, []any{"x"}), "a\n\"\"\nx\n"},
+		"no text begins a formula":         {rowsOf("-a,b,c", []any{"=1+2", int64(-5), "-1.5"}), "'-a,b,c\n'=1+2,-5,-1.5\n"},
+	} {
+		if got := printed(t, func(w io.Writer) error { return terminal.WriteRows(w, c.rows, "csv") }); got != c.want {
+			t.Errorf("%s: got %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+func TestColumnsAlignAroundEscapes(t *testing.T) {
+	table := tables.Table{Columns: make([]tables.Column, 2), Rows: [][]string{{"\xe9\x1b", "a"}, {"x", "b"}}}
+	if got, want := printed(t, table.Write), "\\xe9\\x1b  a\nx         b\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}

@@ -1,0 +1,40 @@
+package page
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// VerdictSection returns the section with which a page opens if thresholds or targets apply.
+func VerdictSection(v *verdict.Verdict) Section {
+	title, _ := terminal.TitleAndLines(v)
+	s := Section{ID: terminal.VerdictID, Title: title, verdict: terminal.PanelOf(v)}
+	if len(v.Notes) > 0 {
+		s.Groups = []tables.Group{{Name: "Notes", Notes: v.Notes}}
+	}
+	if v.Gate != nil && len(v.Gate.Results) > 0 {
+		s.Collapsed = "All gated results, and notes"
+		for _, own := range terminal.GatedResults(v) {
+			s.Tables = append(s.Tables, terminal.PageTables(own)...)
+		}
+	}
+	if v.Sizing != nil {
+		if v.Sizing.Recommendation != "" {
+			s.verdict.Lines = append(s.verdict.Lines, v.Sizing.Recommendation)
+		}
+		s.Tables = []tables.Named{{Name: tables.DescribeCandidatesTable(v.Sizing), Table: tables.CandidatesTable(v.Sizing)}}
+		s.Tables = append(s.Tables, tables.FailoverTables(v.Sizing, v.Sizing.Candidates, true)...)
+		s.Groups = []tables.Group{{Name: "Notes", Notes: slices.Concat(tables.SizingConditions(v.Sizing), v.Sizing.Details, v.Notes)}}
+		if v.Sizing.Command != "" {
+			s.Groups[0].Notes = append(s.Groups[0].Notes, tables.IntroduceCommand(v.Sizing))
+			s.Code = []string{v.Sizing.Command}
+		}
+	}
+	if all := tables.CapacityTables(v.Capacities); len(all) > 0 {
+		s.Collapsed, s.Tables, s.Text = "All steps", all, []string{tables.OfCapacityTables}
+	}
+	return s
+}

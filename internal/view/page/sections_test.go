@@ -1,0 +1,225 @@
+package page
+
+import (
+	"bytes"
+	"errors"
+	"math"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// side describes a store's synthetic results.
+type side struct {
+	store      string
+	factor     float64
+	durability driver.Durability
+	nodes      []int
+}
+
+// measured returns repeats of the given sides, with one block per repeat. The added noise is the
+// same in every test.
+func measured(repeats int, sides ...side) []comparisontest.Record {
+	var records []comparisontest.Record
+	for repeat := range repeats {
+		for s, of := range sides {
+			for _, nodes := range of.nodes {
+				id := int64(1 + repeat*100 + s*10 + nodes)
+				noise := 1 + 0.02*math.Sin(float64(7*repeat+3*s+nodes))
+				records = append(records, comparisontest.Record{
+					Run: id, Experiment: 3, Repeat: repeat, Store: of.store, Nodes: nodes, Threads: 10, Phase: "set", Op: "set", Ops: 100_000, Throughput: 1000 * of.factor * noise,
+					P50: time.Duration(float64(time.Millisecond) / noise), P99: 2 * time.Millisecond, Durability: of.durability, Promised: driver.Linearizable, Reads: driver.Linearizable,
+					Cost: record.Cost{Ops: 1000, CPUSeconds: noise, RSSBytes: 1 << 20},
+				})
+			}
+		}
+	}
+	return records
+}
+
+// pageOf renders the report for records as Markdown.
+func pageOf(t *testing.T, records []comparisontest.Record) string {
+	t.Helper()
+	c := comparisontest.Compare(t, records)
+	differences, err := difference.Criteria{}.Split(c.Comparison, nil, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	page, err := New(Review{Comparison: c, Differences: differences, Archive: "/tmp/a.db", Command: "benchctl report -o review",
+		Experiments: []record.Experiment{{ID: 3, Seed: 42, Command: "benchctl run --store a,b"}},
+		Draw:        func(*conclusion.Workload, string) ([]Figure, error) { return nil, nil }})
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b bytes.Buffer
+	if err := page.WriteMarkdown(&b); err != nil {
+		t.Fatal(err)
+	}
+	return b.String()
+}
+
+// section returns the text of one section of a page.
+func section(page, title string) string {
+	_, text, _ := strings.Cut(page, "\n## "+title+"\n")
+	text, _, _ = strings.Cut(text, "\n## ")
+	return strings.TrimSpace(text)
+}
+
+func changed(records []comparisontest.Record, change func(*comparisontest.Record)) []comparisontest.Record {
+	for i := range records {
+		change(&records[i])
+	}
+	return records
+}
+
+func TestReportStartsWithConclusion(t *testing.T) {
+	one := []int{1}
+	busy := func(r *comparisontest.Record) {
+		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
+		r.Warnings, r.WarningDetails = []string{w.Text}, []record.Warning{w}
+	}
+	for name, c := range map[string]struct {
+		records []comparisontest.Record
+		want    []string // in this order
+	}{
+		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
+			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b 1.99× (1.9"}},
+		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
+			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:**", "other processes used 1.74 of 2 cores", "Stop the other processes", "| 1,991 ¹ |"}},
+		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
+			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "Too few runs for a verdict", "| b 1.9× |"}},
+		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
+			[]string{"as fast as a", "no result for b on 3 nodes"}},
+		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
+			if r.Store == "a" {
+				r.Connections = 1
+			}
+		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "† Not like for like", "† |"}},
+		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
+			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "† Not like for like", "| b 1.99×", "† |"}},
+	} {
+		got := section(pageOf(t, c.records), "Summary")
+		rest := got
+		for _, want := range c.want {
+			var found bool
+			if _, rest, found = strings.Cut(rest, want); !found {
+				t.Errorf("%s: %q is missing or out of order in\n%s", name, want, got)
+				break
+			}
+		}
+	}
+}
+
+func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
+	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
+	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
+	page := pageOf(t, append(measured(6, sides...), second...))
+	summary := section(page, "Summary")
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
+		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
+	}
+	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {
+		if strings.Count(page, `<a id="`+link[1]+`">`) != 1 {
+			t.Errorf("#%s has no single target", link[1])
+		}
+	}
+}
+
+func TestInvalidWorkloadIsNamed(t *testing.T) {
+	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
+	w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
+	busy := changed(measured(6, sides...), func(r *comparisontest.Record) {
+		r.Run, r.Workload, r.Warnings, r.WarningDetails = r.Run+10_000, "x", []string{w.Text}, []record.Warning{w}
+	})
+	summary := section(pageOf(t, append(measured(6, sides...), busy...)), "Summary")
+	if !regexp.MustCompile(`(?s)\[w@1\]\S+ On 1 node .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
+		t.Errorf("want only x@1 to be called invalid:\n%s", summary)
+	}
+}
+
+func TestReportDoesNotRepeatItself(t *testing.T) {
+	records := measured(8, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableMemory, []int{1}})
+	for i := range records {
+		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", float64(i)/50), warning.Cores(2), warning.Fraction(float64(i)/100))
+		records[i].Warnings, records[i].WarningDetails = []string{w.Text}, []record.Warning{w}
+	}
+	records[0].Errors = 5
+	page := pageOf(t, records)
+	_, evidence, _ := strings.Cut(page, "\n## Throughput\n") // the summary quotes the evidence
+	for _, said := range []string{"a: writes acknowledged after fsync on a majority", "other processes used", "benchctl run --store a,b", "Experiment 3 (seed 42)", "5 of 800,005 set operations failed"} {
+		if n := strings.Count(evidence, said); n != 1 {
+			t.Errorf("%q stands %d times in\n%s", said, n, page)
+		}
+	}
+	var titles []string
+	for _, m := range regexp.MustCompile(`(?m)^##+ (.*)$`).FindAllStringSubmatch(page, -1) {
+		titles = append(titles, m[1])
+	}
+	want := []string{"Summary", "Throughput", "Latency", "Resource usage", "Statistical details", "Guarantees", "Limits and warnings", "Failures", "Method", "Environment", "How to reproduce"}
+	if !slices.Equal(titles, want) {
+		t.Errorf("sections %q, want %q", titles, want)
+	}
+	for _, want := range []string{
+		"- b, 1 node, 10 threads, phase set: other processes used 0.460 of 2 cores (23 %) (the worst, in 24 of 24 runs)",
+		"| a, 1 node, 10 threads | set | 5 | 800,005 | 0.000625 % |",
+		"\n```sh\nbenchctl report -o review\n",
+		"- 3 series, each run 8 times.",
+		"| b 2.00× (1.95–2.06) † |",
+		"| 1.00 ms ± 2 % | 1.00 MiB ± 0 % |",
+	} {
+		if !strings.Contains(page, want) {
+			t.Errorf("no %q in\n%s", want, page)
+		}
+	}
+}
+
+// The report includes the files that its commands refer to. Each file is in a code fence
+// that the file's content cannot close.
+func TestReportIncludesInputFiles(t *testing.T) {
+	page := Page{}
+	page.add(Section{Title: "How to reproduce", Code: []string{"benchctl run a.yaml"}, Files: []File{{"The experiment file a", "name: a\n# ```\nstores: <b>\n"}}})
+	var md, html bytes.Buffer
+	if err := errors.Join(page.WriteMarkdown(&md), page.WriteHTML(&html)); err != nil {
+		t.Fatal(err)
+	}
+	if want := "\nThe experiment file a:\n\n````yaml\nname: a\n# ```\nstores: <b>\n````\n"; !strings.Contains(md.String(), want) {
+		t.Errorf("no %q in\n%s", want, md.String())
+	}
+	if want := "name: a\n# ```\nstores: &lt;b&gt;"; !strings.Contains(html.String(), want) {
+		t.Errorf("no %q in the page", want)
+	}
+}
+
+// The page allows only its own script and style.
+func TestReportIsSelfContained(t *testing.T) {
+	const hostile = "<script>alert(1)</script>`<img src=x onerror=alert(2)>`"
+	page := Page{Title: hostile, Lead: hostile}
+	page.add(Section{Title: hostile, Text: []string{hostile}, Groups: []tables.Group{{Name: hostile, Notes: []string{hostile}}}, Code: []string{hostile},
+		Tables: []tables.Named{{Name: hostile, Table: tables.Table{Columns: []tables.Column{{Name: hostile, Right: false}}, Rows: [][]string{{hostile}}}, Folds: true}}})
+	var b bytes.Buffer
+	if err := page.WriteHTML(&b); err != nil {
+		t.Fatal(err)
+	}
+	html := b.String()
+	if n := strings.Count(html, "<script>"); n != 1 {
+		t.Errorf("%d scripts", n)
+	}
+	for _, pattern := range []string{`<img`, `\son[a-z]+=`, `\sstyle=`, `\ssrc=`, `https?://`} {
+		if found := regexp.MustCompile(pattern).FindString(strings.ReplaceAll(html, "src=x onerror=alert(2)", "")); found != "" {
+			t.Errorf("%q stands in the page", found)
+		}
+	}
+	if !strings.Contains(html, "default-src &#39;none&#39;") || len(Script) > 10<<10 {
+		t.Errorf("no policy, or a script of %d bytes", len(Script))
+	}
+}

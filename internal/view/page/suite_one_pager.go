@@ -1,0 +1,128 @@
+package page
+
+import (
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// OnePager is the short report that ends a suite: a scorecard, or the verdict of a gate or
+// a capacity search.
+type OnePager struct {
+	Title      string
+	Comparison *conclusion.Comparison // nil if no run is complete
+	Scorecard  *scorecard.Scorecard
+	Gate       *gate.Gate
+	Evidence   []string // for the causes of the gate's regressions and suspect results
+	Missing    int      // planned runs that have no result
+	Violated   int      // runs that failed verification
+	Notes      []string
+	Details    string // a command that prints more
+}
+
+// verdict returns the verdict of the comparison, or else draws it from the report's fields. It
+// is nil if there is nothing to judge.
+func (p OnePager) verdict() *verdict.Verdict {
+	switch {
+	case p.Comparison != nil && p.Comparison.Verdict != nil:
+		return p.Comparison.Verdict
+	case p.Gate == nil:
+		return nil
+	}
+	j := verdict.Judgement{Title: p.Title, Gate: p.Gate, Attempts: p.attempts()}
+	if p.Comparison != nil {
+		j.Comparison = p.Comparison.Comparison
+	}
+	v := j.Verdict()
+	v.Evidence = p.Evidence
+	return v
+}
+
+func (p OnePager) attempts() verdict.Attempts {
+	return verdict.Attempts{Missing: p.Missing, Violated: p.Violated}
+}
+
+func (p OnePager) notes(v *verdict.Verdict) (notes []string) {
+	if v == nil {
+		notes = p.attempts().Obstacles()
+	} else {
+		notes = slices.Concat(v.Notes, p.invalidating())
+	}
+	notes = append(notes, p.Notes...)
+	if p.Scorecard != nil {
+		var versions []string
+		for _, c := range p.Scorecard.Columns {
+			versions = append(versions, tables.Scorecard{Scorecard: p.Scorecard}.Names().Versioned(c.Store, c.Version))
+		}
+		notes = append(notes, "versions: "+strings.Join(slices.Compact(versions), ", "))
+	}
+	if p.Comparison != nil {
+		notes = append(notes, p.Comparison.Machines...)
+	}
+	return notes
+}
+
+// invalidating returns one example of each kind of warning that invalidates a result.
+func (p OnePager) invalidating() (notes []string) {
+	if p.Comparison == nil {
+		return nil
+	}
+	seen := map[string]bool{}
+	for _, l := range p.Comparison.Workloads {
+		for _, c := range l.Caveats {
+			if c.Severity == record.SeverityInvalid && !seen[c.Code] {
+				seen[c.Code], notes = true, append(notes, l.Name+": "+c.String())
+			}
+		}
+	}
+	return notes
+}
+
+// WriteText prints the report for a terminal.
+func (p OnePager) WriteText(w io.Writer) error {
+	doc := p.document()
+	v := p.verdict()
+	if v != nil && v.Sizing != nil {
+		doc = document.Document{terminal.BriefSizing(v, "`"+nextcommand.LookClosely(v.Experiment)+"` shows all steps, clients and conditions")}
+	}
+	return terminal.RenamerOf(p.Comparison).Document(doc, tables.SincePrevious(p.Comparison)).Write(w, document.Text)
+}
+
+// WriteMarkdown prints the report as Markdown, for example for a pull request.
+func (p OnePager) WriteMarkdown(w io.Writer) error {
+	return terminal.RenamerOf(p.Comparison).Document(p.document()).Write(w, document.Markdown)
+}
+
+func (p OnePager) document() (doc document.Document) {
+	v := p.verdict()
+	if v != nil && v.Sizing != nil {
+		return document.Document{terminal.VerdictWithNotes(v)}
+	}
+	if v == nil {
+		doc.Add(document.Heading(2, p.Title))
+	} else {
+		doc.Add(terminal.VerdictBlock(v))
+	}
+	switch {
+	case v != nil && v.Gate != nil:
+		doc.Add(answer.Answer{Sections: terminal.GatedResults(v)}.Document())
+	case v != nil && v.Capacities != nil:
+		doc.Add(tables.CapacitySteps(v.Capacities))
+	case p.Scorecard != nil:
+		doc.Add(tables.Scorecard{Scorecard: p.Scorecard, Cautions: true}.Document())
+	default:
+		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads, and of several stores or setups."))
+	}
+	return append(doc, document.Paragraph("Notes:"), document.Facts(p.notes(v)...), document.LabeledCommand{Label: "Details:", Command: p.Details})
+}

@@ -1,0 +1,250 @@
+package page
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// Conclusion is the opening of a section: findings, the warnings about them, and a ranking.
+type Conclusion struct {
+	Overall  string // one sentence on several workloads
+	Findings []Finding
+	Basis    string   // the runs that the findings rest on, unless they are all selected runs
+	Others   []string // the findings of other selected experiments
+	Notes    string   // background on the findings
+	Alerts   []Alert
+	Advice   string       // how to settle an inconclusive result
+	Command  string       // the command that the advice refers to
+	Ranking  tables.Named // shown next to the section's figure; may have no rows
+
+	Suggestions []summary.Suggestion // further experiments
+	Slides      []Slide
+}
+
+// Finding is the conclusion about one workload.
+type Finding struct {
+	Workload Link   // empty if the section is about one workload
+	Topic    string // the subject of a finding about several setups, such as "Stores"
+	Text     string
+	Aside    string // qualifies the text
+}
+
+// Alert is a warning that is shown with a conclusion.
+type Alert struct {
+	Invalid bool // the warning invalidates the conclusion
+	Text    string
+
+	workloads []string // the workloads that the warning invalidates, if the section covers several
+}
+
+// Label returns the words that introduce the alert.
+func (a Alert) Label() string {
+	if len(a.workloads) > 0 {
+		return "Do not rely on " + strings.Join(a.workloads, " or ")
+	}
+	if a.Invalid {
+		return "Do not rely on this result"
+	}
+	return "Caveat"
+}
+
+// SummarySection returns a section with the conclusion about a comparison. For one
+// workload, the section has the ranking. For several workloads, it has one line per
+// workload and the scorecard. Call SummarySection after [conclusion.Comparison.Summarize],
+// and render the section with the "sections" template.
+func SummarySection(c *conclusion.Comparison) Section {
+	return summarySection(c).renamed(terminal.RenamerOf(c))
+}
+
+func summarySection(c *conclusion.Comparison) Section {
+	s := Section{ID: "summary", Title: "Summary"}
+	if len(c.Workloads) == 1 {
+		return s.withAnswer(c, c.Workloads[0], tables.TargetsInVerdict(c))
+	}
+	s.Conclusion = &Conclusion{}
+	ranked := terminal.Divide(c).Ranked
+	var invalid, main []comparison.Caveat
+	said := tables.TargetsInVerdict(c)
+	for _, l := range c.Workloads {
+		summary := l.Conclusion()
+		if l.SearchVerdict() != nil { // the verdict's own section names the steps that were not judged
+			summary.Invalid = nil
+			summary.Caveat = nil
+		} else {
+			summary = terminal.WithoutContest(l, summary)
+		}
+		if l.Unfinished != nil {
+			s.Conclusion.Advice = l.Unfinished.Advice()
+			s.Conclusion.Command = l.Unfinished.Command
+		}
+		f := Finding{Workload: Link{Name: l.Ref()}, Text: withFailover(summary.Brief, summary)}
+		switch {
+		case len(summary.Invalid) > 0:
+			f.Text = asInvalid(f.Text)
+		case !summary.LikeForLike():
+			f.Aside = summary.Guarantees
+		}
+		if !slices.Contains(said, summary.Targets) {
+			f.Text = strings.TrimSpace(summary.Targets + " " + f.Text)
+		}
+		s.Conclusion.Findings, invalid = append(s.Conclusion.Findings, f), append(invalid, summary.Invalid...)
+		if summary.Caveat != nil {
+			main = append(main, *summary.Caveat)
+		}
+	}
+	s.Conclusion.Alerts = alerts(invalid, main)
+	if card := ranked.Scorecard(); card != nil {
+		alerted := func(c comparison.Caveat) bool {
+			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
+		}
+		card.Caveats = slices.DeleteFunc(card.Caveats, alerted)
+		s.scorecard = &tables.Scorecard{Scorecard: card}
+	}
+	return s
+}
+
+// conclusionOf omits the finding about the targets if it is in `said`.
+func conclusionOf(s *summary.Summary, said []string) *Conclusion {
+	c := &Conclusion{
+		Findings:    []Finding{{Text: strings.Join(s.Sentences, " "), Aside: s.Guarantees}},
+		Basis:       s.Basis,
+		Advice:      s.Advice(),
+		Command:     s.Command,
+		Suggestions: s.Suggestions,
+	}
+	c.Others = s.OtherFindings()
+	if len(s.Invalid) > 0 {
+		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
+	}
+	if claim, _ := s.Findings.Claim.(finding.Setups); len(claim.All) > 1 && len(s.Ranking) > 0 {
+		c.addTopics(s)
+	}
+	c.Findings[0].Text = withFailover(c.Findings[0].Text, s)
+	if s.Targets != "" && !slices.Contains(said, s.Targets) {
+		c.Findings = slices.Insert(c.Findings, 0, Finding{Topic: format.If(c.Findings[0].Topic != "", "Targets"), Text: s.Targets})
+	}
+	return c
+}
+
+// asInvalid prefixes a finding with a notice that it is invalid, so that the reader sees
+// the notice before the numbers.
+func asInvalid(text string) string {
+	return "Invalid result (see the warning below). For reference only: " + text
+}
+
+// alerts returns one alert for each kind of invalidating warning. If there is none, it
+// returns the most frequent kind of main caveat.
+func alerts(invalid, main []comparison.Caveat) []Alert {
+	notes := tables.Merged(invalid)
+	if len(notes) == 0 && len(main) > 0 {
+		notes = []tables.Note{slices.MaxFunc(tables.Merged(main), func(a, b tables.Note) int { return len(a.Caveats) - len(b.Caveats) })}
+	}
+	var all []Alert
+	for _, n := range notes {
+		if len(invalid) == 0 {
+			all = append(all, Alert{Text: n.Text(true) + "."})
+			continue
+		}
+		a := Alert{Invalid: true}
+		for _, c := range n.Caveats {
+			if c.Workload != "" && !slices.Contains(a.workloads, c.Workload) {
+				a.workloads = append(a.workloads, c.Workload)
+			}
+		}
+		a.Text = n.Text(len(a.workloads) > 1) + "." + n.Remedy()
+		all = append(all, a)
+	}
+	return all
+}
+
+// document returns everything but the ranking, which follows the section's figure.
+func (c *Conclusion) document() document.Document {
+	doc := document.Document{document.Paragraph(c.Overall)}
+	var workloads document.List
+	var topics document.Topics
+	for _, f := range c.Findings {
+		text := strings.TrimSpace(f.Text + " " + f.Aside)
+		if f.Topic != "" || len(topics) > 0 {
+			topics = append(topics, document.Topic{Name: f.Topic, Text: text})
+			continue
+		}
+		if f.Workload.Name == "" {
+			doc.Add(document.Paragraph(text))
+			continue
+		}
+		name := document.Span{Text: f.Workload.Name, Address: f.Workload.Address, Style: document.Bold}
+		workloads = append(workloads, document.Item{Term: name, Text: text})
+	}
+	doc.Add(topics, workloads, document.Paragraph(c.Basis))
+	for _, other := range c.Others {
+		doc.Add(document.Paragraph(other))
+	}
+	doc.Add(document.Paragraph(c.Notes))
+	for _, a := range c.Alerts {
+		doc.Add(document.Alert{Label: a.Label(), Text: a.Text})
+	}
+	return append(doc, document.Paragraph(c.Advice), document.Command(escape.ShellLine(c.Command)), tables.SuggestionsDocument(c.Suggestions))
+}
+
+// withAnswer gives a section the conclusion about a workload, with the warnings and the tables of its answer. It does
+// not rank the steps of a search.
+func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, said []string) Section {
+	summary := l.Conclusion()
+	if l.SearchVerdict() != nil {
+		main := Finding{Text: withFailover(summary.Brief, summary), Aside: summary.Guarantees}
+		s.Conclusion = &Conclusion{Findings: []Finding{main}, Basis: summary.Basis, Others: summary.OtherFindings()}
+		return s
+	}
+	s.Conclusion = conclusionOf(terminal.WithoutContest(l, summary), said)
+	b := terminal.Terminal{More: "the appendix"}.BuilderOf(c, nil)
+	g := b.GridOf(b.SubjectOf(l, l.Summarize().AskedSides()))
+	own := b.Section(g)
+	stated := append(terminal.StateAnomalies(summary), withFailover("", summary))
+	for _, n := range slices.Concat(b.Alerts([]*terminal.Grid{g}), own.Alerts, own.Warnings) {
+		if !slices.Contains(b.Rename.Each(stated), n.Text) {
+			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})
+		}
+	}
+	tables := terminal.PageTables(own)
+	if len(tables) > 0 {
+		s.Conclusion.Ranking = tables[0]
+		s.Tables = tables[1:]
+	}
+	return s
+}
+
+// addTopics gives each finding about several setups its topic.
+func (c *Conclusion) addTopics(s *summary.Summary) {
+	c.Findings = nil
+	for _, st := range s.Findings.Statements() {
+		last := len(c.Findings) - 1
+		if last >= 0 && (st.Topic == "" || st.Topic == c.Findings[last].Topic) {
+			c.Findings[last].Text += " " + st.Text
+		} else {
+			c.Findings = append(c.Findings, Finding{Topic: st.Topic, Text: st.Text})
+		}
+	}
+	c.Findings = append(c.Findings, Finding{Topic: "Guarantees", Text: s.Guarantees})
+	if len(s.Invalid) > 0 {
+		c.Findings[0].Text = asInvalid(c.Findings[0].Text)
+	}
+}
+
+// withFailover adds to a finding which of its stores do not fail over by themselves.
+func withFailover(text string, s *summary.Summary) string {
+	if s.Differences == nil {
+		return text
+	}
+	return strings.TrimSpace(text + " " + condition.StateFailover(s.Differences.Workload.Runs))
+}

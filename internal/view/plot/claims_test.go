@@ -1,0 +1,148 @@
+package plot
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// pairedMatrix returns paired rounds of two stores and four sizes. ZooKeeper is twice as fast, unless `change` says otherwise.
+func pairedMatrix(change func(*record)) (all []record) {
+	for round := range 6 {
+		for _, size := range [][2]int{{1, 1}, {1, 16}, {3, 1}, {3, 16}} {
+			for i, store := range []string{"etcd", "zookeeper"} {
+				r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: size[0], Threads: size[1]}
+				r.Op = "set"
+				r.Ops = 9000
+				r.Throughput = float64(1000*(1+i) + round*i)
+				r.P50, r.P99 = time.Millisecond, time.Second
+				change(&r)
+				all = append(all, r)
+			}
+		}
+	}
+	return all
+}
+
+func warn(r *record, w recordpkg.Warning) {
+	r.Warnings = []string{w.Text}
+	r.WarningDetails = []recordpkg.Warning{w}
+}
+
+// redText returns the warnings of a figure as they are drawn.
+func redText(f chart.Figure) (text string) {
+	for _, line := range f.Warnings {
+		text += f.Wordings[line]
+	}
+	return text
+}
+
+func TestAChartSaysThatPairedValuesAreInvalid(t *testing.T) {
+	for load, invalid := range map[float64]bool{0.2: false, 0.8: true} {
+		all := pairedMatrix(func(r *record) { warn(r, warning.BackgroundLoad.New(warning.Fraction(load))) })
+		for _, kind := range []string{"answers", "latency", "threads", "grid", "verdict", "boxplot"} {
+			text := redText(figureOf(t, kind, all))
+			if strings.Contains(text, "invalid") != invalid {
+				t.Errorf("%s with a background load of %v: %q", kind, load, text)
+			}
+		}
+	}
+}
+
+func TestAChartNamesAViolatedGuarantee(t *testing.T) {
+	all := pairedMatrix(func(r *record) {
+		if r.Run == 2 {
+			r.State = recordpkg.Failed
+			r.Verified = recordpkg.Violated
+		}
+	})
+	for _, kind := range []string{"answers", "latency", "threads", "replication", "grid", "verdict", "boxplot"} {
+		for _, brief := range []bool{false, true} {
+			k, _ := Find(kind)
+			f, err := k.Make(comparisontest.Workload(t, all), Options{Brief: brief})
+			if err != nil || !strings.Contains(redText(f), "violated") {
+				t.Errorf("%s, brief %v: %q, %v", kind, brief, redText(f), err)
+			}
+		}
+	}
+}
+
+func TestAWithheldLeadHasNoFactor(t *testing.T) {
+	for _, failing := range []bool{false, true} {
+		all := pairedMatrix(func(r *record) {
+			if failing && r.Store == "zookeeper" {
+				r.Errors = 2 * r.Ops
+			}
+		})
+		for _, kind := range []string{"answers", "grid", "verdict"} {
+			text := ""
+			for _, picture := range figureOf(t, kind, all).Pictures() {
+				text += visibleText(t, picture)
+			}
+			explained := kind == "answers" || strings.Contains(text, finding.MostlyFailed.NoLead()) == failing
+			if strings.Contains(text, "2.00×") == failing || !explained {
+				t.Errorf("%s, failing %v: %q", kind, failing, text)
+			}
+		}
+	}
+}
+
+func TestAWarningWithoutASubjectNamesItsStore(t *testing.T) {
+	w := warning.PairingDeferredWork.New(warning.Float("used", 0.9), warning.Cores(2), warning.Fraction(0.45))
+	all := pairedMatrix(func(r *record) {
+		if r.Store == "zookeeper" {
+			r.Throughput *= 0.6
+			warn(r, w)
+		}
+	})
+	f := figureOf(t, "answers", all)
+	text := f.Subtitle
+	for _, line := range f.Caveats {
+		text += f.Wordings[line]
+	}
+	count := strings.Count(strings.ToLower(text), w.Message)
+	if count == 0 || strings.Count(text, "ZooKeeper "+w.Message) != count {
+		t.Errorf("got %q", text)
+	}
+}
+
+func TestAGridExplainsALeadThatIsNotTheRatioOfItsCells(t *testing.T) {
+	all := pairedMatrix(func(r *record) { r.Throughput *= float64(r.Repeat + 3) })
+	lacksRound := slices.DeleteFunc(slices.Clone(all), func(r record) bool { return r.Store == "zookeeper" && r.Repeat == 1 })
+	for explained, records := range map[bool][]record{false: all, true: lacksRound} {
+		notes := figureOf(t, "grid", records).Notes
+		if strings.Contains(strings.Join(notes, " "), unlikeBars) != explained {
+			t.Errorf("with a missing round %v: %q", explained, notes)
+		}
+	}
+}
+
+func TestAVerdictGivesOnlyTheTotalOfAMixALeadInThroughput(t *testing.T) {
+	for imported, want := range map[bool][]string{false: {"all operations"}, true: {"set", "get"}} {
+		var all []record
+		for _, r := range only(pairedMatrix(func(*record) {}), func(r record) bool { return r.Nodes == 1 && r.Threads == 16 }) {
+			r.Imported = imported
+			r.Phase = "mix"
+			all = append(all, r)
+			r.Op = "get"
+			all = append(all, r)
+		}
+		f := figureOf(t, "verdict", all)
+		var leading []string
+		for row, lead := range f.Panels[0].Marks[0].(chart.Bars).Leads {
+			if lead != "" {
+				leading = append(leading, f.Panels[0].Groups[row])
+			}
+		}
+		if !slices.Equal(leading, want) || len(f.Tables[0].Rows) != len(want) {
+			t.Errorf("imported %v: got %q and %q", imported, leading, f.Tables[0].Rows)
+		}
+	}
+}

@@ -1,0 +1,185 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// This file draws the slide on the leader's failures.
+
+const failoverQuestion = "How long do clients wait when the leader fails?"
+
+// failoverOfClients shows when each group of clients had recovered. A brief chart has only these times.
+func failoverOfClients(l *conclusion.Workload, brief bool) chart.Figure {
+	s := l.Verdict.Sizing
+	examples := s.FailoverExamples()
+	found := finding.FailuresOf(examples)
+	unmeasured := found.Unmeasured()
+	if !found.HasFigures() {
+		found = found.WithOwnClients()
+	}
+	var sizes []string
+	for _, c := range examples {
+		sizes = appendOnce(sizes, format.Count(c.Nodes, "node"))
+	}
+	title := failoverQuestion
+	if len(s.OutageDoubts()) == 0 && isUsable(l) {
+		title = slideTitle(l, append(found.SlideTitles(s.LikeForLike()), title)...)
+	}
+	shows := "Time"
+	if !brief {
+		shows = describeServed(examples) + ", and the time"
+	}
+	f := sizingSlide(l, title, shows+" until "+describeClients(found, brief)+" are served again, on "+finding.List(sizes))
+	f.Warnings = slices.Concat(f.Warnings, s.OutageDoubts())
+	f.Caption = slices.Concat(f.Caption, s.Failovers(), s.FailoverNotes(), unmeasured)
+	if brief {
+		drawRecoveries(&f, found, examples)
+	} else {
+		drawServed(&f, found, examples)
+	}
+	for _, c := range s.Candidates {
+		if !slices.ContainsFunc(examples, func(e *sizing.Candidate) bool { return e.Store == c.Store }) {
+			f.Missing = appendOnce(f.Missing, "no failover was measured for "+storename.Label(c.Store))
+		}
+	}
+	repeats := found.Repeats() + found.LibraryRate()
+	if mixesClients(found) {
+		repeats = found.Repeats() + ", with " + found.NameClients() + found.LibraryRate()
+	}
+	method := []string{format.If(found.SessionsDiffer(), found.Sessions()), asSentence(found.WithLoopback(repeats)), found.Remedies()}
+	method = slices.Concat(unmeasured, method)
+	if slices.ContainsFunc(found.Stores, func(s finding.FailingStore) bool { return !s.HasLibrary() }) {
+		method = append(method, "Without a library, the times are those of "+found.OwnClients()+".")
+	}
+	for _, caveat := range found.Caveats() {
+		method = append(method, asSentence(caveat))
+	}
+	useSizingFooter(&f, l, append(method, found.OtherTimeouts(), format.If(!found.SessionsDiffer(), found.Sessions()))...)
+	if found.HasAdapters() {
+		f.Conditions = condition.Of(l).WithAdapters().Footer(statedBySizing...)
+	}
+	if found.Adapters() != "" {
+		f.Conditions = append(f.Conditions, found.Adapters())
+	}
+	return f
+}
+
+// describeClients names the clients with their libraries. A brief chart omits libraries at their
+// defaults, and so does one with adapters.
+func describeClients(found finding.LeaderFailures, brief bool) string {
+	tuned := func(s finding.FailingStore) bool { return s.Library() != nil && s.Library().Settings != "" }
+	short := (brief || found.HasAdapters()) && !slices.ContainsFunc(found.Stores, tuned)
+	switch {
+	case short && mixesClients(found): // each row names its clients
+		return "the clients"
+	case short:
+		return found.NameClients()
+	case mixesClients(found) && found.Libraries() != "":
+		return found.Libraries() + " or " + finding.OwnClients
+	}
+	return cmp.Or(found.Libraries(), found.NameClients())
+}
+
+// mixesClients reports whether only some stores were measured with the clients of a library.
+func mixesClients(found finding.LeaderFailures) bool {
+	lacksLibrary := func(s finding.FailingStore) bool { return !s.HasLibrary() }
+	return slices.ContainsFunc(found.Stores, lacksLibrary) && slices.ContainsFunc(found.Stores, finding.FailingStore.HasLibrary)
+}
+
+// nameClients tells the groups of clients apart.
+func nameClients(found finding.LeaderFailures, line finding.FailoverLine) string {
+	name := storename.Label(found.Stores[line.Store].Name)
+	if line.Label != "" {
+		name += ", " + line.Label
+	}
+	if line.Remedied {
+		name += " with " + line.Remedy
+	}
+	return name
+}
+
+// libraryImpact returns the repeat behind a line that has a library's figures.
+func libraryImpact(c *sizing.Candidate, line finding.FailoverLine) *targetcheck.LibraryImpact {
+	o := c.Outages[line.Library.Outage]
+	switch {
+	case line.First():
+		return o.Library
+	case line.Remedied:
+		return o.Remedied
+	}
+	var adapters []targetcheck.AdapterImpact
+	if o.Library != nil {
+		adapters = o.Library.Adapters
+	} else if o.Adapters != nil {
+		adapters = *o.Adapters
+	}
+	i := slices.IndexFunc(adapters, func(a targetcheck.AdapterImpact) bool { return a.Adapter == line.Adapter })
+	return adapters[i].Library
+}
+
+// drawRecoveries draws a bar for each recovery, and says how deep the outage was.
+func drawRecoveries(f *chart.Figure, found finding.LeaderFailures, examples []*sizing.Candidate) {
+	for _, line := range found.Lines(false) {
+		f.Series = append(f.Series, chart.Series{Words: []string{nameClients(found, line)}, Store: examples[line.Store].Store})
+	}
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(f.Series)), Captions: make([][]string, len(f.Series))}
+	f.Brief = &chart.Brief{Labels: make([][]string, len(f.Series)), Captions: "sessions lost"}
+	panel := chart.Panel{Y: chart.Scale{Unit: chart.Time}}
+	for _, silence := range []bool{false, true} {
+		failure := found.StateFailure(silence)
+		powerLoss := silence && failure == finding.StateFailure(true)
+		panel.Groups = append(panel.Groups, format.Capitalize(failure)+format.If(powerLoss, ", as in a power loss"))
+		for i, line := range found.Lines(silence) {
+			var back stats.Estimate
+			label := format.If(!line.Remedied || line.Attempted, finding.NotMeasured)
+			lost := ""
+			if line.Recovery != nil && (silence || !line.Remedied) {
+				back = singleValue(float64(line.Back().Time))
+				back.AtLeast = line.Back().AtLeast
+				label = describeRecovery(found, line, silence, examples[line.Store])
+				lost = cmp.Or(line.Lost(), "unknown")
+			}
+			bars.Estimates[i] = append(bars.Estimates[i], back)
+			bars.Captions[i] = append(bars.Captions[i], lost)
+			f.Brief.Labels[i] = append(f.Brief.Labels[i], label)
+		}
+	}
+	panel.Marks = []chart.Mark{bars}
+	f.Panels = []chart.Panel{panel}
+}
+
+// describeRecovery labels a bar with its time. For a long outage, it adds the depth, and the timeout that explains it.
+func describeRecovery(found finding.LeaderFailures, line finding.FailoverLine, silence bool, c *sizing.Candidate) string {
+	const long = 3 * time.Second
+	back := line.Back()
+	text := back.InWords()
+	switch {
+	case back.NoFailover:
+		return text
+	case line.Recovery.Store.AtLeast:
+		return text + "; no new leader took over"
+	case line.Library == nil:
+		return text + format.If(found.NameClients() != finding.OwnClients, ", for "+finding.OwnClients)
+	case back.Time < long:
+		return text
+	}
+	impact := libraryImpact(c, line)
+	if impact.Stall >= back.Time/2 {
+		text += ", with " + finding.Wait{Time: impact.Stall}.Brief() + " s of no service"
+	} else if impact.Failed > 0 {
+		text += "; " + format.Share(float64(impact.Failed)/float64(impact.Requests)) + " of the requests fail"
+	}
+	return text + format.If(line.Recovery.Store.Time >= back.Time/2, found.Stores[line.Store].StateTimeout(silence))
+}

@@ -1,0 +1,54 @@
+package plot
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+func TestAThreadHasAP99OnlyIfEveryRunHasOne(t *testing.T) {
+	l := comparisontest.Workload(t, faulted()[:2])
+	l.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{
+		l.Rows[0]: {{Ops: 500, P99NS: 1000}, {Ops: 500, P99NS: 1000}},
+		l.Rows[1]: {{Ops: 500, P99NS: 3000}, {Ops: 5}},
+	}
+	got := threadsOf(l, l.Series[0], l.Parts[0], 0)
+	if len(got.share) != 2 || len(got.p99) != 1 || got.p99[0].Y != 2000 {
+		t.Errorf("want two shares and one p99 of 2000, got %+v", got)
+	}
+}
+
+func TestNoSeriesHidesTheThreadsOfAnother(t *testing.T) {
+	for _, threads := range []int{2, 10, 640} {
+		all := only(faulted(), func(r record) bool { return r.Repeat == 0 })
+		for i := range all {
+			all[i].Threads = threads
+		}
+		l := comparisontest.Workload(t, all)
+		l.Details.Threads = map[*comparison.Row][]comparison.ThreadTotal{}
+		for _, r := range l.Rows {
+			l.Details.Threads[r] = slices.Repeat([]comparison.ThreadTotal{{Ops: 500, P99NS: 1000}}, threads)
+		}
+		f, err := fairness(l, Options{})
+		if err != nil || len(f.Panels) != 2 {
+			t.Fatalf("%d panels: %v", len(f.Panels), err)
+		}
+		for _, p := range f.Panels {
+			series := marksOfType[chart.Points](p)[0].Series
+			if !slices.Equal(p.X.Names, slices.Repeat([]string{fmt.Sprint("0–", threads-1)}, len(series))) {
+				t.Errorf("%d threads: the axis reads %q", threads, p.X.Names)
+			}
+			width := p.X.High
+			for i, points := range series[1:] {
+				gap := points[0].X - series[i][threads-1].X
+				if len(points) != threads || gap < width/20 {
+					t.Errorf("%d threads, %s: %d points, at a distance of %g in %g", threads, p.YLabel, len(points), gap, width)
+				}
+			}
+		}
+	}
+}

@@ -1,0 +1,117 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// useBriefFooter makes a finished figure a slide. Its subtitle has some kinds of conditions.
+func useBriefFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
+	f.Brief = cmp.Or(f.Brief, &chart.Brief{})
+	f.Findings = nil
+	f.Finding = nil
+	writeFooter(f, drawn, stated...)
+}
+
+// writeFooter adds the origin, the test bed and the date to a figure whose subtitle has some kinds of conditions.
+func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...condition.Kind) {
+	for _, text := range []string{condition.StateOrigin(drawn.Runs), condition.StateFailover(drawn.Runs)} {
+		if text != "" { // it may begin with a store's name, which keeps its case
+			f.Subtitle = strings.TrimSpace(asSentence(f.Subtitle) + " " + text)
+		}
+	}
+	f.Conditions = condition.Of(drawn).Footer(stated...)
+	for _, g := range selection.GroupBy(drawn.Runs, "experiment") {
+		f.Experiments = append(f.Experiments, g.Rows[0].Experiment)
+	}
+	dates := condition.Dates(drawn)
+	if dates != "" {
+		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
+	}
+	for _, text := range f.Missing {
+		const longest = 200 // a longer list would displace the values
+		setWording(f, text, asSentence(text))
+		if len(text) > longest {
+			setWording(f, text, "Many results are missing; the file's description lists them.")
+		}
+	}
+	isEmpty := func(text string) bool { return text == "" }
+	f.SlideFooter = slices.DeleteFunc(f.SlideFooter, isEmpty)
+	stores := selection.ValuesOf(drawn.Runs, "store")
+	f.Notes = slices.DeleteFunc(document.Map(f.Notes, func(note string) string { return noteAsSentence(note, stores) }), isEmpty)
+}
+
+// noteAsSentence is like asSentence, but a store's name keeps its case.
+func noteAsSentence(note string, stores []string) string {
+	first, _, _ := strings.Cut(note, " ")
+	if slices.Contains(stores, strings.TrimRight(first, ",:")) && note != "" {
+		return strings.Trim(note, ",. ") + "."
+	}
+	return asSentence(note)
+}
+
+func setWording(f *chart.Figure, text, sentence string) {
+	if f.Wordings == nil {
+		f.Wordings = map[string]string{}
+	}
+	f.Wordings[text] = sentence
+}
+
+// describeAverages says how the runs were combined.
+func (k Kind) describeAverages(f chart.Figure, drawn *conclusion.Workload) string {
+	if f.Single() || len(drawn.Runs) == len(drawn.Series) {
+		return "Each value is from one run."
+	}
+	return asSentence(k.averagesIn(f, drawn).Plural() + " of " + countRuns(drawn))
+}
+
+// countRuns is like runsPerSeries, and names a cluster size that alone was measured only once.
+func countRuns(l *conclusion.Workload) string {
+	i := slices.IndexFunc(l.Series, func(s *comparison.Series) bool { return s.Runs == 1 })
+	if i < 0 {
+		return runsPerSeries(l)
+	}
+	nodes := l.Series[i].Rows[0].Nodes
+	if slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return (s.Runs == 1) != (s.Rows[0].Nodes == nodes) }) {
+		return runsPerSeries(l)
+	}
+	repeated := l.Copy()
+	repeated.Series = slices.DeleteFunc(slices.Clone(l.Series), func(s *comparison.Series) bool { return s.Runs == 1 })
+	return runsPerSeries(repeated) + "; on " + format.Count(nodes, "node") + ", one run"
+}
+
+// averagesIn returns the kinds of average that a figure shows.
+func (k Kind) averagesIn(f chart.Figure, l *conclusion.Workload) stats.AverageKinds {
+	kinds := stats.AverageKindsOf(f.Estimates()...)
+	if k.Name == "cdf" || k.Name == "grid" || k.Name == "verdict" && f.Tables == nil { // their marks keep no averages
+		kinds = stats.AverageKindsOf()
+		for _, s := range l.Series {
+			for _, o := range s.Operations {
+				kinds.Add(o.Throughput)
+			}
+		}
+	}
+	return kinds
+}
+
+// runsPerSeries formats the number of runs in a series, as in "6 runs" or "4 to 6 runs".
+func runsPerSeries(l *conclusion.Workload) string {
+	least, most := l.Compared, 0
+	for _, s := range l.Series {
+		least, most = min(least, s.Runs), max(most, s.Runs)
+	}
+	if least < most {
+		return format.Integer(least) + " to " + format.Count(most, "run")
+	}
+	return format.Count(most, "run")
+}

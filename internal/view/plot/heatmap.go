@@ -1,0 +1,186 @@
+package plot
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// heatmap shows latency over time. Each series, or each of its client groups, has one panel,
+// which counts the operations of all the series' runs by end time and latency.
+func heatmap(l *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure("", "", l)
+	axis := &chart.Axis{Unit: chart.Time}
+	edges := rowsOf(l)
+	most := 0.0
+	table := chart.Values{Title: "latency over time", Columns: []string{"series", "from", "operations", "p50", "p99", "max"}}
+	all := heatsOf(l)
+	for _, h := range all {
+		c := h.course
+		if c == nil || len(edges) < 2 {
+			continue
+		}
+		table.Rows = append(table.Rows, latencies(c, h.title, mostRowsOfTable/len(all))...)
+		counts := cells(c, edges)
+		for _, column := range counts.Counts {
+			most = max(most, slices.Max(column))
+		}
+		axis.High = max(axis.High, counts.X[c.Columns])
+		panel := chart.Panel{Title: h.title, Set: h.store, YLabel: "latency", X: axis, Y: chart.Scale{Unit: chart.Time, Log: true}, Marks: []chart.Mark{counts}}
+		panel.Marks = append(panel.Marks, phaseMarkers(l, c))
+		addLatencyTargets(&panel, l, percentiles...)
+		f.Panels = append(f.Panels, panel)
+	}
+	for _, p := range f.Panels { // all panels share one colour scale and one colour bar
+		counts := p.Marks[0].(chart.Cells)
+		counts.Most = most
+		counts.Of = "requests per cell"
+		p.Marks[0] = counts
+	}
+	f.Missing = append(f.Missing, withoutSamples(l.Runs)...)
+	const mostStrips = 3 // more would be too low for their rows
+	f.Columns = 1
+	if len(f.Panels) > mostStrips {
+		f.Columns = 2
+	}
+	chart.Align(f.Panels)
+	f.Notes = []string{"latency is " + measuredFrom(l, l.Parts)}
+	if len(l.Phases) > 1 {
+		f.Subtitle = "gaps between phases are not outages"
+	}
+	if len(all) == 1 { // the chart already names the only series
+		table.Columns = table.Columns[1:]
+		for i, row := range table.Rows {
+			table.Rows[i] = row[1:]
+		}
+	}
+	if len(table.Rows) > 0 {
+		f.Tables = []chart.Values{table}
+	}
+	return f, nil
+}
+
+// heat is the data of one panel.
+type heat struct {
+	title, store string
+	course       *comparison.Course
+}
+
+// heatsOf returns the timeline of each series, split by client group.
+func heatsOf(l *conclusion.Workload) (all []heat) {
+	titles := distinctNames(legend(l))
+	for i, s := range l.Series {
+		c := l.Details.Courses[s]
+		if c == nil || !l.Grouped() {
+			all = append(all, heat{titles[i], s.Store, c})
+			continue
+		}
+		groups := map[string]*comparison.Course{}
+		for _, p := range c.Parts {
+			if groups[p.Group] == nil {
+				own := *c
+				own.Parts, groups[p.Group] = nil, &own
+				all = append(all, heat{titles[i] + ": " + p.Group, s.Store, &own})
+			}
+			groups[p.Group].Parts = append(groups[p.Group].Parts, p)
+		}
+	}
+	return all
+}
+
+// distinctNames returns the names of the series without their common words, because the
+// subtitle already shows those words.
+func distinctNames(series []chart.Series) (names []string) {
+	var shared []string
+	for i, word := range series[0].Words {
+		differs := func(s chart.Series) bool { return s.Words[i] != word }
+		if (len(series) > 1 || i > 0) && word != "" && !slices.ContainsFunc(series, differs) {
+			shared = append(shared, word)
+		}
+	}
+	for _, s := range series {
+		s.Words = slices.DeleteFunc(slices.Clone(s.Words), func(word string) bool { return slices.Contains(shared, word) })
+		names = append(names, storename.Label(s.Name()))
+	}
+	return names
+}
+
+// The maximum number of rows in a heat map: mostRows for up to two series, and fewRows for more.
+const (
+	mostRows = 60
+	fewRows  = 36
+)
+
+// rowsOf returns logarithmically spaced row edges that cover all latencies, with as many rows
+// per doubling as fit. The edges are aligned to histogram bucket boundaries.
+func rowsOf(l *conclusion.Workload) []float64 {
+	low, high := int64(math.MaxInt64), int64(0)
+	for _, c := range l.Details.Courses {
+		for _, p := range c.Parts {
+			for i := range p.Columns {
+				of := &p.Columns[i].Latency
+				if of.N() > 0 {
+					low, high = min(low, max(of.Percentile(0), 1)), max(high, of.Most())
+				}
+			}
+		}
+	}
+	if high == 0 {
+		return nil
+	}
+	most := float64(mostRows)
+	if len(l.Series) > 2 {
+		most = fewRows
+	}
+	doublings := math.Log2(float64(high)/float64(low)) + 1
+	each := 16.0 // rows per doubling
+	for each > 1 && doublings*each > most {
+		each /= 2
+	}
+	var edges []float64
+	first := math.Floor(math.Log2(float64(low)) * each)
+	for i := 0.0; ; i++ {
+		at := stats.Counted(int64(math.Exp2((first + i) / each)))
+		edges = append(edges, float64(max(at, 1)))
+		if at > high {
+			return slices.Compact(edges)
+		}
+	}
+}
+
+// cells bins a timeline's operations into latency rows.
+func cells(c *comparison.Course, edges []float64) chart.Cells {
+	of := chart.Cells{Y: edges}
+	for column := range c.Columns {
+		of.X = append(of.X, float64(c.Begin+c.Width*time.Duration(column)))
+		counts := make([]float64, len(edges)-1)
+		for _, p := range c.Parts {
+			row := 0
+			p.Columns[column].Latency.Each(func(low, _, n int64) {
+				for row < len(counts)-1 && float64(low) >= edges[row+1] {
+					row++
+				}
+				counts[row] += float64(n)
+			})
+		}
+		of.Counts = append(of.Counts, counts)
+	}
+	of.X = append(of.X, float64(c.Begin+c.Width*time.Duration(c.Columns)))
+	return of
+}
+
+// phaseMarkers returns a line at the start of each phase, if there are several.
+func phaseMarkers(l *conclusion.Workload, c *comparison.Course) (rules chart.Rules) {
+	for _, p := range c.Phases {
+		if p.Begun && len(l.Phases) > 1 && slices.Contains(l.Phases, p.Name) {
+			rules.X = append(rules.X, chart.Rule{At: float64(p.Started), Label: p.Name})
+		}
+	}
+	return rules
+}

@@ -1,0 +1,146 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/timeseries"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file turns the options of a history chart into its lines and their places.
+
+// The forms of a history chart, as values of [Options.By].
+const (
+	bySetup   = "setup"   // a panel for each setup, and a line for each store
+	byStore   = "store"   // only the setup of the first change, or else the main one
+	byThreads = "threads" // a column for each store, and a line for each thread count
+	bySeries  = "series"  // only the lines that changed, in any metric
+)
+
+func isByThreads(by string) bool {
+	return slices.Contains([]string{byThreads, "nodes", "nodes,threads", "threads,nodes"}, by)
+}
+
+// historyFilter checks the options, and returns the filter that they stand for.
+func historyFilter(l *conclusion.Workload, h *historygate.History, o Options) (f timeseries.Filter, err error) {
+	if o.Change < 0 || o.Change > len(h.Changes) {
+		return f, usererr.Errorf(ErrHistory, "there is no change %d: the history of the selected runs lists %s",
+			o.Change, format.Count(len(h.Changes), "change"))
+	}
+	if !isByThreads(o.By) && !slices.Contains([]string{"", bySetup, byStore, bySeries}, o.By) {
+		return f, usererr.Errorf(ErrHistory, "cannot draw a history by %s: want %s, %s, %s or %s", o.By, bySetup, byStore, byThreads, bySeries)
+	}
+	f = timeseries.Filter{Change: o.Change, Changed: o.By == bySeries, OneSetup: o.Brief || o.By == byStore}
+	f.Metrics, err = comparison.ParseMetrics(o.Metric)
+	if err == nil && o.Over != "" {
+		f.Over, err = historyKey(l.Runs, o.Over)
+	}
+	return f, err
+}
+
+// historyKey returns the selection key for a history's x axis.
+func historyKey(runs []*comparison.Run, over string) (string, error) {
+	for _, name := range []string{over, selection.LabelPrefix + over} {
+		key, known := selection.Lookup(name)
+		if !known || key.Of == selection.Operations || !slices.Contains(append(selection.KeysOf(runs), "run", "experiment"), name) {
+			continue
+		}
+		if !selection.Varies(runs, name) {
+			return "", usererr.With(usererr.ChangeOver, usererr.Errorf(ErrHistory,
+				"cannot plot over %s: it is %s in all selected runs, and a history needs at least two values", over, runs[0].Value(name)))
+		}
+		return name, nil
+	}
+	return "", usererr.With(usererr.LabelRuns, usererr.Errorf(ErrHistory, "cannot plot over %s: no selected run has such a label or key", over))
+}
+
+// gridCell is the place of a line.
+type gridCell struct {
+	shows       string // the lines of a part have this in common
+	row, column string
+	series      chart.Series
+}
+
+// arrange gives each line a cell, and returns the parts, the most important first. A part has a row for each
+// cluster size. A single setup has a column for each operation and metric instead.
+func (b *historyChart) arrange(lines timeseries.Group, by, over string) (parts []timeseries.Group) {
+	newest := func(l *timeseries.Line) *comparison.Run { return historygate.FirstRunAt(l.Series.Newest()) }
+	lines = slices.SortedStableFunc(slices.Values(lines), func(x, y *timeseries.Line) int { return compareTyped(b.load.Keys, newest(x), newest(y)) })
+	b.oneSetup = len(lines.BySetup()) == 1
+	b.cells = map[*timeseries.Line]gridCell{}
+	for _, l := range lines {
+		cell := gridCell{shows: format.JoinNames(b.measureOf(l), l.Settings), row: nameCount(l.Nodes, "node"), column: nameCount(l.Threads, "thread")}
+		cell.series = chart.Series{Words: []string{l.Series.Store, l.Variant}, Store: l.Series.Store}
+		switch {
+		case b.oneSetup:
+			cell.shows = format.If(l.String() != "", "the chart shows the results "+l.String())
+			cell.row = ""
+			cell.column = format.Capitalize(b.measureOf(l))
+		case isByThreads(by) && over != "threads":
+			b.oneScale = true
+			cell.column = b.names.Series(cell.series.Name())
+			cell.series.Words = []string{cmp.Or(nameCount(l.Threads, "thread"), "unknown threads")}
+			cell.series.Store = cell.series.Words[0] // each thread count has a colour
+		}
+		b.cells[l] = cell
+		b.entry(cell.series)
+	}
+	if b.oneSetup {
+		b.entry(chart.Series{Words: []string{ratioRow, ""}, Store: lines[0].Series.Store, Hue: chart.Grey})
+	}
+	for _, group := range timeseries.Split(lines, func(l *timeseries.Line) string { return b.cells[l].shows }) {
+		parts = append(parts, b.divide(group)...)
+	}
+	slices.SortStableFunc(parts, b.trends.MostImportantFirst)
+	return parts
+}
+
+// divide keeps each part within the limits of a grid.
+func (b *historyChart) divide(lines timeseries.Group) []timeseries.Group {
+	rows, columns := b.headings(lines)
+	width := min(len(columns), mostGridPanels/min(len(rows), gridSide))
+	if b.oneSetup {
+		width = gridSide
+	}
+	height := min(mostGridPanels/width, mostGridRows)
+	var names []string
+	return timeseries.Split(lines, func(l *timeseries.Line) [3]int {
+		cell := b.cells[l]
+		name := cell.series.Name()
+		names = appendOnce(names, name)
+		return [3]int{slices.Index(rows, cell.row) / height, slices.Index(columns, cell.column) / width, slices.Index(names, name) / mostHistoryLines}
+	})
+}
+
+// headings returns the rows and columns of some lines, by ascending nodes and threads.
+func (b *historyChart) headings(lines timeseries.Group) (rows, columns []string) {
+	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *timeseries.Line) int { return a.Nodes - b.Nodes }) {
+		rows = appendOnce(rows, b.cells[l].row)
+	}
+	for _, l := range slices.SortedStableFunc(slices.Values(lines), func(a, b *timeseries.Line) int { return a.Threads - b.Threads }) {
+		columns = appendOnce(columns, b.cells[l].column)
+	}
+	return rows, columns
+}
+
+// measureOf names the values of a line, as in "writes per second".
+func (b *historyChart) measureOf(l *timeseries.Line) string {
+	switch {
+	case l.Ratios != nil:
+		return l.Noun() + " ÷ baseline"
+	case l.Metric.Name == string(workload.FigureThroughput):
+		return l.Operation() + " per second"
+	}
+	return label(b.load, workload.Figure(l.Metric.Name)) + " of " + l.Operation()
+}
+
+// nameCount is like [format.Count], but returns "" for an unknown number, which is 0.
+func nameCount(n int, noun string) string { return format.If(n > 0, format.Count(n, noun)) }

@@ -1,0 +1,124 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// legend returns the legend entries for a workload's series.
+func legend(l *conclusion.Workload) []chart.Series {
+	names := make([]chart.Series, len(l.Series))
+	v := variantsOf(l, l.Keys)
+	for i, s := range l.Series {
+		names[i] = v.series(s.Rows[0].Run, l.Keys, s.Values)
+	}
+	return names
+}
+
+// words returns the components of a series name, one for each key.
+func words(keys, values []string) []string {
+	words := make([]string, len(keys))
+	for i := range keys {
+		if keys[i] == dimension.SharingKey && values[i] != dimension.NoSharing {
+			words[i] = dimension.DescribeSharing(values[i])
+		} else if !dimension.OmitsSharing(keys, values, i) {
+			words[i] = selection.Name(keys[i:i+1], values[i:i+1])
+		}
+	}
+	return words
+}
+
+// keyPhrase names a swept key within a sentence.
+func keyPhrase(key string) string {
+	phrases := map[string]string{"threads": "the number of client threads", "nodes": "the number of nodes"}
+	if d := dimension.Find(key); d != nil && d.Axis != "" {
+		return d.Axis
+	}
+	if isSetting(key) {
+		return "the setting " + selection.Short(key)
+	}
+	return cmp.Or(phrases[key], "the "+selection.Short(key)+" parameter")
+}
+
+// keyLabel returns the axis label of a swept key.
+func keyLabel(l *conclusion.Workload, key string) string {
+	if key == "threads" || key == "nodes" {
+		return key
+	}
+	if name, isParam := strings.CutPrefix(key, selection.ParamPrefix); isParam {
+		return cmp.Or(l.Params[name].Help, name)
+	}
+	return strings.TrimPrefix(keyPhrase(key), "the ")
+}
+
+// nounOf names a metric within a sentence.
+func nounOf(name string) string { return metric.Of(name).Phrasing().ChartNoun }
+
+func setupLabel(s finding.Setup) string {
+	size := selection.Name([]string{"nodes", "threads"}, []string{s.Size[finding.Nodes], s.Size[finding.Threads]})
+	return joinWords(size, strings.TrimPrefix(s.Settings, "with "))
+}
+
+// joinWords joins the non-empty words with commas.
+func joinWords(words ...string) string { return chart.Series{Words: words}.Name() }
+
+// nameOperations names the operations of a panel, as in "writes", "local reads" or, for a rate, "locks". It lists
+// them as the workload does if one has no such noun, for example because other panels have writes too. A part
+// without an operation stands for its phase.
+func (b *briefing) nameOperations(of workload.Figure, parts []comparison.Part) (title string, plural bool) {
+	all := b.l.Parts
+	if of == b.primary && len(b.source.bySeries) > 0 { // these results omit the operations that are only background load
+		all = withAllOperations(b.l).Answering()
+	}
+	counted := b.l.Counted()
+	var names, nouns []string
+	for _, p := range all {
+		covers := func(own comparison.Part) bool {
+			ofPhase := own.Op == "" || metric.Of(of).Scope == metric.Phase
+			return own.Phase == p.Phase && (own.Group == "" || own.Group == p.Group) && (own.Op == p.Op && !ofPhase || ofPhase && slices.Contains(counted, p))
+		}
+		if slices.ContainsFunc(parts, covers) {
+			names = append(names, p.Name)
+			nouns = append(nouns, b.pluralOf(of, p, all))
+		}
+	}
+	const mostNamed = 3
+	switch {
+	case len(names) == 0:
+		return parts[0].Name, false
+	case len(parts) == 1 && parts[0].Group != "":
+		return parts[0].Name, false
+	case len(names) > mostNamed && isThroughput(of) && len(b.l.Phases) == 1:
+		return "requests", true
+	case len(names) > mostNamed && len(parts) == 1:
+		return parts[0].Name, false
+	case slices.Contains(nouns, ""):
+		return finding.List(names), false
+	}
+	return finding.List(nouns), true
+}
+
+// pluralOf returns the noun that tells an operation from all others, or "".
+func (b *briefing) pluralOf(of workload.Figure, p comparison.Part, all []comparison.Part) string {
+	access := finding.AccessOf(p.Op)
+	alike := func(other comparison.Part) bool { return other != p && finding.SharesAccess(p.Op, other.Op) }
+	switch {
+	case access == "":
+		return format.If(isThroughput(of), metric.OpPlural(p.Name))
+	case p.Group != "" || slices.ContainsFunc(all, alike):
+		return ""
+	}
+	return format.If(access == finding.Reads, condition.ReadMode(b.shown.Runs)) + access
+}

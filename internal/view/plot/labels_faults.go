@@ -1,0 +1,81 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	loadpkg "github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// actionPhrases precede the name of a fault's target, if it has one.
+var actionPhrases = map[loadpkg.Action]string{
+	loadpkg.Kill:          "killing",
+	loadpkg.Stop:          "stopping",
+	loadpkg.Pause:         "pausing",
+	loadpkg.Power:         "a power loss on",
+	loadpkg.SlowDisk:      "slowing the disk of",
+	loadpkg.HangDisk:      "a disk hang on",
+	loadpkg.FailDisk:      "a disk failure on",
+	loadpkg.FullDisk:      "filling the disk of",
+	loadpkg.Partition:     "partitioning",
+	loadpkg.Delay:         "adding delay to",
+	loadpkg.Loss:          "packet loss at",
+	loadpkg.Bandwidth:     "throttling the links of",
+	loadpkg.MoveLeader:    "a leader transfer",
+	loadpkg.Compact:       "a compaction",
+	loadpkg.Defragment:    "defragmenting",
+	loadpkg.Snapshot:      "a snapshot of",
+	loadpkg.ReplaceMember: "replacing",
+}
+
+var targetPhrases = map[loadpkg.Target]string{
+	loadpkg.ToLeader:   "the leader",
+	loadpkg.ToFollower: "a follower",
+	loadpkg.ToAny:      "a node",
+	loadpkg.ToAll:      "all nodes",
+	loadpkg.ToMajority: "a majority",
+	loadpkg.ToMinority: "a minority",
+	loadpkg.ToEach:     "each node in turn",
+}
+
+// describeFault turns ACTION:TARGET into words such as "killing the leader".
+func describeFault(name string) string {
+	if name == comparison.AnyFault {
+		return "the fault"
+	}
+	action, target, _ := strings.Cut(name, ":")
+	words, known := actionPhrases[loadpkg.Action(action)]
+	if !known {
+		return name
+	}
+	return strings.TrimSpace(words + " " + cmp.Or(targetPhrases[loadpkg.Target(target)], target))
+}
+
+// headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".
+// It names the phase only if that tells panels apart.
+func headingWithoutOperation(l *conclusion.Workload, of workload.Figure, part comparison.Part) string {
+	m := metric.Of(of)
+	heading := format.Capitalize(label(l, of))
+	inPhase := " in phase " + part.Phase
+	if of.OfFaults() {
+		repeated := slices.ContainsFunc(partsOf(l, of), func(p comparison.Part) bool { return p.Op == part.Op && p.Phase != part.Phase })
+		return heading + " after " + describeFault(part.Op) + format.If(repeated, inPhase)
+	}
+	if m.Scope != metric.Phase || !m.Recorded && !m.Peak {
+		return ""
+	}
+	faults := slices.DeleteFunc(slices.Clone(l.Faults), func(p comparison.Part) bool { return p.Phase != part.Phase })
+	switch {
+	case len(partsOf(l, of)) == 1:
+		return heading
+	case len(faults) == 1 && faults[0].Name == faults[0].Op: // no other phase has this fault
+		return heading + " after " + describeFault(faults[0].Op)
+	}
+	return heading + inPhase
+}

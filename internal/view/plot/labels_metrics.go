@@ -1,0 +1,42 @@
+package plot
+
+import (
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// legendOf explains the metrics that the usual subtitles do not cover, or returns "".
+func legendOf(figures []workload.Figure) string {
+	var legends []string
+	for _, f := range figures {
+		if legend := metric.Of(f).Legend(); legend != "" {
+			legends = append(legends, legend)
+		}
+	}
+	return strings.Join(legends, "; ")
+}
+
+// label returns a metric's axis label. For a rate search, the label includes the latency
+// target. In an open loop, throughput is labelled "achieved".
+func label(l *conclusion.Workload, of workload.Figure) string {
+	switch {
+	case groupOf(of) == metric.Throughput && l.Answers.Has(workload.FigureOffered):
+		return "ops/s achieved in total"
+	case groupOf(of) == metric.Search && l.Bound != "":
+		return "highest requests/s with " + l.Bound
+	case groupOf(of) == metric.Search:
+		return "highest sustainable requests/s"
+	}
+	return definitionOf(l, of).Label
+}
+
+// quantityOf names a metric in a title.
+func quantityOf(l *conclusion.Workload, of workload.Figure) string {
+	if of == workload.FigurePerThread {
+		return "throughput per thread"
+	}
+	return definitionOf(l, of).Phrasing().ChartNoun
+}

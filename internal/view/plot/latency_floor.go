@@ -1,0 +1,85 @@
+package plot
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// ErrFloor marks errors for runs that have no measured fsync time.
+var ErrFloor = errors.New("floor")
+
+// addFloor adds the machine's fsync time to latency panels, and reports each durable
+// series' median latency as a multiple of that time. If a store acknowledges a write only
+// once a majority of nodes have it on disk, the write takes at least one fsync. With
+// several nodes the write also takes a round trip, which is not measured.
+func (b *briefing) addFloor(f *chart.Figure, parts []comparison.Part) error {
+	l := b.shown
+	fsync := fsyncOf(l.Runs)
+	if fsync == 0 {
+		return usererr.Errorf(ErrFloor, "no fsync time was measured: the nodes of the selected runs stored no data on this machine")
+	}
+	for i := range f.Panels {
+		f.Panels[i].Marks = append(f.Panels[i].Marks, chart.Rules{Y: []chart.Rule{{At: float64(fsync), Label: "fsync"}}})
+		f.Panels[i].Y.Log = true // equal multiples of the fsync time are then equally far from it
+	}
+	note := fmt.Sprintf("dashed: a small write and fsync in the data directory takes %s, without any round trip between nodes", format.Duration(fsync))
+	f.Subtitle = joinSentences(f.Subtitle, note)
+	var multiples []string
+	for i, s := range l.Series {
+		runs := runsOf(s.Rows)
+		own := fsyncOf(runs)
+		if own == 0 || !slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Guarantees.Durability == driver.DurableFsync }) {
+			continue
+		}
+		var said []string
+		for _, part := range parts {
+			if median := s.Answer(workload.FigureP50, part); median.N > 0 {
+				said = append(said, part.Name+" "+format.Number(median.Value/float64(own)))
+			}
+		}
+		if len(said) > 0 {
+			multiples = append(multiples, f.Series[i].Name()+": "+strings.Join(said, ", "))
+		}
+	}
+	if len(multiples) > 0 {
+		f.Notes = append(f.Notes, "p50 as a multiple of the fsync time: "+strings.Join(multiples, "; "))
+	} else {
+		f.Notes = append(f.Notes, "no series guarantees that acknowledged writes are on disk, so none has to wait for an fsync")
+	}
+	return nil
+}
+
+// fsyncOf returns the median of the fsync times measured before the runs, or 0.
+func fsyncOf(runs []*comparison.Run) time.Duration {
+	var times []float64
+	for _, r := range runs {
+		if r.Fsync > 0 {
+			times = append(times, float64(r.Fsync))
+		}
+	}
+	return time.Duration(stats.Summarize(times).Value)
+}
+
+// runsOf returns the distinct runs of the rows.
+func runsOf(rows []*comparison.Row) []*comparison.Run {
+	var runs []*comparison.Run
+	seen := map[*comparison.Run]bool{}
+	for _, r := range rows {
+		if !seen[r.Run] {
+			seen[r.Run] = true
+			runs = append(runs, r.Run)
+		}
+	}
+	return runs
+}

@@ -1,0 +1,88 @@
+package plot
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// kindsPerThread lists the kinds that can draw the metric throughput-per-thread.
+var kindsPerThread = []string{"answers", "boxplot", "hardware", "replication", "threads", "throughput"}
+
+// MetricsToRead returns the metrics of a comma-separated list that a comparison must read for the
+// kind. Some kinds also take throughput per thread, which is always read.
+func (k Kind) MetricsToRead(list string) string {
+	if !slices.Contains(kindsPerThread, k.Name) {
+		return list
+	}
+	return strings.Join(slices.DeleteFunc(strings.Split(list, ","), isPerThread), ",")
+}
+
+func isPerThread(name string) bool {
+	return workload.Figure(strings.TrimSpace(name)) == workload.FigurePerThread
+}
+
+// requestedMetrics parses [Options.Metric]. It returns each metric once, with aliases resolved.
+func requestedMetrics(l *conclusion.Workload, list string) (figures []workload.Figure, _ error) {
+	for word := range strings.SplitSeq(list, ",") {
+		names, err := comparison.ParseMetrics(word)
+		if isPerThread(word) {
+			names = []string{string(workload.FigurePerThread)}
+		} else if err != nil {
+			return nil, err
+		}
+		if len(names) > 0 && !slices.Contains(figures, workload.Figure(names[0])) {
+			figures = append(figures, workload.Figure(names[0]))
+		}
+	}
+	if slices.ContainsFunc(figures, workload.Figure.OfFaults) {
+		return figures, withFaults(l)
+	}
+	return figures, nil
+}
+
+// withMetrics returns the workload with the listed metrics in place of its `answers`.
+func withMetrics(l *conclusion.Workload, list string) (*conclusion.Workload, error) {
+	figures, err := requestedMetrics(l, list)
+	if err != nil || len(figures) == 0 {
+		return l, err
+	}
+	chosen := l.Copy()
+	chosen.Answers.Figures = figures
+	return chosen, nil
+}
+
+// oneMetric returns the requested metric, or else the primary one.
+func oneMetric(l *conclusion.Workload, list string) (workload.Figure, error) {
+	figures, err := requestedMetrics(l, list)
+	switch {
+	case err != nil:
+		return "", err
+	case len(figures) > 1:
+		return "", fmt.Errorf("this chart shows one metric, but %d are requested: %s", len(figures), list)
+	case len(figures) == 0:
+		return workload.Figure(l.Primary().Name), nil
+	}
+	return figures[0], nil
+}
+
+// barsOfMetrics draws the panels that the kind "answers" has for the requested metrics.
+func barsOfMetrics(l *conclusion.Workload, o Options) (chart.Figure, error) {
+	b, err := newBriefing(l, o)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	b.choose(b.l, b.l)
+	f := figure("", legendOf(b.requested), l)
+	for _, of := range b.requested {
+		b.addBars(&f, setupRowsOf(l), of)
+	}
+	explainMarks(&f, l)
+	f.Missing = b.without.lines()
+	return f, nil
+}

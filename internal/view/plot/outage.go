@@ -1,0 +1,156 @@
+package plot
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// ErrNoFaults marks errors for a selection in which no fault was injected.
+var ErrNoFaults = errors.New("no faults")
+
+// withFaults rejects a workload that has no fault with a measured impact.
+func withFaults(l *conclusion.Workload) error {
+	if len(l.Faults) == 0 {
+		return usererr.With(usererr.RunFaults, usererr.Errorf(ErrNoFaults, "no fault was injected in the selected runs"))
+	}
+	return nil
+}
+
+const withoutWrites = "an outage is the longest time without an acknowledged write after a fault"
+
+// faultCost is a duration that the outage chart shows. Its function also returns the number of faults for
+// which the duration never ended.
+type faultCost struct {
+	name   string
+	figure workload.Figure // empty if no target can limit the duration
+	of     func(*comparison.Fault) (e stats.Estimate, endless int)
+}
+
+const worstThread = "outage of the worst thread"
+
+var costsOfFaults = []faultCost{
+	{"outage", workload.FigureOutage, func(f *comparison.Fault) (stats.Estimate, int) { return f.Outage, f.Silent }},
+	{worstThread, "", func(f *comparison.Fault) (stats.Estimate, int) { return f.OfThread, f.Silent }},
+	{"until throughput recovered", workload.FigureRecovery, func(f *comparison.Fault) (stats.Estimate, int) {
+		if f.LostOps.N == 0 && f.Silent == 0 { // without a pre-fault throughput, recovery is undefined
+			return f.Recovered, 0
+		}
+		return f.Recovered, f.NotBack
+	}},
+}
+
+// leadingCosts returns the durations that precede the outage, such as the stall of a defragmentation.
+func leadingCosts(l *conclusion.Workload) (costs []faultCost) {
+	impact := l.Summarize().Findings.Impact
+	if impact == nil {
+		return nil
+	}
+	for _, period := range impact.Periods {
+		costs = append(costs, costOf(workload.Figure(period.Metric.Name)))
+	}
+	return costs
+}
+
+// costOf returns the duration behind a metric of faults.
+func costOf(of workload.Figure) faultCost {
+	i := slices.IndexFunc(costsOfFaults, func(c faultCost) bool { return c.figure == of })
+	if i >= 0 {
+		return costsOfFaults[i]
+	}
+	m := metric.Of(of)
+	return faultCost{m.Label, of, func(f *comparison.Fault) (stats.Estimate, int) {
+		unended := slices.DeleteFunc(slices.Clone(f.All), func(one recordpkg.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
+		return f.Period(m.Name), len(unended)
+	}}
+}
+
+// bar returns the duration after a fault, which may be nil, and any reason not to take it at face value.
+func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
+	if f == nil {
+		return e, ""
+	}
+	e, open := c.of(f)
+	switch {
+	case e.N == 0 && open > 0:
+		return chart.Endless(f.Runs), ""
+	case open > 0 && !math.IsInf(e.Value, 1):
+		remark = format.Integer(open) + " unended"
+	}
+	isTimeout := c.figure == workload.FigureOutage && f.OutageIsTimeout || c.figure == workload.FigureRecovery && f.RecoveryIsTimeout()
+	if isTimeout || c.name == worstThread && f.OfThreadIsTimeout {
+		remark = joinWords(clientTimeout, remark)
+	}
+	return e, remark
+}
+
+// outage has a panel for each duration, and a row for each kind of fault and setup.
+func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
+	f := figure("", withoutWrites, l)
+	rows := partRows{setupRowsOf(l), l.Suffered()}
+	f.Series = rows.stores
+	for _, cost := range slices.Concat(leadingCosts(l), costsOfFaults) {
+		var bars chart.Bars
+		bars.Estimates = inPartRows(rows, func(s *comparison.Series, part comparison.Part) stats.Estimate {
+			e, _ := cost.bar(s.Fault(part))
+			return e
+		})
+		bars.Remarks = inPartRows(rows, func(s *comparison.Series, part comparison.Part) string {
+			_, remark := cost.bar(s.Fault(part))
+			return remark
+		})
+		panel := rows.panel(format.Capitalize(cost.name), chart.Time)
+		panel.Marks = []chart.Mark{bars}
+		rows.addTargets(&panel, l, cost.figure)
+		f.Panels = append(f.Panels, panel)
+	}
+	chart.Align(f.Panels)
+	f.Title = "How long does a fault affect the store?"
+	if len(f.Panels) == len(costsOfFaults) {
+		f.Title = stateOutages(l, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value })
+	}
+	explainEndless(&f, "an arrow means no recovery in at least half of the runs")
+	explainWhiskers(&f)
+	f.Notes = append(f.Notes, l.FailureDetection()...)
+	return f, nil
+}
+
+// explainEndless adds a note if some bars never end, and says so if none does.
+func explainEndless(f *chart.Figure, note string) {
+	endless := func(e stats.Estimate) bool { return math.IsInf(e.Value, 1) }
+	if slices.ContainsFunc(f.Estimates(), endless) {
+		f.Notes = append(f.Notes, note)
+	}
+	if len(slices.DeleteFunc(f.Estimates(), endless)) == 0 {
+		f.Missing = append(f.Missing, "the outage did not finish in most runs")
+	}
+}
+
+// stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
+func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
+	if len(l.Suffered()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
+		return ""
+	}
+	var clauses []string
+	for _, s := range l.Series {
+		f := s.Fault(l.Suffered()[0])
+		if f == nil || f.Runs < 2 || f.Outage.N == 0 || f.Silent > 0 || f.OutageIsTimeout || math.IsInf(of(f), 0) {
+			return ""
+		}
+		clauses = append(clauses, formatNanoseconds(of(f))+" on "+storename.Label(s.Store))
+	}
+	return opening + strings.Join(clauses, " and ")
+}

@@ -1,0 +1,142 @@
+package plot
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// This file draws the required targets, and titles a chart with who meets them.
+
+const targetLabel = "target "
+
+// placedLimit is a target with the x positions that it applies to, or nil if it applies to all.
+type placedLimit struct {
+	comparison.TargetLimit
+	places []int
+}
+
+// placedLimits returns the targets on a metric of some parts, which are the x positions of a panel.
+func placedLimits(l *conclusion.Workload, of workload.Figure, parts []comparison.Part) (all []placedLimit) {
+	for place, part := range parts {
+		for _, limit := range l.TargetLimits(of, part) {
+			i := slices.IndexFunc(all, func(other placedLimit) bool { return other.TargetLimit == limit })
+			if i < 0 {
+				i = len(all)
+				all = append(all, placedLimit{TargetLimit: limit})
+			}
+			all[i].places = append(all[i].places, place)
+		}
+	}
+	for i := range all {
+		if len(all[i].places) == len(parts) {
+			all[i].places = nil
+		}
+	}
+	return all
+}
+
+// answered returns the parts that [comparison.Series.Answer] gives the values of. Its throughput is
+// the total of a phase or client group.
+func answered(of workload.Figure, parts ...comparison.Part) []comparison.Part {
+	parts = slices.Clone(parts)
+	if of == workload.FigureThroughput {
+		for i := range parts {
+			parts[i].Op = ""
+		}
+	}
+	return parts
+}
+
+// addTargets draws the targets on a panel's metric. The panel shows one part, or has an x position for each.
+func addTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, parts ...comparison.Part) {
+	for _, limit := range placedLimits(l, of, parts) {
+		addTarget(p, limit)
+	}
+}
+
+// addLatencyTargets draws the targets on some percentiles in a panel that shows all operations. The
+// label names the scope.
+func addLatencyTargets(p *chart.Panel, l *conclusion.Workload, figures ...workload.Figure) {
+	for _, of := range figures {
+		for _, limit := range placedLimits(l, of, l.Parts) {
+			addTarget(p, placedLimit{TargetLimit: limit.TargetLimit})
+		}
+	}
+}
+
+// addTarget draws one target. If it is far above the values, a logarithmic axis keeps those readable.
+func addTarget(p *chart.Panel, limit placedLimit) {
+	const far = 20
+	var values extremes
+	for _, e := range slices.Concat(valuesIn(*p)...) {
+		if e.N > 0 {
+			values.add(e.Value)
+		}
+	}
+	switch {
+	case limit.Value == 0:
+		p.Y.Log = false
+	case values.low > 0 && limit.Value > far*values.high:
+		p.Y.Log = true
+	}
+	p.Marks = append(p.Marks, chart.Target{At: limit.Value, Label: targetLabel + limit.Name, Short: "target", Places: limit.places})
+}
+
+// addVerticalTargets draws the targets on the metric of a panel's x axis, and extends that axis to them.
+func addVerticalTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figure, part comparison.Part) {
+	const margin = 1.1
+	for _, limit := range l.TargetLimits(of, part) {
+		if limit.Value == 0 && p.X.Log {
+			continue
+		}
+		p.X.Low, p.X.High = min(p.X.Low, limit.Value/margin), max(p.X.High, limit.Value*margin)
+		p.Marks = append(p.Marks, chart.Rules{X: []chart.Rule{{At: limit.Value, Label: targetLabel + limit.Name}}})
+	}
+}
+
+func hasTarget(p chart.Panel) bool {
+	return slices.ContainsFunc(p.Marks, func(m chart.Mark) bool {
+		rules, _ := m.(chart.Rules)
+		_, horizontal := m.(chart.Target)
+		return horizontal || len(rules.X) > 0 && strings.HasPrefix(rules.X[0].Label, targetLabel)
+	})
+}
+
+// stateTargets explains the target lines of a figure. If `titled` is set, it also makes the finding
+// about the targets the title, if [mayConclude].
+func stateTargets(f *chart.Figure, l *conclusion.Workload, titled bool) {
+	const longestRest = 140
+	if !slices.ContainsFunc(f.Panels, hasTarget) {
+		return
+	}
+	f.Subtitle = joinSentences(f.Subtitle, "a target must hold in every run")
+	sentences := targetcheck.Findings(l.Workload)
+	if !titled || len(sentences) == 0 || !mayConclude(l) {
+		return
+	}
+	n := 1
+	if slideTitle(l, sentences[0], "") == "" {
+		n = 0
+	}
+	f.Title = strings.TrimSuffix(strings.Join(sentences[:n], " "), ".")
+	rest := sentences[n:]
+	if len(strings.Join(rest, " ")) <= longestRest {
+		f.Findings = slices.Concat(rest, f.Findings)
+	} else {
+		f.Caption = slices.Concat(f.Caption, rest)
+	}
+	f.Finding = nil
+}
+
+// targetedMetrics returns the measures of speed that have a target.
+func targetedMetrics(l *conclusion.Workload) []workload.Figure {
+	return slices.DeleteFunc(append([]workload.Figure{workload.FigureThroughput}, percentiles...), func(of workload.Figure) bool {
+		return len(placedLimits(l, of, answered(of, partsOf(l, of)...))) == 0
+	})
+}

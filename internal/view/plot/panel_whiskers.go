@@ -1,0 +1,107 @@
+package plot
+
+import (
+	"cmp"
+	"math"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// withRange replaces the interval of a point by the range of its runs.
+func withRange(e stats.Estimate) stats.Estimate {
+	e.Low, e.High = math.Inf(-1), math.Inf(1)
+	if scatters(e) {
+		e.Low, e.High = e.Min, e.Max
+	}
+	return e
+}
+
+func scatters(e stats.Estimate) bool { return e.Min < e.Max }
+
+const whiskersAreRanges = "whiskers show the runs' range"
+
+// explainMarks names the whiskers of a figure, and the troubles of its lines and points, whose labels may find no room.
+func explainMarks(f *chart.Figure, l *conclusion.Workload) {
+	var ranged []stats.Estimate
+	hollow, ringed := false, false
+	for _, p := range f.Panels {
+		for _, mark := range p.Marks {
+			switch m := mark.(type) {
+			case chart.Bars:
+				ranged = append(ranged, slices.Concat(m.Estimates...)...)
+			case chart.Lines:
+				ranged = append(ranged, slices.Concat(m.Estimates...)...)
+				hollow = hollow || cmp.Or(slices.Concat(m.Alerts...)...) != ""
+			case chart.Curves:
+				for _, point := range slices.Concat(m.Series...) {
+					ranged = append(ranged, point.Up)
+					hollow = hollow || point.Flagged
+				}
+			case chart.Points:
+				for _, point := range slices.Concat(m.Series...) {
+					ranged = append(ranged, point.Up, point.Across)
+					ringed = ringed || point.Flagged
+				}
+			}
+		}
+	}
+	if slices.ContainsFunc(ranged, scatters) {
+		f.Notes = append(f.Notes, whiskersAreRanges)
+	}
+	_, troubles := summarizeTroubles(l)
+	if hollow {
+		f.Notes = append(f.Notes, "hollow points: "+troubles)
+	}
+	if ringed {
+		f.Notes = append(f.Notes, "ringed points: "+troubles)
+	}
+}
+
+// noteOverlap explains a clear lead between whiskers that overlap. Drift between the rounds widens the
+// ranges, but it affects both stores of a round alike.
+func (b *briefing) noteOverlap() {
+	if len(b.leads)+len(b.claims) == 0 || slices.Contains(b.notes, unlikeBars) || condition.HasImports(b.shown.Runs) {
+		return
+	}
+	for _, s := range b.shown.Series {
+		for _, r := range b.setupOf(s).Results {
+			if r.Case == nil || !r.Case.Rivals[0].Ratio.Behind() || b.about != b.primary {
+				continue
+			}
+			leader, next := r.Estimates[r.Case.Leader], r.Estimates[r.Case.Rivals[0].Side]
+			if leader.Geometric && leader.Min < next.Max && next.Min < leader.Max {
+				b.notes = appendOnce(b.notes, ratiosOfRuns)
+			}
+		}
+	}
+}
+
+// leastSpread is the smallest fraction that is not printed as zero.
+const leastSpread = 0.01
+
+// explainCells states how far runs stray from the cells of a grid, which have no room for whiskers, and explains its asterisks.
+func explainCells(f *chart.Figure, l *conclusion.Workload, of workload.Figure) {
+	spread := 0.0
+	for _, s := range l.Series {
+		for _, part := range partsOf(l, of) {
+			e := answer(s, of, part)
+			if scatters(e) && e.Value > 0 && !math.IsInf(e.Max, 1) {
+				spread = max(spread, max(e.Max-e.Value, e.Value-e.Min)/e.Value)
+			}
+		}
+	}
+	if spread >= leastSpread {
+		f.Notes = append(f.Notes, "runs differ from their cell by up to "+format.Share(spread))
+	}
+	marked := func(p chart.Panel) bool { return cmp.Or(slices.Concat(p.Marks[0].(chart.Grid).Alerts...)...) != "" }
+	if slices.ContainsFunc(f.Panels, marked) {
+		_, troubles := summarizeTroubles(l)
+		f.Notes = append(f.Notes, "cells with *: "+troubles)
+	}
+}

@@ -1,0 +1,86 @@
+package plot
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Chosen is a chart kind with its options.
+type Chosen struct {
+	Kind
+	Options Options
+}
+
+// Above these limits a chart is omitted: tables are easier to read, and the page stays small.
+const (
+	mostOnPage = 12   // lines, or bars in a group
+	mostPoints = 1000 // points in a history
+)
+
+// ForPage chooses the charts for a workload's report page, based on what varies between its
+// runs.
+func ForPage(l *conclusion.Workload) []Chosen {
+	if l.AboutSizing() {
+		return OfSizing()
+	}
+	experiments, setups := len(selection.ValuesOf(l.Selected().Runs, "experiment")), len(selection.GroupBy(l.Runs, "store", "nodes", "threads"))
+	l = l.Basis()
+	fitting, options := Fitting(l)
+	varies := func(key string) bool { return selection.Differs(l.Runs, key) }
+	lines := func(key string) int { return len(linesOver(l, key).series) }
+	emulated := fitting.Name == "hardware"
+	matrix := (fitting.Name == "threads" || emulated) && isMatrix(l)
+	findings := emulated || matrix && hasMatrixFindings(l.Summarize())
+	var chosen []Chosen
+	for _, c := range []struct {
+		name    string
+		answers bool
+		options Options
+	}{
+		{"threads", emulated && matrix, Options{}},
+		{"hardware", emulated, Options{}},
+		{"verdict", findings || difference.Contrast(l.Workload) != "" && lines(difference.Contrast(l.Workload))*(len(selection.ValuesOf(l.Runs, difference.Contrast(l.Workload)))-1) <= mostOnPage, Options{}},
+		{fitting.Name, !emulated, options},
+		{"answers", fitting.Name == "stability", Options{}},
+		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},
+		{"latency", matrix, Options{}},
+		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
+		{"recovery", slices.ContainsFunc(l.Series, distributed) && len(l.Series) <= mostOnPage, Options{}},
+		{"replication", varies("nodes") && options.Over != "nodes" && (emulated && matrix || lines("nodes") <= mostOnPage), Options{}},
+		{"tradeoff", fitting.Name == "threads" && lines("threads") <= mostOnPage, Options{Over: "threads"}},
+		{"cdf", len(l.Series) <= mostOnPage, Options{}},
+		{"cost", countWithUsage(l) > 1 && len(l.Series) <= mostOnPage, Options{}},
+		{"history", experiments >= stats.FewestForChanges && experiments <= mostPoints && experiments*setups <= mostPoints, Options{}},
+		{"timeline", len(l.Runs) == 1, Options{}},
+	} {
+		if c.answers {
+			kind, _ := Find(c.name)
+			chosen = append(chosen, Chosen{kind, c.options})
+		}
+	}
+	return chosen
+}
+
+// fewestDistributed is the number of faults of one kind from which a series has a distribution.
+const fewestDistributed = 5
+
+// distributed reports whether a series has enough faults of one kind to plot a distribution.
+func distributed(s *comparison.Series) bool {
+	return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.Faults >= fewestDistributed })
+}
+
+// countWithUsage returns the number of series whose resource usage is known.
+func countWithUsage(l *conclusion.Workload) int {
+	n := 0
+	for _, s := range l.Series {
+		if slices.ContainsFunc(l.Phases, func(phase string) bool { return s.Cost(phase).Known() }) {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,324 @@
+package plot
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file has what the three charts of a sizing experiment share. They draw only the values of its verdict.
+
+// OfSizing returns the charts of a sizing experiment, in the order of a presentation.
+func OfSizing() (chosen []Chosen) {
+	for _, name := range []string{"target", "headroom", "failover"} {
+		kind, _ := Find(name)
+		chosen = append(chosen, Chosen{Kind: kind})
+	}
+	return chosen
+}
+
+func withSizing(l *conclusion.Workload) error {
+	if len(l.Sizings()) == 0 {
+		return errors.New("the selected runs are not from a sizing experiment, such as the suite sizing")
+	}
+	return nil
+}
+
+// sizingSlide returns a figure with the conditions and the doubts of a sizing experiment.
+func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
+	s := l.Verdict.Sizing
+	f := figure(title, strings.TrimSpace(asSentence(shows)+" "+asSentence(s.BriefLoad())), l)
+	f.Caption = s.Conditions
+	f.Warnings = l.Verdict.Doubts()
+	var once, names []string
+	for _, c := range s.Candidates {
+		doubt := c.Name() + ": " + finding.RestsOnOneRun
+		if slices.Contains(f.Warnings, doubt) { // that is no reason for red
+			once = append(once, c.Name())
+			f.Warnings = slices.DeleteFunc(f.Warnings, func(text string) bool { return text == doubt })
+		}
+		names = append(names, c.Name())
+	}
+	f.Warnings = finding.MergeSubjects(f.Warnings, names)
+	if once != nil {
+		f.Notes = append(f.Notes, "for "+finding.List(once)+", "+finding.RestsOnOneRun)
+	}
+	if !s.LikeForLike() && selection.Varies(l.Runs, "promise") {
+		sides := describeUnequal(l)
+		f.Warnings = append(f.Warnings, sides)
+		setWording(&f, sides, asSentence(sides))
+	}
+	return f
+}
+
+// isUsable reports whether a title may state a sizing's results. They need not meet the targets.
+func isUsable(l *conclusion.Workload) bool {
+	return l.Verdict.Status != verdictpkg.Violated
+}
+
+// useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.
+func useSizingFooter(f *chart.Figure, l *conclusion.Workload, method ...string) {
+	s := l.Verdict.Sizing
+	if s.RaisedWrites+s.RaisedReads > 0 {
+		f.Notes = append(f.Notes, finding.StateRaised(s.RaisedWrites, s.RaisedReads))
+	}
+	method = slices.DeleteFunc(method, func(text string) bool { return text == "" })
+	kept := min(len(method), 2)
+	f.Notes = slices.Concat(method[:kept], f.Notes)
+	f.SlideFooter = method[kept:]
+	useBriefFooter(f, l, statedBySizing...)
+}
+
+// statedBySizing lists the conditions that the subtitle of a sizing's slide has.
+var statedBySizing = []condition.Kind{condition.Load, condition.Emulated}
+
+// describeObserved says how long the steps behind each mark were measured.
+func describeObserved(steps []sizing.CapacityStep, mark string) string {
+	var lengths []time.Duration
+	for _, step := range steps {
+		if step.Observed > 0 {
+			lengths = append(lengths, step.Observed)
+		}
+	}
+	if lengths == nil {
+		return ""
+	}
+	return "Each " + mark + " was measured for " + finding.StateLengths(slices.Min(lengths), slices.Max(lengths)) + "."
+}
+
+// noteUnsteady names the candidates whose warm-up was not steady. A cold store looks slower than it is, so
+// that is a warning only if one of its drawn steps did not pass, unless the machine ended its headroom.
+func noteUnsteady(f *chart.Figure, s *sizing.Sizing, steps func(*sizing.Candidate) []sizing.CapacityStep) {
+	var doubtful, passed []string
+	for _, c := range s.Candidates {
+		switch {
+		case !c.Unsteady():
+		case slices.ContainsFunc(steps(c), isMissed), slices.ContainsFunc(steps(c), isUnjudged) && (!c.MachineLimited || c.Headroom == nil):
+			doubtful = append(doubtful, storename.Label(c.Name()))
+		default:
+			passed = append(passed, storename.Label(c.Name()))
+		}
+	}
+	if doubtful != nil {
+		f.Warnings = append(f.Warnings, finding.StateUnsteady(doubtful))
+	}
+	if passed != nil {
+		f.Caveats = append(f.Caveats, finding.StateUnsteady(passed))
+	}
+}
+
+// sizingMeasures returns the latency, and other measures that explain a miss in some steps.
+func sizingMeasures(s *sizing.Sizing, steps []sizing.CapacityStep) []sizing.CapacityMeasure {
+	const most = 3
+	shown := []sizing.CapacityMeasure{s.Latency()}
+	for _, m := range s.Measures {
+		explains := func(step sizing.CapacityStep) bool {
+			_, known := step.Worst(m)
+			return known && step.Misses(m) && !slices.ContainsFunc(shown, step.Misses)
+		}
+		if len(shown) < most && slices.ContainsFunc(steps, explains) {
+			shown = append(shown, m)
+		}
+	}
+	return shown
+}
+
+// worstOf returns the worst value of a step, which has no confidence interval.
+func worstOf(step sizing.CapacityStep, m sizing.CapacityMeasure) stats.Estimate {
+	value, known := step.Worst(m)
+	if !known {
+		return stats.Estimate{}
+	}
+	e := singleValue(value)
+	e.N = len(step.Runs)
+	return e
+}
+
+func singleValue(value float64) stats.Estimate {
+	return stats.Estimate{Value: value, Low: math.Inf(-1), High: math.Inf(1), N: 1}
+}
+
+func addSizingTarget(p *chart.Panel, s *sizing.Sizing, m sizing.CapacityMeasure) {
+	if m.Limit != nil {
+		p.Marks = append(p.Marks, chart.Target{At: *m.Limit, Label: targetLabel + s.Target(m), Short: "target"})
+	}
+}
+
+// countRange formats the range of the counts above 0, as in "2 to 3 runs".
+func countRange(counts []int, noun string) string {
+	counts = slices.DeleteFunc(counts, func(n int) bool { return n == 0 })
+	if len(counts) == 0 {
+		return "no " + noun
+	}
+	least, most := slices.Min(counts), slices.Max(counts)
+	if least == most {
+		return format.Count(most, noun)
+	}
+	return format.Integer(least) + " to " + format.Count(most, noun)
+}
+
+func runsOfSteps(steps []sizing.CapacityStep) string {
+	var counts []int
+	for _, step := range steps {
+		counts = append(counts, len(step.Runs))
+	}
+	return countRange(counts, "run")
+}
+
+func candidateSeries(c *sizing.Candidate) chart.Series {
+	return chart.Series{Words: []string{c.Store, c.Setup}, Store: c.Store}
+}
+
+// barLayout places the bars of some candidates.
+type barLayout struct {
+	series     []chart.Series
+	groups     []string
+	candidates [][]*sizing.Candidate // by series and then by group
+}
+
+// layOutBars gives each setup a group with a bar for each store. If the stores differ in their
+// setups, each candidate is a series instead.
+func layOutBars(candidates []*sizing.Candidate) barLayout {
+	var grid barLayout
+	single := barLayout{groups: []string{""}}
+	for _, c := range candidates {
+		single.series = append(single.series, candidateSeries(c))
+		single.candidates = append(single.candidates, []*sizing.Candidate{c})
+		if !slices.Contains(grid.groups, c.Setup) {
+			grid.groups = append(grid.groups, c.Setup)
+		}
+		if !slices.ContainsFunc(grid.series, func(s chart.Series) bool { return s.Store == c.Store }) {
+			grid.series = append(grid.series, chart.Series{Words: []string{c.Store}, Store: c.Store})
+		}
+	}
+	if len(grid.series)*len(grid.groups) != len(candidates) {
+		return single
+	}
+	for _, s := range grid.series {
+		var own []*sizing.Candidate
+		for _, setup := range grid.groups {
+			i := slices.IndexFunc(candidates, func(c *sizing.Candidate) bool { return c.Store == s.Store && c.Setup == setup })
+			if i < 0 {
+				return single
+			}
+			own = append(own, candidates[i])
+		}
+		grid.candidates = append(grid.candidates, own)
+	}
+	return grid
+}
+
+// eachBar returns a value for each bar of a layout.
+func eachBar[T any](layout barLayout, of func(*sizing.Candidate) T) [][]T {
+	values := make([][]T, len(layout.candidates))
+	for i, candidates := range layout.candidates {
+		for _, c := range candidates {
+			values[i] = append(values[i], of(c))
+		}
+	}
+	return values
+}
+
+// barScale returns a linear axis. It cuts off bars that would squash the target and the other bars.
+func barScale(m sizing.CapacityMeasure, values chart.Estimates) chart.Scale {
+	const aboveTarget, aboveLowest = 3, 1.5
+	scale := chart.Scale{Unit: scaleOf(m.Unit).Unit}
+	var drawn extremes
+	for _, e := range slices.Concat(values...) {
+		if e.N > 0 {
+			drawn.add(e.Value)
+		}
+	}
+	if m.Limit == nil || *m.Limit <= 0 {
+		return scale
+	}
+	top := max(aboveTarget**m.Limit, aboveLowest*drawn.low)
+	if drawn.high > top {
+		scale.To = &top
+	}
+	return scale
+}
+
+func isMissed(step sizing.CapacityStep) bool {
+	return step.Result == sizing.StepFail || step.Result == sizing.StepMixed
+}
+
+func isUnjudged(step sizing.CapacityStep) bool { return isOpen(step.Result) }
+
+func isOpen(result sizing.StepResult) bool {
+	return result == sizing.StepNotJudged || result == sizing.StepTooClose
+}
+
+func nameMeasure(m sizing.CapacityMeasure) string {
+	return format.Capitalize(m.Name) + format.If(metric.Of(m.Metric).Percent > 0, " latency")
+}
+
+const allTargets = "the target"
+
+// nameDrawnTargets names the targets that a slide with some measures may claim. It returns "" if it draws none.
+func nameDrawnTargets(s *sizing.Sizing, drawn []sizing.CapacityMeasure) string {
+	drawn = slices.DeleteFunc(slices.Clone(drawn), func(m sizing.CapacityMeasure) bool { return m.Limit == nil })
+	latencies := slices.DeleteFunc(slices.Clone(s.Measures), func(m sizing.CapacityMeasure) bool { return metric.Of(m.Metric).Group != metric.Latency })
+	switch {
+	case len(drawn) == len(s.Measures):
+		return allTargets
+	case len(drawn) == 0:
+		return ""
+	case len(drawn) > 1:
+		return "these targets"
+	case len(latencies) == 1:
+		return "the latency target"
+	}
+	return "the " + drawn[0].Name + " target"
+}
+
+// describeSizingValue says how the runs of a step give the value that is drawn.
+func describeSizingValue(s *sizing.Sizing, measures []sizing.CapacityMeasure, steps []sizing.CapacityStep) string {
+	name := "value"
+	if len(measures) == 1 {
+		name = measures[0].Name
+	}
+	if !s.Pooled || s.Latency().Limit == nil || metric.Of(s.Latency().Metric).Percent == 0 {
+		return "the worst " + name + " of any operation in " + runsOfSteps(steps)
+	}
+	both := slices.ContainsFunc(steps, func(step sizing.CapacityStep) bool { return len(step.Slow) > 1 })
+	return "the " + name + format.If(both, " of the slower of reads and writes") + " in " + runsOfSteps(steps)
+}
+
+// missingValues names the steps that were executed, but have no latency to draw.
+func missingValues(s *sizing.Sizing, steps func(*sizing.Candidate) []sizing.CapacityStep) (notes []string) {
+	m := s.Latency()
+	for _, c := range s.Candidates {
+		var multiples []string
+		cause := ""
+		for _, step := range steps(c) {
+			if len(step.Runs) > 0 && worstOf(step, m).N == 0 {
+				multiples = append(multiples, format.Exact(step.Size)+"×")
+				cause = cmp.Or(cause, step.Runs[0].Cause)
+			}
+		}
+		if len(multiples) > 1 {
+			cause = "at " + multiples[0] + ", " + cause
+		}
+		if len(multiples) > 0 {
+			notes = append(notes, fmt.Sprintf("%s has no %s at %s; %s", storename.Label(c.Name()), m.Name, finding.List(multiples), cause))
+		}
+	}
+	return notes
+}

@@ -1,0 +1,66 @@
+package plot
+
+import (
+	"errors"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Slide is one of the charts that summarize a comparison of setups.
+type Slide struct {
+	Topic string // names the slide's files
+	Chosen
+}
+
+func slideOf(topic, name string) Slide {
+	kind, _ := Find(name)
+	return Slide{topic, Chosen{kind, Options{Brief: true, inDeck: true}}}
+}
+
+// Slides returns the slides in the order of a presentation. [Kind.Make] returns [ErrBrief] for a
+// slide whose setting does not vary.
+func Slides() []Slide {
+	return []Slide{
+		slideOf("stores", "answers"),
+		slideOf("replication", "replication"),
+		slideOf("threads", "threads"),
+		slideOf("latency", "latency"),
+		slideOf("hardware", "hardware"),
+	}
+}
+
+// SlidesOf returns the [Slides], after one of throughput over time if the workload asks for the slowest second.
+// If a setting varies, its slide follows that of the stores.
+func SlidesOf(l *conclusion.Workload) []Slide {
+	slides := Slides()
+	if needsSettingsSlide(l.Basis()) {
+		settings := slideOf("settings", "sweep")
+		settings.Options.Over = overSettings
+		slides = slices.Insert(slides, 1, settings)
+	}
+	if aboutStability(l.Basis()) {
+		slides = slices.Insert(slides, 0, slideOf("stability", "stability"))
+	}
+	return slides
+}
+
+func ofComparisonSuite(l *conclusion.Workload) bool {
+	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
+		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
+	})
+}
+
+// ErrBrief marks errors for runs that lack the comparison of a brief chart.
+var ErrBrief = errors.New("no brief chart")
+
+// isPlainSweep reports whether one store was measured with several thread counts, node counts or values of a parameter.
+func isPlainSweep(l *conclusion.Workload) bool {
+	_, err := swept(l.Runs, "")
+	several := selection.Varies(l.Runs, "store") || slices.Contains(l.Keys, versionKey)
+	return !several && !errors.Is(err, ErrNothingSwept) && len(l.Faults) == 0 && !l.Grouped() && len(searchesOf(l, "")) == 0
+}

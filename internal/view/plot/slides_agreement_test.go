@@ -1,0 +1,174 @@
+package plot
+
+import (
+	"errors"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// titlesAgree reports whether a chart repeats the title of its slide, perhaps after the slide's setup. A chart with
+// further setups may instead say who leads in those.
+func titlesAgree(full, brief chart.Figure) bool {
+	namesLeader := strings.Contains(full.Title, " lead") || strings.Contains(full.Title, " has the low")
+	repeats := strings.HasSuffix(strings.ToLower(full.Title), strings.ToLower(brief.Title))
+	return repeats || namesLeader && len(full.Estimates()) > len(brief.Estimates())
+}
+
+// ownedRatiosOf is like ratiosOf, and repeats the leader that the heading of some leads names.
+func ownedRatiosOf(f chart.Figure) string {
+	var texts []string
+	for _, p := range f.Panels {
+		for _, bars := range marksOfType[chart.Bars](p) {
+			for _, lead := range bars.Leads {
+				texts = append(texts, strings.TrimSuffix(bars.LeadsTitle, "'s lead")+" "+lead)
+			}
+		}
+	}
+	return strings.Join(texts, "; ")
+}
+
+// expectAgreement compares each slide of a workload with its full chart, and returns the slides' topics.
+func expectAgreement(t *testing.T, name string, l *conclusion.Workload) (topics []string) {
+	t.Helper()
+	for _, s := range SlidesOf(l) {
+		brief, err := s.Make(l, s.Options)
+		if errors.Is(err, ErrBrief) {
+			continue
+		}
+		full, errFull := s.Make(l, Options{})
+		if err != nil || errFull != nil {
+			t.Fatal(name, s.Topic, err, errFull)
+		}
+		topics = append(topics, s.Topic)
+		drawsMore := len(full.Estimates()) > len(brief.Estimates()) && len(full.Warnings) >= len(brief.Warnings) // and warns of it
+		if !titlesAgree(full, brief) || !drawsMore && !slices.Equal(full.Warnings, brief.Warnings) {
+			t.Errorf("%s, %s: the chart has %q and %q, but the slide %q and %q", name, s.Topic, full.Title, full.Warnings, brief.Title, brief.Warnings)
+		}
+		values := full.Estimates()
+		if s.Topic == "latency" {
+			medians, err := s.Make(l, Options{Metric: "p50"})
+			if err != nil {
+				t.Fatal(err)
+			}
+			values = append(values, medians.Estimates()...)
+		}
+		for _, e := range brief.Estimates() {
+			if !slices.ContainsFunc(values, func(other stats.Estimate) bool { return math.Abs(other.Value-e.Value) <= 1e-9*e.Value }) {
+				t.Errorf("%s, %s: the chart lacks the slide's value %g", name, s.Topic, e.Value)
+			}
+		}
+		for lead := range strings.SplitSeq(ratiosOf(brief), "; ") {
+			if s.Topic == "stores" && !strings.Contains(ownedRatiosOf(full), lead) {
+				t.Errorf("%s: the chart lacks the slide's lead %s", name, lead)
+			}
+		}
+	}
+	return topics
+}
+
+func TestLawAChartAgreesWithItsSlide(t *testing.T) {
+	testenv.Slow(t)
+	cases := slideCases(1)
+	cases["a lost run"] = only(slices.Clone(cases["many rounds"]), func(r record) bool { return r.Store != "etcd" || r.Threads != 4 || r.Repeat != 2 })
+	for name, records := range cases {
+		for _, cold := range []int{-1, 0, 1} {
+			l := comparisontest.Workload(t, records)
+			if cold >= 0 {
+				w := warning.NotSteady.New()
+				series := l.Series[cold*(len(l.Series)-1)]
+				l.Caveats = append(l.Caveats, comparison.Caveat{Warning: w, Affects: []comparison.Affected{{Series: series.Name, Severity: w.Severity}}})
+			}
+			if len(expectAgreement(t, name, summarized(l))) == 0 {
+				t.Errorf("%s has no slides", name)
+			}
+		}
+	}
+}
+
+func TestOnSharedCoresCPUTimeLeadsReplication(t *testing.T) {
+	testenv.Slow(t)
+	o := openArchive(t, "archives/both-suites-5.db.gz")
+	for _, selected := range []string{"experiment = 1", "experiment = 1 and store = 'etcd' and threads = 1"} {
+		o.selected = selected
+		full := o.draw("replication", "runs")
+		brief := o.drawWith("replication", "runs", Options{Brief: true})
+		if full.Panels[0].Set != metric.NodeCPU || !titlesAgree(full, brief) || !slices.Equal(valuesIn(full.Panels[0])[0], valuesIn(brief.Panels[0])[0]) {
+			t.Errorf("%s: the chart has %q, and the slide %q", selected, headingsOf(full), headingsOf(brief))
+		}
+	}
+}
+
+func TestASweepOfOneStoreHasItsSlides(t *testing.T) {
+	for _, rounds := range []int{1, 8} {
+		etcd := func() []record { return writesAndReads(1, threeStores[:1], rounds) }
+		byThreads := only(etcd(), func(r record) bool { return r.Nodes == 3 })
+		for topic, records := range map[string][]record{
+			"threads":     byThreads,
+			"replication": only(etcd(), func(r record) bool { return r.Threads == 64 }),
+			"settings": edited(byThreads, func(r *record) {
+				r.Params = map[string]string{"size": strconv.Itoa(r.Threads)}
+				r.Threads = 8
+			}),
+		} {
+			l := comparisontest.Workload(t, records)
+			got := expectAgreement(t, topic, l)
+			if !slices.Equal(got, []string{topic, "latency"}) {
+				t.Errorf("%d rounds over %s have the slides %q", rounds, topic, got)
+			}
+			for _, kind := range []string{"answers", "throughput", "threads", "latency", "sweep", "tradeoff"} {
+				f := figureOf(t, kind, records)
+				asks := strings.HasSuffix(f.Title, "?")
+				if rounds == 1 && (!asks || !strings.Contains(methodOf(f), "one run")) || rounds > 1 && kind == topic && asks {
+					t.Errorf("%d rounds over %s, %s: %q, %q", rounds, topic, kind, f.Title, f.SlideFooter)
+				}
+			}
+		}
+	}
+}
+
+func TestEveryKindNarrowsToTheMainSetup(t *testing.T) {
+	testenv.Slow(t)
+	details, all := matrixOf(threeStores[:2])
+	l := comparisontest.Workload(t, all)
+	for _, kind := range All {
+		if kind.Fits(l) != nil || kind.Name == "history" {
+			continue
+		}
+		errRead := kind.Read(t.Context(), details, l)
+		f, err := kind.Make(l, Options{Brief: true})
+		if errRead != nil || err != nil || len(f.Panels) == 0 {
+			t.Fatal(kind.Name, errRead, err)
+		}
+		texts := strings.Join(textsOf(t, kind.Name, f), " ")
+		if kind.Name != "replication" && kind.Name != "grid" && strings.Contains(texts, "1 node") {
+			t.Errorf("%s has %q", kind.Name, texts)
+		}
+	}
+}
+
+func TestTheBarsOfOneSetupShareTheirScale(t *testing.T) {
+	o := openArchive(t, "archives/both-suites-5.db.gz")
+	o.selected = "id = 1"
+	f := o.draw("throughput", "runs")
+	values := f.Estimates()
+	if len(f.Panels) != 2 || len(values) != 2 {
+		t.Fatalf("%d panels have the values %v", len(f.Panels), values)
+	}
+	for _, p := range f.Panels {
+		if p.Y.High != max(values[0].Value, values[1].Value) {
+			t.Errorf("the scale of %q ends at %g, with the values %v", p.Title, p.Y.High, values)
+		}
+	}
+}

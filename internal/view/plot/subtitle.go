@@ -1,0 +1,180 @@
+package plot
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+var loadInSubtitle = []condition.Kind{condition.Connections, condition.Coordination, condition.Mix, condition.Values, condition.Emulated}
+
+// describe finishes a figure that has its warnings. It begins the subtitle with the conditions that all drawn runs
+// share and any further `facts`. The `method` precedes the figure's notes.
+func describe(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
+	f.Subtitle = joinSentences(describeVariants(*f, drawn), f.Subtitle)
+	describeConditions(f, drawn, facts, method...)
+}
+
+// describeConditions is like describe, for a subtitle that already says how the variants differ.
+func describeConditions(f *chart.Figure, drawn *conclusion.Workload, facts []string, method ...string) {
+	stated := condition.Of(drawn)
+	var size []string
+	for _, kind := range []condition.Kind{condition.Nodes, condition.Threads} {
+		if !selection.Varies(drawn.Runs, string(kind)) {
+			size = append(size, stated.Phrase(kind))
+		}
+	}
+	facts = slices.Concat(size, facts, stated.Texts(loadInSubtitle...), sharedLabels(drawn))
+	f.Subtitle = joinSentences(slices.Concat([]string{format.JoinNames(facts...), f.Subtitle}, f.Findings)...)
+	if f.Provenance.Basis != "" {
+		ids := selection.ValuesOf(drawn.Runs, "experiment")
+		only := "This is only experiment "
+		if len(ids) > 1 {
+			only = "These are only experiments "
+		}
+		method = slices.Insert(method, 0, only+finding.List(ids)+".")
+	}
+	f.Notes = slices.Concat(method, f.Notes)
+	f.Findings = nil
+	if slices.Contains(selection.ValuesOf(drawn.Runs, "store"), "raftembed") { // the one store that a reader cannot look up
+		f.SlideFooter = append(f.SlideFooter, "raftembed is a minimal store on hashicorp/raft.")
+	}
+	f.SlideFooter = append(f.SlideFooter, asSentence(stated.Phrase(condition.Time)))
+	writeFooter(f, drawn, loadInSubtitle...)
+}
+
+// sharedLabels returns the labels and faults that are part of the name of every series. No condition states them.
+func sharedLabels(l *conclusion.Workload) (texts []string) {
+	for i, key := range l.Keys {
+		if len(l.Series) > 0 && (key == selection.Fault || strings.HasPrefix(key, selection.LabelPrefix)) && !selection.Varies(l.Runs, key) {
+			texts = append(texts, words(l.Keys, l.Series[0].Values)[i])
+		}
+	}
+	return texts
+}
+
+// describeSharedFault names the fault that all runs had, which changes the meaning of all their values. The faults
+// of a sizing are omitted, because they concern only its failovers.
+func describeSharedFault(l *conclusion.Workload) string {
+	faults := selection.ValuesOf(l.Runs, selection.Fault)
+	isSizing := l.Verdict != nil && l.Verdict.Sizing != nil
+	if len(faults) != 1 || faults[0] == "" || isSizing || slices.Contains(l.Keys, selection.Fault) {
+		return ""
+	}
+	return "with " + finding.List(strings.Fields(faults[0])) + " injected"
+}
+
+func joinSentences(texts ...string) (joined string) {
+	for _, text := range texts {
+		joined = strings.TrimSpace(joined + " " + asSentence(text))
+	}
+	return joined
+}
+
+func (b *briefing) describe(f *chart.Figure, k Kind) {
+	drawn := b.source.withRunsDrawn(b.shown)
+	var facts []string
+	if b.comparesSetups() && !b.showsAny(b.hasOtherSettings) {
+		facts = append(facts, b.unstatedSettings(drawn))
+	}
+	if b.Sharing != nil && !b.showsAny(func(s finding.Setup) bool { return s.Connections > 0 }) {
+		facts = append(facts, "no shared connections")
+	}
+	facts = append(facts, cmp.Or(condition.Of(drawn).Phrase(condition.Faults), format.If(!k.drawsFaults(), describeSharedFault(drawn))))
+	combination := b.source.combination()
+	f.Subtitle = joinSentences(f.Subtitle, format.If(combination != "", "one value is "+combination))
+	method := []string{k.describeAverages(*f, drawn)}
+	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
+	notes := slices.Clone(b.notes)
+	if i >= 0 {
+		confidence := format.Confidence(b.leads[i].Rivals[0].Ratio.Confidence)
+		paired := slices.Index(notes, ratiosOfRuns)
+		if paired >= 0 {
+			notes[paired] += ", with " + confidence + " intervals"
+		} else {
+			method[0] += " The leads have " + confidence + " confidence intervals."
+		}
+	}
+	f.Subtitle = joinSentences(cmp.Or(b.differs, describeVariants(*f, drawn)), f.Subtitle)
+	describeConditions(f, drawn, facts, append(method, notes...)...)
+	if b.differs != "" {
+		f.Conditions = condition.OfCommon(drawn).Footer(loadInSubtitle...)
+	}
+}
+
+// unstatedSettings returns the settings of the main setup, except the parameters that the subtitle's conditions state.
+func (b *briefing) unstatedSettings(drawn *conclusion.Workload) string {
+	settings := b.MainSetup().Settings
+	var named, unstated []string
+	for _, key := range b.l.Keys {
+		name := selection.Name([]string{key}, []string{drawn.Runs[0].Value(key)})
+		if !slices.Contains(strings.Split(strings.TrimPrefix(settings, "with "), ", "), name) {
+			continue
+		}
+		named = append(named, name)
+		if !statesParam(drawn, key, selection.ValuesOf(b.l.Runs, key)) {
+			unstated = append(unstated, name)
+		}
+	}
+	with := func(names []string) string {
+		return format.If(format.JoinNames(names...) != "", "with "+format.JoinNames(names...))
+	}
+	return strings.TrimPrefix(strings.Replace(settings, with(named), with(unstated), 1), ", ")
+}
+
+// statesParam reports whether a key is a parameter, and one of its `values` would change a condition in the subtitle.
+// A parameter may have any name, so only its effect shows which condition states it.
+func statesParam(drawn *conclusion.Workload, key string, values []string) bool {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	conditions := func(l *conclusion.Workload) []string {
+		return strings.Split(condition.Of(l).Phrase(loadInSubtitle...), ", ")
+	}
+	return isParam && slices.ContainsFunc(values, func(value string) bool {
+		others := conditions(withParam(drawn, name, value))
+		return value != "" && slices.ContainsFunc(conditions(drawn), func(text string) bool { return text != "" && !slices.Contains(others, text) })
+	})
+}
+
+// withParam returns a copy of a workload whose runs have another value of a parameter.
+func withParam(l *conclusion.Workload, name, value string) *conclusion.Workload {
+	changed := l.Copy()
+	changed.Runs = nil
+	for _, r := range l.Runs {
+		run := *r
+		run.Run = new(*r.Run)
+		run.Params = map[string]string{}
+		maps.Copy(run.Params, r.Params)
+		run.Params[name] = value
+		changed.Runs = append(changed.Runs, &run)
+	}
+	return changed
+}
+
+// explain adds the definitions that the headings of some metrics need.
+func (b *briefing) explain(f *chart.Figure, figures []workload.Figure, parts []comparison.Part) {
+	f.Subtitle = joinSentences(f.Subtitle, legendOf(figures), stateTimeout(b.shown, figures, parts))
+	if slices.Contains(figures, workload.FigureRecovery) {
+		b.notes = append(b.notes, asSentence(finding.RecoveryLegend))
+	}
+	if slices.Contains(figures, workload.FigureOutage) && b.l.LostNoWrite() {
+		f.Subtitle = joinSentences(f.Subtitle, finding.NoLostWrite)
+	}
+	from := measuredFrom(b.l, parts)
+	if slices.ContainsFunc(figures, workload.Figure.OfLatency) && from != fromRequest && from != "" && !condition.HasImports(b.shown.Runs) {
+		b.notes = append(b.notes, "Latency is measured "+from+".")
+	}
+}
+
+func asSentence(text string) string {
+	return format.If(text != "", format.Capitalize(strings.Trim(text, ",. "))+".")
+}

@@ -1,0 +1,42 @@
+package plot
+
+import (
+	"context"
+	"strings"
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// plannedSource has one machine, and one plan whose run sets the option sync.
+type plannedSource struct{ sizing.Detailed }
+
+func (plannedSource) Experiments(context.Context, ...int64) ([]recordpkg.Experiment, error) {
+	return []recordpkg.Experiment{{Plan: []byte(`{"version":1,"runs":[{"store":"etcd","options":{"sync":"false"}}]}`)}}, nil
+}
+
+func (plannedSource) Environments(context.Context, ...int64) ([]recordpkg.Environment, error) {
+	return []recordpkg.Environment{{ID: 7, CPU: "Acme", Cores: 8}}, nil
+}
+
+func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
+	l := comparisontest.Workload(t, []record{{
+		Run: 1, Store: "etcd", StoreVersion: "etcd 3.7.4", Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 10, Throughput: 10,
+		Options: map[string]string{"sync": "false", "quota": "8"}, Durability: "memory",
+	}})
+	l.Runs[0].Environment, l.Runs[0].Position = 7, 0
+	if err := condition.Read(t.Context(), plannedSource{}, l); err != nil {
+		t.Fatal(err)
+	}
+	var f chart.Figure
+	describe(&f, l, nil)
+	for _, want := range []string{"etcd 3.7.4 with sync=false, no fsync per write", "8 cores"} {
+		if !strings.Contains(strings.Join(f.Conditions, " "), want) {
+			t.Errorf("got %q, want %q", f.Conditions, want)
+		}
+	}
+}

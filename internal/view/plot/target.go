@@ -1,0 +1,110 @@
+package plot
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// againstTarget draws each candidate's worst value at the stated load as a bar.
+func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
+	s := l.Verdict.Sizing
+	var stated []sizing.CapacityStep
+	for _, c := range s.Candidates {
+		stated = append(stated, c.Stated())
+	}
+	layout := layOutBars(s.Candidates)
+	unjudged := eachBar(layout, func(c *sizing.Candidate) bool { return isOpen(c.Result) })
+	measures := sizingMeasures(s, stated)
+	f := sizingSlide(l, targetTitle(l, measures), "At "+finding.StateLoad(s.Writes, s.Reads))
+	f.Series = layout.series
+	for _, m := range measures {
+		bars := chart.Bars{
+			Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate { return worstOf(c.Stated(), m) }),
+			Remarks:   eachBar(layout, func(c *sizing.Candidate) string { return remarkOn(c, m) }),
+			Unjudged:  unjudged,
+		}
+		panel := chart.Panel{
+			Title:  nameMeasure(m),
+			Groups: layout.groups,
+			Y:      barScale(m, bars.Estimates),
+			Marks:  []chart.Mark{bars},
+		}
+		addSizingTarget(&panel, s, m)
+		f.Panels = append(f.Panels, panel)
+	}
+	drawn := func(c *sizing.Candidate) []sizing.CapacityStep { return []sizing.CapacityStep{c.Stated()} }
+	f.Missing = missingValues(s, drawn)
+	noteUnsteady(&f, s, drawn)
+	useSizingFooter(&f, l, explainPaleBars(s), "Each bar is "+describeSizingValue(s, measures, stated)+".", describeObserved(stated, "bar"),
+		"Rare stalls, a slow rise or a bad deployment may have been missed.")
+	return f, nil
+}
+
+// failsOnlyInFailover reports whether a candidate passed at the stated load, and failed when its leader did.
+func failsOnlyInFailover(c *sizing.Candidate) bool {
+	failed := func(r sizing.CapacityRun) bool { return r.Result == sizing.StepFail }
+	return c.Result == sizing.StepFail && c.Stated().Result == sizing.StepPass && slices.ContainsFunc(c.Failover, failed)
+}
+
+// targetTitle says which clusters meet the drawn targets.
+func targetTitle(l *conclusion.Workload, drawn []sizing.CapacityMeasure) string {
+	s := l.Verdict.Sizing
+	targets := nameDrawnTargets(s, drawn)
+	if targets == "" {
+		return "How long does a request take at this load?"
+	}
+	drawsAll := targets == allTargets
+	var met []string
+	var missed, open int
+	for _, c := range s.Candidates {
+		failed := c.Result == sizing.StepFail || c.Result == sizing.StepMixed
+		switch {
+		case c.Result == sizing.StepPass, !drawsAll && failsOnlyInFailover(c):
+			met = append(met, storename.Label(c.Name()))
+		case failed && (drawsAll || slices.ContainsFunc(drawn, c.Stated().Misses)):
+			missed++
+		default:
+			open++
+		}
+	}
+	claim := strings.TrimSuffix(finding.WhoMeets("cluster", met, missed, open), allTargets) + targets
+	return slideTitle(l, format.If(isUsable(l), claim), "Which cluster meets "+targets+"?")
+}
+
+func explainPaleBars(s *sizing.Sizing) string {
+	pale := slices.DeleteFunc(slices.Clone(s.Candidates), func(c *sizing.Candidate) bool { return !isOpen(c.Result) })
+	switch {
+	case len(pale) == 0:
+		return ""
+	case len(pale) == 1 && pale[0].Result == sizing.StepTooClose: // the bar alone may look far from the target
+		return "The hollow bar is too close to call: " + pale[0].Stated().Cause + "."
+	case slices.ContainsFunc(pale, func(c *sizing.Candidate) bool { return !c.MachineLimited || !isUnjudged(c.Stated()) }):
+		return "A hollow bar is undecided."
+	}
+	return "A hollow bar is not judged: " + finding.NameTestbed(s.Remote()) + " was the limit."
+}
+
+// remarkOn returns a candidate's result, for the label of its bar.
+func remarkOn(c *sizing.Candidate, m sizing.CapacityMeasure) string {
+	switch {
+	case c.Result == sizing.StepPass:
+		return format.If(m.Limit != nil, "meets")
+	case c.Result == sizing.StepNotJudged:
+		return "not judged"
+	case c.Result == sizing.StepTooClose:
+		return "too close"
+	case c.Stated().Misses(m):
+		return "misses"
+	case failsOnlyInFailover(c):
+		return "fails in a failover"
+	}
+	return "fails otherwise"
+}

@@ -1,0 +1,68 @@
+package plot
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// ErrPublished marks errors for runs that are not comparable with any published result.
+var ErrPublished = errors.New("published results")
+
+// addPublished adds published results to the panels of throughput per thread, in the rows that have their thread
+// count. A published result is comparable only if its load matches a shipped workload.
+func (b *briefing) addPublished(f *chart.Figure, rows setupRows) error {
+	l := b.shown
+	var known []string
+	drawn := false
+	for _, set := range published.Sets {
+		name, _, shipped := strings.Cut(set.Load, "@")
+		if !shipped {
+			continue
+		}
+		threads := set.Results[0].Threads
+		known = append(known, fmt.Sprintf("throughput of %s with %d threads", name, threads))
+		if name != l.Name || !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Threads == threads }) {
+			continue
+		}
+		alike := inRows(rows, func(s *comparison.Series) bool { return s.Rows[0].Threads == threads })
+		for _, values := range b.source.separately(workload.FigurePerThread, l.Executed()) {
+			title := b.panel(workload.FigurePerThread, values, chart.Bars{}).Title
+			i := slices.IndexFunc(f.Panels, func(p chart.Panel) bool { return p.Title == title })
+			references := referencesOf(set, values.parts[0].Op, alike)
+			if i >= 0 && len(references) > 0 {
+				f.Panels[i].Marks = append(f.Panels[i].Marks, references)
+				drawn = true
+			}
+		}
+		f.Notes = append(f.Notes, fmt.Sprintf("dashed: published in %s: %d threads; %s", set.Source, threads, set.Lacks))
+	}
+	f.Subtitle = joinSentences(f.Subtitle, "the dashed lines are published results")
+	if !drawn {
+		return usererr.Errorf(ErrPublished, "no published result is comparable with these runs: results exist for %s", strings.Join(known, "; "))
+	}
+	return nil
+}
+
+// referencesOf returns a set's published results for an operation, in the last row that has a comparable bar.
+func referencesOf(set published.Set, op string, alike [][]bool) (references chart.References) {
+	row := len(alike[0]) - 1
+	for row > 0 && !slices.ContainsFunc(alike, func(own []bool) bool { return own[row] }) {
+		row--
+	}
+	for _, result := range set.Results {
+		for _, figure := range result.Figures {
+			if figure.Op == op {
+				references = append(references, chart.Reference{Place: row, At: figure.Throughput / float64(result.Threads), Label: result.Label})
+			}
+		}
+	}
+	return references
+}

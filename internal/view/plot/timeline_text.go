@@ -1,0 +1,140 @@
+package plot
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	loadpkg "github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// describe writes the texts of a timeline.
+func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
+	run := l.Runs[0]
+	var total comparison.Tally
+	for _, p := range t.runTimeline.Parts {
+		total = summed(append([]comparison.Tally{total}, p.Columns...))
+	}
+	var completed int64
+	for _, p := range metric.CountedOps(t.runTimeline.Parts, func(p comparison.CoursePart) string { return p.Op }) {
+		sum := summed(p.Columns)
+		completed += sum.Latency.N()
+	}
+	store := storename.Label(run.Store)
+	failed := cmp.Or(format.If(total.Errors > 0, format.Integer(total.Errors)), "none")
+	claims := t.stateOutage(l, store)
+	if len(t.faults) == 0 {
+		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(completed), "operation"), failed)}
+	}
+	if run.State != recordpkg.Complete {
+		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
+	}
+	if run.State == recordpkg.Complete && mayStateValues(l) {
+		f.Title = slideTitle(l, append(claims, "")...)
+	}
+	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
+	back, recovered := t.recoveryTime()
+	if recovered {
+		f.Subtitle += " Throughput was back after " + formatNanoseconds(back)
+		timedOut := slices.ContainsFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.OutageIsTimeout.Code })
+		f.Subtitle += format.If(timedOut, ", but threads waited for benchctl's timeout of "+format.ExactDuration(waitedFor(run, t.faults[0]))) + "."
+	}
+	if len(t.faults) > 0 && total.Errors > 0 {
+		f.Subtitle += " " + format.Count(int(total.Errors), "request") + " failed."
+	}
+	Kind{omits: shownByTimeline}.footer(f, l)
+	f.SlideFooter = []string{"The p99 of under 100 requests is their slowest."}
+	describe(f, l, nil,
+		format.If(len(t.outages()) > 0, "No write succeeded in the dark band."),
+		"Latency is "+measuredFrom(l, l.Parts)+", with a point every "+format.ExactDuration(t.runTimeline.Width)+".")
+	f.Subtitle = fmt.Sprintf("Run %d: %s", run.ID, f.Subtitle)
+}
+
+// waitedFor returns the timeout that explains a fault's outages.
+func waitedFor(run *comparison.Run, f recordpkg.Fault) time.Duration {
+	ofRecipe := loadpkg.RecipeTimeoutMultiple * run.Setup.Timeout
+	if f.Recovery.ThreadOutage > ofRecipe/2 {
+		return ofRecipe
+	}
+	return run.Setup.Timeout
+}
+
+// recoveryTime returns the recovery time of a run's only fault, if that fault stopped the writes.
+func (t timed) recoveryTime() (ns float64, recovered bool) {
+	if len(t.faults) != 1 || !metric.StoppedWrites(t.faults[0]) {
+		return 0, false
+	}
+	return metric.Recovery(t.faults[0])
+}
+
+// stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
+func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
+	unknown := func(f recordpkg.Fault) bool { return f.Recovery == nil }
+	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(l) || !slices.ContainsFunc(l.Parts, allWrites.includes) {
+		return nil
+	}
+	worst := slices.MaxFunc(t.faults, func(a, b recordpkg.Fault) int { return cmp.Compare(a.Recovery.Outage, b.Recovery.Outage) })
+	length := format.Duration(worst.Recovery.Outage)
+	effect := store + " accepted no writes for " + format.If(len(t.faults) > 1, "up to ") + length
+	switch {
+	case slices.ContainsFunc(t.faults, func(f recordpkg.Fault) bool { return f.Recovery.FirstAck == nil }):
+		effect = store + " accepted no writes for at least " + length
+	case !metric.StoppedWrites(worst):
+		effect = store + " paused writes for at most " + length
+	}
+	if len(t.faults) > 1 {
+		return []string{"In " + format.Count(len(t.faults), "fault") + ", " + effect}
+	}
+	victim := map[string]string{"leader": "its leader", "follower": "a follower", "any": "a node"}[worst.Target]
+	done := participles[worst.Action]
+	return []string{
+		format.If(victim != "" && done != "", "After "+victim+" was "+done+", "+effect),
+		"After the " + worst.Action + " fault, " + effect,
+		"After the fault, " + effect,
+	}
+}
+
+func outageIsTimeout(l *conclusion.Workload) bool {
+	return slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(s.Faults, func(f comparison.Fault) bool { return f.OutageIsTimeout })
+	})
+}
+
+// unrelatedToCourse returns the warnings about values that no chart of a run's course has: confidence
+// intervals, and the outages of single threads.
+func unrelatedToCourse(l *conclusion.Workload) []string {
+	lines := slices.Clone(l.FewRepeats)
+	for _, c := range l.Caveats {
+		if c.Code == warning.OutageIsTimeout.Code && !outageIsTimeout(l) {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
+// shownByTimeline adds the warnings about the requests that a fault made fail, which are a timeline's result.
+func shownByTimeline(l *conclusion.Workload) []string {
+	lines := unrelatedToCourse(l)
+	for _, c := range l.Caveats {
+		if c.Code == warning.OperationsFailed.Code && len(l.Runs[0].Faults) > 0 && !invalidates(c, l) {
+			lines = append(lines, c.String())
+		}
+	}
+	return lines
+}
+
+// mayStateValues reports whether a title may repeat the measured values.
+func mayStateValues(l *conclusion.Workload) bool {
+	voids := func(c comparison.Caveat) bool { return invalidates(c, l) || len(condition.Voided(l.Runs, c)) > 0 }
+	return mayConclude(l) && !slices.ContainsFunc(l.Caveats, voids)
+}

@@ -1,0 +1,51 @@
+package plot
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// This file keeps an ordinary chart from drawing a conclusion across the steps of a search. Some steps
+// overload a store on purpose, and the search has its own verdict.
+
+// buildOrdinary builds a chart of a part of a workload. If that part has steps of a search, the chart
+// states no finding, and its subtitle refers to the search.
+func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Workload) (chart.Figure, error)) (chart.Figure, error) {
+	search := searchBehind(whole, part)
+	if search == nil {
+		return build(part)
+	}
+	steps := part.Copy()
+	steps.Verdict = &verdictpkg.Verdict{Status: verdictpkg.NotJudged} // see mayConclude
+	f, err := build(steps)
+	name := "the capacity search in experiment"
+	if search.Sizing != nil {
+		name = "sizing experiment"
+	}
+	f.Subtitle = fmt.Sprintf("%s. These are steps of %s %d, whose report has the verdict.", strings.TrimSuffix(f.Subtitle, "."), name, search.Experiment)
+	return f, err
+}
+
+// searchBehind returns the verdict of the search whose steps are in the charted part of a workload. It
+// returns nil if there is none, or if the user has selected steps in order to compare them.
+func searchBehind(whole, part *conclusion.Workload) *verdictpkg.Verdict {
+	hasSteps := func(l *conclusion.Workload, v *verdictpkg.Verdict) bool {
+		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
+	}
+	conclusion := whole.SearchVerdict()
+	if conclusion != nil && hasSteps(part, conclusion) {
+		return conclusion
+	}
+	for _, v := range whole.Sizings() { // a chart may fall back on runs that the conclusion does not rest on
+		if hasSteps(part, v) && (conclusion != nil || !hasSteps(whole.Basis(), v)) {
+			return v
+		}
+	}
+	return nil
+}

@@ -1,0 +1,134 @@
+package plot
+
+import (
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// valuesIn returns a panel's values by series and x position.
+func valuesIn(p chart.Panel) chart.Estimates {
+	for _, m := range p.Marks {
+		switch m := m.(type) {
+		case chart.Lines:
+			return m.Estimates
+		case chart.Bars:
+			return m.Estimates
+		case chart.Trends:
+			return m.Estimates
+		case chart.Points:
+			return coordinates(m, func(p chart.Point) stats.Estimate { return p.Up })
+		}
+	}
+	return nil
+}
+
+func coordinates(m chart.Points, of func(chart.Point) stats.Estimate) chart.Estimates {
+	all := make(chart.Estimates, len(m.Series))
+	for i, points := range m.Series {
+		for _, p := range points {
+			all[i] = append(all[i], of(p))
+		}
+	}
+	return all
+}
+
+// extremes tracks the lowest and the highest of some values.
+type extremes struct {
+	low, high float64
+	found     bool
+}
+
+func (e *extremes) add(value float64) {
+	if math.IsNaN(value) {
+		return
+	}
+	if !e.found || value < e.low {
+		e.low = value
+	}
+	if !e.found || value > e.high {
+		e.high = value
+	}
+	e.found = true
+}
+
+func formatNanoseconds(x float64) string { return format.Duration(time.Duration(x)) }
+
+// definitionOf defines a metric as the workload's runs do, because only they know a plugin's own
+// server metrics.
+func definitionOf(l *conclusion.Workload, f workload.Figure) metric.Metric {
+	of := metric.Of(f)
+	if of.Server == nil {
+		return of
+	}
+	for _, m := range l.Metrics() {
+		if m.Name == of.Name {
+			of.Label = m.Label()
+			of.Help = m.Help
+			of.Unit = m.Unit
+			of.Better = m.Better
+		}
+	}
+	return of
+}
+
+func groupOf(f workload.Figure) metric.Group { return metric.Of(f).Group }
+
+// withAllOperations widens the default `answers` of a workload, which single out an operation only to rank the stores.
+func withAllOperations(l *conclusion.Workload) *conclusion.Workload {
+	if l.Answers.Declared || len(l.Answers.Ops) == 0 || len(l.Answering()) == len(l.Parts) {
+		return l
+	}
+	widened := l.Copy()
+	widened.Answers.Ops = nil
+	widened.Answers.Phases = nil
+	if !l.Answers.Has(workload.FigureThroughput) {
+		widened.Answers.Figures = slices.Concat([]workload.Figure{workload.FigureThroughput}, l.Answers.Figures)
+	}
+	return widened
+}
+
+// answersOf returns the metrics that a chart of a workload has by default.
+func answersOf(l *conclusion.Workload) []workload.Figure { return withAllOperations(l).Answers.Figures }
+
+// partsOf lists the phases, operations or faults that a primary metric applies to. Watch
+// deliveries have no per-thread throughput.
+func partsOf(l *conclusion.Workload, of workload.Figure) []comparison.Part {
+	parts := withAllOperations(l).ResultsOf(of)
+	if groupOf(of) == metric.PerThread {
+		executed := map[comparison.Part]bool{}
+		for _, p := range l.Counted() {
+			executed[p] = true
+		}
+		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return !executed[p] })
+	}
+	return parts
+}
+
+// answer returns a series' estimate for a metric and part. N is 0 if there is nothing to draw,
+// such as a percentile with too few samples or a search that found no rate. An outage or a recovery that
+// never ended is [chart.Endless].
+func answer(s *comparison.Series, f workload.Figure, of comparison.Part) stats.Estimate {
+	e := s.Answer(f, of)
+	if groupOf(f) == metric.Search && e.Value == 0 {
+		return stats.Estimate{}
+	}
+	if e.N == 0 && f.OfFaults() {
+		e, _ = costOf(f).bar(s.Fault(of))
+	}
+	const year = 365 * 24 * time.Hour
+	if f.OfFaults() && e.Max > float64(year) { // it stands for a repeat that never ended, and must not set the scale
+		e.Max = math.Inf(1)
+	}
+	return e
+}
+
+func isFinite(e stats.Estimate) bool { return !math.IsInf(e.Value, 0) }

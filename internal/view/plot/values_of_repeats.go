@@ -1,0 +1,45 @@
+package plot
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// repeats returns each run's value of a metric for one part.
+func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []float64 {
+	rows = rowsOfPart(f, of, rows)
+	var values []float64
+	switch f {
+	case workload.FigureThroughput:
+		for _, total := range comparison.Totals(rows) {
+			values = append(values, total.Throughput)
+		}
+	case workload.FigurePerThread:
+		for _, r := range rows {
+			values = append(values, r.PerThread())
+		}
+	default:
+		if m, known := comparison.FindMetric(string(f)); known {
+			values = m.Values(rows)
+		}
+	}
+	return values
+}
+
+// rowsOfPart returns the rows that hold a metric's values for a part.
+func rowsOfPart(f workload.Figure, of comparison.Part, rows []*comparison.Row) []*comparison.Row {
+	if f.OfFaults() {
+		rows = comparison.OfFault(rows, of)
+	}
+	return slices.DeleteFunc(slices.Clone(rows), func(r *comparison.Row) bool {
+		return r.Phase != of.Phase || of.Group != "" && r.Group != of.Group || !f.OfPhase() && r.Op != of.Op
+	})
+}
+
+// anyOf reports whether there is any estimate.
+func anyOf(of [][]stats.Estimate) bool {
+	return slices.ContainsFunc(slices.Concat(of...), func(e stats.Estimate) bool { return e.N > 0 })
+}

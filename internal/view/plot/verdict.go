@@ -1,0 +1,404 @@
+package plot
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// ErrBy marks errors for keys that runs cannot be compared by.
+var ErrBy = errors.New("compared by")
+
+// verdict draws the sides of a comparison as bars of the primary metric, with their leads.
+// [Options.Metric] adds a panel for each further metric. By default, a matrix shows its findings
+// instead of its many cells.
+func verdict(l *conclusion.Workload, o Options) (chart.Figure, error) {
+	keys := strings.Split(o.By, ",")
+	if o.By == "" {
+		keys = []string{difference.Contrast(l.Workload)}
+	}
+	if keys[0] == "" {
+		return chart.Figure{}, usererr.Errorf(ErrBy, "the selected runs differ only in when they ran: there is nothing to compare them by")
+	}
+	for _, name := range keys {
+		if key, known := selection.Lookup(name); !known || key.Of == selection.Operations {
+			return chart.Figure{}, usererr.With(usererr.ChangeBy, usererr.Errorf(ErrBy, "cannot compare: %s", selection.NoKeyOfRuns(name)))
+		}
+	}
+	criteria, err := difference.WithMargin(o.Margin)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	by := keys
+	if o.By == "" && o.Versus == "" {
+		by = nil // the same sides as in a report
+		criteria.FromLeader = true
+	}
+	all, err := criteria.Split(&comparison.Comparison{Workloads: []*comparison.Workload{l.Workload}}, by, o.Versus)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	if o.By == "" && o.Versus == "" && o.Metric == "" {
+		s := summary.OfDifferences(all[0])
+		if hasMatrixFindings(s) && hasFactors(setupsOfVerdict(s, o.Brief)) {
+			return verdictOfMatrix(l, s, o.Brief), nil
+		}
+	}
+	return verdictOfSides(l, all[0], o)
+}
+
+const verdictQuestion = "How large are the differences?"
+
+// verdictOfSides draws judged differences.
+func verdictOfSides(l *conclusion.Workload, d *difference.Differences, o Options) (chart.Figure, error) {
+	requested, err := comparison.ParseMetrics(o.Metric)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	groups := shownCells(d, requested)
+	if o.Brief && o.drawn != nil {
+		groups = cellsOfSeries(d, groups, o.drawn.Series)
+	}
+	if len(groups) == 0 {
+		return chart.Figure{}, usererr.Errorf(ErrBy, "no two groups have a measurement in common: the runs also differ in %s; "+
+			"compare by that as well, or narrow the selection", strings.Join(d.Keys, ", "))
+	}
+	f := figure("", "compared with "+storename.Label(d.Label(0)), l)
+	for side := range d.Sides {
+		f.Series = append(f.Series, sideSeries(l, d, groups[0], side))
+	}
+	f.Series = inTypedOrder(d, f.Series)
+	var leading []difference.Compared
+	for _, cells := range groups {
+		f.Panels = append(f.Panels, sidesPanel(d, cells))
+		f.Tables = append(f.Tables, leadsTable(d, withLeads(d, cells)))
+		leading = append(leading, withLeads(d, cells)...)
+	}
+	f.Notes = intervalCaption(d, leading)
+	if slices.ContainsFunc(leading, differsFromBars) {
+		f.Notes = append(f.Notes, unlikeBars)
+	}
+	gaps := slices.DeleteFunc(slices.Clone(d.Gaps), func(g difference.Gap) bool { return g.Metric != d.Primary && !slices.Contains(requested, g.Metric) })
+	if len(gaps) > 0 {
+		g := gaps[0]
+		f.Missing = append(f.Missing, fmt.Sprintf("%s not compared, such as %s of %s: %s", format.Count(len(gaps), "result"), g.Metric, g.Name, g.Reason))
+	}
+	s := summary.OfDifferences(d)
+	claims := sideTitles(d, withLeads(d, groups[0]))
+	showsAll := len(groups[0]) == len(shownCells(d, nil)[0])
+	if showsAll && groups[0][0].Primary && metric.Of(d.Primary).Aggregation == metric.Worst { // anomalies seldom have a ratio
+		claims = []string{decidedHeadline(s)}
+	}
+	titleVerdict(&f, l, s, claims...)
+	addCaveats(&f, l, claim{lead: leadOfRankings(s), included: s.Findings.OfOneRun}, sideCaveats(d, append(requested, groups[0][0].Table.Name)...))
+	return f, nil
+}
+
+// withLeads returns those cells of one metric that get a lead.
+func withLeads(d *difference.Differences, cells []difference.Compared) []difference.Compared {
+	return slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return repeatsLead(d, cells, c) })
+}
+
+// repeatsLead reports whether a cell's throughput follows from a total among the cells.
+func repeatsLead(d *difference.Differences, cells []difference.Compared, c difference.Compared) bool {
+	return slices.ContainsFunc(cells, func(total difference.Compared) bool { return leadsFor(d, total, c) })
+}
+
+// leadsFor reports whether a total has the lead in place of an operation of its mix, whose shares are fixed. As in an
+// answer's table, that holds only between stores, and not for an import, which may come from separate clients.
+func leadsFor(d *difference.Differences, total, c difference.Compared) bool {
+	isTotal := total.Row.Op == "" && !total.Row.RepeatsOperation() && metric.Of(total.Table.Name).Additive
+	isShare := c.Row.Op != "" && c.Table == total.Table && c.Row.Phase == total.Row.Phase && c.Row.Group == total.Row.Group
+	return isTotal && isShare && slices.Index(d.By, "store") == 0 && !condition.HasImports(d.Workload.Runs)
+}
+
+// inTypedOrder rearranges one item for each side. The baseline stays the same, wherever it is drawn.
+func inTypedOrder[T any](d *difference.Differences, bySide []T) (sorted []T) {
+	typed := func(a, b *difference.Side) int { return compareTyped(d.By, a.Members()[0], b.Members()[0]) }
+	for _, side := range slices.SortedStableFunc(slices.Values(d.Sides[:len(bySide)]), typed) {
+		sorted = append(sorted, bySide[slices.Index(d.Sides, side)])
+	}
+	return sorted
+}
+
+// sideSeries gives a side the colour of its store, or one of its own if it has several stores.
+func sideSeries(l *conclusion.Workload, d *difference.Differences, cells []difference.Compared, side int) chart.Series {
+	var names []string
+	for _, c := range cells {
+		names = append(names, d.SeriesOf(c.Row, side)...)
+	}
+	var own []chart.Series
+	for i, s := range legend(l) {
+		if slices.Contains(names, l.Series[i].Name) {
+			own = append(own, s)
+		}
+	}
+	series := chart.Series{Words: []string{d.Label(side)}}
+	if len(own) == 0 || slices.ContainsFunc(own, func(s chart.Series) bool { return s.Store != own[0].Store }) {
+		series.Hue = side + 1
+		return series
+	}
+	series.Store = own[0].Store
+	if !slices.ContainsFunc(own, func(s chart.Series) bool { return s.Shade != own[0].Shade }) {
+		series.Shade = own[0].Shade
+	}
+	return series
+}
+
+// titleVerdict chooses the first claim that fits. A verdict that is not a pass replaces all claims.
+func titleVerdict(f *chart.Figure, l *conclusion.Workload, s *summary.Summary, claims ...string) {
+	if len(s.Invalid) > 0 {
+		claims = nil
+	}
+	if !mayConclude(l) {
+		claims = []string{l.Verdict.Headline}
+	}
+	f.Title = slideTitle(l, append(claims, verdictQuestion)...)
+	if !mayConclude(l) && f.Title == verdictQuestion && l.Verdict.Headline != "" {
+		f.Warnings = append(f.Warnings, l.Verdict.Headline)
+	}
+}
+
+// sideTitles returns the claims that hold for all cells of a metric, the best first.
+func sideTitles(d *difference.Differences, cells []difference.Compared) []string {
+	table := cells[0].Table
+	if slices.ContainsFunc(d.Gaps, func(g difference.Gap) bool { return g.Metric == table.Name }) {
+		return nil
+	}
+	equivalent := func(c difference.Compared) bool { return c.Outcome == finding.Equivalent && c.Incomparable() == "" }
+	if len(d.Sides) == 2 && len(slices.DeleteFunc(slices.Clone(cells), equivalent)) == 0 {
+		return []string{format.Capitalize(nounOf(table.Name)) + " is the same within " + format.Exact(100*d.Margin) + " %"}
+	}
+	leader, _ := aheadIn(cells[0])
+	var leads []finding.Ratio
+	for _, c := range cells {
+		side, lead := aheadIn(c)
+		if side != leader || !isDecided(c) || !lead.Known() {
+			return nil
+		}
+		leads = append(leads, lead)
+	}
+	name := storename.Label(d.Label(leader))
+	title := name + " leads in " + nounOf(table.Name)
+	if strings.ContainsAny(name, "0123456789") { // as in "3 nodes", which needs another verb and leaves no room for numbers
+		return []string{format.Capitalize(nounOf(table.Name)) + " is better with " + name}
+	}
+	if cells[0].Absolute != nil { // the test is in percentage points, so it supports no factor
+		return []string{title}
+	}
+	return []string{title + ", by " + formatLeadRange(leads), title}
+}
+
+// formatLeadRange gives both ends the precision of the lower, so that rounding cannot reverse them.
+func formatLeadRange(leads []finding.Ratio) string {
+	least := slices.MinFunc(leads, func(a, b finding.Ratio) int { return cmp.Compare(a.Value, b.Value) })
+	most := least
+	for _, lead := range leads {
+		most.Value = max(most.Value, lead.Value)
+	}
+	return strings.Join(slices.Compact([]string{least.Factor(), most.Factor()}), " to ")
+}
+
+// differsFromBars reports whether a lead is not the ratio of the two averages, as when a side lacks some rounds.
+func differsFromBars(c difference.Compared) bool {
+	if c.Absolute != nil {
+		return changeDiffersFromBars(c)
+	}
+	return !leadOf(c).Follows(c.Row.Cells[0].Estimate.Value, c.Estimate.Value, c.Table.Better)
+}
+
+func leadOf(c difference.Compared) finding.Ratio {
+	r := c.Ratio()
+	return finding.Ratio{Value: r.Value, Low: r.Low, High: r.High, Outcome: r.Outcome, Flaw: finding.Flaw(c.NoLead)}
+}
+
+// changeDiffersFromBars is like differsFromBars, for a change in percent or in percentage points.
+func changeDiffersFromBars(c difference.Compared) bool {
+	before := c.Row.Cells[0].Estimate.Value
+	var absolute *stats.Difference
+	if c.Absolute != nil {
+		absolute = &stats.Difference{Effect: c.Estimate.Value - before}
+	}
+	drawn, _ := finding.SignedChange(&stats.Difference{Effect: c.Estimate.Value/before - 1}, absolute)
+	printed, _ := finding.SignedChange(c.Difference, c.Absolute)
+	return c.NoLead == "" && drawn != "" && printed != drawn
+}
+
+func isDecided(c difference.Compared) bool {
+	return c.Verdict == difference.Better || c.Verdict == difference.Worse
+}
+
+// aheadIn returns the side that measured better, and its lead.
+func aheadIn(c difference.Compared) (side int, lead finding.Ratio) {
+	if c.Ratio().Value < 1 {
+		return c.Side, c.Ratio().Inverse()
+	}
+	return 0, c.Ratio()
+}
+
+// sideCaveats returns the caveats of a comparison of sides that concern a chart of the given metrics.
+func sideCaveats(d *difference.Differences, metrics ...string) []comparison.Caveat {
+	showsUsage := slices.ContainsFunc(metrics, func(name string) bool { return metric.Of(name).Group == metric.Resources })
+	return slices.DeleteFunc(slices.Clone(d.Caveats), func(c comparison.Caveat) bool {
+		return c.Code == warning.UsageUnknown.Code && !showsUsage
+	})
+}
+
+// shownCells returns the differences to draw, grouped by metric: first the primary metric,
+// then the requested metrics. If the primary metric has no differences, the first metric
+// with differences replaces it.
+func shownCells(d *difference.Differences, requested []string) (groups [][]difference.Compared) {
+	all := d.Compared()
+	if len(all) == 0 {
+		return nil
+	}
+	of := func(name string) []difference.Compared {
+		return slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool { return c.Table.Name != name || c.Row.RepeatsOperation() })
+	}
+	primary := slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool { return !c.Primary })
+	first := slices.DeleteFunc(slices.Clone(all), func(c difference.Compared) bool {
+		return !c.Primary && !slices.ContainsFunc(primary, func(share difference.Compared) bool { return leadsFor(d, c, share) })
+	})
+	if len(first) == 0 {
+		first = of(all[0].Table.Name)
+	}
+	for _, c := range first { // client groups can differ in their primary metric
+		if last := len(groups) - 1; last >= 0 && groups[last][0].Table == c.Table {
+			groups[last] = append(groups[last], c)
+		} else {
+			groups = append(groups, []difference.Compared{c})
+		}
+	}
+	for _, name := range requested {
+		shown := slices.ContainsFunc(first, func(c difference.Compared) bool { return c.Table.Name == name })
+		if cells := of(name); !shown && len(cells) > 0 {
+			groups = append(groups, cells)
+		}
+	}
+	return groups
+}
+
+// verdictName returns the more specific of a cell's verdict and its outcome.
+func verdictName(c difference.Cell) string {
+	if c.Verdict == difference.Same {
+		return string(c.Outcome)
+	}
+	return string(c.Verdict)
+}
+
+// noIntervals starts the note of a verdict without intervals.
+const noIntervals = "no confidence intervals: "
+
+// intervalCaption gives the margin and the confidence levels of the intervals.
+func intervalCaption(d *difference.Differences, cells []difference.Compared) []string {
+	cells = slices.DeleteFunc(slices.Clone(cells), func(c difference.Compared) bool { return c.NoLead != "" })
+	if len(cells) == 0 { // each row says why
+		return nil
+	}
+	var levels []string
+	for _, c := range cells {
+		if level := format.Confidence(c.Confidence); cmp.Or(c.Absolute, c.Difference).Known() && !slices.Contains(levels, level) {
+			levels = append(levels, level)
+		}
+	}
+	if len(levels) == 0 {
+		if slices.ContainsFunc(cells, func(c difference.Compared) bool { return c.AtCeiling }) {
+			return []string{noIntervals + "a rate search ended at its ceiling"}
+		}
+		if slices.ContainsFunc(cells, func(c difference.Compared) bool { return c.Outcome != finding.NotTested }) {
+			return []string{noIntervals + "there are too few repeats"}
+		}
+		return []string{noIntervals + "the request rate is fixed, so throughput is not tested"}
+	}
+	return []string{
+		"the leads have " + strings.Join(levels, " or ") + " confidence intervals, corrected for the number of tests",
+		"equivalent means within " + format.Exact(100*d.Margin) + " %",
+	}
+}
+
+// sidesPanel has a row for each result of one metric, and a bar for each side.
+func sidesPanel(d *difference.Differences, cells []difference.Compared) chart.Panel {
+	table := cells[0].Table
+	panel := chart.Panel{YLabel: table.Label(), Set: table.Name, Y: chart.Scale{Unit: scaleOf(table.Unit).Unit}}
+	bars := chart.Bars{Estimates: make(chart.Estimates, len(d.Sides))}
+	leads := make([][]string, len(d.Sides))
+	for i, c := range cells {
+		if i == 0 || c.Row != cells[i-1].Row {
+			panel.Groups = append(panel.Groups, resultName(d, c))
+			for side, cell := range c.Row.Cells {
+				bars.Estimates[side] = append(bars.Estimates[side], cell.Estimate)
+				leads[side] = append(leads[side], "")
+			}
+		}
+		leads[c.Side][len(panel.Groups)-1] = format.If(!repeatsLead(d, cells, c), stateCell(c))
+	}
+	bars.Leads = leads[0] // the baseline has none
+	bars.Captions = leads
+	if len(d.Sides) == 2 {
+		bars.Leads = leads[1]
+		bars.Captions = nil
+	}
+	bars.Estimates = inTypedOrder(d, bars.Estimates)
+	bars.Captions = inTypedOrder(d, bars.Captions)
+	bars.LeadsTitle = "lead"
+	panel.Marks = []chart.Mark{bars}
+	return panel
+}
+
+// resultName names a difference by the keys that vary within sides, and its operation.
+func resultName(d *difference.Differences, c difference.Compared) string {
+	name := c.Row.Name
+	if name == "all" {
+		name = "all operations"
+	}
+	return joinWords(storename.Label(selection.Name(d.Keys, c.Row.Values)), name)
+}
+
+// stateCell gives a lead with its interval, and its verdict unless the lead already names the better side.
+func stateCell(c difference.Compared) string {
+	text, interval := c.Lead()
+	if interval != "" {
+		text += " (" + interval + ")"
+	}
+	switch {
+	case c.NoLead != "":
+		return text
+	case c.Verdict == difference.Different && c.Incomparable() != "":
+		return joinWords(text, c.Incomparable())
+	case c.Absolute == nil && isDecided(c):
+		return text
+	}
+	return joinWords(text, verdictName(*c.Cell))
+}
+
+// leadsTable lists the differences of a panel.
+func leadsTable(d *difference.Differences, cells []difference.Compared) chart.Values {
+	table := chart.Values{
+		Title:   nounOf(cells[0].Table.Name),
+		Words:   1,
+		Columns: []string{"result", "verdict", "compared with " + d.Label(0), "confidence interval"},
+	}
+	for _, c := range cells {
+		effect, interval := c.Lead()
+		name := joinWords(storename.Label(d.Label(c.Side)), resultName(d, c))
+		table.Rows = append(table.Rows, []string{name, verdictName(*c.Cell), effect, cmp.Or(interval, "–")})
+	}
+	return table
+}

@@ -1,0 +1,254 @@
+package plot
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// footer adds a workload's caveats to a figure that has its final title.
+func (k Kind) footer(f *chart.Figure, l *conclusion.Workload) {
+	k.footerOf(f, l, claimOf(*f))
+}
+
+// footerOf is like footer, for a title that makes the given claim.
+func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
+	title.ofFaults = k.drawsFaults()
+	var omitted []string
+	if k.omits != nil {
+		omitted = k.omits(l)
+	}
+	for _, c := range l.Caveats {
+		if k.isUnshown(*f, c) {
+			omitted = append(omitted, c.String())
+		}
+	}
+	isOmitted := func(line string) bool { return slices.Contains(omitted, line) }
+	addCaveats(f, l, title, slices.DeleteFunc(slices.Clone(l.Caveats), func(c comparison.Caveat) bool {
+		return isOmitted(c.String()) && !invalidates(c, l)
+	}))
+	f.Warnings = slices.DeleteFunc(f.Warnings, isOmitted)
+	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
+}
+
+func (k Kind) drawsFaults() bool { return k.Name == "outage" || k.Name == "recovery" }
+
+// addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
+func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []comparison.Caveat) {
+	var topics []topic
+	byTopic := map[topic][]comparison.Caveat{}
+	for _, c := range caveats {
+		line := c.String()
+		if slices.Contains(f.Warnings, line) || slices.Contains(f.Warnings, invalidResult+line) || slices.Contains(f.Caveats, line) {
+			continue
+		}
+		t := title.topicOf(c, l)
+		if byTopic[t] == nil {
+			topics = append(topics, t)
+		}
+		byTopic[t] = append(byTopic[t], c)
+	}
+	slices.SortStableFunc(topics, func(a, b topic) int { return cmp.Compare(a.concern, b.concern) })
+	var invalid []string
+	for _, t := range topics {
+		sentence := t.sentence(cmp.Or(title.drawn, l), byTopic[t])
+		for _, c := range byTopic[t] {
+			line := c.String()
+			switch {
+			case t.concern == ofInvalid:
+				line = invalidResult + line
+				invalid = appendOnce(invalid, line)
+			case t.concern < ofDoubt:
+				f.Warnings = appendOnce(f.Warnings, line)
+			default:
+				f.Caveats = appendOnce(f.Caveats, line)
+			}
+			setWording(f, line, sentence)
+		}
+	}
+	f.Warnings = slices.Concat(invalid, f.Warnings)
+}
+
+const invalidResult = "Invalid result: "
+
+// invalidates reports whether a caveat makes any result of the workload unusable.
+func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
+	return c.Severity == recordpkg.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == recordpkg.SeverityInvalid })
+	})
+}
+
+// isUnshown reports whether a caveat is about an outage, leases or a percentile that the figure does not show.
+func (k Kind) isUnshown(f chart.Figure, c comparison.Caveat) bool {
+	if c.Code == warning.LeasesNotMeasured.Code {
+		return k.drawsFaults()
+	}
+	if warning.UnequalPremise(c.Code) {
+		only := c.Strings["metric"]
+		return k.drawsFaults() || only != "" && !hasPanelOn(f, metric.Of(only).Label)
+	}
+	return isUnshownTail(f, c) || c.Code == warning.OutageIsTimeout.Code && k.noOutages
+}
+
+// isUnshownTail reports whether a caveat is about a percentile that the figure does not show.
+func isUnshownTail(f chart.Figure, c comparison.Caveat) bool {
+	return c.Code == warning.FewTailSamples.Code && !hasPanelOn(f, c.Strings["percentile"])
+}
+
+func hasPanelOn(f chart.Figure, label string) bool {
+	return slices.ContainsFunc(f.Panels, func(p chart.Panel) bool {
+		return strings.Contains(strings.ToLower(p.Title+p.YLabel+strings.Join(p.Groups, " ")), label)
+	})
+}
+
+// nameSubstitute returns the words that say what a series' value measures instead of a native operation, or "".
+func nameSubstitute(l *conclusion.Workload, s *comparison.Series, parts []comparison.Part) string {
+	var remarks []string
+	for _, c := range l.Caveats {
+		remark := warning.KindOf(c.Warning).Remark
+		affects := func(p comparison.Part) bool { return c.SeverityFor("", s.Name, p) != "" }
+		if s != nil && remark != "" && slices.ContainsFunc(parts, affects) {
+			remarks = appendOnce(remarks, remark)
+		}
+	}
+	return joinWords(remarks...)
+}
+
+// claim is what the title and the findings of a figure rest on.
+type claim struct {
+	series []string // nil for all
+	lead   float64  // see [warning.Threatens]
+	// included has the codes of the cautions whose effect lies within the confidence intervals that are shown.
+	included []string
+	drawn    *conclusion.Workload // has the series that are drawn; nil for all
+	ofFaults bool                 // the figure shows what faults did, so failed requests are expected
+}
+
+// describesValues is the claim of a title that states no comparison.
+var describesValues = claim{lead: math.Inf(1)}
+
+// severityOf returns the severity of a caveat for the claim's series, or "" if it affects none of them.
+func (cl claim) severityOf(c comparison.Caveat) (worst recordpkg.Severity) {
+	if cl.series == nil || len(c.Affects) == 0 {
+		return c.Severity
+	}
+	for _, name := range cl.series {
+		severity := c.SeverityFor("", name, comparison.Part{})
+		if warning.Weight(severity) > warning.Weight(worst) {
+			worst = severity
+		}
+	}
+	return worst
+}
+
+// claimOf returns the claim of a title that compares nothing, unless it says who meets a target.
+func claimOf(f chart.Figure) claim {
+	if slices.ContainsFunc(f.Panels, hasTarget) { // a target must hold in every run, so any disturbance counts
+		return claim{lead: 1}
+	}
+	return describesValues
+}
+
+func leadOfCases(cases []finding.Case) float64 {
+	lead := math.Inf(1)
+	for _, c := range cases {
+		for _, rival := range c.Rivals {
+			lead = min(lead, rival.Ratio.Low)
+		}
+	}
+	return lead
+}
+
+func leadOfRankings(s *summary.Summary) float64 {
+	lead := math.Inf(1)
+	for _, r := range s.Ranking {
+		for _, e := range r.Entries {
+			if e.Ratio != nil {
+				lead = min(lead, e.Ratio.Low)
+			}
+		}
+	}
+	return lead
+}
+
+// concern is what a caveat means for the drawn results. Those before ofDoubt are red.
+type concern int
+
+const (
+	ofInvalid concern = iota
+	ofVoided
+	ofLostRuns
+	ofUnequal
+	ofFailures
+	ofOverload
+	ofWarmUp
+	ofDoubt   // in the footer
+	ofNothing // only in the file's description
+)
+
+// concernByKind lists the cautions that a chart shows whatever its title claims.
+var concernByKind = map[*warning.Kind]concern{
+	warning.RunsLostNodes:           ofLostRuns,
+	warning.RunsOutOfMemory:         ofLostRuns,
+	warning.QuotasExceedCores:       ofDoubt,
+	warning.UnequalGuarantees:       ofUnequal,
+	warning.DifferentTransports:     ofUnequal,
+	warning.UnequalSessionTimeouts:  ofUnequal,
+	warning.UnequalLockStorage:      ofUnequal,
+	warning.MixedTLS:                ofUnequal,
+	warning.DurabilityContradicted:  ofUnequal,
+	warning.ReplicationContradicted: ofUnequal,
+	warning.OperationsFailed:        ofFailures,
+	warning.PhaseOverrun:            ofDoubt,
+	warning.RateNotReached:          ofOverload,
+	warning.ColdStore:               ofWarmUp,
+	warning.NotSteady:               ofWarmUp,
+	warning.StoreClimbing:           ofWarmUp,
+	warning.ThroughputRising:        ofWarmUp,
+	warning.WarmUpNotSteady:         ofWarmUp,
+	warning.UnequalEffects:          ofDoubt,
+	warning.SyncedReads:             ofDoubt,
+	warning.NativeLock:              ofDoubt,
+	warning.BuiltByDriver:           ofDoubt,
+	warning.RunsIncomplete:          ofDoubt,
+}
+
+func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
+	kind := warning.Lookup(c.Code)
+	own, listed := concernByKind[kind]
+	affected := affectedSeries(cmp.Or(cl.drawn, l), c)
+	included := slices.Contains(cl.included, c.Code)
+	switch {
+	case invalidates(c, l):
+		return ofInvalid
+	case c.Severity == recordpkg.SeverityInvalid && len(c.Affects) == 0:
+		return ofLostRuns
+	case len(condition.Voided(cmp.Or(cl.drawn, l).Runs, c)) > 0:
+		return ofVoided
+	case kind == warning.NotInterleaved && condition.OfOneImport(l.Runs):
+		return ofNothing
+	case own == ofFailures && (affected == nil || cl.ofFaults):
+		return ofDoubt
+	case own == ofWarmUp && included && !slices.ContainsFunc(affected, func(s *comparison.Series) bool { return s.Runs == 1 }):
+		return ofNothing
+	case listed && affected != nil:
+		return own
+	}
+	w := c.Warning
+	w.Severity = cl.severityOf(c)
+	if !listed && w.Severity != "" && !included && warning.Threatens(w, cl.lead) {
+		return ofDoubt
+	}
+	return ofNothing
+}

@@ -1,0 +1,271 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file words the caveats that a chart shows. warnings_placement.go decides which are red and which go into the footer.
+
+// fixedSentences words the caveats that need none of their values on a chart.
+var fixedSentences = map[*warning.Kind]string{
+	warning.NotInterleaved:  "The sides were measured separately.",
+	warning.ShortPhase:      "Some phases ran for under 1 s.",
+	warning.RunsIncomplete:  "Some runs are incomplete.",
+	warning.CleanupFailed:   "Some threads could not leave the queue of a lock.",
+	warning.OutageIsTimeout: "Some outages measure the operation timeout, not the store's recovery.",
+	warning.NoFailover:      "Some outages prove no failover, because the leader came back first.",
+}
+
+// topic identifies the caveats that share a sentence.
+type topic struct {
+	concern concern
+	code    string
+}
+
+func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
+	t := topic{cl.concernOf(c, l), c.Code}
+	if t.concern == ofWarmUp {
+		t.code = ""
+	}
+	if warning.UnequalPremise(c.Code) {
+		t.code = warning.UnequalGuarantees.Code
+	}
+	if warning.KindOf(c.Warning).Prominence == warning.Marked { // each explains its own remark
+		t.code += c.Message
+	}
+	return t
+}
+
+// affectedSeries returns the series for which some caveats are more than a note.
+func affectedSeries(l *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
+	names := map[string]bool{} // "" stands for all
+	for _, c := range caveats {
+		if len(c.Affects) == 0 && c.Severity != recordpkg.SeverityNote {
+			names[""] = true
+		}
+		for _, a := range c.Affects {
+			names[a.Series] = names[a.Series] || a.Severity != recordpkg.SeverityNote
+		}
+	}
+	for _, s := range l.Series {
+		if names[""] || names[s.Name] {
+			affected = append(affected, s)
+		}
+	}
+	return affected
+}
+
+// sentence words the caveats on a topic, or returns "" if the chart does not show them.
+func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat) string {
+	if t.concern == ofNothing {
+		return ""
+	}
+	worst := slices.MaxFunc(caveats, func(a, b comparison.Caveat) int { return warning.Compare(a.Warning, b.Warning) })
+	kind := warning.Lookup(worst.Code)
+	affected := affectedSeries(drawn, caveats...)
+	if kind == warning.OperationsFailed && affected == nil { // failures during a fault are only a note, however many
+		affected = failingSeries(drawn)
+	}
+	who := nameSeries(drawn, affected)
+	rename := storename.Of(drawn.Runs).Renamer()
+	message := rename(cmp.Or(worst.Message, worst.Text))
+	switch {
+	case t.concern == ofInvalid && kind == warning.OperationsFailed && affected != nil:
+		return invalidResult + describeFailures(drawn, affected)
+	case t.concern == ofInvalid:
+		return "Invalid result of " + who + ": " + message + "."
+	case t.concern == ofVoided:
+		return condition.StateVoided(condition.Voided(drawn.Runs, caveats[0]), message) + "."
+	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
+		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + rename(worst.Strings["first"]) + "."
+	case kind == warning.RunsLostNodes:
+		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
+	case t.code == warning.UnequalGuarantees.Code:
+		return "Not like for like: " + describeObstacles(drawn, caveats) + "."
+	case kind == warning.OperationsFailed && affected == nil:
+		return "Some requests failed."
+	case kind == warning.OperationsFailed:
+		return format.Capitalize(describeFailures(drawn, affected))
+	case t.concern == ofOverload:
+		return who + " " + warning.DidNotKeepUp + " with the rate."
+	case t.concern == ofWarmUp && slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return c.Code == warning.ColdStore.Code }):
+		return "Measured cold, or while still warming up: " + who + "."
+	case t.concern == ofWarmUp:
+		return "Still warming up: " + who + "."
+	case fixedSentences[kind] != "":
+		return fixedSentences[kind]
+	case warning.KindOf(worst.Warning).Predicate:
+		return withSubject(drawn, affected, message) + "."
+	case worst.Runs > 0 && len(affected) > 0 && len(affected) < len(drawn.Series):
+		return "For " + who + ": " + message + "."
+	case kind == nil || strings.HasPrefix(kind.Template, "{"): // it may begin with a store's name, which keeps its case
+		return message + "."
+	}
+	return asSentence(message)
+}
+
+// withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.
+func withSubject(l *conclusion.Workload, affected []*comparison.Series, message string) string {
+	if len(affected) == 0 { // it is only a note
+		affected = l.Series
+	}
+	return nameSeries(l, affected) + " " + message + format.If(len(affected) > 1, " (in the worst run)")
+}
+
+// describeFailures states the highest error rate among the operations of some series, and names only those that had it.
+func describeFailures(l *conclusion.Workload, series []*comparison.Series) string {
+	worst := highestErrorRate(series...)
+	isLower := func(s *comparison.Series) bool { return highestErrorRate(s).text != worst.text }
+	highest := slices.DeleteFunc(slices.Clone(series), isLower)
+	lower := slices.DeleteFunc(slices.Clone(series), func(s *comparison.Series) bool { return !isLower(s) })
+	text := "of the requests to " + nameSeries(l, highest) + ", " + cmp.Or(worst.text, "some failed")
+	if highestErrorRate(highest...).varies {
+		text += " in the worst case"
+	}
+	if len(lower) > 0 {
+		text += ", and a smaller share of those to " + nameSeries(l, lower)
+	}
+	return text + "."
+}
+
+// errorRate is the highest share of failed requests among some operations.
+type errorRate struct {
+	text   string // empty if no request failed
+	varies bool   // another operation has a lower share
+}
+
+func highestErrorRate(series ...*comparison.Series) (highest errorRate) {
+	var worst float64
+	rates := map[string]bool{}
+	for _, s := range series {
+		for _, o := range s.Operations {
+			own, _ := warning.StateFailed(o.Errors, o.Ops+o.Errors)
+			rates[own] = true
+			rate := float64(o.Errors) / float64(max(o.Ops+o.Errors, 1))
+			if rate > worst {
+				worst = rate
+				highest.text = own
+			}
+		}
+	}
+	highest.varies = len(rates) > 1
+	return highest
+}
+
+// describeObstacles says why the sides are not like for like. A premise comes first, because it decides the values.
+func describeObstacles(l *conclusion.Workload, caveats []comparison.Caveat) string {
+	var premises, guarantees []string
+	for _, c := range caveats {
+		if warning.UnequalPremise(c.Code) {
+			premises = append(premises, storename.Of(l.Runs).Renamer()(c.Message))
+		} else {
+			guarantees = []string{describeUnequal(l)}
+		}
+	}
+	return strings.Join(append(premises, guarantees...), "; ")
+}
+
+// describeUnequal names every side with the part of its guarantees in which the sides differ.
+func describeUnequal(l *conclusion.Workload) string {
+	writes, reads := map[string]bool{}, map[string]bool{}
+	var promises []string
+	series := map[string][]*comparison.Series{}
+	for _, s := range l.Series {
+		for _, row := range s.Rows {
+			promise := row.Run.Value("promise")
+			if !slices.Contains(series[promise], s) {
+				promises = appendOnce(promises, promise)
+				series[promise] = append(series[promise], s)
+			}
+			ofWrites, ofReads := row.Guarantees.PromiseParts()
+			writes[ofWrites] = true
+			reads[ofReads] = true
+		}
+	}
+	if len(promises) < 2 {
+		return "some guarantees of " + nameSeries(l, l.Series) + " are unknown"
+	}
+	var sides []string
+	for _, promise := range promises {
+		text := cmp.Or(promise, "unknown guarantees")
+		own := series[promise]
+		rows := own[0].Rows
+		row := rows[slices.IndexFunc(rows, func(r *comparison.Row) bool { return r.Run.Value("promise") == promise })]
+		ofWrites, ofReads := row.Guarantees.PromiseParts()
+		switch {
+		case len(reads) == 1 && len(writes) > 1:
+			text = ofWrites
+		case len(writes) == 1 && len(reads) > 1:
+			text = ofReads
+		}
+		sides = append(sides, text+" for "+nameSeries(l, own))
+	}
+	return strings.Join(sides, "; ")
+}
+
+// nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
+func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
+	const mostNamed = 4
+	if len(some) == 0 {
+		return "a setup that is not drawn"
+	}
+	choices := [][]string{nil}
+	var varying []string
+	for _, key := range l.Keys {
+		if key != "store" && selection.Varies(l.Runs, key) {
+			choices = append(choices, []string{key})
+			varying = append(varying, key)
+		}
+	}
+	setupOf := func(s *comparison.Series, keys []string) string {
+		var texts []string
+		for i, word := range words(l.Keys, s.Values) {
+			if slices.Contains(keys, l.Keys[i]) {
+				texts = append(texts, cmp.Or(word, "the default "+selection.Short(l.Keys[i])))
+			}
+		}
+		return joinWords(texts...)
+	}
+	names := storename.Of(l.Runs)
+	for _, keys := range append(choices, varying) {
+		var stores []string
+		setups := map[string][]string{}
+		for _, s := range some {
+			stores = appendOnce(stores, s.Store)
+			setups[s.Store] = appendOnce(setups[s.Store], setupOf(s, keys))
+		}
+		isMistaken := func(s *comparison.Series) bool {
+			return !slices.Contains(some, s) && slices.Contains(setups[s.Store], setupOf(s, keys))
+		}
+		var texts []string
+		named := 0
+		for _, store := range stores {
+			text := names.Name(store)
+			if keys != nil {
+				text += " with " + strings.Join(setups[store], " or ")
+			}
+			texts = append(texts, text)
+			named += len(setups[store])
+		}
+		if (keys == nil || named <= mostNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
+			return finding.List(texts)
+		}
+	}
+	var stores []string
+	for _, s := range some {
+		stores = appendOnce(stores, names.Name(s.Store))
+	}
+	return format.Count(len(some), "setup") + " of " + finding.List(stores)
+}

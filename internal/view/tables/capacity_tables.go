@@ -1,0 +1,83 @@
+package tables
+
+import (
+	"html/template"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+const OfCapacityTables = "Each value is the worst of the step's runs, and ✗ marks a missed target."
+
+// CapacityFindings returns the sentence and the details of each search.
+func CapacityFindings(all []*sizing.Capacity) (groups []Group) {
+	for _, c := range all {
+		groups = append(groups, Group{c.Sentence, c.Details})
+	}
+	return groups
+}
+
+// CapacityTables returns a table for each search that has runs, with a column for each step that ran.
+func CapacityTables(all []*sizing.Capacity) (tables []Named) {
+	for _, c := range all {
+		steps := slices.DeleteFunc(slices.Clone(c.Steps), func(s sizing.CapacityStep) bool { return len(s.Runs) == 0 })
+		if len(steps) == 0 {
+			continue
+		}
+		t := Table{Columns: []Column{{c.Param, false}, {"target", true}}}
+		results := []string{"result", ""}
+		for _, s := range steps {
+			var each []string
+			for _, r := range s.Runs {
+				each = append(each, string(r.Result))
+			}
+			t.Columns, results = append(t.Columns, Column{c.Size(s.Size), true}), append(results, strings.Join(each, ", "))
+		}
+		t.Rows = [][]string{results}
+		for _, m := range c.Measures {
+			row := []string{m.Name, m.FormatLimit()}
+			for _, s := range steps {
+				cell := "–"
+				if value, known := s.Worst(m); known {
+					cell = m.Format(value)
+				}
+				if s.Misses(m) {
+					cell = "✗ " + cell
+				}
+				row = append(row, cell)
+			}
+			t.Rows = append(t.Rows, row)
+		}
+		tables = append(tables, Named{Name: c.Name() + ", " + c.Workload, Table: t})
+	}
+	return tables
+}
+
+// CapacitySteps returns the steps of each search.
+func CapacitySteps(all []*sizing.Capacity) (doc document.Document) {
+	for _, t := range CapacityTables(all) {
+		doc.Add(document.Paragraph(t.Name+":"), t.Block())
+	}
+	if len(doc) > 0 {
+		doc.Add(document.Paragraph(OfCapacityTables))
+	}
+	return doc
+}
+
+// Named is a table with a caption, which may be empty.
+type Named struct {
+	Name string
+	Table
+	Folds bool // on narrow screens, stack each row's cells so that no column is hidden
+	// Show returns HTML to display instead of a cell's text, such as a link. If Show is nil or
+	// returns "", the text is displayed.
+	Show func(row, column int) template.HTML
+}
+
+// Group is a list of related notes with an optional heading.
+type Group struct {
+	Name  string
+	Notes []string
+}

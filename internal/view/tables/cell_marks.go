@@ -1,0 +1,99 @@
+package tables
+
+import (
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/model/warning"
+)
+
+// scoreMarks are the symbols that follow a cell's text. They carry the meaning in every
+// format, so that nothing depends on colour.
+var scoreMarks = []scoreMark{
+	{"★", "best", "significantly better than every comparable result",
+		func(c scorecard.Cell) bool { return c.Best && !c.Tied }},
+	{"≈", "tied", "equivalent to the best",
+		func(c scorecard.Cell) bool { return c.Tied && !c.Inconclusive }},
+	{"?", "inconclusive", "the runs do not show which is best",
+		func(c scorecard.Cell) bool { return c.Inconclusive }},
+	{"†", "not comparable", "guarantees, transport, session timeouts, lock storage or reserved memory differ, so it is ranked separately",
+		func(c scorecard.Cell) bool { return c.Incomparable != "" }},
+	{"!", "invalid", "do not use this number",
+		func(c scorecard.Cell) bool { return c.Invalid }},
+	{"✗", "failed", "the runs, their verification or the recovery failed",
+		func(c scorecard.Cell) bool { return c.State == scorecard.Failed }},
+}
+
+type scoreMark struct {
+	Symbol, Name, Meaning string
+	applies               func(scorecard.Cell) bool
+}
+
+// cells returns the cells of all rows.
+func (s Scorecard) cells() (all []scorecard.Cell) {
+	for _, r := range s.Rows {
+		all = append(all, r.Cells...)
+	}
+	return all
+}
+
+// singleRuns reports whether every number comes from one run, so that nothing can be ranked.
+func (s Scorecard) singleRuns() bool {
+	most := 0
+	for _, c := range s.cells() {
+		most = max(most, c.Estimate.N)
+	}
+	return most == 1
+}
+
+// Marks returns the marks that occur in the scorecard.
+func (s Scorecard) Marks() scoreMarkList {
+	cells, single := s.cells(), s.singleRuns()
+	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool {
+		// With single runs, every number is inconclusive, and the lead says so once.
+		return !slices.ContainsFunc(cells, m.applies) || single && m.Name == "inconclusive"
+	})
+	if s.Review != nil && len(marks) > 0 && marks[0].Name == "best" {
+		marks[0].Meaning = "clearly better than the other values in its row"
+	}
+	var codes []string
+	for _, c := range cells {
+		code := c.Caution
+		if kind := warning.Lookup(code); kind != nil && (s.Cautions || warning.UnlikeWork(code)) && !slices.Contains(codes, code) {
+			codes = append(codes, code)
+			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
+			symbol := Raised.Replace(strconv.Itoa(len(codes)))
+			marks = append(marks, scoreMark{symbol, code, effect, func(c scorecard.Cell) bool { return c.Caution == code }})
+		}
+	}
+	return marks
+}
+
+// Raised turns digits into superscripts.
+var Raised = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
+
+type scoreMarkList []scoreMark
+
+// Of returns the marks of a cell.
+func (l scoreMarkList) Of(c scorecard.Cell) scoreMarkList {
+	return slices.DeleteFunc(slices.Clone(l), func(m scoreMark) bool { return !m.applies(c) })
+}
+
+// Symbols returns the symbols, each after a space.
+func (l scoreMarkList) Symbols() (symbols string) {
+	for _, m := range l {
+		symbols += " " + m.Symbol
+	}
+	return symbols
+}
+
+// Legend explains the marks.
+func (l scoreMarkList) Legend() (entries []string) {
+	for _, m := range l {
+		entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
+	}
+	return entries
+}

@@ -1,0 +1,45 @@
+package tables
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// The notes on experiments are the user's own words, so they are added after the stores have been renamed.
+
+// leadingNotes is the number of notes in a short answer and below a page's title. A history may have hundreds.
+const leadingNotes = 3
+
+// NotedExperiments returns the newest experiments with a note that an answer uses, and the number of earlier ones.
+func NotedExperiments(c *conclusion.Comparison) (newest []int64, earlier int) {
+	if len(c.ExperimentNotes) == 0 {
+		return nil, 0
+	}
+	used := c.Experiments()
+	if c.Review != nil {
+		used = slices.Sorted(slices.Values(c.Review.Experiments))
+	} else if len(c.SelectedOf()) == 1 { // it may have no complete run
+		used = slices.Collect(maps.Keys(c.ExperimentNotes))
+	}
+	noted := slices.DeleteFunc(used, func(id int64) bool { return c.ExperimentNotes[id] == "" })
+	earlier = max(0, len(noted)-leadingNotes)
+	return noted[earlier:], earlier
+}
+
+func NoteLines(c *conclusion.Comparison, experiments []int64) (lines []string) {
+	for _, id := range experiments {
+		lines = append(lines, fmt.Sprintf("Note on experiment %d: %s", id, c.ExperimentNotes[id]))
+	}
+	return lines
+}
+
+func LiteralLines(lines []string) (block document.Compact) {
+	for _, line := range lines {
+		block = append(block, document.Literal(line))
+	}
+	return block
+}

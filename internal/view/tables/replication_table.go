@@ -1,0 +1,42 @@
+package tables
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// SetupsOf returns a summary's comparison of setups, which is empty if it makes another claim.
+func SetupsOf(s *summary.Summary) finding.Setups {
+	claim, _ := s.Findings.Claim.(finding.Setups)
+	return claim
+}
+
+// ReplicationTable returns the table of each store's results by cluster size, or none if the size does not vary.
+func ReplicationTable(s *summary.Summary) []Named {
+	claim := SetupsOf(s)
+	r := claim.Replication
+	if r == nil {
+		return nil
+	}
+	rounds := format.If(r.StateRounds() != "", ", in the same rounds")
+	t := Named{Name: "Cluster sizes with " + format.JoinNames(finding.Threads.Name(r.Threads), r.Settings) + rounds + format.If(r.ByCost, ". "+r.Explanation())}
+	t.Columns = []Column{{Name: "result"}, {Name: "store"}}
+	for _, nodes := range r.Nodes {
+		t.Columns = append(t.Columns, Column{finding.Nodes.Name(nodes), true})
+	}
+	for _, result := range r.Results {
+		name := result.Name()
+		for _, store := range claim.StoreNames.Sorted(claim.Stores) {
+			row := []string{name, claim.StoreNames.Name(store)}
+			for size := range r.Nodes {
+				row = append(row, result.Format(slices.Index(claim.Stores, store), size))
+			}
+			t.Rows = append(t.Rows, row)
+			name = ""
+		}
+	}
+	return []Named{t}
+}

@@ -1,0 +1,51 @@
+package tables
+
+import (
+	"strings"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// Sentence capitalizes the first letter.
+func Sentence(text string) string {
+	if text == "" || text[0] >= utf8.RuneSelf {
+		return text // leave a non-ASCII name unchanged
+	}
+	return strings.ToUpper(text[:1]) + text[1:]
+}
+
+const (
+	ExplanationTitle = "Changes in the servers"
+	NotProof         = "evidence, not proof"
+)
+
+// explanationHeading returns the title of an explanation. It names the side if there are
+// several.
+func explanationHeading(d *difference.Differences, x difference.Explanation) string {
+	if len(d.Explanations) == 1 {
+		return ExplanationTitle
+	}
+	return ExplanationTitle + " of " + x.Side
+}
+
+// Explanations returns the evidence about each side, if any.
+func Explanations(d *difference.Differences) (doc document.Document) {
+	for _, x := range d.Explanations {
+		title := explanationHeading(d, x)
+		if len(x.Evidence) == 0 {
+			doc.Add(document.Caption{Title: title, Rest: ": " + x.Note + "."})
+			continue
+		}
+		var evidence document.Numbered
+		for _, e := range x.Evidence {
+			evidence = append(evidence, e.String())
+		}
+		doc.Add(document.Caption{Title: title, Rest: " (" + NotProof + "):"}, evidence)
+		if x.Note != "" {
+			doc.Add(document.Paragraph(Sentence(x.Note) + "."))
+		}
+	}
+	return doc
+}

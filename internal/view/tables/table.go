@@ -1,0 +1,135 @@
+package tables
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+	"unicode/utf8"
+
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// Table is rows of text under named columns.
+type Table struct {
+	Columns []Column
+	Rows    [][]string
+}
+
+// Column is a column's name and alignment.
+type Column struct {
+	Name  string
+	Right bool // right-aligned, for numbers
+}
+
+// IntervalColumn holds the confidence intervals of the values in the column before it, and their marks.
+// Its name is not shown.
+var IntervalColumn = Column{Name: "(interval)"}
+
+// ShownColumns returns the columns with the headings that are shown.
+func (t Table) ShownColumns() []Column {
+	columns := slices.Clone(t.Columns)
+	for i, c := range columns {
+		if c == IntervalColumn {
+			columns[i].Name = ""
+		}
+	}
+	return columns
+}
+
+// Write prints the table for a terminal.
+func (t Table) Write(w io.Writer) error { return WriteText(w, t.Block()) }
+
+// WriteMarkdown prints the table as Markdown.
+func (t Table) WriteMarkdown(w io.Writer) error {
+	return document.Document{t.Block()}.Write(w, document.Markdown)
+}
+
+func (t Table) Block() document.Block { return t.KeyedBlock(1) }
+
+// KeyedBlock is like block, for a table whose rows are identified by its first columns.
+func (t Table) KeyedBlock(keys int) document.Block {
+	text := t.WithIntervalsJoined(true)
+	text.Keys = keys
+	return document.Alternative{Text: text, Markdown: t.WithIntervalsJoined(false)}
+}
+
+// whole returns a table that a terminal never cuts into pieces.
+func (t Table) whole() document.Table {
+	out := t.WithIntervalsJoined(true)
+	out.Keys = len(out.Columns)
+	out.NoRule = true
+	return out
+}
+
+func (t Table) withoutColumn(name string) Table {
+	i := slices.IndexFunc(t.Columns, func(c Column) bool { return c.Name == name })
+	rows := document.Map(t.Rows, func(row []string) []string { return slices.Concat(row[:i], row[i+1:]) })
+	return Table{slices.Concat(t.Columns[:i], t.Columns[i+1:]), rows}
+}
+
+// IsInterval reports whether a column is an [IntervalColumn] whose cells are shown as part of the
+// right-aligned values before it.
+func (t Table) IsInterval(column int) bool {
+	if column == 0 || t.Columns[column] != IntervalColumn || !t.Columns[column-1].Right {
+		return false
+	}
+	return slices.ContainsFunc(t.Rows, func(row []string) bool { return column < len(row) && row[column] != "" })
+}
+
+// WithIntervalsJoined moves each interval into the cell of its value, so that it cannot be read
+// as part of the next column. If `aligned` is set, padding keeps the values below one another.
+func (t Table) WithIntervalsJoined(aligned bool) document.Table {
+	out := document.Table{Rows: make([][]string, len(t.Rows))}
+	for i, c := range t.ShownColumns() {
+		isInterval, width := t.IsInterval(i), 0
+		if isInterval && aligned {
+			width = t.widthOf(i)
+			out.Columns[len(out.Columns)-1].Name += strings.Repeat(" ", 1+width)
+		}
+		if !isInterval {
+			out.Columns = append(out.Columns, document.Column(c))
+		}
+		for r, row := range t.Rows {
+			last := len(out.Rows[r]) - 1
+			switch {
+			case i >= len(row):
+			case !isInterval:
+				out.Rows[r] = append(out.Rows[r], row[i])
+			case aligned || row[i] != "":
+				out.Rows[r][last] += fmt.Sprintf(" %-*s", width, row[i])
+			}
+		}
+	}
+	return out
+}
+
+// widthOf returns the number of characters in a column's longest cell.
+func (t Table) widthOf(column int) (width int) {
+	for _, row := range t.Rows {
+		if column < len(row) {
+			width = max(width, utf8.RuneCountInString(row[column]))
+		}
+	}
+	return width
+}
+
+// Notes prints notes below a table, each prefixed with `sign`.
+func Notes(w io.Writer, sign string, notes []string) {
+	_ = WriteText(w, document.Bullets(sign, notes...)) // a note must not fail its command
+}
+
+func WriteText(w io.Writer, blocks ...document.Block) error {
+	return document.Document(blocks).Write(w, document.Text)
+}
+
+// estimateCells formats an estimate and its interval.
+func estimateCells(u metric.Unit, e stats.Estimate) []string {
+	value, interval := answer.Estimate(u, e)
+	return []string{value, interval}
+}
+
+func Nanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }

@@ -1,0 +1,106 @@
+package tables
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// Line returns the short form of a warning, with its severity and its code.
+func (n Note) Line() string {
+	worst := n.Caveats[0].Warning
+	worst.Text = shortened(n.Text(false))
+	return warning.Line(worst)
+}
+
+// Remedy returns the suggested remedy for the note's warning, preceded by a space, or "".
+func (n Note) Remedy() string {
+	if kind := warning.Lookup(n.Caveats[0].Code); kind != nil && kind.Remedy != "" {
+		return " " + kind.Remedy
+	}
+	return ""
+}
+
+// Note holds the caveats of one kind, the most severe first.
+type Note struct{ Caveats []comparison.Caveat }
+
+// Merged groups caveats by kind. The most severe note comes first.
+func Merged(caveats []comparison.Caveat) []Note {
+	caveats = slices.Clone(caveats)
+	slices.SortStableFunc(caveats, func(a, b comparison.Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
+	var notes []Note
+	known := map[string]int{}
+	for _, c := range caveats {
+		kind := c.Code
+		if kind == warning.Unclassified.Code || warning.KindOf(c.Warning).Prominence == warning.Marked {
+			kind += c.Message
+		}
+		if _, is := known[kind]; !is {
+			known[kind] = len(notes)
+			notes = append(notes, Note{})
+		}
+		notes[known[kind]].Caveats = append(notes[known[kind]].Caveats, c)
+	}
+	return notes
+}
+
+// Text describes the note's worst caveat briefly. For a run warning, it omits the list of
+// affected series.
+func (n Note) Text(nameWorkload bool) string {
+	worst := n.Caveats[0]
+	text := worst.Text
+	if worst.Runs > 0 {
+		text = worst.Message
+	}
+	if worst.Runs > 1 && worst.Numbers != nil {
+		where := ""
+		if nameWorkload && worst.Workload == "" {
+			where = " in all workloads"
+		}
+		text += " (in the worst run; " + format.Count(worst.Runs, "run") + " were affected" + where + ")"
+	} else if worst.Runs > 0 {
+		text += ", in " + format.Count(worst.Runs, "run")
+	}
+	same := false
+	similar := map[string]bool{}
+	for _, c := range n.Caveats[1:] {
+		if c.Message != worst.Message {
+			similar[c.Message] = true
+		} else if c.Workload != worst.Workload {
+			same = true
+		}
+	}
+	if nameWorkload && worst.Workload != "" && !same {
+		text = worst.Workload + ": " + text
+	}
+	if len(similar) > 0 {
+		text += " (and " + format.Count(len(similar), "similar warning") + ")"
+	}
+	return text
+}
+
+// shortened returns text as one line. It drops whole clauses from the end of a long text,
+// but never cuts the first clause or a parenthesis.
+func shortened(text string) string {
+	text = strings.Join(strings.Fields(text), " ")
+	const longestNote = 130
+	var end, depth, n int
+	for i, r := range text {
+		n++
+		if n > longestNote && end > 0 {
+			return text[:end]
+		}
+		switch {
+		case r == '(':
+			depth++
+		case r == ')':
+			depth--
+		case r == ';' && depth == 0:
+			end = i
+		}
+	}
+	return text
+}

@@ -1,0 +1,326 @@
+package terminal
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// builder makes the one answer of `run`, `report`, `compare` and every gate. It judges nothing.
+type builder struct {
+	Terminal
+	*conclusion.Comparison // has the workloads that get a section
+
+	selected *conclusion.Comparison    // has all workloads
+	asked    []*difference.Differences // nil unless the user chose the sides
+	scope    answer.Scope
+	targets  bool // the targets get their table
+	Rename   document.Renamer
+}
+
+func (t Terminal) BuilderOf(c *conclusion.Comparison, asked []*difference.Differences) *builder {
+	b := &builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, Rename: RenamerOf(c)}
+	if b.detailed() {
+		b.scope.Hidden = nil
+	}
+	shown := Without(c.Workloads, func(l *conclusion.Workload) bool {
+		return slices.Contains(b.scope.Hidden, l.Ref()) || asked != nil && b.askedOf(l) == nil && l.SearchVerdict() == nil
+	})
+	b.Comparison = c.With(shown)
+	return b
+}
+
+// detailed reports whether the answer has every workload, metric and warning.
+func (t Terminal) detailed() bool { return t.More == "" }
+
+func (b *builder) askedOf(l *conclusion.Workload) *difference.Differences {
+	for _, d := range b.asked {
+		if d.Workload == l.Workload {
+			return d
+		}
+	}
+	return nil
+}
+
+// Build returns the answer. Searches are other questions, so their own answers precede the verdict.
+func (b *builder) Build() (a answer.Answer) {
+	searches := b.setSearchesAside()
+	var grids []*Grid
+	for _, l := range b.Workloads {
+		g := b.GridOf(b.SubjectOf(l, b.askedOf(l)))
+		grids = append(grids, g)
+		a.Sections = append(a.Sections, b.Section(g))
+	}
+	a.Verdict = b.Rename.Document(searches, b.verdict(grids))
+	a.Alerts = b.Alerts(grids)
+	a.Appendix = b.Rename.Document(b.appendix(grids))
+	a.Omitted = b.omitted(grids)
+	a.Next = b.nextSteps(grids)
+	return a
+}
+
+func (b *builder) GridOf(s Subject) *Grid {
+	g := NewGrid(s, b.asked == nil || b.detailed())
+	g.Detailed = b.detailed()
+	return g
+}
+
+// verdict omits the lists of results that the tables have.
+func (b *builder) verdict(grids []*Grid) document.Block {
+	if !slices.ContainsFunc(grids, func(g *Grid) bool { return g.gate != nil }) {
+		return document.Document{VerdictWithNotes(b.Verdict), tables.ThresholdsBlock(b.Verdict)}
+	}
+	v := *b.Verdict
+	v.Regressions = nil
+	v.Suspects = nil
+	v.Ungated = nil
+	v.Gate = new(*v.Gate)
+	v.Gate.Checked = document.Map(v.Gate.Checked, func(c difference.Checked) difference.Checked {
+		if len(c.Exceeded) > 0 {
+			c.Exceeded = []string{format.Count(len(c.Exceeded), "result")}
+		}
+		return c
+	})
+	return document.Document{VerdictBlock(&v), tables.ThresholdsBlock(&v), document.Facts(v.Notes...)}
+}
+
+// Alerts reports a violated guarantee, unless it belongs to omitted experiments or the verdict has it.
+func (b *builder) Alerts(grids []*Grid) []answer.Note {
+	violated := b.scope.Violated
+	if len(grids) > 0 {
+		violated = Without(violated, func(id int64) bool {
+			return !slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(experimentsOf(g.Runs), id) })
+		})
+	}
+	where := finding.NameExperiments(violated)
+	switch {
+	case b.Verdict != nil && b.Verdict.Status == verdict.Violated:
+		return nil
+	case len(violated) > 0:
+	case b.scope.Violated == nil && verdict.CountAttempts(b.Comparison.Comparison, 0).Violated > 0:
+		where = format.Count(verdict.CountAttempts(b.Comparison.Comparison, 0).Violated, "run")
+	default:
+		return nil
+	}
+	return []answer.Note{{Text: "Verification failed in " + where + ": a store violated a guarantee.", Invalid: true}}
+}
+
+func (b *builder) Section(g *Grid) (s answer.Section) {
+	shown := g.shownRuns()
+	s.Heading = condition.Heading(shown)
+	s.Sides, s.Differs = g.differingSettings()
+	unlike := g.addWarnings(&s, shown, b.More)
+	s.Tables = g.tables(b.namedMetrics())
+	s.Alerts = append(s.Alerts, g.stateUnlike(unlike)...)
+	s.Warnings = Without(s.Warnings, g.explainsNoCell)
+	s.Finding = b.finding(g)
+	var facts []string
+	if !g.statesFinding() { // which has the anomalies
+		facts = StateAnomalies(g.Concluded)
+	}
+	facts = append(facts, format.If(g.Sides != nil && !g.compares, "The sides have no setup in common, so nothing is compared."))
+	for _, text := range Without(append(facts, condition.StateFailover(shown.Runs)), Is("")) {
+		s.Alerts = append(s.Alerts, answer.Note{Text: text})
+	}
+	for i := range s.Tables {
+		s.Tables[i] = g.inUserOrder(s.Tables[i])
+		s.Tables[i].Bars = b.Bars
+	}
+	s.Footer = g.footer(s.Tables, shown)
+	ofTables := *g // the appendix adds to g.shown
+	s.FooterOf = func(tables []answer.Table) string { return b.Rename.Note(ofTables.footer(tables, shown)) }
+	s.Headline = g.Ref() + ": " + strings.TrimSpace(g.Concluded.Targets+" "+WithoutContest(g.Workload, g.Concluded).Brief)
+	s.Appendix = b.Rename.Document(b.otherTables(g))
+	overTime := b.tablesOverTime(g.Whole)
+	if len(overTime) > 0 {
+		s = answer.Section{Alerts: s.Alerts, Warnings: s.Warnings, Further: s.Further, Headline: s.Headline}
+		s.Heading = format.If(len(b.Workloads) > 1, g.Ref())
+		s.Appendix = b.Rename.Document(changesDocument(b.Comparison, overTime))
+		s.Footer = Paragraph(g.describeChecks(), "add "+b.More+" to compare the single runs too")
+	}
+	renameNote := func(n answer.Note) answer.Note {
+		n.Text = b.Rename.Note(n.Text)
+		n.Mark = format.If(len(s.Tables) > 0, n.Mark)
+		return n
+	}
+	s.Alerts = document.Map(s.Alerts, renameNote)
+	s.Warnings = document.Map(s.Warnings, renameNote)
+	s.Finding = b.Rename.Each(s.Finding)
+	s.Footer = b.Rename.Note(s.Footer)
+	s.Headline = b.Rename.Text(s.Headline)
+	return s
+}
+
+// StateAnomalies also returns the summary's claim if the primary metric is itself an anomaly.
+func StateAnomalies(s *summary.Summary) (sentences []string) {
+	if s.Findings.Metric.Aggregation == metric.Worst && len(s.Sentences) > 0 {
+		sentences = []string{s.Sentences[0]}
+	}
+	return append(sentences, s.Findings.StateAnomalies()...)
+}
+
+func (t Terminal) namedMetrics() (figures []workload.Figure) {
+	for _, name := range Without(strings.Split(t.Metrics, ","), Is("")) {
+		figures = append(figures, workload.Figure(name))
+	}
+	return figures
+}
+
+// differingSettings returns what differs between the sides, except for what they were selected and named by.
+func (g *Grid) differingSettings() (sides []string, settings []answer.Setting) {
+	if g.Sides == nil {
+		return nil, nil
+	}
+	sides = g.Names
+	selects := func(key string) bool { return key == "store" || slices.Contains(g.Sides.By, key) }
+	if len(g.NamedBy) > 0 && !selects(g.NamedBy[0]) {
+		sides = selectionsOf(g.Sides)
+	}
+	if g.NamedBy == nil && g.Sides.HasLongNames() {
+		settings = []answer.Setting{{Name: "selection", Values: selectionsOf(g.Sides)}}
+	}
+	for _, r := range g.differs {
+		if !slices.Contains(g.NamedBy, r.Key) || !selects(r.Key) {
+			settings = append(settings, answer.Setting{Name: r.Name, Values: r.Values})
+		}
+	}
+	return sides, settings
+}
+
+// finding returns who meets the targets, the verdicts of the shown experiments, and the summary's sentences
+// without those on scaling.
+func (b *builder) finding(g *Grid) (sentences []string) {
+	if g.Concluded.Targets != "" && !slices.Contains(tables.TargetsInVerdict(b.Comparison), g.Concluded.Targets) {
+		sentences = append(sentences, g.Concluded.Targets)
+	}
+	shown := experimentsOf(g.Runs)
+	judged := Without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
+		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
+	})
+	for _, st := range g.Concluded.Findings.Statements() {
+		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
+		if g.statesFinding() && !isScaling {
+			sentences = append(sentences, st.Text)
+		}
+	}
+	rising := tables.SetupsOf(g.Concluded).StateRising()
+	if rising != "" && !g.statesFinding() { // it qualifies the values even without a leader
+		sentences = append(sentences, rising+".")
+	}
+	return append(sentences, (&summary.Summary{Experiments: judged}).OtherFindings()...)
+}
+
+// tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
+// control store or number more than two.
+func (b *builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
+	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
+		return nil
+	}
+	return Without(tables.OpeningTables(b.Comparison), func(t *overtime.Table) bool {
+		var covered []int64
+		for _, row := range t.Rows {
+			covered = append(covered, row.Experiment)
+		}
+		lacksSome := len(Without(experimentsOf(l.Selected().Runs), among(covered))) > 0
+		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(experimentsOf(l.Selected().Runs)) <= 2
+	})
+}
+
+// nextSteps returns the most urgent command: to finish the experiment, to settle the comparison, or to draw it.
+func (b *builder) nextSteps(grids []*Grid) (steps []answer.Command) {
+	var further []answer.Command
+	command := func(text, line string) answer.Command {
+		return answer.Command{Label: b.Rename.Text(text), Line: escape.ShellLine(line)}
+	}
+	// The advice with the most repeats also settles the other workloads of its experiment.
+	for _, g := range slices.SortedStableFunc(slices.Values(grids), func(x, y *Grid) int { return y.Concluded.RepeatsNeeded - x.Concluded.RepeatsNeeded }) {
+		s := g.Concluded
+		if g.Whole.Unfinished != nil {
+			return []answer.Command{command(g.Whole.Unfinished.Advice(), g.Whole.Unfinished.Command)}
+		}
+		isUseful := s.Command != "" || g.shown.tested || b.detailed()
+		if len(steps) == 0 && s.Advice() != "" && isUseful && g.Sides != nil && (g.isSummarized() || !ranksAxis(s)) {
+			steps = append(steps, command(s.Advice(), s.Command))
+			if !g.shown.tested && s.LikeForLike() && !s.Findings.MakesFair && !b.detailed() {
+				steps[0].Label = "For a verdict" + format.If(s.Findings.Lengthens, ", with longer phases") + ":"
+			}
+		}
+		for _, suggestion := range s.Suggestions {
+			if b.detailed() || suggestion.Command == s.Findings.MoreThreads {
+				further = append(further, command(suggestion.Text, suggestion.Command))
+			}
+		}
+	}
+	steps = slices.Compact(append(steps, further...))
+	if len(steps) == 0 && b.Plot != "" && len(grids) == 1 && grids[0].isWorthDrawing() {
+		steps = append(steps, answer.Command{Label: "To draw it:", Line: b.Plot})
+	}
+	return steps
+}
+
+// isWorthDrawing reports whether the asked sides could be compared, or else there are several series or a fault.
+func (g *Grid) isWorthDrawing() bool {
+	return g.compares || g.Asked == nil && len(g.Series)+len(g.faults) > 1
+}
+
+// This file prints the tables that say what changed between experiments.
+
+// changesDocument returns the list of changes for some tables of a comparison.
+func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc document.Document) {
+	measured := Without(tables, (*overtime.Table).OfSizings)
+	if len(measured) > 0 {
+		list := ChangesIn(c.OverTimeHistory, measured...)
+		doc.Add(document.Paragraph(list.Headline+"."), list.document())
+		doc.Add(optionalList(answer.RankFindings, "", list.Notes(measured...)), document.Paragraph(list.Footer()))
+	}
+	return append(doc, sizingsDocument(tables))
+}
+
+// sizingsDocument returns the sentences and the verdicts of those tables that have sizings.
+func sizingsDocument(all []*overtime.Table) (doc document.Document) {
+	for _, t := range Without(all, func(t *overtime.Table) bool { return !t.OfSizings() }) {
+		sentences := document.Sentences(slices.Clone(t.Sentences))
+		sentences[0] = format.If(len(all) > 1, t.Title()+": ") + sentences[0]
+		table := document.Compact{tables.SizingsOverTime(t).KeyedBlock(2), document.Paragraph(tables.OverTimeCaption(t) + ".")}
+		doc.Add(optional(answer.RankHeadline, sentences), optionalTable(answer.RankMainTable, table))
+		doc.Add(optional(answer.RankFindings, document.Facts(t.Limits...)))
+	}
+	return doc
+}
+
+// ranksAxis reports whether the sides of a summary are the steps of a sweep.
+func ranksAxis(s *summary.Summary) bool {
+	return s.Differences != nil && slices.ContainsFunc(s.Differences.By, condition.IsAxis)
+}
+
+// WithoutContest returns a summary that names a sweep, instead of ranking its steps.
+func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary {
+	if !ranksAxis(s) || len(s.Differences.Workload.Faults) > 0 || tables.SetupsOf(s).All != nil && s.Findings.Decided() {
+		return s
+	}
+	found := *s.Findings
+	found.Concerns.Regressions = nil
+	stated := *s
+	stated.Sentences = Without([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, Is(""))
+	stated.Brief = strings.Join(stated.Sentences, " ")
+	stated.Ranking = nil
+	if l.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {
+		stated.RepeatsNeeded = 0
+		stated.Command = ""
+	}
+	return &stated
+}

@@ -1,0 +1,86 @@
+package terminal
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// This file adds the tables of other questions to an answer.
+
+// otherTables returns what follows the results of a workload: its targets, and the changes in its servers.
+func (b *builder) otherTables(g *Grid) (doc document.Document) {
+	if b.targets {
+		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return r.Workload != g.Whole.Ref() })))
+	}
+	if g.Asked != nil {
+		doc.Add(tables.Explanations(g.Asked))
+	}
+	if !b.detailed() {
+		return doc
+	}
+	doc.Add(tables.TablesDocument(slices.Concat(tables.ReplicationTable(g.Concluded), tables.WaitsTables(g.Concluded))))
+	if len(g.Whole.Runs) > len(g.Runs) {
+		doc.Add(document.Paragraph("All current results of "+g.Ref()+":"), resultsBlock(g.Whole))
+		stated := g.caveats(g.Series)
+		var further []string
+		for _, c := range g.Whole.Caveats {
+			if !slices.ContainsFunc(stated, func(other comparison.Caveat) bool { return other.Text == c.Text }) {
+				further = append(further, c.String())
+			}
+		}
+		doc.Add(document.Warnings(further...))
+	}
+	return append(doc, document.Sentences(Without(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), Is(""))))
+}
+
+// appendix returns the scorecard, and the targets and warnings that no section has.
+func (b *builder) appendix(grids []*Grid) (doc document.Document) {
+	if b.targets {
+		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
+	}
+	if b.asked == nil && len(grids) > 1 {
+		card := b.Scorecard()
+		if card != nil {
+			card.Caveats = nil // the sections have them
+			doc.Add(optional(answer.RankBackground, tables.Scorecard{Scorecard: card}.Document()))
+		}
+	}
+	warnings := b.WarningsOfNoSection()
+	if !b.detailed() || len(grids) == 0 {
+		return append(doc, document.Warnings(tables.ShortList(warnings)...))
+	}
+	var compared []*difference.Differences
+	for _, g := range grids {
+		if g.shown.tested {
+			compared = append(compared, g.Sides)
+		}
+	}
+	facts := slices.Concat([]string{format.If(compared != nil, tables.Judged(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
+	overTime := Without(tables.OpeningTables(b.Comparison), (*overtime.Table).OfSizings)
+	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(Without(facts, Is("")), warnings))
+}
+
+func (b *builder) WarningsOfNoSection() []string {
+	var warnings []string
+	for _, c := range b.Caveats {
+		ofNoSection := c.Workload == "" && c.Runs == 0 || len(b.selected.Workloads) == 0 && b.LeftOut != ""
+		lacksSide := c.Code == warning.WorkloadNotCompared.Code && b.hasResults(c.Strings["workload"]) // which the omissions say
+		if ofNoSection && (!lacksSide || b.detailed() || len(b.scope.Hidden) == 0) {
+			warnings = append(warnings, c.String())
+		}
+	}
+	return warnings
+}
+
+func (b *builder) hasResults(ref string) bool {
+	return slices.ContainsFunc(b.selected.Workloads, func(l *conclusion.Workload) bool { return l.Ref() == ref })
+}

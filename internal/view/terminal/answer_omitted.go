@@ -1,0 +1,171 @@
+package terminal
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file accounts for the selected results that an answer does not show.
+
+// omitted names the runs, setups and workloads without a row, and whatever is wrong with them.
+func (b *builder) omitted(grids []*Grid) (sentences []string) {
+	var parts, workloads, missing []string
+	found := doubts{}
+	var left, used []*comparison.Run
+	unshared := 0
+	for _, l := range b.selected.Workloads {
+		i := slices.IndexFunc(grids, func(g *Grid) bool { return g.Whole == l })
+		switch {
+		case i >= 0 && len(b.tablesOverTime(l)) > 0: // the list of changes covers all runs
+			used = append(used, grids[i].Runs...)
+			found.add(l, grids[i].omittedRuns(), experimentsOf(grids[i].Runs))
+		case i >= 0:
+			rest := grids[i].omittedRuns()
+			left = append(left, rest...)
+			used = append(used, grids[i].Runs...)
+			unshared += grids[i].unshared
+			found.add(l, rest, experimentsOf(grids[i].Runs))
+		case l.SearchVerdict() == nil || slices.Contains(b.scope.Hidden, l.Ref()):
+			workloads = append(workloads, l.Ref())
+			named := len(found[missedTarget])
+			found.add(l, l.Selected().Runs, nil)
+			missed := func(r comparison.TargetResult) bool {
+				return r.Workload == l.Ref() && r.Result == targetcheck.Fail
+			}
+			if len(found[missedTarget]) == named && slices.ContainsFunc(b.selected.Targets, missed) { // no verdict names the experiment
+				missing = append(missing, l.Ref())
+			}
+		}
+	}
+	if len(left) > 0 {
+		stores := Without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
+		runs := finding.ExperimentRuns{Experiments: inOwnArchive(experimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(experimentsOf(used)))
+		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(NamesIn(b.selected).Each(stores))))
+	}
+	if unshared > 0 {
+		parts = append(parts, format.Count(unshared, "setup")+" that only one side has")
+	}
+	const mostNamed = 3
+	if len(workloads) > mostNamed {
+		workloads = []string{format.Count(len(workloads), "other workload")}
+	}
+	parts = Without(append(parts, finding.List(workloads)), Is(""))
+	if len(grids) > 0 {
+		found[ViolatedGuarantee] = Without(b.scope.Violated, among(experimentsOf(used)))
+	}
+	if len(parts) > 0 {
+		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+format.If(!b.detailed(), " ("+b.More+")")+".")
+	}
+	if found.String() != "" {
+		sentences = append(sentences, "Of the omitted results, "+found.String()+".")
+	}
+	if len(missing) > 0 {
+		sentences = append(sentences, "A target was missed in "+finding.List(missing)+".")
+	}
+	if slices.ContainsFunc(grids, b.changedOverTime) {
+		sentences = append(sentences, "The results changed over time: see `benchctl history`.")
+	}
+	return append(sentences, finding.OmittedSearches(b.OmittedSearches)...)
+}
+
+func among[T comparable](all []T) func(T) bool {
+	return func(one T) bool { return slices.Contains(all, one) }
+}
+
+func inOwnArchive(ids []int64) []int64 {
+	return slices.Compact(slices.Sorted(slices.Values(document.Map(ids, func(id int64) int64 { return id % runchoice.BaselineOffset }))))
+}
+
+// omittedRuns returns the selected runs of the workload that the grid does not have.
+func (g *Grid) omittedRuns() []*comparison.Run {
+	used := make(map[int64]bool, len(g.Runs))
+	for _, r := range g.Runs {
+		used[r.ID] = true
+	}
+	return Without(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })
+}
+
+// doubts holds the omitted experiments by what is wrong with them.
+type doubts map[string][]int64
+
+// The doubts, the most serious first.
+const (
+	ViolatedGuarantee = "violated a guarantee"
+	regressed         = "regressed"
+	HadInvalid        = "had invalid results"
+	missedTarget      = "missed a target"
+	wasNotJudged      = "got no clear verdict"
+	HadOtherLeader    = "ran later and had another leader"
+	HadFailures       = "had failed requests"
+)
+
+func (d doubts) String() string {
+	var clauses []string
+	for _, doubt := range []string{ViolatedGuarantee, regressed, HadInvalid, missedTarget, wasNotJudged, HadOtherLeader, HadFailures} {
+		if len(d[doubt]) > 0 {
+			clauses = append(clauses, finding.NameExperiments(inOwnArchive(d[doubt]))+" "+doubt)
+		}
+	}
+	return strings.Join(clauses, "; ")
+}
+
+// add notes what is wrong with the omitted runs of a workload, or contradicts its shown experiments.
+func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []int64) {
+	isOmitted := sync.OnceValue(func() map[*comparison.Run]bool {
+		all := make(map[*comparison.Run]bool, len(omitted))
+		for _, r := range omitted {
+			all[r] = l.SearchVerdict() == nil // a search overloads stores on purpose
+		}
+		return all
+	})
+	for _, r := range l.Selected().Rows {
+		switch {
+		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
+		case r.IsInvalid():
+			d[HadInvalid] = append(d[HadInvalid], r.Experiment)
+		case r.Errors > 0 && len(r.Faults) == 0:
+			d[HadFailures] = append(d[HadFailures], r.Experiment)
+		}
+	}
+	byStatus := map[verdict.Status]string{
+		verdict.Violated:     ViolatedGuarantee,
+		verdict.Regression:   regressed,
+		verdict.TargetMissed: missedTarget,
+	}
+	s := l.Summarize()
+	for _, e := range s.Experiments {
+		switch {
+		case slices.Contains(shown, e.Experiment):
+		case e.Verdict != nil && e.Verdict.Status != verdict.Pass:
+			doubt := cmp.Or(byStatus[e.Verdict.Status], wasNotJudged)
+			d[doubt] = append(d[doubt], e.Experiment)
+		case len(shown) > 0 && e.Experiment > slices.Max(shown) && e.Findings.Reverses(s.Findings):
+			d[HadOtherLeader] = append(d[HadOtherLeader], e.Experiment)
+		}
+	}
+}
+
+// changedOverTime reports whether a grid's workload has a listed change that the answer does not show.
+func (b *builder) changedOverTime(g *Grid) bool {
+	changed := func(t *overtime.Table) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
+	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
+	splitsExperiments := len(g.Runs) == len(g.Whole.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
+	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.Whole)) > 0 {
+		return false
+	}
+	return g.Concluded.Findings.HasHistory || slices.ContainsFunc(tables.OpeningTables(b.Comparison), changed)
+}

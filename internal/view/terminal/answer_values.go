@@ -1,0 +1,147 @@
+package terminal
+
+import (
+	"cmp"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// This file looks up the values of a grid.
+
+// value returns one side's value. It is that of the judge if there is one, and else that of the series.
+func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
+	f := workload.Figure(m.Name)
+	series := at.setup.series[side]
+	v := answer.Value{Applies: appliesAt(at, m)}
+	judged := at.setup.judged[keyOf(m, at.Part)]
+	// A comparison of experiments can split a series, whose own values are then those of no side.
+	var own *comparison.Series
+	if len(series) == 1 && g.hasCells[series[0]] <= 1 {
+		own = series[0]
+	}
+	switch ranked := g.ranked(at, m); {
+	case ranked != nil && at.Op == "" && len(series) > 0:
+		v = answer.Value{Estimate: ranked.Estimates[g.storeOf(at, side)], Applies: true}
+	case !v.Applies:
+	case judged.Row != nil:
+		v.Estimate = judged.Row.Cells[side].Estimate
+	case len(series) == 0:
+	case m.Name == failedRequests.Name:
+		v.Instead = formatFailed(at, side, own)
+	case m.Name == runCount.Name:
+		v.Instead = format.Integer(series[0].Runs)
+	case f == workload.FigureOffered:
+		offered := series[0].Answer(f, at.Part)
+		v.Instead = format.If(offered.N > 0, format.Number(offered.Value))
+	case f == workload.FigurePerThread && (own == nil || at.Op == ""):
+		v.Estimate = divideByThreads(g.value(at, side, metric.Of(workload.FigureThroughput)).Estimate, series[0])
+		v.Applies = at.Group == ""
+	case own != nil:
+		v.Estimate = estimateOf(own, at.Part, m)
+	}
+	if v.Applies && len(series) > 0 {
+		g.explainValue(&v, series[0], at, m, own != nil)
+	}
+	return v
+}
+
+// appliesAt reports whether a line can have a metric. The total of a mix has no latency.
+func appliesAt(at position, m metric.Metric) bool {
+	switch f := workload.Figure(m.Name); {
+	case at.Part == MeanLine:
+		return false
+	case f == workload.FigureOffered:
+		return at.opensGroup
+	case m.Scope == metric.Phase:
+		return at.opensPhase
+	default:
+		return at.Op != "" || f == workload.FigureThroughput || f == workload.FigurePerThread
+	}
+}
+
+func estimateOf(s *comparison.Series, part comparison.Part, m metric.Metric) stats.Estimate {
+	f := cmp.Or(s.Fault(part), &comparison.Fault{})
+	switch m.Name {
+	case threadOutage.Name:
+		return f.OfThread
+	case usualGap.Name:
+		return f.Before
+	case timeLost.Name:
+		return f.LostTime
+	case doneAfter.Name:
+		return f.Done
+	case string(workload.FigureThroughput):
+		if part.Op != "" {
+			return cmp.Or(s.Operation(part), &comparison.Operation{}).Throughput
+		}
+	}
+	return s.Answer(workload.Figure(m.Name), part)
+}
+
+// formatFailed counts the failed requests of a side, or returns "" if it lacks the line. `own` may be nil.
+func formatFailed(at position, side int, own *comparison.Series) string {
+	var rows []*comparison.Row
+	judged := at.setup.judged[keyOf(metric.Of(workload.FigureThroughput), at.Part)]
+	if judged.Row != nil {
+		rows = judged.RowsOf(side)
+	} else if own != nil && own.Operation(at.Part) != nil {
+		rows = own.Operation(at.Part).Rows
+	}
+	return format.If(len(rows) > 0, format.Integer(countFailed(rows)))
+}
+
+func divideByThreads(total stats.Estimate, s *comparison.Series) stats.Estimate {
+	if total.N == 0 || s.Rows[0].Threads == 0 {
+		return stats.Estimate{}
+	}
+	threads := float64(s.Rows[0].Threads)
+	total.Value /= threads
+	total.Low /= threads
+	total.High /= threads
+	return total
+}
+
+// timeoutMark follows an outage that reflects the operation timeout rather than the store.
+const timeoutMark = " (timeout)"
+
+// explainValue adds what a bare number or a dash would hide. The value is `whole` if it covers all runs of its series.
+func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, m metric.Metric, whole bool) {
+	f := cmp.Or(s.Fault(at.Part), &comparison.Fault{})
+	unended := slices.ContainsFunc(f.All, func(one record.Fault) bool { return one.Unended && m.Actions != nil && m.AppliesTo(one) })
+	switch m.Name {
+	case string(workload.FigureRate):
+		v.Instead = format.If(v.N > 0 && v.Value == 0, "none")
+	case metric.Memory:
+		v.Remark = format.If(s.Rows[0].ReservedMemory() != "" && g.Sides == nil, "with "+s.Rows[0].ReservedMemory())
+	case string(workload.FigureOutage):
+		unended = f.Silent > 0
+		v.Remark = format.If(f.OutageIsTimeout, timeoutMark[1:])
+	case threadOutage.Name:
+		unended = f.Silent > 0 && whole
+		v.Remark = format.If(f.OfThreadIsTimeout && whole, timeoutMark[1:])
+	case string(workload.FigureRecovery):
+		v.Instead = format.If(v.N == 0 && f.NotBack > 0 && f.LostOps.N > 0, "not recovered")
+		v.Remark = format.If(f.RecoveryIsTimeout(), timeoutMark[1:])
+	case faultCount.Name:
+		v.Instead = format.If(whole && f.Faults > 0, format.Integer(f.Faults))
+	case leaderChanges.Name:
+		if whole && f.LeaderChanges != nil {
+			v.Instead = format.Integer(*f.LeaderChanges)
+		}
+	}
+	if v.N == 0 && unended {
+		v.Instead = "not over"
+	}
+	o := s.Operation(at.Part)
+	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {
+		v.Instead = tables.UnknownCell
+	}
+}

@@ -1,0 +1,244 @@
+package terminal
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// changeList prints the list of changes, as far as it concerns some lines of a history.
+type changeList struct {
+	*history.List
+	of       *historygate.History
+	detailed bool
+}
+
+// ChangesIn returns the list for some tables. The history is nil if all tables are about sizings.
+func ChangesIn(h *historygate.History, tables ...*overtime.Table) changeList {
+	h = cmp.Or(h, &historygate.History{})
+	inTables := func(l *history.Line) bool {
+		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
+	}
+	return changeList{List: h.List(inTables), of: h}
+}
+
+// document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
+func (y changeList) document() (doc document.Document) {
+	if y.Ignored != "" {
+		doc.Add(document.Warnings(y.Ignored + "."))
+	}
+	doc.Add(optionalTable(answer.RankFindings, columnsBlock(y.overview())))
+	for _, t := range y.tables() {
+		doc.Add(optionalTable(answer.RankMainTable, columnsBlock(t)))
+	}
+	for i := 0; y.detailed && i < len(y.Entries); i++ {
+		e := y.Entries[i]
+		if i > 0 || e.Claims[0].Total != nil {
+			levels := y.levels(e.Claims[0].Shifts, "change "+strconv.Itoa(e.Number), "before", "after")
+			doc.Add(document.Paragraph(e.Claims[0].Sentence+"."), columnsBlock(levels))
+		}
+		doc.Add(detailsOfChange(e.Change))
+	}
+	return doc
+}
+
+// command compares the levels in the headline's table, with the flags that the caller added to the first change's command.
+func (y changeList) command() string {
+	if len(y.Entries) == 0 {
+		return ""
+	}
+	own := y.of.CommandFor(y.Lead)
+	return format.If(own != "", own+y.Entries[0].Flags)
+}
+
+// detailsOfChange lists the effects of a change with their intervals, and the command that compares its runs.
+func detailsOfChange(c *history.Change) document.Block {
+	var effects []string
+	for _, e := range c.Effects {
+		effects = append(effects, e.Text)
+	}
+	return document.Compact{document.Bullets("  ·", effects...), document.Command(c.Command)}
+}
+
+func columnsBlock[R any](t *document.Columns[R]) document.Block {
+	if len(t.Rows) == 0 {
+		return nil
+	}
+	text := t.Text(func(R) string { return "" })
+	text.Keys = 2
+	return document.Alternative{Text: text, Markdown: t.Flat()}
+}
+
+// numberedClaim is a row of the overview. Only the first claim of a change has its number and suspect.
+// A further claim has a date if that differs from the one above, as when its workload got the same upgrade later.
+type numberedClaim struct {
+	history.Claim
+	number, since, recorded string
+}
+
+func (y changeList) dateOf(c history.Claim) string {
+	return y.of.ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
+}
+
+// overview has a row for each claim, unless the headline is the only one.
+func (y changeList) overview() *document.Columns[numberedClaim] {
+	var rows []numberedClaim
+	for _, e := range y.Entries {
+		s := e.Claims[0].Typical
+		first := numberedClaim{Claim: e.Claims[0], number: strconv.Itoa(e.Number), since: y.dateOf(e.Claims[0])}
+		if len(e.Events) > 0 {
+			first.recorded = e.Events[0].Label(s.Line.Series.Store)
+		}
+		rows = append(rows, first)
+		since := first.since
+		for _, c := range e.Claims[1:] {
+			own := y.dateOf(c)
+			rows = append(rows, numberedClaim{Claim: c, since: format.If(own != since, own)})
+			since = own
+		}
+	}
+	if len(rows) == 1 {
+		rows = nil
+	}
+	t := document.ColumnsOf(rows)
+	t.AddNumbers("#", func(c numberedClaim) string { return c.number })
+	t.AddNumbers("since", func(c numberedClaim) string { return c.since })
+	t.AddText("what", func(c numberedClaim) string { return c.What })
+	t.AddNumbers("setups", func(c numberedClaim) string { return c.Setups })
+	t.AddNumbers("change", func(c numberedClaim) string { return c.Largest })
+	t.AddNumbers("others", func(c numberedClaim) string { return c.Others })
+	t.AddText("recorded", func(c numberedClaim) string { return c.recorded })
+	return t
+}
+
+// tables returns the table of the headline. Without entries, it compares the first and newest results of each workload and metric.
+func (y changeList) tables() (tables []*document.Columns[levelsRow]) {
+	if len(y.Entries) > 0 {
+		title := "change " + strconv.Itoa(y.Entries[0].Number)
+		if y.Entries[0].Claims[0].Total != nil {
+			title = "in total"
+		}
+		return append(tables, y.levels(y.Lead.Shifts, title, "before", "after"))
+	}
+	for rest := y.Ends; len(rest) > 0; {
+		l := rest[0].Line
+		own := Without(rest, func(s *history.Shift) bool {
+			return s.Line.Series.Workload != l.Series.Workload || s.Line.Metric != l.Metric
+		})
+		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), l.Series.Workload), "first", "newest"))
+		rest = Without(rest, among(own))
+	}
+	return tables
+}
+
+// levels has a row for each setup and operation of some shifts of one metric, with the measured values on both sides.
+func (y changeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
+	var rows []levelsRow
+	var controls []*history.Shift
+	byLine := func(a, b *history.Shift) int { return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line) }
+	for _, s := range slices.SortedFunc(slices.Values(shifts), byLine) {
+		i := slices.IndexFunc(rows, func(r levelsRow) bool { return r.Series.Setup == s.Line.Series.Setup && r.Part == s.Line.Part })
+		if i < 0 || rows[i].shifts[s.Line.Series.Side] != nil {
+			i = len(rows)
+			rows = append(rows, levelsRow{s.Line, map[string]*history.Shift{}, map[string]*history.Shift{}})
+		}
+		rows[i].shifts[s.Line.Series.Side] = s
+		for _, moved := range y.of.Controls(s) {
+			controls = append(controls, moved)
+			rows[i].controls[moved.Line.Series.Side] = moved
+		}
+	}
+	m := rows[0].Metric
+	heading := answer.Heading(metric.Of(m.Name))
+	t := document.ColumnsOf(rows)
+	corner := "nodes ×\nthreads"
+	if title != "" {
+		corner = title + "\nnodes × threads"
+	}
+	t.AddText(corner, func(r levelsRow) string { return r.Series.Setup })
+	ofChange := shifts[0].Change != nil
+	values := heading
+	if ofChange { // it has one operation
+		values = overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: rows[0].Operation()})
+	} else {
+		t.AddText("op", levelsRow.Operation)
+	}
+	withP99 := m.Name != "p99" && (y.detailed || len(history.SidesOf(shifts)) == 1) // otherwise the lead would not fit
+	for _, side := range history.SidesOf(shifts) {
+		add := func(name string, cell func(*history.Shift) string) {
+			t.AddNumbers(name, func(r levelsRow) string {
+				if r.shifts[side] == nil {
+					return ""
+				}
+				return cell(r.shifts[side])
+			})
+		}
+		t.Span(side+" "+values, func() {
+			add(before, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).Before) })
+			add(after, func(s *history.Shift) string { return m.Unit.Format(s.In(s.Line).After) })
+			add("change", func(s *history.Shift) string { return s.In(s.Line).Signed() })
+			add("relative", func(s *history.Shift) string { return format.If(s.Line.Relative && s.Change != nil, s.Signed()) })
+		})
+		add("p99", func(s *history.Shift) string {
+			p99 := s.Along(s.Line.Series, "p99")
+			return format.If(withP99 && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
+		})
+	}
+	for _, side := range Without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
+		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
+	}
+	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
+	switch {
+	case !ofChange:
+		addLaterLead(t, "newest\nlead")
+	case namesRival && !y.detailed:
+		addLaterLead(t, "lead\nafter")
+	default:
+		addLeads(t)
+	}
+	return t
+}
+
+// levelsRow holds the movements in the setup and operation of a line, by side.
+type levelsRow struct {
+	*history.Line
+	shifts, controls map[string]*history.Shift
+}
+
+// Notes returns the doubts about the changes, the outliers, and the limits of some tables.
+func (y changeList) Notes(tables ...*overtime.Table) (notes []string) {
+	for i, e := range y.Entries {
+		own := Without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), Is(""))
+		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
+	}
+	notes = append(notes, format.If(y.Unusual != "", y.Unusual+"."))
+	if len(y.Entries) > 0 && len(y.Entries[0].Events) == 0 && len(y.of.Controls(y.Entries[0].Claims[0].Typical)) == 0 {
+		notes = append(notes, "No other store is a control, so a change may be the machine's.")
+	}
+	for _, t := range tables {
+		for _, limit := range t.Limits {
+			notes = append(notes, format.If(len(tables) > 1, t.Title()+": ")+limit)
+		}
+	}
+	return Without(notes, Is(""))
+}
+
+func (y changeList) Footer() string {
+	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
+	several := slices.ContainsFunc(y.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })
+	zones := format.Zones(y.of.From, y.of.Until)
+	return format.If(len(y.Entries) > 0, strings.ReplaceAll(y.Period, " "+zones, "")+" ("+zones+").") +
+		format.If(several, " The list has each change where it is largest.") +
+		format.If(recorded, " What was recorded is a suspect, and not a proven cause.")
+}

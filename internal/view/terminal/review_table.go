@@ -1,0 +1,137 @@
+package terminal
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// ReviewTable prints a review as the scorecard that it is.
+func ReviewTable(r *conclusion.Review) *tables.Scorecard {
+	printed := r.Scorecard
+	printed.Rows = condition.ReviewRows(r)
+	return &tables.Scorecard{Scorecard: &printed, Review: r}
+}
+
+// ReviewCells returns the lines of a review's table as a terminal shows them. The first has the names
+// of the columns. A line with one cell names the group of the next lines.
+func ReviewCells(r *conclusion.Review) (lines [][]string) {
+	s := ReviewTable(r)
+	names := []string{""}
+	for _, c := range s.Columns {
+		names = append(names, s.Names().Versioned(c.Name, c.Version))
+	}
+	lines = append(lines, names)
+	marks := s.Marks()
+	for i, row := range s.Rows {
+		if s.Starts(i) {
+			lines = append(lines, []string{row.Group})
+		}
+		cells := []string{row.Name}
+		for _, c := range row.Cells {
+			cells = append(cells, strings.TrimSpace(c.Text+marks.Of(c).Symbols()+" "+c.Lead))
+		}
+		lines = append(lines, cells)
+	}
+	return lines
+}
+
+// ReviewDocument returns the table and its notes.
+func ReviewDocument(s tables.Scorecard) document.Document {
+	lines := ReviewCells(s.Review)
+	text := document.Table{Titles: map[int]string{}}
+	markdown := document.GroupedTable{Columns: lines[0][1:]}
+	for _, name := range lines[0] {
+		text.Columns = append(text.Columns, document.Column{Name: name})
+	}
+	group := ""
+	for _, cells := range lines[1:] {
+		if len(cells) == 1 {
+			group = cells[0]
+			text.Titles[len(text.Rows)] = group
+			continue
+		}
+		text.Rows = append(text.Rows, slices.Concat([]string{"  " + cells[0]}, cells[1:]))
+		row := document.GroupedRow{Group: group, Name: cells[0]}
+		for _, cell := range cells[1:] {
+			row.Cells = append(row.Cells, document.Cell{Span: document.Span{Text: cell}})
+		}
+		markdown.Rows = append(markdown.Rows, row)
+	}
+	table := optionalTable(answer.RankMainTable, document.Alternative{Text: text, Markdown: markdown})
+	conditions, others := s.ReviewNotes()
+	notes := document.Optional{
+		Rank:  answer.RankFurtherFindings,
+		Full:  document.Paragraph(strings.Join(others, " ")),
+		Short: document.Sentences(s.Marks().Legend()),
+	}
+	doc := document.Document{table, document.Facts(conditions...), notes}
+	for _, next := range tables.NextAfter(s.Review) {
+		doc.Add(document.Compact{document.Paragraph(next.Text), document.Command(escape.ShellLine(next.Command))})
+	}
+	return doc
+}
+
+// StateLeftOut names the selected experiments that a review does not show, or returns "".
+func StateLeftOut(r *conclusion.Review) string {
+	const most = 4
+	var commands []string
+	for _, id := range r.LeftOut[:min(len(r.LeftOut), most)] {
+		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
+	}
+	if len(commands) == 0 {
+		return ""
+	}
+	text := "The table leaves out " + format.Count(len(r.LeftOut), "other experiment") + ": see " + strings.Join(commands, ", ")
+	return text + format.If(len(r.LeftOut) > most, ", and `benchctl experiments` for the rest") + "."
+}
+
+// LeadsReview reports whether a verdict precedes the review, because no row has it.
+func LeadsReview(v *verdict.Verdict, r *conclusion.Review) bool {
+	return v != nil && v.Sizing == nil && (r.Listed || !slices.Contains(r.LeftOut, v.Experiment))
+}
+
+// EndsInReview reports whether the newest result of a table over time is one of a review's.
+func EndsInReview(t *overtime.Table, r *conclusion.Review) bool {
+	return slices.Contains(r.Experiments, t.Newest().Experiment)
+}
+
+// review returns the review, which replaces the experiments' own answers, or precedes them in the full output.
+func (t Terminal) review(c *conclusion.Comparison) document.Block {
+	r := c.Review
+	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
+	failover := document.Paragraph(condition.StateFailoverOfReview(r))
+	opening := document.Compact{document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
+	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(*ReviewTable(r)), document.Paragraph(StateLeftOut(r))}
+	doc = RenamerOfReview(r).Document(doc...)
+	if t.More == "" {
+		return doc
+	}
+	if r.Unfinished != nil {
+		doc.Add(tables.SuggestionsDocument([]summary.Suggestion{{Text: r.Unfinished.Advice(), Command: r.Unfinished.Command}}))
+	}
+	if LeadsReview(c.Verdict, r) {
+		doc = append(RenamerOf(c).Document(VerdictWithNotes(c.Verdict)), doc...)
+	}
+	for _, table := range tables.OpeningTables(c) {
+		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(format.If(table.Changed() && EndsInReview(table, r), table.Headline+"."))))
+	}
+	var commands []string
+	for _, id := range r.Experiments {
+		commands = append(commands, fmt.Sprintf("`benchctl report %d`", id))
+	}
+	others := len(r.LeftOut) > 0 || len(c.OverTime) > 0
+	details := "details: " + strings.Join(commands, ", ") + format.If(others, ", or add "+t.More+" for all experiments")
+	return append(doc, optional(answer.RankNextStep, document.Facts(details)))
+}

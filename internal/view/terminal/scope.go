@@ -1,0 +1,68 @@
+package terminal
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/view/answer"
+)
+
+// This file prepares the chosen runs for the printer of an answer. It chooses none: see [results.Result.Choose].
+
+// ScopeOf returns the scope of the answer to a query, after [results.Result.Lead].
+func ScopeOf(ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice) (s answer.Scope, _ error) {
+	if q.Baseline != nil || len(r.Workloads) == 0 {
+		return s, nil
+	}
+	violated, err := condition.ViolatedInReview(ctx, from)
+	s.Violated = []int64{}
+	if len(violated) > 0 && verdict.CountAttempts(r.Comparison.Comparison, 0).Violated > 0 {
+		selected := r.SelectedOf()
+		s.Violated = slices.DeleteFunc(slices.Sorted(maps.Keys(violated)), func(id int64) bool { return selected[id] == 0 })
+	}
+	s.Listed = choice.Listed || slices.Contains(q.By, "experiment")
+	for _, l := range r.Workloads {
+		c := candidateOf(choice, l)
+		if !c.Shown {
+			s.Hidden = append(s.Hidden, l.Ref())
+		} else if c.Basis == l && len(basis(l).Runs) < len(l.Runs) {
+			s.Whole = append(s.Whole, l.Ref())
+		}
+	}
+	return s, err
+}
+
+func candidateOf(choice results.Choice, l *conclusion.Workload) results.Candidate {
+	return choice.Candidates[slices.IndexFunc(choice.Candidates, func(c results.Candidate) bool { return c.Workload == l })]
+}
+
+// ReadShown reads the conditions of the runs that a scope shows.
+func ReadShown(ctx context.Context, from *archive.Archive, r *results.Result, s answer.Scope) (err error) {
+	var shown []*conclusion.Workload
+	for _, l := range r.Workloads {
+		if slices.Contains(s.Whole, l.Ref()) {
+			shown = append(shown, l)
+		} else if !slices.Contains(s.Hidden, l.Ref()) {
+			shown = append(shown, basis(l))
+		}
+	}
+	for _, l := range shown {
+		err = cmp.Or(err, condition.Read(ctx, from, l))
+	}
+	return err
+}
+
+// basis returns the part of a workload that its conclusion rests on.
+func basis(l *conclusion.Workload) *conclusion.Workload {
+	if l.Summary != nil && l.Summary.Differences != nil {
+		return l.Part(l.Summary.Differences.Workload)
+	}
+	return l.Basis()
+}

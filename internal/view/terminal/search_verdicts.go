@@ -1,0 +1,110 @@
+package terminal
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// A division separates a comparison's searches, which have their own verdicts, from the workloads whose
+// series are ranked.
+type division struct {
+	searched []*conclusion.Workload // their conclusion is the verdict of a search
+	Ranked   *conclusion.Comparison // all other workloads
+
+	// A report opens with the sizing experiments, even if it also compares two of them.
+	Sized   []SizedWorkload
+	Unsized *conclusion.Comparison // all other workloads, including those of capacity searches
+}
+
+// SizedWorkload is a workload with the verdict of the sizing experiment that it is about.
+type SizedWorkload struct {
+	*conclusion.Workload
+	Judged *verdict.Verdict
+}
+
+// Divide is the one place where this package finds the searches in a comparison.
+func Divide(c *conclusion.Comparison) (d division) {
+	d.searched, d.Ranked = c.SplitSearches()
+	sized, unsized := c.SplitSizing()
+	for _, l := range sized {
+		d.Sized = append(d.Sized, SizedWorkload{l, l.Sizings()[0]})
+	}
+	d.Unsized = unsized
+	return d
+}
+
+// setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
+// the builder. A sizing whose sides the user compares has no answer of its own.
+func (b *builder) setSearchesAside() (doc document.Document) {
+	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
+	doc.Add(sizingsDocument(Without(tables.OpeningTables(b.Comparison), ofOthers)))
+	d := Divide(b.Comparison)
+	if b.asked == nil && len(d.Sized) > 0 {
+		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
+		b.Comparison = d.Unsized
+		d = Divide(b.Comparison)
+	}
+	if len(d.searched) == 0 {
+		return doc
+	}
+	if d.Ranked.Verdict == nil {
+		doc.Add(VerdictWithNotes(b.Verdict))
+	}
+	doc.Add(b.searches(b.Comparison, d.searched))
+	if b.targets {
+		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(Without(b.Targets, among(d.Ranked.Targets)))))
+	}
+	b.Comparison = d.Ranked
+	return doc
+}
+
+// searches returns the verdicts of the workloads that are about a search, apart from the comparison's own
+// verdict, which precedes them. The full output adds the results of the steps, without ranking them.
+func (t Terminal) searches(c *conclusion.Comparison, searched []*conclusion.Workload) (doc document.Document) {
+	shown := map[int64]bool{}
+	for _, l := range searched {
+		v := l.SearchVerdict()
+		if !shown[v.Experiment] && v != c.Verdict {
+			doc.Add(searchSection(c, fmt.Sprintf("Experiment %d", v.Experiment), v))
+		}
+		if !shown[v.Experiment] && (t.More == "" || len(c.SelectedOf()) == 1) {
+			doc.Add(optionalTable(answer.RankTable, tables.CapacitySteps(v.Capacities)))
+		}
+		shown[v.Experiment] = true
+		doc.Add(optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l))))
+		if t.More == "" {
+			doc.Add(document.Heading(2, l.Ref()), resultsBlock(l))
+		}
+	}
+	if len(searched) < len(c.Workloads) {
+		doc.Add(document.Heading(2, "Other workloads"))
+	} else if t.More == "" {
+		doc.Add(document.Notes(slices.Concat(GuaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings)))
+	}
+	return doc
+}
+
+// searchSection lets the verdict of a search shrink if there are other workloads. The title may be empty.
+func searchSection(c *conclusion.Comparison, title string, v *verdict.Verdict) document.Block {
+	var heading document.Block
+	if title != "" {
+		heading = document.Heading(2, title)
+	}
+	if len(c.Workloads) == 1 {
+		return document.Document{heading, VerdictWithNotes(v)}
+	}
+	withoutTable := document.Document{VerdictBlock(v), document.Facts(v.Notes...)}
+	full := document.Document{heading, document.Optional{Rank: answer.RankMainTable, Full: VerdictWithNotes(v), Short: withoutTable}}
+	if v == c.Verdict {
+		return full
+	}
+	headline := document.Compact{heading, document.Sentences(v.Lines())}
+	return document.Optional{Rank: answer.RankMainTable, Full: full, Short: optional(answer.RankHeadline, headline)}
+}

@@ -1,0 +1,99 @@
+package terminal
+
+import (
+	"io"
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// experimentNotes returns the leading notes, or all notes in the full output.
+func (t Terminal) experimentNotes(c *conclusion.Comparison) document.Block {
+	if t.More == "" {
+		return tables.LiteralLines(tables.NoteLines(c, slices.Sorted(maps.Keys(c.ExperimentNotes))))
+	}
+	newest, earlier := tables.NotedExperiments(c)
+	lines := tables.NoteLines(c, newest)
+	if earlier > 0 {
+		lines = append(lines, "Add "+t.More+" for the notes on earlier experiments.")
+	}
+	return tables.LiteralLines(lines)
+}
+
+// Terminal prints the answer about some runs: the verdict, a section for each workload, and what was omitted.
+type Terminal struct {
+	// More names the option that shows every workload, metric and warning. If it is empty, the answer has them all.
+	More string
+	// Bars adds bars to the table of a sweep.
+	Bars bool
+	// Plot is a command that draws the results. The answer ends with it, unless another step is more urgent.
+	Plot string
+	// Metrics is a comma-separated list of further metrics to show. See [difference.Needs] for reading them.
+	Metrics string
+	// Scope chooses the results that the answer shows.
+	Scope answer.Scope
+}
+
+// Print prints the answer. Its sides are the stores, or else the settings that vary.
+func (t Terminal) Print(w io.Writer, c *conclusion.Comparison) error {
+	return t.document(c, nil, false).Write(w, document.Text)
+}
+
+// PrintWithTargets is like [Terminal.Print], and adds the table of [tables.PrintTargets].
+func (t Terminal) PrintWithTargets(w io.Writer, c *conclusion.Comparison) error {
+	return t.document(c, nil, true).Write(w, document.Text)
+}
+
+// PrintDecided prints the results of an experiment that ran until it was decided, followed by
+// its interim analyses.
+func (t Terminal) PrintDecided(w io.Writer, c *conclusion.Comparison, d *Decisions) error {
+	err := t.Print(w, c)
+	if err != nil {
+		return err
+	}
+	return d.Print(w)
+}
+
+// PrintDifferences is like [Terminal.Print], for the sides of judged differences.
+func (t Terminal) PrintDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
+	return t.document(c, all, false).Write(w, document.Text)
+}
+
+// MarkdownDifferences is like [Terminal.PrintDifferences] but prints Markdown, for example for a pull request. Without
+// differences, it has the sides and the targets of [Terminal.PrintWithTargets].
+func (t Terminal) MarkdownDifferences(w io.Writer, all []*difference.Differences, c *conclusion.Comparison) error {
+	return t.document(c, all, all == nil).Write(w, document.Markdown)
+}
+
+// document returns the answer, or the review that takes its place, and the user's notes on the experiments.
+func (t Terminal) document(c *conclusion.Comparison, asked []*difference.Differences, withTargets bool) (doc document.Document) {
+	c = tables.WithOneVerdict(c)
+	reviewed := c.Review != nil && asked == nil
+	if reviewed {
+		doc.Add(t.review(c))
+	}
+	if !reviewed || t.detailed() || t.Metrics != "" {
+		b := t.BuilderOf(c, asked)
+		b.targets = withTargets
+		doc.Add(b.Build().Document(), b.Rename.Document(tables.SincePrevious(c)))
+	}
+	return append(doc, t.shortenedNotice(), t.experimentNotes(c))
+}
+
+// shortenedNotice tells the reader how to see what a page had no room for.
+func (t Terminal) shortenedNotice() document.Block {
+	return document.IfShortened{Block: document.Paragraph("Shortened to fit the screen: add " + t.More + ", or select fewer runs.")}
+}
+
+func optional(rank int, block document.Block) document.Block {
+	return document.Optional{Rank: rank, Full: block}
+}
+
+func optionalTable(rank int, block document.Block) document.Block {
+	return document.Optional{Rank: rank, Full: block, Cut: true}
+}

@@ -1,0 +1,178 @@
+package workload
+
+import (
+	"slices"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/yamlfile"
+)
+
+// Answers lists a workload's primary metrics. They do not affect execution, so they are
+// not part of the workload's hash.
+type Answers struct {
+	Figures []Figure    `json:"figures"`          // metrics, in display order
+	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
+	Ops     []sample.Op `json:"ops,omitempty"`    // operations that they apply to; empty means all
+
+	Declared bool `json:"-"` // the definition lists them; otherwise they are defaults
+}
+
+// Figure is the name of a metric.
+type Figure string
+
+// The most common metrics. Any name in Figures is valid; docs/results/metrics.md describes them.
+const (
+	FigureRate       Figure = "rate"    // arrivals per second found by a rate search
+	FigureOffered    Figure = "offered" // arrivals per second
+	FigureThroughput Figure = "throughput"
+	FigurePerThread  Figure = "throughput-per-thread"
+	FigureP50        Figure = "p50"
+	FigureP90        Figure = "p90"
+	FigureP99        Figure = "p99"
+	FigureP999       Figure = "p999"
+	FigureMax        Figure = "max"
+
+	// Fault impact. internal/archive/recovery has the exact definitions.
+	FigureOutage   Figure = "outage"
+	FigureRecovery Figure = "recovery"
+)
+
+// Figures are the names of all metrics.
+var Figures = func() (names load.Words[Figure]) {
+	for _, m := range metric.All() {
+		names = append(names, Figure(m.Name))
+	}
+	return names
+}()
+
+// OfLatency reports whether the metric is a statistic of the latency of successful
+// operations.
+func (f Figure) OfLatency() bool { return metric.Of(f).Group == metric.Latency }
+
+// OfFaults reports whether the metric measures the impact of faults.
+func (f Figure) OfFaults() bool { return metric.Of(f).Scope == metric.Fault }
+
+// OfPhase reports whether the metric covers all operations of a phase together.
+func (f Figure) OfPhase() bool {
+	m := metric.Of(f)
+	return m.Scope == metric.Phase || m.Additive
+}
+
+// Has reports whether f is one of the primary metrics.
+func (a Answers) Has(f Figure) bool { return slices.Contains(a.Figures, f) }
+
+// Of reports whether the primary metrics apply to an operation in a phase.
+func (a Answers) Of(phase, op string) bool {
+	return (len(a.Phases) == 0 || slices.Contains(a.Phases, phase)) &&
+		(len(a.Ops) == 0 || slices.ContainsFunc(a.Ops, func(o sample.Op) bool { return o.String() == op }))
+}
+
+// Answers returns the primary metrics that the definition declares. If it declares none,
+// Answers uses the first entry of this list that applies to the workload: the rate found
+// by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
+// session expiry time; throughput per thread. For a workload that has groups and no
+// faults, the primary metrics are throughput and latency.
+func (d *Definition) Answers() Answers {
+	if len(d.answers.Figures) > 0 {
+		declared := d.answers
+		declared.Declared = true
+		return declared
+	}
+	measured := slices.DeleteFunc(slices.Clone(d.phases), func(p phaseDefinition) bool { return p.warmup })
+	having := func(has func(phaseDefinition) bool) (names []string) {
+		for _, p := range measured {
+			if has(p) {
+				names = append(names, p.name)
+			}
+		}
+		return names
+	}
+	given := func(field string) func(phaseDefinition) bool {
+		return func(p phaseDefinition) bool { return p.fields[field].given }
+	}
+	latency := []Figure{FigureP50, FigureP99, FigureP999}
+	if len(d.groups) > 0 && !slices.ContainsFunc(measured, func(p phaseDefinition) bool { return len(p.faults) > 0 }) {
+		return Answers{Figures: []Figure{FigureThroughput, FigureP99, FigureP50}}
+	}
+	if phases := having(given("until")); len(phases) > 0 {
+		return Answers{Figures: append([]Figure{FigureRate}, latency...), Phases: phases}
+	}
+	if phases := having(given("watchers")); len(phases) > 0 {
+		return Answers{Figures: []Figure{FigureP50, FigureP99, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpWatch}}
+	}
+	hasFaults := func(p phaseDefinition) bool { return len(p.faults) > 0 }
+	if phases := having(hasFaults); len(phases) > 0 {
+		return Answers{Figures: []Figure{FigureOutage, FigureRecovery, FigureThroughput, FigureP99}, Phases: phases}
+	}
+	if phases := having(given("rate")); len(phases) == len(measured) {
+		return Answers{Figures: append([]Figure{FigureOffered, FigureThroughput}, latency...)}
+	}
+	expires := func(p phaseDefinition) bool {
+		return slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == sample.OpExpire })
+	}
+	if phases := having(expires); len(phases) > 0 {
+		return Answers{Figures: []Figure{FigureP50, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpExpire}}
+	}
+	return Answers{Figures: []Figure{FigurePerThread}}
+}
+
+// readAnswers reads the "answers" mapping.
+func (p *reading) readAnswers(e yamlfile.Entry) {
+	entries := p.Fields(e.Value, "answers", "figures", "phases", "ops")
+	if _, ok := entries["figures"]; !ok {
+		p.Fail(e.At, "`answers` needs `figures`, a list of metrics such as [p50, p99]")
+	}
+	p.eachWord(entries, "figures", func(at place, word string) {
+		m, known := metric.Find(word)
+		if !known {
+			p.Fail(at, "answers: %q is not one of %s", word, Figures)
+		}
+		if p.answers.Has(Figure(m.Name)) { // already listed under an alias
+			p.Fail(at, "answers: `figures` lists %q twice", m.Name)
+		}
+		p.answers.Figures = append(p.answers.Figures, Figure(m.Name))
+	})
+	p.eachWord(entries, "phases", func(at place, word string) {
+		if !p.partial && !slices.ContainsFunc(p.phases, func(phase phaseDefinition) bool { return phase.name == word && !phase.warmup }) {
+			p.Fail(at, "answers: there is no measured phase %q", word)
+		}
+		p.answers.Phases = append(p.answers.Phases, word)
+	})
+	p.eachWord(entries, "ops", func(at place, word string) {
+		op, err := sample.ParseOp(word)
+		if err != nil {
+			p.Fail(at, "answers: %v", err)
+		}
+		p.answers.Ops = append(p.answers.Ops, op)
+	})
+	if p.partial {
+		return
+	}
+	searched := func(phase phaseDefinition) bool { return phase.fields["until"].given }
+	if p.answers.Has(FigureRate) && !slices.ContainsFunc(p.phases, searched) {
+		p.Report(e.At, "answers: the metric `rate` needs a phase with a rate search (`until`)")
+	}
+	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
+	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, hasFaults) {
+		p.Fail(e.At, "answers: metric %s needs a phase with faults", p.answers.Figures[i])
+	}
+}
+
+// eachWord calls the function `take` for each item of a list, and fails on duplicates.
+func (p *reading) eachWord(entries map[string]yamlfile.Entry, name string, take func(at place, word string)) {
+	seen := map[string]bool{}
+	p.Field(entries, name, func(e yamlfile.Entry) {
+		for _, item := range p.Items(e) {
+			p.Try(func() {
+				word := p.TextOf(item)
+				if seen[word] {
+					p.Fail(p.At(item.Value), "answers: `%s` lists %q twice", name, word)
+				}
+				seen[word] = true
+				take(p.At(item.Value), word)
+			})
+		}
+	})
+}

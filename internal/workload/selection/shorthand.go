@@ -1,0 +1,329 @@
+package selection
+
+import (
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/text/spelling"
+)
+
+// Shorthand expands the short forms that people type into terms that [Parse] accepts:
+//
+//	etcd nats       store:etcd,nats
+//	3               experiment:3
+//	last, previous  experiment:N, also as values of experiment and run
+//	yesterday       started:DATE, as do today and a date
+//	since:30d       since:TIMESTAMP
+//
+// The expansion keeps its meaning as time passes and the archive grows, so it can be recorded.
+// The functions are called only if a short form needs them.
+type Shorthand struct {
+	Now time.Time
+	// Newest returns the numbers of all experiments, or of at least the two newest runs, the
+	// newest first. The key is "experiment" or "run".
+	Newest func(key string) ([]int64, error)
+	// Values calls `take` with each run's values for the keys.
+	Values func(keys []string, take func(values []string)) error
+	// KeyedNumbers rejects a number, `last` and `previous` without a key. It is for commands
+	// in which mistaking a run for an experiment would do damage.
+	KeyedNumbers bool
+}
+
+// Expansion is a selection without short forms.
+type Expansion struct {
+	Text string
+	// Notes say which runs or experiments the relative words stood for.
+	Notes []string
+	// Lists holds the keys that got several values from words without a key.
+	Lists []string
+}
+
+// ShorthandError is the error for a word that has no meaning or several.
+type ShorthandError struct{ text string }
+
+func (e *ShorthandError) Error() string { return e.text }
+
+func shorthandErrorf(format string, args ...any) error {
+	return &ShorthandError{fmt.Sprintf(format, args...)}
+}
+
+const (
+	experimentKey = "experiment"
+	runKey        = "run"
+)
+
+// namedBy lists the keys whose values may be written alone. A word belongs to the first group
+// that has it, so the workload `lock` hides the operation, and a store hides a setup named after it.
+var namedBy = [][]string{{"store", "workload"}, {LabelPrefix + SetupLabel}, {"state", "op"}}
+
+// expander is the state of one expansion.
+type expander struct {
+	Shorthand
+	Expansion
+	scan   translation
+	names  map[string]map[string]bool // by key; nil until a name is looked up
+	newest map[string][]int64
+
+	resolved int           // counts the relative words that became numbers
+	baseline *baselineText // nil unless the selection applies to two archives
+}
+
+// Expand returns the selection with its short forms expanded. It leaves syntax errors to [Parse].
+func (s Shorthand) Expand(text string) (Expansion, error) { return s.expand(text, nil) }
+
+func (s Shorthand) expand(text string, baseline *baselineText) (Expansion, error) {
+	if limits.SelectionLength.Check(int64(len(text))) != nil {
+		return Expansion{Text: text}, nil
+	}
+	x := &expander{Shorthand: s, scan: translation{rest: text}, newest: map[string][]int64{}, baseline: baseline}
+	var out strings.Builder
+	open := "" // the key of the preceding term, if the next word may join its values
+	negated := false
+	for x.scan.rest != "" {
+		gap := x.skipSigns()
+		if strings.TrimSpace(gap) != "" {
+			open, negated = "", strings.HasSuffix(strings.TrimSpace(gap), "-")
+		}
+		before := x.scan.rest
+		key, values, keyed, ok := x.scanTerm()
+		written := before[:len(before)-len(x.scan.rest)]
+		if !ok {
+			out.WriteString(gap + before)
+			if baseline != nil {
+				baseline.add(gap, before, false)
+			}
+			break
+		}
+		resolved := x.resolved
+		term, err := written, error(nil)
+		switch {
+		case keyed:
+			term, err = x.expandValues(key, values, written)
+		case !isOperator(written):
+			key, term, err = x.expandWords(values, written)
+		}
+		if err != nil {
+			return Expansion{}, err
+		}
+		if keyed {
+			key = ""
+		}
+		joined := key != "" && key == open
+		if joined {
+			gap, term = ",", strings.TrimPrefix(term, key+":")
+		}
+		if key != "" && !negated && (joined || len(values) > 1) && !slices.Contains(x.Lists, key) {
+			x.Lists = append(x.Lists, key)
+		}
+		out.WriteString(gap + term)
+		if baseline != nil {
+			baseline.add(gap, term, x.resolved > resolved)
+		}
+		open = key
+		if negated {
+			open = ""
+		}
+		negated = written == "NOT"
+	}
+	x.Text = out.String()
+	return x.Expansion, nil
+}
+
+// skipSigns consumes and returns the spaces and signs before the next term.
+func (x *expander) skipSigns() string {
+	before := x.scan.rest
+	x.scan.rest = strings.TrimLeftFunc(before, func(r rune) bool { return unicode.IsSpace(r) || strings.ContainsRune("()-*", r) })
+	return before[:len(before)-len(x.scan.rest)]
+}
+
+// scanTerm consumes key:values or values alone. `ok` is false at the end and at a syntax error.
+func (x *expander) scanTerm() (key string, values []value, keyed, ok bool) {
+	before := x.scan.rest
+	key, _, err := x.scan.word(":,()")
+	if err != nil || key == "" {
+		return "", nil, false, false
+	}
+	if rest, found := strings.CutPrefix(x.scan.rest, ":"); found {
+		x.scan.rest = rest
+		values, err = x.scan.values(key)
+		return key, values, true, err == nil
+	}
+	x.scan.rest = before
+	values, err = x.scan.alternatives("")
+	return "", values, false, err == nil && !slices.ContainsFunc(values, func(v value) bool { return v.regexp })
+}
+
+// isOperator reports whether Parse reads a word as an operator, or as a mistaken one.
+func isOperator(word string) bool {
+	_, compares := cutComparison(word)
+	return compares || slices.Contains([]string{"AND", "OR", "NOT"}, strings.ToUpper(word))
+}
+
+// expandValues replaces the relative numbers and times in the values of a term.
+func (x *expander) expandValues(key string, values []value, written string) (string, error) {
+	changed := false
+	for i, v := range values {
+		if !v.plain {
+			continue
+		}
+		ends := strings.SplitN(v.text, "..", 2)
+		for j, end := range ends {
+			var err error
+			switch key {
+			case experimentKey, runKey:
+				ends[j], err = x.resolveNumber(key, end)
+			case Since, Until, Started:
+				ends[j], err = x.resolveTime(key, end, key != Started || len(ends) == 2)
+			}
+			if err != nil {
+				return "", err
+			}
+		}
+		values[i].text = strings.Join(ends, "..")
+		changed = changed || values[i].text != v.text
+	}
+	if !changed {
+		return written, nil
+	}
+	return formatTerm(key, values), nil
+}
+
+func (x *expander) note(text string) {
+	if !slices.Contains(x.Notes, text) {
+		x.Notes = append(x.Notes, text)
+	}
+}
+
+var numbersPattern = regexp.MustCompile(`^(\d+|last|latest|previous)(\.\.(\d+|last|latest|previous)?)?$`)
+
+// expandWords returns the key and the term for values that were written without a key.
+func (x *expander) expandWords(values []value, written string) (key, term string, err error) {
+	for _, v := range values {
+		own, err := x.keyOf(v)
+		if err != nil {
+			return "", "", err
+		}
+		if key != "" && own != key {
+			return "", "", shorthandErrorf("%q mixes values of %s and %s: separate them with a space", written, key, own)
+		}
+		key = own
+	}
+	term, err = x.expandValues(key, values, formatTerm(key, values))
+	return key, term, err
+}
+
+// keyOf returns the key that a word is a value of.
+func (x *expander) keyOf(v value) (string, error) {
+	if v.plain && numbersPattern.MatchString(v.text) {
+		return experimentKey, x.checkExperiment(v.text)
+	}
+	if err := x.readNames(); err != nil {
+		return "", err
+	}
+	var all []string
+	for _, group := range namedBy {
+		var found, terms []string
+		for _, key := range group {
+			name := v.text
+			if unversioned, _, versioned := cutVersion(key, name); versioned {
+				name = unversioned
+			}
+			if x.names[key][name] {
+				found, terms = append(found, key), append(terms, v.term(key))
+			}
+			for name := range x.names[key] {
+				all = append(all, name)
+			}
+		}
+		if len(found) > 1 {
+			return "", shorthandErrorf("%q is ambiguous: write %s", v.text, strings.Join(terms, " or "))
+		}
+		if len(found) == 1 {
+			return found[0], nil
+		}
+	}
+	if v.plain && timePattern.MatchString(v.text) {
+		return Started, nil
+	}
+	slices.Sort(all)
+	meant := ""
+	if name := spelling.Nearest(v.text, append(all, Last, "today", "yesterday")); name != "" {
+		meant = " (did you mean " + asWord(name) + "?)"
+	}
+	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; "+
+		"write key:value, such as nodes:3, and quote a value that contains a space, such as 'label.host:\"a b\"'", v.text, meant)
+}
+
+// asWord quotes a name that would not be read as one word.
+func asWord(name string) string {
+	if strings.ContainsAny(name, ` :,()"<>=!~`) {
+		return strconv.Quote(name)
+	}
+	return name
+}
+
+// checkExperiment checks that a word without a key can be read as an experiment or a range of them.
+func (x *expander) checkExperiment(word string) error {
+	_, relative := fromNewest[word]
+	switch {
+	case x.KeyedNumbers, x.baseline != nil && !relative:
+		return shorthandErrorf("%q is ambiguous here: write experiment:%[1]s or run:%[1]s", word)
+	case relative:
+		return x.checkNoCount(word)
+	}
+	if n, err := strconv.ParseInt(word, 10, 64); err == nil {
+		numbers, err := x.numbers(experimentKey)
+		if err != nil {
+			return err
+		}
+		if !slices.Contains(numbers, n) {
+			return x.missingExperiment(n)
+		}
+	}
+	return nil
+}
+
+// missingExperiment returns the error for a number that no experiment has. A run may have it.
+func (x *expander) missingExperiment(n int64) error {
+	number := strconv.FormatInt(n, 10)
+	isRun := false
+	err := x.Values([]string{runKey}, func(values []string) { isRun = isRun || values[0] == number })
+	if err != nil {
+		return err
+	}
+	if !isRun {
+		return shorthandErrorf("the archive has no experiment %d, and no run of that number", n)
+	}
+	return shorthandErrorf("the archive has no experiment %d: a number alone names an experiment, so write run:%[1]d for a run", n)
+}
+
+// readNames reads the values that may be written alone, in one pass over the runs.
+func (x *expander) readNames() error {
+	if x.names != nil {
+		return nil
+	}
+	x.names = map[string]map[string]bool{}
+	var archived []string
+	for _, key := range slices.Concat(namedBy...) {
+		x.names[key] = map[string]bool{}
+		for _, name := range ValuesOfKey(key) {
+			x.names[key][name] = true
+		}
+		if len(x.names[key]) == 0 {
+			archived = append(archived, key)
+		}
+	}
+	return x.Values(archived, func(values []string) {
+		for i, name := range values {
+			if names := x.names[archived[i]]; name != "" && !names[name] {
+				names[strings.Clone(name)] = true
+			}
+		}
+	})
+}

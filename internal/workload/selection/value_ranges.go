@@ -1,0 +1,80 @@
+package selection
+
+import (
+	"cmp"
+	"fmt"
+	"math"
+	"strconv"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// span is an inclusive range. One end may be unbounded.
+type span struct{ from, to quantity }
+
+// quantity is a number, duration or timestamp.
+type quantity struct {
+	unit unit
+	size float64
+	// wallClock marks a reading of the local clock, whose size is counted as if that clock showed UTC. It
+	// is no instant, because daylight saving time skips some readings, even midnight, and repeats others.
+	wallClock bool
+}
+
+// sizeLike returns the size of q in a form that can be compared with that of another quantity.
+func (q quantity) sizeLike(other quantity) float64 {
+	if q.wallClock || !other.wallClock {
+		return q.size
+	}
+	at := time.UnixMilli(int64(math.Round(1000 * q.size)))
+	_, offset := format.LocalTime(at).Zone()
+	return momentOf(at.Add(time.Duration(offset) * time.Second)).size
+}
+
+type unit int
+
+const (
+	none unit = iota // not a quantity
+	number
+	duration
+	moment // seconds since 1970
+)
+
+func (q quantity) known() bool { return q.unit != none }
+
+// quantityOf parses a number, a duration, a size or an RFC 3339 timestamp.
+func quantityOf(text string) quantity {
+	if n, err := strconv.ParseFloat(text, 64); err == nil {
+		return quantity{unit: number, size: n}
+	}
+	if d, err := time.ParseDuration(text); err == nil {
+		return quantity{unit: duration, size: d.Seconds()}
+	}
+	if bytes := dimension.Bytes(text); bytes > 0 {
+		return quantity{unit: number, size: float64(bytes)}
+	}
+	if at, err := time.Parse(time.RFC3339Nano, text); err == nil {
+		return momentOf(at)
+	}
+	return quantity{}
+}
+
+func momentOf(at time.Time) quantity {
+	return quantity{unit: moment, size: float64(at.UnixMilli()) / 1000}
+}
+
+func (s span) holds(value string) bool { return s.contains(quantityOf(value)) }
+
+func (s span) contains(q quantity) bool {
+	unit := cmp.Or(s.from.unit, s.to.unit)
+	return q.unit == unit && (!s.from.known() || q.sizeLike(s.from) >= s.from.size) && (!s.to.known() || q.sizeLike(s.to) <= s.to.size)
+}
+
+func (s span) ordered(key, text string) error {
+	if s.from.known() && s.to.known() && s.from.sizeLike(s.to) > s.to.sizeLike(s.from) {
+		return fmt.Errorf("range %s:%s ends before it begins: write the lower bound first", key, text)
+	}
+	return nil
+}

@@ -1,0 +1,61 @@
+package workload
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/text/input"
+)
+
+// Auto is the keyword for a warm-up that runs until performance is steady, used in place
+// of a duration. The form "auto:10s-2m" also sets the minimum and maximum duration.
+const Auto = "auto"
+
+// autoBounds are the minimum and the maximum of an automatic warm-up.
+type autoBounds struct{ least, most time.Duration }
+
+var defaultBounds = autoBounds{load.WarmUpLeast, load.WarmUpMost}
+
+func isAuto(text string) bool { return text == Auto || strings.HasPrefix(text, Auto+":") }
+
+func parseAuto(text string) (autoBounds, error) {
+	if text == Auto {
+		return defaultBounds, nil
+	}
+	from, to, _ := strings.Cut(strings.TrimPrefix(text, Auto+":"), "-")
+	least, errLeast := input.Duration(from)
+	most, errMost := input.Duration(to)
+	if errLeast != nil || errMost != nil || least <= 0 || most < least {
+		return autoBounds{}, fmt.Errorf("invalid automatic warm-up %q: want auto, or auto:MIN-MAX with 0 < MIN <= MAX, such as auto:10s-2m", text)
+	}
+	return autoBounds{least, most}, nil
+}
+
+func (a autoBounds) String() string {
+	if a == defaultBounds {
+		return Auto
+	}
+	return fmt.Sprintf("%s:%v-%v", Auto, a.least, a.most)
+}
+
+// turnedOff reports whether a phase is a warm-up of 0s.
+func (b *binder) turnedOff(p phaseDefinition) bool {
+	d, err := input.Duration(b.value(p.fields["for"]))
+	return p.warmup && err == nil && d == 0
+}
+
+// length binds the "for" field of a phase.
+func (b *binder) length(fs fields, phase *load.Phase) {
+	f := fs["for"]
+	if !isAuto(b.value(f)) {
+		phase.For = b.duration(fs, "for")
+		return
+	}
+	bounds, err := parseAuto(b.value(f))
+	if err != nil {
+		b.fail(f.place, "%s: %v", b.what("for", f), err)
+	}
+	phase.For, phase.Auto = b.limited("for", f, bounds.most), &load.Auto{Least: bounds.least}
+}
