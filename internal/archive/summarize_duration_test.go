@@ -3,6 +3,7 @@ package archive
 import (
 	"errors"
 	"math"
+	"slices"
 	"testing"
 	"time"
 
@@ -53,7 +54,7 @@ func TestAGroupsRateCoversItsOwnTime(t *testing.T) {
 			check := func(a *Archive) {
 				t.Helper()
 				account, err := a.Account(t.Context(), 1)
-				all := append(account.Summaries, account.GroupSummaries...)
+				all := slices.Concat(account.Summaries, account.GroupSummaries)
 				if err != nil || len(all) != len(want) {
 					t.Fatalf("got %v, %v", all, err)
 				}

@@ -86,7 +86,7 @@ func TestAValueThatAnOlderReleasePassedOnContinuesItsSeries(t *testing.T) {
 	c.run(0, nil, "history", "--json")
 	c.display()
 	c.searchFiles(c.archive)
-	if clear := c.run(0, nil, "sql", "--format", "csv", "select group_concat(id) as ids from runs where instr(setup, '-passed')"); clear != "ids\n1\n" {
-		t.Errorf("want the value only in the old run: %s", clear)
+	if ids := c.run(0, nil, "sql", "--format", "csv", "select group_concat(id) as ids from runs where instr(setup, '-passed')"); ids != "ids\n1\n" {
+		t.Errorf("want the value only in the old run: %s", ids)
 	}
 }

@@ -85,13 +85,14 @@ func TestHistoryCasesNightByNight(t *testing.T) {
 			for night := int64(8); night <= all[len(all)-1].Experiment; night++ {
 				soFar := slices.DeleteFunc(slices.Clone(all), func(r comparisontest.Record) bool { return r.Experiment > night })
 				h = comparisontest.HistoryOf(t, comparisontest.Measured(t, soFar), difference.Criteria{}, "p99>+20%")
-				if name == "old-spike-newest-2" && night == 11 { // the spike fails only its own night
+				switch {
+				case name == "old-spike-newest-2" && night == 11: // the spike fails only its own night
 					if h.Verdict.Status != verdict.Regression {
 						t.Errorf("the night of the spike has %s", h.Verdict)
 					}
-				} else if fails(h.Verdict) {
+				case fails(h.Verdict):
 					first = cmp.Or(first, night)
-				} else if first > 0 {
+				case first > 0:
 					t.Errorf("night %d passes, although night %d failed", night, first)
 				}
 			}

@@ -10,12 +10,13 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 func TestAQueryWithoutASelectionSelectsAllRuns(t *testing.T) {
-	content, err := os.ReadFile("../../internal/cli/testdata/compat/9202f77/archive.db")
+	content, err := os.ReadFile(testenv.Fixture("compat/9202f77/archive.db"))
 	check(t, err)
 	path := filepath.Join(t.TempDir(), "a.db")
 	check(t, os.WriteFile(path, content, 0o600))

@@ -113,7 +113,8 @@ func releaseByKey(ctx context.Context, data string) error {
 		return err
 	}
 	return release(ctx, id, func(segment *unix.SysvShmDesc) bool {
-		return int(segment.Perm.Cuid) == os.Geteuid() && segment.Segsz <= largestSegment && int64(segment.Ctime) >= version.ModTime().Unix()
+		created := int64(segment.Ctime) //nolint:unconvert // it has 32 bits on some platforms
+		return int(segment.Perm.Cuid) == os.Geteuid() && segment.Segsz <= largestSegment && created >= version.ModTime().Unix()
 	})
 }
 
