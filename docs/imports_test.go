@@ -140,15 +140,15 @@ func TestTheRuleOfLayers(t *testing.T) {
 func TestWhatIsNotLinked(t *testing.T) {
 	testenv.Slow(t)
 	for of, never := range map[string][]string{
-		"./plugins/...":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "internal/archive", module + "internal/deploy/launch", module + "internal/plan/experiment"},
-		"./core/driver":      {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "internal/model/load"},
-		"./internal/plan/experiment":  {"github.com/anishathalye/porcupine", "github.com/mattn/go-sqlite3", "github.com/hashicorp/go-plugin"},
-		"./internal/archive":     {"github.com/anishathalye/porcupine", "google.golang.org/grpc"},
-		"./internal/view/chart/...":   {"github.com/mattn/go-sqlite3", "google.golang.org/grpc"},
-		"./cmd/benchctl":     {module + "internal/loadgen/engine", module + "core/plugin", module + "core/driver/drivertest"},
-		"./internal/model/load":        {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
+		"./plugins/...":                 {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4", "github.com/mattn/go-sqlite3", module + "internal/archive", module + "internal/deploy/launch", module + "internal/plan/experiment"},
+		"./core/driver":                 {"google.golang.org/grpc", "github.com/hashicorp/go-plugin", "github.com/anishathalye/porcupine", module + "internal/model/load"},
+		"./internal/plan/experiment":    {"github.com/anishathalye/porcupine", "github.com/mattn/go-sqlite3", "github.com/hashicorp/go-plugin"},
+		"./internal/archive":            {"github.com/anishathalye/porcupine", "google.golang.org/grpc"},
+		"./internal/view/chart/...":     {"github.com/mattn/go-sqlite3", "google.golang.org/grpc"},
+		"./cmd/benchctl":                {module + "internal/loadgen/engine", module + "core/plugin", module + "core/driver/drivertest"},
+		"./internal/model/load":         {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
 		"./internal/deploy/conformance": {"testing"},
-		"./internal/loadgen/engine":      {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
+		"./internal/loadgen/engine":     {"github.com/goccy/go-yaml", "go.yaml.in/yaml/v4"},
 	} {
 		command := exec.Command("go", "list", "-deps", of)
 		command.Dir = ".."

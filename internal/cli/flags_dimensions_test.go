@@ -196,7 +196,7 @@ func TestDimensionsTellPlannedRunsApart(t *testing.T) {
 			t.Errorf("the plan's table is %v", rows)
 		}
 		first, second := record.Line{Dimensions: dimension.Values(setups[0])}, record.Line{Dimensions: dimension.Values(setups[1])}
-		different, equal := terminalpkg.Runs([]record.Line{first, second}), terminalpkg.Runs([]record.Line{first, first})
+		different, equal := terminalpkg.RunsTable([]record.Line{first, second}), terminalpkg.RunsTable([]record.Line{first, first})
 		if slices.Equal(different.Rows[0], different.Rows[1]) || len(different.Columns) != len(equal.Columns)+1 {
 			t.Errorf("the run list is %v", different)
 		}

@@ -85,7 +85,7 @@ func run(ctx context.Context, env cmdenv.Environment) int {
 	if err == nil {
 		err = a.Printed()
 	}
-	tables.Notes(a.Stderr, "·", a.OwnFiles.Notes())
+	tables.WriteNotes(a.Stderr, "·", a.OwnFiles.Notes())
 	if blocked := a.OwnFiles.Failure(); blocked != nil {
 		err = errors.Join(err, blocked)
 	}

@@ -111,7 +111,7 @@ func TestSizingOnModelledStores(t *testing.T) {
 		for failure, want := range outages {
 			o := c.WorstOutage(failure)
 			if c.Result == sizing.StepPass && (o == nil || (o.Duration-want).Abs() > want/10) {
-				t.Errorf("%s, when %s: the outage is %+v, want %v", c.Name(), sizing.Clause(failure), o, want)
+				t.Errorf("%s, when %s: the outage is %+v, want %v", c.Name(), sizing.DescribeFailure(failure), o, want)
 			}
 		}
 	}

@@ -45,7 +45,7 @@ func failoverFacts(names storename.Names, runs []*comparison.Run) (s Statement) 
 // describeTuning states an election timeout that is not the store's own default, because it decides the outage.
 func describeTuning(runs []*comparison.Run) string {
 	usual := published.UntunedElection(runs[0].Store)
-	timeouts := Distinct(runs, func(r *comparison.Run) string {
+	timeouts := distinct(runs, func(r *comparison.Run) string {
 		return format.If(r.Guarantees.FailureTimeout > 0, format.ExactDuration(r.Guarantees.FailureTimeout))
 	})
 	used := strings.Join(timeouts, " or ")

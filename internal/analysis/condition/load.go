@@ -127,7 +127,7 @@ func definedSize(definition *workload.Definition, runs []*comparison.Run) string
 		return ""
 	}
 	sizes := map[string]string{} // by parameters, because binding them is slow
-	return separately(Distinct(runs, func(r *comparison.Run) string {
+	return separately(distinct(runs, func(r *comparison.Run) string {
 		id := format.Pairs(r.Params)
 		size, known := sizes[id]
 		if known {

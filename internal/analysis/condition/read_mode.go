@@ -32,7 +32,7 @@ var readClauses = map[published.ReadPath]string{
 }
 
 func describeReads(runs []*comparison.Run) string {
-	modes := Distinct(runs, readModeOf)
+	modes := distinct(runs, readModeOf)
 	if len(modes) == 1 && readClauses[published.ReadPath(modes[0])] != "" {
 		return readClauses[published.ReadPath(modes[0])]
 	}
@@ -51,7 +51,7 @@ func describeReads(runs []*comparison.Run) string {
 
 // ReadMode returns an adjective such as "local " if it is known to hold for the reads of all runs.
 func ReadMode(runs []*comparison.Run) string {
-	modes := Distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
+	modes := distinct(runs, func(r *comparison.Run) string { return readModeOf(r) + " " })
 	if len(modes) != 1 || readModeOf(runs[0]) == driver.NotKnown {
 		return ""
 	}

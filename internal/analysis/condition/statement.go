@@ -258,8 +258,8 @@ func OfSource(r *conclusion.Review, source *conclusion.ReviewSource) Statement {
 	return Of(source.Shown, others...)
 }
 
-// Distinct returns the sorted values of some runs, except "".
-func Distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string {
+// distinct returns the sorted values of some runs, except "".
+func distinct(runs []*comparison.Run, of func(*comparison.Run) string) []string {
 	values := map[string]bool{}
 	for _, r := range runs {
 		values[of(r)] = true

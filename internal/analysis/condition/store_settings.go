@@ -37,7 +37,7 @@ func describeVersions(names storename.Names, runs []*comparison.Run) string {
 }
 
 func describeGuarantees(runs []*comparison.Run) string {
-	return separately(Distinct(runs, func(r *comparison.Run) string {
+	return separately(distinct(runs, func(r *comparison.Run) string {
 		return format.JoinNames(cmp.Or(r.Value("promise"), "unknown guarantees"), format.If(r.Guarantees.TLS, "over TLS"))
 	}))
 }
@@ -129,7 +129,7 @@ func describeSettings(runs []*comparison.Run, options []string, omittedKeys ...s
 	for _, key := range keys {
 		text := describeSetting(runs, key)
 		if key == selection.OptionPrefix+heapOption && !selection.Varies(runs, key) { // a JVM flag can override it
-			text = cmp.Or(separately(Distinct(runs, (*comparison.Run).ReservedMemory)), text)
+			text = cmp.Or(separately(distinct(runs, (*comparison.Run).ReservedMemory)), text)
 		}
 		settings = append(settings, text)
 	}
@@ -187,7 +187,7 @@ func shortSetting(name, value string) string {
 
 // describeMembers returns "" if all members vote, so that the node count says it all.
 func describeMembers(runs []*comparison.Run) string {
-	return separately(Distinct(runs, func(r *comparison.Run) string {
+	return separately(distinct(runs, func(r *comparison.Run) string {
 		others := testbed.NonVoters(r.Run, r.Guarantees)
 		return format.If(others != "", format.Count(r.Nodes, "voter")+" and "+others)
 	}))

@@ -121,7 +121,7 @@ func machinesOf(l *conclusion.Workload) []string {
 	for _, e := range l.Details.Environments {
 		byID[e.ID] = e
 	}
-	return Distinct(l.Runs, func(r *comparison.Run) string {
+	return distinct(l.Runs, func(r *comparison.Run) string {
 		e := byID[r.Environment]
 		return format.JoinNames(format.Machine(e.CPU, e.Cores, e.MemoryBytes), format.Limits(e.CPULimit, e.MemoryLimitBytes))
 	})

@@ -25,8 +25,8 @@ func Combined(sums []WeightedSum) (all WeightedSum) {
 	return all
 }
 
-// Sum adds up the known values of some rows. Error rates are weighted by their operations.
-func Sum(m comparison.Metric, rows []*comparison.Row) (s WeightedSum) {
+// SumOf adds up the known values of some rows. Error rates are weighted by their operations.
+func SumOf(m comparison.Metric, rows []*comparison.Row) (s WeightedSum) {
 	if m.Name == difference.ErrorRate {
 		f := difference.CountFailures(rows)
 		return WeightedSum{float64(f.Failed), float64(f.Total)}
@@ -38,7 +38,7 @@ func Sum(m comparison.Metric, rows []*comparison.Row) (s WeightedSum) {
 	return s
 }
 
-// Pool returns the evidence about the means of two sides.
-func Pool(t comparison.Threshold, m comparison.Metric, baseline, candidate WeightedSum) judge.Pooled {
+// PoolErrors returns the evidence about the means of two sides.
+func PoolErrors(t comparison.Threshold, m comparison.Metric, baseline, candidate WeightedSum) judge.Pooled {
 	return judge.Pooled{Limit: t.Limit(), Unit: m.Unit, Failures: m.Name == difference.ErrorRate, Baseline: baseline.mean(), Candidate: candidate.mean()}
 }

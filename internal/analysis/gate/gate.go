@@ -71,8 +71,8 @@ func (r Result) Decision() judge.Decision {
 	return d
 }
 
-// Name names the workload, the metric and the operation or phase of a result.
-func (r Result) Name() string { return r.Of.Workload.Name + ": " + r.Subject() }
+// name names the workload, the metric and the operation or phase of a result.
+func (r Result) name() string { return r.Of.Workload.Name + ": " + r.Subject() }
 
 // Suspect reports whether an inconclusive result has changed significantly towards its
 // threshold, so that only the size of the change is in doubt.
@@ -82,7 +82,7 @@ func (r Result) Suspect() bool {
 
 // String names a result and gives its change.
 func (r Result) String() string {
-	return fmt.Sprintf("%s changed by %s", r.Name(), r.change())
+	return fmt.Sprintf("%s changed by %s", r.name(), r.change())
 }
 
 // change formats the change with its interval, for a sentence.
@@ -243,7 +243,7 @@ func evidence(k difference.Criteria, t difference.ThresholdTest, c difference.Co
 	e.ClearLoss = difference.IsClearLoss(t.Threshold, c)
 	e.Invalid, e.SharedLoad = c.InvalidWarnings()
 	if m := c.Table.Metric; CountsRareEvents(m) {
-		e.Pooled = []judge.Pooled{Pool(t.Threshold, m, Sum(m, c.RowsOf(0)), Sum(m, c.RowsOf(c.Side)))}
+		e.Pooled = []judge.Pooled{PoolErrors(t.Threshold, m, SumOf(m, c.RowsOf(0)), SumOf(m, c.RowsOf(c.Side)))}
 	}
 	if n := c.CountWithoutRow(c.Side); n > 0 && c.CountWithoutRow(0) == 0 { // otherwise the operation is just rare
 		e.Missing = "it was not measured in " + format.Count(n, "run") + " of " + c.Of.Sides[c.Side].Name

@@ -153,20 +153,20 @@ func (t lineTest) pool(start int) []judge.Pooled {
 	m := t.line.Measure
 	var sums []gate.WeightedSum
 	for _, rows := range t.line.rows[start:] {
-		sums = append(sums, gate.Sum(m, rows))
+		sums = append(sums, gate.SumOf(m, rows))
 	}
 	last := len(sums) - 1
 	before := func(at int) gate.WeightedSum { return gate.Combined(sums[max(0, at-history.MostCompared):at]) }
-	pooled := []judge.Pooled{gate.Pool(t.threshold, m, before(last), sums[last])}
+	pooled := []judge.Pooled{gate.PoolErrors(t.threshold, m, before(last), sums[last])}
 	for at := history.FewestInLevel; at < last; at++ {
 		baseline, recurrences := before(at), 0
 		for _, point := range sums[len(sums)-history.FewestInLevel:] {
-			if gate.Pool(t.threshold, m, baseline, point).Excessive() {
+			if gate.PoolErrors(t.threshold, m, baseline, point).Excessive() {
 				recurrences++
 			}
 		}
 		if recurrences > 1 && baseline.Weight > 0 {
-			pooled = append(pooled, gate.Pool(t.threshold, m, baseline, gate.Combined(sums[at:])))
+			pooled = append(pooled, gate.PoolErrors(t.threshold, m, baseline, gate.Combined(sums[at:])))
 		}
 	}
 	excess := func(p judge.Pooled) float64 { return p.Candidate - p.Baseline }

@@ -214,7 +214,7 @@ func Experiment(ctx context.Context, from comparison.Source, id int64, needs dif
 	if err != nil {
 		return nil, err
 	}
-	runs = targetcheck.Latest(runs)
+	runs = targetcheck.LatestAttempts(runs)
 	if len(runs) == 0 {
 		return nil, &NoRuns{}
 	}

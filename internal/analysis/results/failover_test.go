@@ -61,7 +61,7 @@ func TestBenchctlsTimingDecidesNoOutageTarget(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			a := failingArchive{newSizingArchive(t), c.status}
 			setTimeout(t, &a.template)
-			a.execute(modelledStore{name: "alpha", outage: c.outage * time.Millisecond}, sizing.SizingRun{Failover: true})
+			a.execute(modelledStore{name: "alpha", outage: c.outage * time.Millisecond}, sizing.NeededRun{Failover: true})
 			a.accounts[0].Summaries[1].Errors = 5
 			fault := &a.accounts[0].Faults[0]
 			fault.Target = c.whom

@@ -76,7 +76,7 @@ func (a *sampledArchive) Scan(_ context.Context, id int64, takers []func(sample.
 }
 
 // execute archives one run of a store, without a failover. Like an older plugin, it skips no step.
-func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, planned sizing.SizingRun) {
+func (a *sampledArchive) execute(t *testing.T, store sampledStore, repeat int, planned sizing.NeededRun) {
 	account := record.Account{Run: a.template}
 	account.ID = int64(len(a.accounts) + 1)
 	account.Experiment = 1

@@ -52,7 +52,7 @@ func (sizingArchive) Workloads(context.Context) ([]record.Workload, error) {
 func exceeds(multiple, limit float64) bool { return limit > 0 && multiple > limit }
 
 // execute archives one run of a store.
-func (a sizingArchive) execute(store modelledStore, planned sizing.SizingRun) {
+func (a sizingArchive) execute(store modelledStore, planned sizing.NeededRun) {
 	run := a.template
 	run.ID = int64(len(a.accounts) + 1)
 	run.Experiment = 1

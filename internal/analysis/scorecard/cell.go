@@ -45,11 +45,11 @@ const (
 	NotSupported State = "not supported"
 )
 
-// Empty returns a cell that only names its state.
-func Empty(state State) Cell { return Cell{State: state, Text: string(state)} }
+// emptyCell returns a cell that only names its state.
+func emptyCell(state State) Cell { return Cell{State: state, Text: string(state)} }
 
-// NoResult returns a cell that says why some runs gave no result.
-func NoResult(reason string, runs []int64) Cell {
+// noResult returns a cell that says why some runs gave no result.
+func noResult(reason string, runs []int64) Cell {
 	return Cell{State: NotMeasured, Text: string(NotMeasured) + ": " + reason, Runs: runs}
 }
 
@@ -57,9 +57,9 @@ func allFailed(runs []*Run) Cell {
 	return Cell{State: Failed, Text: "all runs failed", Runs: runIDs(runs)}
 }
 
-// Missing explains why a column has no result for a workload with the given operations. `attempts`
+// missingCell explains why a column has no result for a workload with the given operations. `attempts`
 // are the column's selected runs of that workload.
-func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) Cell {
+func (c *Columns) missingCell(column int, ops []string, s Setting, attempts []*Run) Cell {
 	if len(attempts) == 0 {
 		for _, name := range ops {
 			op, err := sample.ParseOp(name)
@@ -68,10 +68,10 @@ func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) 
 			}
 			native := protocol.NativeLockCapability(op)
 			if (native == "" || c.lacks(column)(native)) && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
-				return Empty(NotSupported)
+				return emptyCell(NotSupported)
 			}
 		}
-		return Empty(NotMeasured)
+		return emptyCell(NotMeasured)
 	}
 	shown := func(r *Run) bool { return r.matches(s.keys, s.values) }
 	if slices.ContainsFunc(attempts, shown) {
@@ -80,13 +80,13 @@ func (c *Columns) Missing(column int, ops []string, s Setting, attempts []*Run) 
 	runs := countedRuns(attempts)
 	switch {
 	case slices.ContainsFunc(runs, func(r *Run) bool { return r.Compared }):
-		return NoResult("other settings", runIDs(runs))
+		return noResult("other settings", runIDs(runs))
 	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete && r.LostNodes > 0 }):
-		return NoResult("lost a node", runIDs(runs))
+		return noResult("lost a node", runIDs(runs))
 	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete }):
-		return NoResult("not recorded", runIDs(runs))
+		return noResult("not recorded", runIDs(runs))
 	case len(runs) > 0:
 		return allFailed(runs)
 	}
-	return NoResult(string(attempts[len(attempts)-1].State), runIDs(attempts))
+	return noResult(string(attempts[len(attempts)-1].State), runIDs(attempts))
 }

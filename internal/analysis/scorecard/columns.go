@@ -31,10 +31,10 @@ type Columns struct {
 	runs     [][]*Run       // the runs that count, by column; see countedRuns
 }
 
-// NewColumns assigns the selected runs to columns. Only the runs that count or are compared can make
+// newColumns assigns the selected runs to columns. Only the runs that count or are compared can make
 // a column. `keys` are all selection keys of the runs, and `seriesKeys` those that distinguish the
 // series of some workload.
-func NewColumns(selected []*Run, keys, seriesKeys []string) *Columns {
+func newColumns(selected []*Run, keys, seriesKeys []string) *Columns {
 	c, omitted := &Columns{byValues: map[string]int{}}, uncounted(selected)
 	for _, r := range selected {
 		r.Column = -1
@@ -51,8 +51,8 @@ func NewColumns(selected []*Run, keys, seriesKeys []string) *Columns {
 	return c
 }
 
-// Split splits selected runs by their columns.
-func (c *Columns) Split(runs []*Run) [][]*Run {
+// split splits selected runs by their columns.
+func (c *Columns) split(runs []*Run) [][]*Run {
 	return splitRuns(runs, len(c.runs), func(r *Run) int { return r.Column })
 }
 

@@ -114,7 +114,7 @@ func (f feature) cell(runs, used []*Run) Cell {
 	case slices.ContainsFunc(runs, described):
 		return Cell{State: NotSupported, Text: "not in this driver"}
 	}
-	return Empty(NotMeasured)
+	return emptyCell(NotMeasured)
 }
 
 // comesWith reports whether a capability provides the feature. A native lock replaces the recipe's keys.
@@ -170,7 +170,7 @@ func (c *Columns) ReadConsistency() []Property {
 				}
 			}
 			if all == nil {
-				return Empty(NotMeasured)
+				return emptyCell(NotMeasured)
 			}
 			// A setup without failover can be linearizable even if its store cannot promise that across a failover.
 			alone := slices.ContainsFunc(c.runs[column], func(r *Run) bool {
@@ -203,7 +203,7 @@ func describeWeakening(runs []*Run) Cell {
 	unknown := func(r *Run) bool { return weakness(r.features().DefaultReads) < 0 || weakness(r.Guarantees.Reads) < 0 }
 	switch {
 	case len(runs) == 0, len(weakened) == 0 && slices.ContainsFunc(runs, unknown):
-		return Empty(NotMeasured)
+		return emptyCell(NotMeasured)
 	case len(weakened) == 0:
 		return Cell{State: Declared, Text: "no"}
 	}

@@ -30,11 +30,11 @@ func (c *Columns) property(name string, cellOf func(column int) Cell) []Property
 	return []Property{p}
 }
 
-// FailedWorkload returns the row of a workload in which every run failed.
-func (c *Columns) FailedWorkload(ref string, runs []*Run) Property {
+// failedWorkload returns the row of a workload in which every run failed.
+func (c *Columns) failedWorkload(ref string, runs []*Run) Property {
 	p := Property{Name: "Workload " + ref}
 	for _, own := range splitRuns(runs, len(c.runs), c.columnOf) {
-		cell := Empty(NotMeasured)
+		cell := emptyCell(NotMeasured)
 		if len(own) > 0 {
 			cell = allFailed(own)
 		}
@@ -43,17 +43,17 @@ func (c *Columns) FailedWorkload(ref string, runs []*Run) Property {
 	return p
 }
 
-// DataLoss returns a row if some selected runs of a write-only workload were verified after a power
+// dataLoss returns a row if some selected runs of a write-only workload were verified after a power
 // loss. The row covers all settings and includes failed runs, so that no loss is hidden.
-func (c *Columns) DataLoss(selected []*Run) []Property {
-	runs := c.Split(slices.DeleteFunc(countedRuns(selected), func(r *Run) bool {
+func (c *Columns) dataLoss(selected []*Run) []Property {
+	runs := c.split(slices.DeleteFunc(countedRuns(selected), func(r *Run) bool {
 		return !slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Action == "power" })
 	}))
 	return c.property("Data loss", func(column int) Cell { return summarizeChecks(runs[column], "none", "lost writes") })
 }
 
-// Verification returns a row if any run was verified.
-func (c *Columns) Verification() []Property {
+// verification returns a row if any run was verified.
+func (c *Columns) verification() []Property {
 	return c.property("Verification", func(column int) Cell { return summarizeChecks(c.runs[column], "passed", "failed") })
 }
 
@@ -82,12 +82,12 @@ func summarizeChecks(runs []*Run, passed, failed string) Cell {
 	case len(held) > 0:
 		return Cell{State: Measured, Text: in(passed, len(held)), Runs: runIDs(held)}
 	}
-	return Empty(NotMeasured)
+	return emptyCell(NotMeasured)
 }
 
-// Guarantees returns the guarantees that the plugins declared. Failure detection is included only
+// guarantees returns the guarantees that the plugins declared. Failure detection is included only
 // if some workload has faults.
-func (c *Columns) Guarantees(faults bool) (rows []Property) {
+func (c *Columns) guarantees(faults bool) (rows []Property) {
 	type declaration struct {
 		setup      *driver.Setup
 		guarantees *driver.Guarantees

@@ -261,15 +261,15 @@ func scoreCell(s *comparison.Series, m comparison.Metric, part comparison.Part, 
 	}
 	switch {
 	case len(rows) == 0:
-		return Empty(NotMeasured)
+		return emptyCell(NotMeasured)
 	case cell.Estimate.N == 0 && m.Fault && s.Fault(part).Unmeasured(m.Name) != "":
-		return Empty(NotMeasured)
+		return emptyCell(NotMeasured)
 	case cell.Estimate.N == 0 && m.Fault:
 		cell.State, cell.Text = Failed, "no recovery within the run"
 	case cell.Estimate.N == 0 && metric.Of(m.Name).Group == metric.Latency && rows[0].MaxNS > 0:
 		cell.State, cell.Text = NotMeasured, "too few samples"
 	case cell.Estimate.N == 0:
-		return NoResult(whyNoValue(m, rows), cell.Runs)
+		return noResult(whyNoValue(m, rows), cell.Runs)
 	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
 		cell.State, cell.Text, cell.Estimate = Failed, "no rate found", stats.Estimate{}
 	case cell.Estimate.Value == 0 && m.Unit == metric.Nanoseconds: // a watch event can arrive before the write's acknowledgement
@@ -304,7 +304,7 @@ func (b *scoring) missing(l *scoredLoad, column int) Cell {
 	for i, part := range l.Parts {
 		ops[i] = part.Op
 	}
-	return b.columns.Missing(column, ops, l.setting, l.attempts[column])
+	return b.columns.missingCell(column, ops, l.setting, l.attempts[column])
 }
 
 // addDataLoss adds a row for a write-only workload that cuts the power. In such a workload,
@@ -316,5 +316,5 @@ func (b *scoring) addDataLoss(l *scoredLoad) {
 		return
 	}
 	row := Row{Group: scoreFaults, Workload: l.Workload, Summary: l.summarized, Ref: l.Ref(), Conditions: "all runs"}
-	b.addProperties(row, b.columns.DataLoss(b.convertRuns(l.SelectedRuns))...)
+	b.addProperties(row, b.columns.dataLoss(b.convertRuns(l.SelectedRuns))...)
 }

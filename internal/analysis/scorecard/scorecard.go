@@ -69,11 +69,11 @@ func Of(c *comparison.Comparison, summaries map[*comparison.Workload]*summary.Su
 	b.addResults()
 	for _, runs := range c.Failed {
 		ref := fmt.Sprintf("%s@%d", runs[0].Workload, runs[0].WorkloadVersion)
-		b.addProperties(Row{Group: scorePerformance, Ref: ref}, b.columns.FailedWorkload(ref, b.convertRuns(runs)))
+		b.addProperties(Row{Group: scorePerformance, Ref: ref}, b.columns.failedWorkload(ref, b.convertRuns(runs)))
 	}
 	faults := slices.ContainsFunc(c.Workloads, func(l *comparison.Workload) bool { return len(l.Faults) > 0 })
-	b.addProperties(Row{Group: scoreVerification, Conditions: "all workloads above"}, b.columns.Verification()...)
-	b.addProperties(Row{Group: scoreVerification}, b.columns.Guarantees(faults)...)
+	b.addProperties(Row{Group: scoreVerification, Conditions: "all workloads above"}, b.columns.verification()...)
+	b.addProperties(Row{Group: scoreVerification}, b.columns.guarantees(faults)...)
 	b.addProperties(Row{Group: scoreCapabilities}, b.columns.Capabilities(b.usedOperations())...)
 	groups := []string{scorePerformance, scoreFaults, scoreResources, scoreVerification, scoreCapabilities}
 	slices.SortStableFunc(b.card.Rows, func(x, y Row) int { return slices.Index(groups, x.Group) - slices.Index(groups, y.Group) })
@@ -114,7 +114,7 @@ func newScoring(c *comparison.Comparison, summaries map[*comparison.Workload]*su
 		runs, seriesKeys = append(runs, l.SelectedRuns...), append(seriesKeys, l.Keys...)
 		b.ownReadMode[l.SHA256] = ownReadMode(l) != ""
 	}
-	b.columns = NewColumns(b.convertRuns(runs), keysWithinStores(comparison.OnePerConfiguration(runs)), seriesKeys)
+	b.columns = newColumns(b.convertRuns(runs), keysWithinStores(comparison.OnePerConfiguration(runs)), seriesKeys)
 	b.card.Columns = b.columns.List
 	for _, l := range c.Workloads {
 		load := b.newLoad(l, summaries[l])
@@ -131,7 +131,7 @@ func newScoring(c *comparison.Comparison, summaries map[*comparison.Workload]*su
 func (b *scoring) newLoad(l *comparison.Workload, summary *summary.Summary) *scoredLoad {
 	chosen := &scoredLoad{
 		Workload: l, summarized: summary, series: make([]*comparison.Series, len(b.card.Columns)), caveats: comparison.BySeries(l.Caveats),
-		setting: b.columns.ChooseSetting(b.convertRuns(comparison.OnePerConfiguration(l.Runs)), l.Keys), attempts: b.columns.Split(b.convertRuns(l.SelectedRuns)),
+		setting: b.columns.chooseSetting(b.convertRuns(comparison.OnePerConfiguration(l.Runs)), l.Keys), attempts: b.columns.split(b.convertRuns(l.SelectedRuns)),
 	}
 	for _, s := range l.Series {
 		if len(s.Rows) > 0 && chosen.setting.Includes(s.Rows[0].Run) {

@@ -22,11 +22,11 @@ func (s Setting) Includes(r selection.Row) bool {
 	return slices.EqualFunc(s.keys, s.values, func(key, value string) bool { return r.Value(key) == value })
 }
 
-// ChooseSetting picks the setting at which a workload is shown. It considers the settings that
+// chooseSetting picks the setting at which a workload is shown. It considers the settings that
 // are shared by the largest number of columns. Among these, it takes the middle value of
 // each swept key, or the higher of two middle values. The choice never depends on the
 // results. One run of each configuration is enough.
-func (c *Columns) ChooseSetting(runs []*Run, seriesKeys []string) Setting {
+func (c *Columns) chooseSetting(runs []*Run, seriesKeys []string) Setting {
 	keys := c.settingKeys(runs, seriesKeys)
 	columns := func(g selection.Group[*Run]) int {
 		seen := map[int]bool{}

@@ -28,7 +28,7 @@ func JudgeBacklog(r *targetcheck.Run, run *CapacityRun) {
 		if d.Status == judge.Passed {
 			continue
 		}
-		run.Result = StepResult(targetcheck.TargetResults[d.Status])
+		run.Result = StepResult(targetcheck.ResultByStatus[d.Status])
 		run.Cause = cmp.Or(d.Reason, "it did not keep up, and "+format.Share(unstarted)+" of the operations never started")
 		if d.Rule == judge.Confounded {
 			run.remedy = d.Remedy

@@ -119,14 +119,14 @@ func (s CapacityStep) Outcome() StepResult {
 	case s.count(StepPass) > 0 && s.count(StepFail) > 0:
 		return StepMixed
 	}
-	return StepResult(targetcheck.TargetResults[s.inSearch().Status()])
+	return StepResult(targetcheck.ResultByStatus[s.inSearch().Status()])
 }
 
 // inSearch returns what a search needs to know about the step to choose the next one.
 func (s CapacityStep) inSearch() search.CapacityStep {
 	step := search.CapacityStep{Pending: slices.Clone(s.Positions), Stopped: s.Stopped != ""}
 	for _, r := range s.Runs {
-		step.Runs = append(step.Runs, targetcheck.Status(string(r.Result)))
+		step.Runs = append(step.Runs, targetcheck.StatusOf(string(r.Result)))
 		step.Pending = slices.DeleteFunc(step.Pending, func(position int) bool { return position == r.Position })
 		step.GeneratorLimited = step.GeneratorLimited || r.GeneratorLimited
 	}
@@ -294,7 +294,7 @@ func JudgeStep(r *targetcheck.Run, missed, unjudged []string, targets int) (Step
 		e.Missing = "no target applies to it"
 	}
 	d := judge.Judge(e)
-	return StepResult(targetcheck.TargetResults[d.Status]), cmp.Or(d.Reason, failure)
+	return StepResult(targetcheck.ResultByStatus[d.Status]), cmp.Or(d.Reason, failure)
 }
 
 // describeFailure returns the most basic thing that went wrong in a run, or "".

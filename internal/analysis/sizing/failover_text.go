@@ -14,8 +14,10 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Clause returns the failure as in "the leader crashes".
-func Clause(f targetcheck.LeaderFailure) string { return finding.StateFailure(f == LeaderSilence) }
+// DescribeFailure returns the failure as in "the leader crashes".
+func DescribeFailure(f targetcheck.LeaderFailure) string {
+	return finding.StateFailure(f == LeaderSilence)
+}
 
 type Failovers = finding.Failing
 
@@ -181,7 +183,7 @@ func (c *Candidate) failoverDetails() (details []string) {
 			cause = "the outage is unknown, because no run has measured it"
 		}
 		if cause != "" {
-			details = append(details, "when "+Clause(failure)+", "+cause)
+			details = append(details, "when "+DescribeFailure(failure)+", "+cause)
 		}
 	}
 	return details

@@ -1,8 +1,6 @@
 package sizing
 
-import (
-	"github.com/benchctl/benchctl/internal/archive"
-)
+import "github.com/benchctl/benchctl/internal/archive"
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (

@@ -95,7 +95,7 @@ func (p pooledRun) disturbed() bool { return p.step.disturbance().Reason != "" }
 func resultOf(e judge.Evidence, observed string) CapacityRun {
 	e.Absolute = true
 	d := judge.Judge(e)
-	run := CapacityRun{Result: StepResult(targetcheck.TargetResults[d.Status]), Advice: d.Remedy}
+	run := CapacityRun{Result: StepResult(targetcheck.ResultByStatus[d.Status]), Advice: d.Remedy}
 	if d.Status != judge.Passed {
 		run.Cause = cmp.Or(d.Reason, observed)
 	}

@@ -215,7 +215,7 @@ func (c *Candidate) status() judge.Status {
 	if c.Result == StepMixed {
 		return judge.TargetMissed
 	}
-	return targetcheck.Status(string(c.Result))
+	return targetcheck.StatusOf(string(c.Result))
 }
 
 // search returns the candidate's state, in which the given positions can still be executed.
@@ -233,7 +233,7 @@ func (c *Candidate) search(measures []CapacityMeasure, pending []int) search.Hea
 			Fatal:      slices.Contains(c.fatal, s.Size),
 		}
 		if s.pooled != nil {
-			step.Runs = slices.Repeat([]judge.Status{targetcheck.Status(string(s.Result))}, len(s.Runs))
+			step.Runs = slices.Repeat([]judge.Status{targetcheck.StatusOf(string(s.Result))}, len(s.Runs))
 			step.Undecided = s.pooled.undecided
 			step.Overloaded = step.Overloaded && !step.Undecided
 		}
@@ -247,8 +247,8 @@ func (s CapacityStep) isClose(m CapacityMeasure) bool {
 	return known && m.Limit != nil && search.IsClose(worst, *m.Limit)
 }
 
-// SizingRun is a run that a sizing experiment needs.
-type SizingRun struct {
+// NeededRun is a run that a sizing experiment needs.
+type NeededRun struct {
 	Position  int
 	Multiples []float64 // in addition to the stated load
 	Failover  bool      // the leader crashes
@@ -257,7 +257,7 @@ type SizingRun struct {
 
 // Needed returns those of the pending runs that can still change the answer. Those of the smallest clusters
 // come first, so that their verdict is known early, and otherwise they have the plan's order.
-func (s *Sizing) Needed(isPending func(position int) bool) (needed []SizingRun) {
+func (s *Sizing) Needed(isPending func(position int) bool) (needed []NeededRun) {
 	nodes := map[int]int{} // by position
 	for _, c := range s.Candidates {
 		for _, run := range c.Needed(s.Measures, isPending) {
@@ -265,13 +265,13 @@ func (s *Sizing) Needed(isPending func(position int) bool) (needed []SizingRun) 
 			needed = append(needed, run)
 		}
 	}
-	slices.SortFunc(needed, func(a, b SizingRun) int {
+	slices.SortFunc(needed, func(a, b NeededRun) int {
 		return cmp.Or(cmp.Compare(nodes[a.Position], nodes[b.Position]), cmp.Compare(a.Position, b.Position))
 	})
 	return needed
 }
 
-func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position int) bool) (needed []SizingRun) {
+func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position int) bool) (needed []NeededRun) {
 	if c.Violated || c.ChangedHosts() {
 		return nil
 	}
@@ -295,7 +295,7 @@ func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position i
 		if search.Pooled {
 			choice.Failover, choice.Silence = failures.Take(i+1 < len(choices))
 		}
-		needed = append(needed, SizingRun{Position: position, Multiples: choice.Multiples, Failover: choice.Failover, Silence: choice.Silence})
+		needed = append(needed, NeededRun{Position: position, Multiples: choice.Multiples, Failover: choice.Failover, Silence: choice.Silence})
 	}
 	return needed
 }

@@ -123,7 +123,7 @@ func (r regression) relateTo(m finding.Setups) (behind float64, news bool) {
 	// The total of a mixed phase can hide an operation that separate clients run.
 	ranked := r.Primary && (!r.Table.Definition().Additive || !r.Of.Workload.Mixed())
 	// Several setups have hundreds of results, so chance findings need a stricter level.
-	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= DetailLevel)
+	return behind, main && !ranked && (differ || len(m.All) == 1 || r.Adjusted <= detailLevel)
 }
 
 // withAllMetrics returns judged differences in every metric that was read, so that a summary is

@@ -73,7 +73,7 @@ type pairTest struct {
 
 // ratio returns how many times worse Side is.
 func (t pairTest) ratio() finding.Ratio {
-	return WithMargin(t.Ratio(), t.Of.Margin)
+	return withMargin(t.Ratio(), t.Of.Margin)
 }
 
 func (t pairTest) differs() bool { return t.ratio().Outcome == finding.Differs }
@@ -152,7 +152,7 @@ func (g *setupGrid) combine(series []*comparison.Series, results []*unitResult) 
 		for i, own := range each {
 			ratios[i] = own.ratio()
 		}
-		if !Agree(t.ratio(), ratios) {
+		if !leadsAgree(t.ratio(), ratios) {
 			return nil
 		}
 	}
@@ -175,7 +175,7 @@ func geometricMeans(results []*unitResult, series int) []*comparison.Row {
 			logs[i] += math.Log(row.Throughput) / float64(len(results))
 		}
 	}
-	if !Similar(averages) {
+	if !areSimilar(averages) {
 		return nil
 	}
 	means := make([]*comparison.Row, len(first))
@@ -241,7 +241,7 @@ func (g *setupGrid) judgeStores() {
 	for _, tests := range others {
 		differ := slices.ContainsFunc(tests[0].samePair(main), pairTest.differs)
 		if !differ {
-			judgeTests(tests, LevelElsewhere(*main[0].Difference)/float64(len(others)))
+			judgeTests(tests, levelElsewhere(*main[0].Difference)/float64(len(others)))
 			differ = slices.ContainsFunc(tests, pairTest.differs)
 		}
 		if differ {

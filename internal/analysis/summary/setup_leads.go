@@ -10,9 +10,9 @@ import (
 // This file has the rules for comparing the stores in each setup of an experiment that varies
 // the store, the nodes and the threads.
 
-// WithMargin returns a ratio whose outcome names a leader only if the measured difference exceeds
+// withMargin returns a ratio whose outcome names a leader only if the measured difference exceeds
 // the margin.
-func WithMargin(r finding.Ratio, margin float64) finding.Ratio {
+func withMargin(r finding.Ratio, margin float64) finding.Ratio {
 	within := func(x float64) bool { return max(x, 1/x) <= 1+margin }
 	switch {
 	case r.Outcome != finding.Differs || !within(r.Value):
@@ -24,16 +24,16 @@ func WithMargin(r finding.Ratio, margin float64) finding.Ratio {
 	return r
 }
 
-// Similar reports whether the results of some operations are close enough for one number to stand
+// areSimilar reports whether the results of some operations are close enough for one number to stand
 // for all of them.
-func Similar(values []float64) bool {
+func areSimilar(values []float64) bool {
 	const mostFactor = 1.5
 	return slices.Min(values) > 0 && slices.Max(values) <= mostFactor*slices.Min(values)
 }
 
-// Agree reports whether the ratio over all operations describes each of them: the ratios are
+// leadsAgree reports whether the ratio over all operations describes each of them: the ratios are
 // similar, and no operation's verdict contradicts it.
-func Agree(combined finding.Ratio, operations []finding.Ratio) bool {
+func leadsAgree(combined finding.Ratio, operations []finding.Ratio) bool {
 	var values []float64
 	for _, r := range operations {
 		values = append(values, r.Value)
@@ -43,13 +43,13 @@ func Agree(combined finding.Ratio, operations []finding.Ratio) bool {
 			return false
 		}
 	}
-	return Similar(values)
+	return areSimilar(values)
 }
 
-// LevelElsewhere returns the significance level for the other setups, while two stores have not been
+// levelElsewhere returns the significance level for the other setups, while two stores have not been
 // shown to differ. The test of the main setup is conservative, and the other setups get what it
 // leaves of the false positive rate.
-func LevelElsewhere(main stats.Difference) float64 {
+func levelElsewhere(main stats.Difference) float64 {
 	half := stats.LevelAfter([]stats.Sizes{{A: main.A, B: main.B}}, main.Paired, significance)
 	return min(2*half, significance)
 }
@@ -57,5 +57,5 @@ func LevelElsewhere(main stats.Difference) float64 {
 // significance is the level to which stats.FamilyLevel holds a family of tests.
 const significance = 1 - stats.Confidence
 
-// DetailLevel is the significance level of the regressions in a matrix whose sides are not shown to differ.
-const DetailLevel = 0.01
+// detailLevel is the significance level of the regressions in a matrix whose sides are not shown to differ.
+const detailLevel = 0.01

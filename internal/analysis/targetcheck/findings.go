@@ -124,7 +124,7 @@ func requiredResults(l *comparison.Workload) []comparison.TargetResult {
 
 // Findings returns the sentences on who meets the required targets, once they have been judged.
 func Findings(l *comparison.Workload) []string {
-	sentences := TargetsFinding(requiredResults(l)).Sentences()
+	sentences := FindingOf(requiredResults(l)).Sentences()
 	if sentences != nil && l.Lead.Given == nil && selection.Varies(l.Runs, "experiment") {
 		return append(sentences, finding.NewestJudged)
 	}
@@ -156,8 +156,8 @@ func noteRuns(r *comparison.TargetResult, runs []*Run, t target.Target, required
 	}
 }
 
-// TargetsFinding converts the results of required targets for one workload.
-func TargetsFinding(results []comparison.TargetResult) (found finding.Targets) {
+// FindingOf converts the results of required targets for one workload.
+func FindingOf(results []comparison.TargetResult) (found finding.Targets) {
 	var runs []*comparison.Run // one for each series
 	for _, r := range results {
 		if !slices.Contains(found.Names, r.Required) {
@@ -182,7 +182,7 @@ func TargetsFinding(results []comparison.TargetResult) (found finding.Targets) {
 		}
 		for _, r := range results {
 			if r.JudgedRuns()[0] == run {
-				c.Statuses[r.Required] = Status(r.Result)
+				c.Statuses[r.Required] = StatusOf(r.Result)
 			}
 		}
 		found.Candidates = append(found.Candidates, c)

@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
-func Latest(runs []record.Run) []record.Run {
+func LatestAttempts(runs []record.Run) []record.Run {
 	last := map[int]record.Run{}
 	for _, run := range runs {
 		if known, ok := last[run.Position]; !ok || known.State != record.Complete || run.State == record.Complete {
@@ -129,7 +129,7 @@ func ReadRuns(ctx context.Context, from Source, runs []*comparison.Run, d *workl
 		byID[a.ID], byExperiment[a.Experiment] = &accounts[i], append(byExperiment[a.Experiment], a.Run)
 	}
 	for _, attempts := range byExperiment {
-		for _, run := range Latest(attempts) {
+		for _, run := range LatestAttempts(attempts) {
 			counts[run.ID] = true
 		}
 	}

@@ -48,11 +48,11 @@ const (
 	NotJudged = "not judged"
 )
 
-// TargetResults holds the released names of the statuses of a target.
-var TargetResults = map[judge.Status]string{judge.Passed: Pass, judge.TargetMissed: Fail, judge.TargetNotJudged: NotJudged}
+// ResultByStatus holds the released names of the statuses of a target.
+var ResultByStatus = map[judge.Status]string{judge.Passed: Pass, judge.TargetMissed: Fail, judge.TargetNotJudged: NotJudged}
 
-func Status(result string) judge.Status {
-	for status, name := range TargetResults {
+func StatusOf(result string) judge.Status {
+	for status, name := range ResultByStatus {
 		if name == result {
 			return status
 		}
@@ -179,7 +179,7 @@ func JudgeOne(
 		overall = judge.Judge(judge.Evidence{Position: judge.Within, Absolute: true, Failures: failures})
 		result.Reason = overall.Reason
 	}
-	result.Result = TargetResults[overall.Status]
+	result.Result = ResultByStatus[overall.Status]
 	if overall.Status == judge.TargetNotJudged {
 		result.Remedy = overall.Remedy
 	}

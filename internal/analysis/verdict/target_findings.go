@@ -32,7 +32,7 @@ func (v *Verdict) describeRequired(results []comparison.TargetResult) {
 	}
 	slices.SortStableFunc(workloads, func(a, b string) int { return unjudged(a) - unjudged(b) })
 	for _, ref := range workloads {
-		sentences := targetcheck.TargetsFinding(byWorkload[ref]).Sentences()
+		sentences := targetcheck.FindingOf(byWorkload[ref]).Sentences()
 		if len(workloads) > 1 && len(sentences) > 0 {
 			sentences[0] = ref + ": " + sentences[0]
 		}

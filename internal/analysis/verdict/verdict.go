@@ -286,7 +286,7 @@ func (j Judgement) tally() judge.Tally {
 	t.Selected = j.selected()
 	t.Results = j.skippedResults()
 	for _, r := range j.Targets {
-		t.Results = append(t.Results, judge.Decision{Status: targetcheck.Status(r.Result)})
+		t.Results = append(t.Results, judge.Decision{Status: targetcheck.StatusOf(r.Result)})
 	}
 	if j.Gate == nil {
 		return t

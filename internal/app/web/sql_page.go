@@ -85,7 +85,7 @@ func (s *Server) sql(w http.ResponseWriter, r *http.Request) error {
 	var t tables.Table
 	var more bool
 	err := s.query(r.Context(), query, func(rows *archive.Rows) (err error) {
-		t, more, err = terminal.Collect(rows, mostRows, mostBytes)
+		t, more, err = terminal.CollectRows(rows, mostRows, mostBytes)
 		return err
 	})
 	if err != nil {

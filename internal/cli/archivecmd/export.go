@@ -281,9 +281,9 @@ func (e *export) compared(ctx context.Context, from *archive.Archive, expression
 		return err
 	}
 	for _, l := range c.Workloads {
-		tables.Notes(e.Stderr, "!", l.Warnings)
+		tables.WriteNotes(e.Stderr, "!", l.Warnings)
 	}
-	tables.Notes(e.Stderr, "!", slices.Concat(c.Absent, c.RunWarnings))
+	tables.WriteNotes(e.Stderr, "!", slices.Concat(c.Absent, c.RunWarnings))
 	return nil
 }
 

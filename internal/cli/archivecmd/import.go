@@ -207,8 +207,8 @@ func readImport(a *cmdenv.App, ctx context.Context, files []string, f importFlag
 	if err != nil {
 		return nil, err
 	}
-	tables.Notes(a.Stderr, "·", importer.Readings())
-	tables.Notes(a.Stderr, "!", append(warnings, unversionedWarnings(runs, archived)...))
+	tables.WriteNotes(a.Stderr, "·", importer.Readings())
+	tables.WriteNotes(a.Stderr, "!", append(warnings, unversionedWarnings(runs, archived)...))
 	return runs, nil
 }
 

@@ -31,7 +31,7 @@ func recognizeStored(a *cmdenv.App, ctx context.Context, files []string, runs []
 		return nil
 	}
 	if len(lacking) > 0 {
-		tables.Notes(a.Stderr, "!", []string{"some values were not stored, because their rows are already in " + nameNumbers("experiment", lacking) +
+		tables.WriteNotes(a.Stderr, "!", []string{"some values were not stored, because their rows are already in " + nameNumbers("experiment", lacking) +
 			" without them: to store them, remove those rows from the archive and import again; " +
 			"to continue a series that lacks a setting, add " + nextcommand.ColumnFlag("HEADING", "ignore")})
 	}
@@ -65,7 +65,7 @@ func adviseReplacing(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 	if len(added) == 0 {
 		advice = "; to replace the earlier import, run this before you import:"
 	}
-	tables.Notes(a.Stderr, "!", []string{problem + advice})
+	tables.WriteNotes(a.Stderr, "!", []string{problem + advice})
 	fmt.Fprintf(a.Stderr, "  benchctl archive remove experiment:%s%s\n%s", strings.Join(numbers, ","), a.ArchiveFlag(), again)
 	return nil
 }

@@ -74,7 +74,7 @@ recognized.`,
 			printRemoved(a, merged, dryRun)
 			printMergedNotes(a, merged, dryRun)
 			for _, m := range merged {
-				tables.Notes(a.Stderr, "!", leftOutNotes(m))
+				tables.WriteNotes(a.Stderr, "!", leftOutNotes(m))
 				err = errors.Join(err, m.Err())
 			}
 			return err
@@ -201,7 +201,7 @@ func printRemoved(a *cmdenv.App, all []archive.Merged, dryRun bool) {
 	if slices.ContainsFunc(all, func(m archive.Merged) bool { return len(m.Restored)+len(m.RestoredSamples) > 0 }) {
 		notes = append(notes, "to keep removed experiments and pruned samples out of the archive, merge with --skip-removed")
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 }
 
 func removedNote(from string, e archive.RemovedExperiment, action string) string {

@@ -99,5 +99,5 @@ func printMergedNotes(a *cmdenv.App, all []archive.Merged, dryRun bool) {
 			lines = append(lines, fmt.Sprintf("%s, experiment %d: %s: %s", m.From, n.Experiment, action, n.Text))
 		}
 	}
-	tables.Notes(a.Stderr, "!", lines)
+	tables.WriteNotes(a.Stderr, "!", lines)
 }

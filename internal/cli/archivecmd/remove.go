@@ -67,7 +67,7 @@ is kept.`,
 			case deletes && !yes:
 				err = confirmRemoval(a, cmd.Context(), cmd.InOrStdin(), r)
 			case asJSON || len(r.Experiments) == 0:
-				tables.Notes(a.Stderr, "!", r.warnings)
+				tables.WriteNotes(a.Stderr, "!", r.warnings)
 			default:
 				err = printRemoval(a, a.Stdout, r)
 			}
@@ -233,8 +233,8 @@ func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
 		notes = append(notes, fmt.Sprintf("acceptance %s stays, but its level loses results: %s", one.ID, one.Reason))
 	}
 	fmt.Fprintln(out)
-	tables.Notes(out, "!", slices.Compact(notes))
-	tables.Notes(a.Stderr, "!", r.warnings)
+	tables.WriteNotes(out, "!", slices.Compact(notes))
+	tables.WriteNotes(a.Stderr, "!", r.warnings)
 	return err
 }
 

@@ -45,8 +45,8 @@ docs/format/archive.md.`,
 			return cobra.MaximumNArgs(1)(cmd, args)
 		},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if !slices.Contains(terminal.Formats, format) {
-				return cmdenv.Usagef("invalid --format %q: want one of %s", format, strings.Join(terminal.Formats, ", "))
+			if !slices.Contains(terminal.RowFormats, format) {
+				return cmdenv.Usagef("invalid --format %q: want one of %s", format, strings.Join(terminal.RowFormats, ", "))
 			}
 			if asJSON {
 				if cmd.Flags().Changed("format") && format != "json" {
@@ -88,7 +88,7 @@ docs/format/archive.md.`,
 			return err
 		},
 	}
-	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(terminal.Formats, ", "))
+	cmd.Flags().StringVar(&format, "format", format, "output `FORMAT`: "+strings.Join(terminal.RowFormats, ", "))
 	cmd.Flags().DurationVar(&timeout, "timeout", 0, "abort the query after `DURATION` (default: no limit)")
 	cmd.Flags().Int64Var(&memory, "memory", 0,
 		"abort the query if benchctl uses more than `MIB` mebibytes of memory (default: half of the memory available to it)")

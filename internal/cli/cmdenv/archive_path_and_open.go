@@ -33,14 +33,14 @@ func (a *App) OpenToRead(ctx context.Context, path string) (*archive.Archive, er
 	a.WarnOfLostLog(from)
 	from.OnDamage(func(p archive.Problem) {
 		note := fmt.Sprintf("run %d of %s is corrupt and was skipped (%s); run `%s` for details", p.RunID, path, p.Text, nextcommand.Verify(path))
-		tables.Notes(a.Stderr, "!", []string{note})
+		tables.WriteNotes(a.Stderr, "!", []string{note})
 	})
 	return from, nil
 }
 
 func (a *App) WarnOfLostLog(from *archive.Archive) {
 	if lost := from.Lost(); lost != "" {
-		tables.Notes(a.Stderr, "!", []string{fmt.Sprintf("archive %s: %s", from.Path(), lost)})
+		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf("archive %s: %s", from.Path(), lost)})
 	}
 }
 

@@ -10,6 +10,6 @@ func (a *App) WarnOfUnusedSpace(p archive.Pruned) {
 	if p.Unused > 0 {
 		note := format.Size(p.Unused) + " could not be freed because a run is in progress: " +
 			"later runs will reuse the space, or the next prune or removal frees it"
-		tables.Notes(a.Stderr, "!", []string{note})
+		tables.WriteNotes(a.Stderr, "!", []string{note})
 	}
 }

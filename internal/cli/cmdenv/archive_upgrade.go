@@ -27,4 +27,4 @@ func (a *App) ReportUpgrade(from int64) {
 	}
 }
 
-func (a *App) PrintWarning(text string) { tables.Notes(a.Stderr, "!", []string{text}) }
+func (a *App) PrintWarning(text string) { tables.WriteNotes(a.Stderr, "!", []string{text}) }

@@ -16,5 +16,5 @@ func (a *App) PrintVerification(found archive.Verification) {
 		fmt.Fprintf(a.Stdout, "%s is intact: %s, %s, %s\n", a.ArchivePath,
 			format.Count(int(found.Runs), "run"), format.Count(int(found.Chunks), "chunk"), format.Count(int(found.Samples), "sample"))
 	}
-	tables.Notes(a.Stdout, "·", found.Notes)
+	tables.WriteNotes(a.Stdout, "·", found.Notes)
 }

@@ -103,7 +103,7 @@ var OwnCompletions = map[string]Completion{
 	"benchctl bisect --binary":        Nothing,
 	"benchctl compare --format":       Words("text", "markdown"),
 	"benchctl history --format":       Words("text", "markdown"),
-	"benchctl sql --format":           Words(terminal.Formats...),
+	"benchctl sql --format":           Words(terminal.RowFormats...),
 	"benchctl export --format":        Words(ExportFormats()...),
 	"benchctl export --of":            Words("summaries", "seconds", "samples", "server-phases", "server-seconds"),
 	"benchctl export --output":        Files(),

@@ -51,7 +51,7 @@ func (a *App) WarnOfAbsentMetrics(all []*difference.Differences, names []string)
 		for _, name := range names {
 			if !slices.ContainsFunc(d.Tables, func(t difference.Table) bool { return t.Name == name }) {
 				note := fmt.Sprintf("%s: %s is not compared, because each group has at least one run without this metric", d.Ref, name)
-				tables.Notes(a.Stderr, "!", []string{note})
+				tables.WriteNotes(a.Stderr, "!", []string{note})
 			}
 		}
 	}

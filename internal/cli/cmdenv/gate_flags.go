@@ -100,7 +100,7 @@ func (a *App) WarnOfThresholds(v *verdict.Verdict) {
 			notes = append(notes, fmt.Sprintf("%s is not exceeded, but the test has low power: %s", c.Threshold, c.Hidden()))
 		}
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 }
 
 func RequireFlag(flags *pflag.FlagSet, targets *[]string) {

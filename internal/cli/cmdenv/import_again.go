@@ -13,7 +13,7 @@ import (
 func (a *App) FindOverlap(ctx context.Context, from *archive.Archive, files []string, runs []archive.External) (exchange.Overlap, error) {
 	overlap, err := exchange.Reimport{Command: a.Command(), Files: files, Runs: runs}.Overlap(ctx, from)
 	if errors.Is(err, archive.ErrDamaged) {
-		tables.Notes(a.Stderr, "!", []string{"cannot tell whether these results were imported before: " + err.Error()})
+		tables.WriteNotes(a.Stderr, "!", []string{"cannot tell whether these results were imported before: " + err.Error()})
 		return exchange.Overlap{}, nil
 	}
 	return overlap, err

@@ -73,7 +73,7 @@ func (a *App) claim(path string, write func(io.Writer) error) (string, error) {
 	if err != nil {
 		notes = append(notes, fmt.Sprintf("cannot list %s as benchctl's own file: %v", claim.Path, err))
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 	return claim.Path, nil
 }
 

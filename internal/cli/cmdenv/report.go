@@ -17,6 +17,6 @@ func (a *App) Lead(ctx context.Context, from *archive.Archive, q results.Query, 
 	if err == nil && layout == "markdown" && len(choice.Missing) > 0 {
 		return choice, document.Document{document.Warnings(choice.Missing...), document.Margin{}}.Write(w, document.Markdown)
 	}
-	tables.Notes(w, "!", choice.Missing)
+	tables.WriteNotes(w, "!", choice.Missing)
 	return choice, err
 }

@@ -63,7 +63,7 @@ func (a *App) WarnOfUnmatched(ctx context.Context, from *archive.Archive, missin
 		}
 		notes = append(notes, DescribeUnmatched(ctx, from, m))
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 }
 
 func DescribeUnmatched(ctx context.Context, from *archive.Archive, m selection.Missing) string {
@@ -157,7 +157,7 @@ func ParseNumber(text string) (int64, error) {
 func (a *App) NoteOtherBuilds(ctx context.Context, from *archive.Archive, selections ...*selection.Expression) {
 	notes, err := terminal.OtherBuilds(ctx, from, selections...)
 	if err != nil { // a note must not change the exit code
-		tables.Notes(a.Stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
+		tables.WriteNotes(a.Stderr, "!", []string{"cannot list the stores that the selection omits: " + err.Error()})
 	}
-	tables.Notes(a.Stderr, "·", notes)
+	tables.WriteNotes(a.Stderr, "·", notes)
 }

@@ -46,7 +46,7 @@ func (a *App) AcceptShorthand(cmd *cobra.Command) {
 			return err
 		}
 		if cmd.Name() == "export" && (slices.Contains(args, selection.Last) || slices.Contains(args, "latest")) {
-			tables.Notes(a.Stderr, "·", []string{"to export one run instead of an experiment, write run:last or run:NUMBER"})
+			tables.WriteNotes(a.Stderr, "·", []string{"to export one run instead of an experiment, write run:last or run:NUMBER"})
 		}
 		return run(cmd, append(slices.Clone(args[:arguments.First]), expanded[0].Text))
 	}
@@ -111,7 +111,7 @@ func expansionError(text string, err error) error {
 
 func (a *App) noteExpansions(notes []string) {
 	if len(notes) > 0 {
-		tables.Notes(a.Stderr, "·", []string{strings.Join(slices.Compact(notes), "; ")})
+		tables.WriteNotes(a.Stderr, "·", []string{strings.Join(slices.Compact(notes), "; ")})
 	}
 }
 

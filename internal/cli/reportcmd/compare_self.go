@@ -36,10 +36,10 @@ func compareSelf(a *cmdenv.App, ctx context.Context, words []string, asJSON bool
 		return fmt.Errorf("--self needs at least %d complete runs of the same configuration, and no series has that many", difference.FewestForSelf)
 	}
 	if tooFew > 0 {
-		tables.Notes(a.Stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, difference.FewestForSelf)})
+		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, difference.FewestForSelf)})
 	}
 	if asJSON {
 		return terminal.WriteJSON(a.Json, terminal.Self{Version: terminal.DocumentVersion, Selection: c.Selection, Alarms: all})
 	}
-	return tables.PrintSelf(a.Stdout, all, c)
+	return tables.PrintFalsePositives(a.Stdout, all, c)
 }

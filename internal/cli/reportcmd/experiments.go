@@ -74,7 +74,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			}
 			if shown := len(list.Experiments); shown < list.Total && expression.Last() == 0 {
 				note := fmt.Sprintf("these are the newest %d of %s; add last:%d to list all", shown, format.Count(list.Total, "experiment"), list.Total)
-				tables.Notes(a.Stderr, "·", []string{note})
+				tables.WriteNotes(a.Stderr, "·", []string{note})
 			}
 			return err
 		},

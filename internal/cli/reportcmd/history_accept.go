@@ -95,7 +95,7 @@ func acceptChanges(a *cmdenv.App, ctx context.Context, words []string, criteria 
 		return err
 	}
 	fmt.Fprintln(a.Stdout, done+":")
-	tables.Notes(a.Stdout, "·", subjects)
+	tables.WriteNotes(a.Stdout, "·", subjects)
 	fmt.Fprintf(a.Stdout, "To undo this, run: benchctl history withdraw %s%s\n", id, a.ArchiveFlag())
 	return nil
 }

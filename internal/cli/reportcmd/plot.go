@@ -175,8 +175,8 @@ func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlag
 	if err != nil {
 		return a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(err))
 	}
-	tables.Notes(a.Stderr, "·", notes.Omissions)
-	tables.Notes(a.Stderr, "!", notes.Warnings)
+	tables.WriteNotes(a.Stderr, "·", notes.Omissions)
+	tables.WriteNotes(a.Stderr, "!", notes.Warnings)
 	return nil
 }
 
@@ -222,7 +222,7 @@ func SelectChartRuns(a *cmdenv.App,
 	}
 	r := &plotting.Runs{From: from, Expression: expression, Needs: needs, File: file, LeftOut: of.LeftOut}
 	if file == "" {
-		r.Warn = func(absent []string) { tables.Notes(a.Stderr, "!", absent) }
+		r.Warn = func(absent []string) { tables.WriteNotes(a.Stderr, "!", absent) }
 		var unmatched []selection.Missing
 		r.IDs, unmatched, err = reader.Find(ctx, from, expression)
 		if err != nil {

@@ -116,9 +116,9 @@ func drawAll(a *cmdenv.App,
 		return errors.New("there is nothing to draw: no chart kind applies to the selected runs")
 	}
 	for _, text := range omissions {
-		tables.Notes(a.Stderr, "·", []string{strings.Join(omitting[text], ", ") + ": " + text})
+		tables.WriteNotes(a.Stderr, "·", []string{strings.Join(omitting[text], ", ") + ": " + text})
 	}
-	tables.Notes(a.Stderr, "!", warnings)
+	tables.WriteNotes(a.Stderr, "!", warnings)
 	if first := firstToShow(load, drawn); len(first) > 0 {
 		fmt.Fprintln(a.Stderr, "show first:", strings.Join(first, ", "))
 	}

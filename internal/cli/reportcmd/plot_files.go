@@ -46,7 +46,7 @@ func WritePictures(a *cmdenv.App,
 	if stale := partFilesAfter(file, len(parts)); len(stale) > 0 {
 		notes = append(notes, "left over from an earlier chart, and not updated: "+strings.Join(stale, ", "))
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 	return written, nil
 }
 
@@ -103,7 +103,7 @@ func draw(a *cmdenv.App, put cmdenv.FileWriter, figure chart.Figure, file string
 	fmt.Fprintln(a.Stderr, "wrote", written)
 	missing := figure.MissingGlyphs()
 	if missing != "" && picture != chart.SVG {
-		tables.Notes(a.Stderr, "!", []string{fmt.Sprintf(
+		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf(
 			"no installed font has %q, so %s shows escape codes: install a font for that script, or write an SVG",
 			missing, written)})
 	}

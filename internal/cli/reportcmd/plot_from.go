@@ -55,7 +55,7 @@ func redrawPart(a *cmdenv.App, figure chart.Figure, drawn chart.Provenance, file
 	if !whole {
 		holds = fmt.Sprintf("part %d of %d", nearest, len(parts))
 	}
-	tables.Notes(a.Stderr, "·", []string{fmt.Sprintf(
+	tables.WriteNotes(a.Stderr, "·", []string{fmt.Sprintf(
 		"the file was part %d of an earlier layout, and %s now has %s", drawn.Picture, file, holds)})
 	return nil
 }

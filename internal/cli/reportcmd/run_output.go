@@ -27,7 +27,7 @@ func TerminalFor(a *cmdenv.App, ctx context.Context, from *archive.Archive, q re
 	}
 	err = terminal.ReadShown(ctx, from, r, scope)
 	if err != nil { // an unreadable plan must not cost the runs their answer
-		tables.Notes(a.Stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
+		tables.WriteNotes(a.Stderr, "!", []string{"cannot name the options of the stores: " + err.Error()})
 	}
 	t.Scope = scope
 	t.Plot = plotAdvice(a, q, r)

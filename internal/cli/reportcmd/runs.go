@@ -104,6 +104,6 @@ func warnOfUnsummarized(a *cmdenv.App, runs ...int64) {
 	if len(numbers) > 0 {
 		note := "samples recorded before benchctl was killed are archived but not yet summarized: run " + strings.Join(numbers, ", ") +
 			"; `benchctl archive upgrade` or the next run will summarize them"
-		tables.Notes(a.Stderr, "!", []string{note})
+		tables.WriteNotes(a.Stderr, "!", []string{note})
 	}
 }

@@ -35,7 +35,7 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 	}
 	if len(shown) < total {
 		fmt.Fprintf(a.Stderr, "· the newest %d of %s; add --all for all runs and columns\n", len(shown), format.Count(total, "run"))
-	} else if omitted := len(terminal.Runs(shown).Columns) - len(table.Columns); omitted > 0 {
+	} else if omitted := len(terminal.RunsTable(shown).Columns) - len(table.Columns); omitted > 0 {
 		fmt.Fprintf(a.Stderr, "· add --all for %s\n", format.Count(omitted, "more column"))
 	}
 	return nil
@@ -44,9 +44,9 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 // NarrowRunTable keeps the most important columns of a run list that fit a width.
 func NarrowRunTable(lines []record.Line, width int) tables.Table {
 	const gap = 2
-	t := terminal.Runs(lines)
+	t := terminal.RunsTable(lines)
 	// An import may state no options, which would make every option of its store seem to vary.
-	withOptions := terminal.Runs(slices.DeleteFunc(slices.Clone(lines), func(l record.Line) bool { return l.Origin != "" && len(l.Options) == 0 }))
+	withOptions := terminal.RunsTable(slices.DeleteFunc(slices.Clone(lines), func(l record.Line) bool { return l.Origin != "" && len(l.Options) == 0 }))
 	widths := make([]int, len(t.Columns))
 	ranks := make([]int, len(t.Columns))
 	order := make([]int, len(t.Columns))

@@ -58,7 +58,7 @@ func Show(a *cmdenv.App) *cobra.Command {
 			if asJSON {
 				return a.WriteJSON([]record.Account{account})
 			}
-			return terminal.Show(a.Stdout, account)
+			return terminal.ShowRun(a.Stdout, account)
 		},
 	}
 	a.NotesFlag(cmd)

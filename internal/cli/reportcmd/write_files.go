@@ -46,9 +46,9 @@ func (d *reportDirectory) noteFileName(byExtension map[string]string) {
 	file, named := byExtension[strings.ToLower(filepath.Ext(d.dir))]
 	switch {
 	case file != "":
-		tables.Notes(d.app.Stderr, "·", []string{d.dir + " is a directory: open " + filepath.Join(d.dir, file)})
+		tables.WriteNotes(d.app.Stderr, "·", []string{d.dir + " is a directory: open " + filepath.Join(d.dir, file)})
 	case named:
-		tables.Notes(d.app.Stderr, "·", []string{d.dir + " is a directory, and these runs have no slide deck"})
+		tables.WriteNotes(d.app.Stderr, "·", []string{d.dir + " is a directory, and these runs have no slide deck"})
 	}
 }
 
@@ -59,7 +59,7 @@ func (d *reportDirectory) removeOutdated() error {
 		return nil
 	}
 	if d.unlisted != nil {
-		tables.Notes(d.app.Stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
+		tables.WriteNotes(d.app.Stderr, "!", []string{"files of an earlier report may remain: " + d.unlisted.Error()})
 		return nil
 	}
 	kept, err := outputfile.RemoveOutdated(d.dir, d.written)
@@ -72,7 +72,7 @@ func (d *reportDirectory) removeOutdated() error {
 		}
 	}
 	if len(kept) > 0 {
-		tables.Notes(d.app.Stderr, "!", []string{"not part of this report, but kept because they may be your work: " + strings.Join(kept, ", ")})
+		tables.WriteNotes(d.app.Stderr, "!", []string{"not part of this report, but kept because they may be your work: " + strings.Join(kept, ", ")})
 	}
 	return nil
 }

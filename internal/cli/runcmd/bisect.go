@@ -112,7 +112,7 @@ func printBisectionPlan(a *cmdenv.App, plan bisectpkg.Plan, asJSON bool) error {
 		takes = UnknownDuration
 	}
 	fmt.Fprintf(a.Stdout, "%s\na large change needs %s, %s; a small one needs more\n", plan, format.Count(plan.FewestRuns, "run"), takes)
-	tables.Notes(a.Stdout, "·", plan.Notes)
+	tables.WriteNotes(a.Stdout, "·", plan.Notes)
 	return nil
 }
 

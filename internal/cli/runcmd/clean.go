@@ -113,7 +113,7 @@ func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) er
 		return err
 	}
 	if setup.Bool(driver.OptionSkipVerify) {
-		tables.Notes(a.Stderr, "!", []string{warning.Line(warning.TLSUnverified.New())})
+		tables.WriteNotes(a.Stderr, "!", []string{warning.Line(warning.TLSUnverified.New())})
 	}
 	found, err := findLeftovers(a, ctx, plugin.Client, setup, named)
 	if err != nil {
@@ -138,7 +138,7 @@ func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) er
 		}
 		err := plugin.Clean(ctx, setup, run.Prefix+"/")
 		if other, ok := driver.AsLeftBehind(err); ok {
-			tables.Notes(a.Stderr, "!", []string{warning.Line(warning.ResourcesLeft.New(warning.Detail(other)))})
+			tables.WriteNotes(a.Stderr, "!", []string{warning.Line(warning.ResourcesLeft.New(warning.Detail(other)))})
 		} else if err != nil {
 			return fmt.Errorf("remove %s: %w", run.Prefix, err)
 		}

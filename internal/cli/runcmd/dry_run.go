@@ -37,12 +37,12 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	repeats := repeatsOf(plan)
 	foreseen, known := estimatePower(a, ctx, plan, repeats)
 	if phases := crowdedPhases(runs); len(phases) > 0 && plan.Suite == nil { // a suite does not report recovery time
-		tables.Notes(a.Stderr, "!", []string{fmt.Sprintf(
+		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf(
 			"recovery time cannot be measured for some faults in %s: "+
 				"each fault needs %s of load before it, and %s between the end of its outage and the next fault or the end of the phase",
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
-	tables.Notes(a.Stderr, "!", omittedPhases(runs))
+	tables.WriteNotes(a.Stderr, "!", omittedPhases(runs))
 	expected := ExpectedRuns(plan, job.Runs)
 	total := TotalEstimate(plan, expected)
 	if f.asJSON {

@@ -35,7 +35,7 @@ func newExecution(a *cmdenv.App, f *RunFlags) *execution {
 	x := &execution{App: a, flags: f, console: cmdenv.NewConsole(a.Stderr), stopServing: func() {}}
 	x.runner = runner.Runner{
 		Archive: a.ArchivePath, Command: a.Command(), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube, Log: a.Logger(x.console),
-		Warn:     func(text string) { tables.Notes(x.console, "!", []string{text}) },
+		Warn:     func(text string) { tables.WriteNotes(x.console, "!", []string{text}) },
 		Note:     func(text string) { fmt.Fprintln(x.console, text) },
 		Status:   func(text string) { x.console.Status("%s", text) },
 		Analyzed: printAnalyses(x.console),

@@ -43,7 +43,7 @@ func readKeptVersions(a *cmdenv.App, ctx context.Context) keptVersions {
 	}
 	if err != nil && ctx.Err() == nil {
 		note := fmt.Sprintf("the versions that this command last ran are unknown, so a name without a version means the newest: %v", err)
-		tables.Notes(a.Stderr, "!", []string{note})
+		tables.WriteNotes(a.Stderr, "!", []string{note})
 	}
 	return kept
 }

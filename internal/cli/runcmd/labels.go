@@ -35,5 +35,5 @@ func warnOfLookAlikeLabels(a *cmdenv.App, ctx context.Context, in *archive.Archi
 				input.Quote(name), input.Quote(other)))
 		}
 	}
-	tables.Notes(a.Stderr, "!", notes)
+	tables.WriteNotes(a.Stderr, "!", notes)
 }

@@ -42,7 +42,7 @@ benchctl looks for plugins.`,
 			}
 			fmt.Fprintf(a.Stdout, "installed %s %s as %s\nsha256 %s\n", installed.Plugin, installed.Version, installed.Path, installed.SHA256)
 			if used, err := launch.NewSearch(a.Getenv).Find(installed.Plugin); err == nil && used != installed.Path {
-				tables.Notes(a.Stdout, "!", []string{fmt.Sprintf("%s comes first in the search path and is used instead", used)})
+				tables.WriteNotes(a.Stdout, "!", []string{fmt.Sprintf("%s comes first in the search path and is used instead", used)})
 			}
 			return nil
 		},

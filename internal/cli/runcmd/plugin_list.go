@@ -131,6 +131,6 @@ func printPlugins(out io.Writer, found []PluginDocument) error {
 			return err
 		}
 	}
-	tables.Notes(out, "!", notes)
+	tables.WriteNotes(out, "!", notes)
 	return nil
 }

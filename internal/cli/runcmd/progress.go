@@ -225,10 +225,10 @@ func (p *progress) describeEnd(run experiment.Run, id int64, state record.State,
 func printAnalyses(w io.Writer) func([]difference.Decided) {
 	printed := map[int]string{} // by pair
 	return func(decided []difference.Decided) {
-		names, _ := terminal.NamesOf(decided)
+		names, _ := terminal.NamesOfPairs(decided)
 		for i, pair := range decided {
 			analyzed := slices.ContainsFunc(pair.Parts, func(look difference.Look) bool { return look.Difference != nil })
-			if line := terminal.Looked(names[i], pair); analyzed && line != printed[i] {
+			if line := terminal.DescribeLook(names[i], pair); analyzed && line != printed[i] {
 				printed[i] = line
 				fmt.Fprintf(w, "look: %s\n", line)
 			}

@@ -32,7 +32,7 @@ func printConclusion(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 	if finished {
 		err := r.AddEarlierExecutions(ctx, from)
 		if err != nil { // an unreadable earlier experiment must not cost this one its answer
-			tables.Notes(a.Stderr, "!", []string{"cannot compare with earlier executions: " + err.Error()})
+			tables.WriteNotes(a.Stderr, "!", []string{"cannot compare with earlier executions: " + err.Error()})
 		}
 	}
 	k := r.Plan.Kind()

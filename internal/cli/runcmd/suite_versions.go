@@ -27,7 +27,7 @@ func resolveSuite(a *cmdenv.App, ref string, f *RunFlags) string {
 	} else if suitefile.Successor(f.kept.suite) != "" {
 		note := fmt.Sprintf("%s, %s, has been removed, so the name means %s; check the earlier series with `benchctl history`",
 			f.kept.suite, f.kept.reason(), suite.Ref())
-		tables.Notes(a.Stderr, "!", []string{note})
+		tables.WriteNotes(a.Stderr, "!", []string{note})
 	}
 	return runnableSuite(a, suite, f.nodeHosts()).Ref()
 }
@@ -43,7 +43,7 @@ func runnableSuite(a *cmdenv.App, suite suites.Suite, nodeHosts []string) suites
 		return suite
 	}
 	older := suites.Suite{Name: suite.Name, Version: suite.WithoutDiskFaults}
-	tables.Notes(a.Stderr, "!", []string{fmt.Sprintf("running %s, because %s needs disk faults: %v", older.Ref(), suite.Ref(), err)})
+	tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf("running %s, because %s needs disk faults: %v", older.Ref(), suite.Ref(), err)})
 	return older
 }
 

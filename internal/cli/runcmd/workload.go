@@ -91,7 +91,7 @@ func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) erro
 	if !fromFile {
 		d := spec.Workloads[0].Definition
 		warnings, err := d.Check(nil)
-		if tables.Notes(a.Stderr, "!", warnings); err != nil {
+		if tables.WriteNotes(a.Stderr, "!", warnings); err != nil {
 			return err
 		}
 		if asJSON {
@@ -106,7 +106,7 @@ func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) erro
 		return &cmdenv.UsageError{Err: err}
 	}
 	warnings, err := plan.CheckWorkloads()
-	if tables.Notes(a.Stderr, "!", warnings); err != nil {
+	if tables.WriteNotes(a.Stderr, "!", warnings); err != nil {
 		return err
 	}
 	if asJSON {

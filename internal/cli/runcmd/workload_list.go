@@ -36,7 +36,7 @@ func listWorkloads(a *cmdenv.App, ctx context.Context, stores []string, setup *c
 			return err
 		}
 		if plugin.Guarantees == nil {
-			tables.Notes(a.Stderr, "!", []string{"the requested setup is invalid, so the plugin's general capabilities are shown: " + plugin.Impossible})
+			tables.WriteNotes(a.Stderr, "!", []string{"the requested setup is invalid, so the plugin's general capabilities are shown: " + plugin.Impossible})
 			plugin.Guarantees = &driver.Guarantees{}
 		}
 		plugins = append(plugins, plugin)

@@ -40,9 +40,9 @@ func noteOrigins(a *cmdenv.App, archived *catalog.Archived, used []experiment.Wo
 		}
 		noted = append(noted, d.SHA256())
 		if origin := archived.Origin(d); origin != "" {
-			tables.Notes(a.Stderr, "·", []string{origin})
+			tables.WriteNotes(a.Stderr, "·", []string{origin})
 		}
-		tables.Notes(a.Stderr, "!", archived.Conflicts(d))
+		tables.WriteNotes(a.Stderr, "!", archived.Conflicts(d))
 	}
 }
 

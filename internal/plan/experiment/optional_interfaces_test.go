@@ -1,8 +1,6 @@
 package experiment
 
-import (
-	"github.com/benchctl/benchctl/internal/deploy/client"
-)
+import "github.com/benchctl/benchctl/internal/deploy/client"
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (

@@ -145,7 +145,7 @@ func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
 					cell.Verdict = difference.Same
 				}
 			}
-			a := terminal.Terminal{More: "--notes", Metrics: "p50"}.BuilderOf(c, all).Build()
+			a := terminal.Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).Build()
 			got := terminal.Without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
 			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (want == terminal.MayBeChance) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)

@@ -37,7 +37,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 // tablesAt80 returns the tables of the first section, as a terminal of 80 columns prints them.
 func tablesAt80(t *testing.T, terminal terminal.Terminal, c *conclusion.Comparison) string {
 	out := &fixedWidth{columns: 80}
-	for _, table := range terminal.BuilderOf(c, nil).Build().Sections[0].Tables {
+	for _, table := range terminal.NewBuilder(c, nil).Build().Sections[0].Tables {
 		check(t, document.Document{table.Block()}.Write(out, document.Text))
 	}
 	return out.String()

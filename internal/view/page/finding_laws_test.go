@@ -109,7 +109,7 @@ func printScreen(t *testing.T, records []comparisontest.Record, columns int) (*s
 func answerTo(t *testing.T, records []comparisontest.Record) answer.Answer {
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
-	return terminal.Terminal{More: "--notes"}.BuilderOf(c, nil).Build()
+	return terminal.Terminal{More: "--notes"}.NewBuilder(c, nil).Build()
 }
 
 func forSeeds(n uint64, law func(random *rand.Rand)) {

@@ -8,10 +8,12 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+const VerdictID = "verdict"
+
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *verdict.Verdict) Section {
 	title, _ := terminal.TitleAndLines(v)
-	s := Section{ID: terminal.VerdictID, Title: title, verdict: terminal.PanelOf(v)}
+	s := Section{ID: VerdictID, Title: title, verdict: terminal.PanelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []tables.Group{{Name: "Notes", Notes: v.Notes}}
 	}
@@ -25,16 +27,16 @@ func VerdictSection(v *verdict.Verdict) Section {
 		if v.Sizing.Recommendation != "" {
 			s.verdict.Lines = append(s.verdict.Lines, v.Sizing.Recommendation)
 		}
-		s.Tables = []tables.Named{{Name: tables.DescribeCandidatesTable(v.Sizing), Table: tables.CandidatesTable(v.Sizing)}}
-		s.Tables = append(s.Tables, tables.FailoverTables(v.Sizing, v.Sizing.Candidates, true)...)
+		s.Tables = []tables.Named{{Name: tables.DescribeCandidates(v.Sizing), Table: tables.Candidates(v.Sizing)}}
+		s.Tables = append(s.Tables, tables.Failovers(v.Sizing, v.Sizing.Candidates, true)...)
 		s.Groups = []tables.Group{{Name: "Notes", Notes: slices.Concat(tables.SizingConditions(v.Sizing), v.Sizing.Details, v.Notes)}}
 		if v.Sizing.Command != "" {
 			s.Groups[0].Notes = append(s.Groups[0].Notes, tables.IntroduceCommand(v.Sizing))
 			s.Code = []string{v.Sizing.Command}
 		}
 	}
-	if all := tables.CapacityTables(v.Capacities); len(all) > 0 {
-		s.Collapsed, s.Tables, s.Text = "All steps", all, []string{tables.OfCapacityTables}
+	if all := tables.Capacities(v.Capacities); len(all) > 0 {
+		s.Collapsed, s.Tables, s.Text = "All steps", all, []string{tables.CapacityCaption}
 	}
 	return s
 }

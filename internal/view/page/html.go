@@ -44,7 +44,7 @@ var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
 	"style":        func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
 	"script":       func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
 	"policy":       func() string { return policy },
-	"coded":        tables.Coded,
+	"coded":        tables.WithCodeSpans,
 	"shell":        escape.ShellLine,
 	"split":        strings.Split,
 	"class":        class,

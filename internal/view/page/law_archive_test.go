@@ -197,7 +197,7 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	check(t, err)
 	build := func(terminal terminal.Terminal) answer.Answer {
 		terminal.Scope = scope
-		return terminal.BuilderOf(tables.WithOneVerdict(r.Comparison), r.Differences).Build()
+		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).Build()
 	}
 	short := build(terminal.Terminal{More: "--notes"})
 	return reply{short, build(terminal.Terminal{}), r, encoded, viewsOfAnswer(t, short)}

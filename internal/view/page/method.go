@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -19,6 +20,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
+
+func Nanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }
 
 // method describes how the results were measured.
 func (r Review) method() []string {
@@ -50,7 +53,7 @@ func (r Review) method() []string {
 		notes = append(notes, "None of these results was measured by benchctl.")
 	}
 	if len(r.Differences) > 0 {
-		notes = append(notes, tables.Sentence(tables.Judged(r.Differences))+". Intervals of the values are at 95 %.")
+		notes = append(notes, tables.Sentence(tables.DescribeTests(r.Differences))+". Intervals of the values are at 95 %.")
 	}
 	return notes
 }
@@ -85,7 +88,7 @@ func describeDurations(l *conclusion.Workload) string {
 	}
 	for _, phase := range l.Phases {
 		if seconds[phase] != nil {
-			phases = append(phases, fmt.Sprintf("%s %s", phase, tables.Nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
+			phases = append(phases, fmt.Sprintf("%s %s", phase, Nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
 		}
 	}
 	if phases == nil {

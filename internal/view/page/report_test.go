@@ -100,7 +100,7 @@ zipfian | 20 | get | 1,000 ± 0 % | 100 ± 0 %`)
 
 func TestShowListsOperationErrors(t *testing.T) {
 	var b bytes.Buffer
-	err := terminal.Show(&b, record.Account{
+	err := terminal.ShowRun(&b, record.Account{
 		Run: record.Run{ID: 3, State: record.Failed},
 		Failures: []record.Failure{
 			{Phase: "warm-up", Warmup: true, Op: "set", Status: "timeout", Count: 1, First: 1500 * time.Millisecond},
@@ -190,7 +190,7 @@ func TestShowSaysThatTheNodesWereThrottled(t *testing.T) {
 
 func TestShowPrintsHostInterference(t *testing.T) {
 	var b bytes.Buffer
-	err := terminal.Show(&b, record.Account{
+	err := terminal.ShowRun(&b, record.Account{
 		Environment: &record.Environment{CPU: "Able", Cores: 2, MemoryBytes: 4 << 30, CPULimit: 0.5, MemoryLimitBytes: 1 << 30},
 		Phases: []record.Phase{
 			{Name: "fill", Warmup: true, Started: time.Second, Ended: 3 * time.Second},
@@ -228,7 +228,7 @@ client   2.00 s       0.200          0 B   0 B  4.00 KiB           1.00 KiB
 
 func TestShowPrintsRemoteHostInterference(t *testing.T) {
 	var b bytes.Buffer
-	err := terminal.Show(&b, record.Account{
+	err := terminal.ShowRun(&b, record.Account{
 		Run: record.Run{Generators: 2},
 		Phases: []record.Phase{{Name: "set", Ended: 10 * time.Second, Surroundings: &record.Surroundings{}, Hosts: map[string]record.Surroundings{
 			"ssh:n2": {ForeignCPUSeconds: 2}, "ssh:n1": {Pressure: time.Second},
@@ -315,7 +315,7 @@ func TestRunListShowsVaryingKeys(t *testing.T) {
 		"a label that one has": {[]record.Line{line("a", "x", "1", "true", "h"), line("a", "x", "1", "true", "")}, "label.host"},
 		"all":                  {[]record.Line{line("a", "x", "1", "true", "h"), line("a", "x", "2", "false", "i")}, "size option.sync label.host"},
 	} {
-		table := terminal.Runs(c.lines)
+		table := terminal.RunsTable(c.lines)
 		var names []string
 		for _, column := range table.Columns[14:] {
 			names = append(names, column.Name)

@@ -65,7 +65,7 @@ type Review struct {
 func New(r Review) (page Page, err error) {
 	r.Summarize(r.Differences, r.Experiments)
 	r.Comparison = tables.WithOneVerdict(r.Comparison)
-	d := terminal.Divide(r.Comparison)
+	d := terminal.DivideWorkloads(r.Comparison)
 	if len(d.Sized) > 0 {
 		page, err = r.pageWithSizing(d.Sized, d.Unsized)
 	} else {
@@ -360,8 +360,8 @@ func (p *Page) addTargets(c *conclusion.Comparison) {
 	if len(c.Targets) == 0 {
 		return
 	}
-	t, reasons := tables.TargetsTable(c.Targets)
-	text := tables.Sentence(tables.OfTargets) + ". A target passes only if every run meets it."
+	t, reasons := tables.Targets(c.Targets)
+	text := tables.Sentence(tables.TargetsCaption) + ". A target passes only if every run meets it."
 	s := Section{Title: "Targets", Text: []string{text}, Tables: []tables.Named{{Table: t, Folds: true}}}
 	if c.Review != nil {
 		s.Title += " in " + c.Refs()

@@ -19,7 +19,7 @@ func NewAccount(r record.Account) Page {
 		s.ID, s.Title = id, title
 		p.Sections = append(p.Sections, s)
 	}
-	what := Section{Tables: []tables.Named{{Table: terminal.Facts(r)}}}
+	what := Section{Tables: []tables.Named{{Table: terminal.RunFacts(r)}}}
 	if r.Error != "" {
 		why := "Why it failed"
 		if r.State == record.Interrupted {
@@ -31,7 +31,7 @@ func NewAccount(r record.Account) Page {
 		what.Groups = append(what.Groups, tables.Group{Name: "Warnings", Notes: warning.Lines(warning.OfRun(&r.Run))})
 	}
 	add("run", "Configuration", what)
-	for _, part := range terminal.PartsOf(r) {
+	for _, part := range terminal.RunParts(r) {
 		s := Section{Tables: []tables.Named{{Table: part.Table}}}
 		if part.Text != "" {
 			s.Text = []string{part.Text}

@@ -37,7 +37,7 @@ func TestRunDetailsPage(t *testing.T) {
 		t.Errorf("the history is %v", files)
 	}
 	var shown strings.Builder
-	if err := terminal.Show(&shown, a); err != nil {
+	if err := terminal.ShowRun(&shown, a); err != nil {
 		t.Fatal(err)
 	}
 	for _, s := range page.Sections {

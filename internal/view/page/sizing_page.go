@@ -30,7 +30,7 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		}
 		page.Sections = append(page.Sections, answer...)
 		v := l.Judged
-		table := tables.SizingStepsTable(v.Sizing)
+		table := tables.SizingSteps(v.Sizing)
 		steps = append(steps, Section{
 			ID:        fmt.Sprintf("steps-%d", v.Experiment),
 			Title:     strings.TrimSuffix("All steps: "+terminal.SizingHeading(r.Comparison, l), ": "),
@@ -55,10 +55,10 @@ func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.
 		page.Sections = append(page.Sections, following.Sections...)
 		return page, err
 	}
-	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: slices.Concat([]string{terminal.OfSizingRuns, r.where()}, terminal.GuaranteesOf(r.Comparison), r.Verified)}}})
+	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: slices.Concat([]string{terminal.SizingRunsNote, r.where()}, terminal.GuaranteesOf(r.Comparison), r.Verified)}}})
 	warnings := slices.Concat(r.Absent, r.RunWarnings)
 	if len(warnings) > 0 {
-		page.add(Section{Title: "Warnings", Text: []string{terminal.OfSizingWarnings}, Groups: []tables.Group{{Notes: warnings}}})
+		page.add(Section{Title: "Warnings", Text: []string{terminal.SizingWarningsNote}, Groups: []tables.Group{{Notes: warnings}}})
 	}
 	page.add(r.environmentSection())
 	page.add(r.reproduceSection())

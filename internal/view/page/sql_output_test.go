@@ -94,7 +94,7 @@ func TestRows(t *testing.T) {
 		}},
 	}
 	for _, c := range cases {
-		for _, format := range terminal.Formats {
+		for _, format := range terminal.RowFormats {
 			var b bytes.Buffer
 			if err := terminal.WriteRows(&b, c.rows(), format); err != nil {
 				t.Fatal(err)
@@ -116,7 +116,7 @@ func TestRows(t *testing.T) {
 
 func TestRowsWithQueryError(t *testing.T) {
 	broken := errors.New("broken")
-	for _, format := range terminal.Formats {
+	for _, format := range terminal.RowFormats {
 		var b bytes.Buffer
 		rows := rowsOf("a", []any{int64(7)})
 		rows.err = broken
@@ -145,7 +145,7 @@ func TestRowsAreStreamed(t *testing.T) {
 	testenv.Slow(t)
 	const n = 300_000
 	text := strings.Repeat("x", 100)
-	for _, format := range terminal.Formats {
+	for _, format := range terminal.RowFormats {
 		heap := func() uint64 {
 			var m runtime.MemStats
 			runtime.GC()

@@ -24,7 +24,7 @@ func statistics(l *conclusion.Workload, d *difference.Differences) Section {
 	if slices.ContainsFunc(summarized.Setups, func(r summary.Ranking) bool { return !r.Main }) {
 		s.Text = append(s.Text, "The main setup is fixed before the measurement, so it is tested on its own. The other setups share a stricter test.")
 	}
-	s.Tables = slices.Concat(g.TablesByMetric(d.Primary), tables.ReplicationTable(summarized), tables.WaitsTables(summarized))
+	s.Tables = slices.Concat(g.TablesByMetric(d.Primary), tables.Replication(summarized), tables.Waits(summarized))
 	return s
 }
 
@@ -40,7 +40,7 @@ func DifferenceSections(all []*difference.Differences, c *conclusion.Comparison,
 	if len(after) > len(before) { // one name may be the start of the other
 		roles = strings.NewReplacer(after, "after", before, "before")
 	}
-	b := terminal.Terminal{}.BuilderOf(c, all)
+	b := terminal.Terminal{}.NewBuilder(c, all)
 	notes := slices.Clone(c.Absent)
 	for i, d := range all {
 		l := c.About(d.Workload)
@@ -59,7 +59,7 @@ func DifferenceSections(all []*difference.Differences, c *conclusion.Comparison,
 		s.Tables = append(g.TablesByMetric(cmp.Or(first, d.Primary)), terminal.PageTables(own)...)
 		sections = append(sections, s)
 	}
-	notes = slices.Concat(notes, b.WarningsOfNoSection(), []string{tables.Judged(all)}, terminal.GuaranteesOf(c), c.Verified, c.Machines)
+	notes = slices.Concat(notes, b.WarningsOfNoSection(), []string{tables.DescribeTests(all)}, terminal.GuaranteesOf(c), c.Verified, c.Machines)
 	return append(sections, Section{ID: "notes", Title: "Caveats and notes", Groups: []tables.Group{{Notes: withoutRepeats(notes)}}})
 }
 

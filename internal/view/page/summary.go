@@ -73,7 +73,7 @@ func summarySection(c *conclusion.Comparison) Section {
 		return s.withAnswer(c, c.Workloads[0], tables.TargetsInVerdict(c))
 	}
 	s.Conclusion = &Conclusion{}
-	ranked := terminal.Divide(c).Ranked
+	ranked := terminal.DivideWorkloads(c).Ranked
 	var invalid, main []comparison.Caveat
 	said := tables.TargetsInVerdict(c)
 	for _, l := range c.Workloads {
@@ -146,9 +146,9 @@ func asInvalid(text string) string {
 // alerts returns one alert for each kind of invalidating warning. If there is none, it
 // returns the most frequent kind of main caveat.
 func alerts(invalid, main []comparison.Caveat) []Alert {
-	notes := tables.Merged(invalid)
+	notes := tables.MergeCaveats(invalid)
 	if len(notes) == 0 && len(main) > 0 {
-		notes = []tables.Note{slices.MaxFunc(tables.Merged(main), func(a, b tables.Note) int { return len(a.Caveats) - len(b.Caveats) })}
+		notes = []tables.Note{slices.MaxFunc(tables.MergeCaveats(main), func(a, b tables.Note) int { return len(a.Caveats) - len(b.Caveats) })}
 	}
 	var all []Alert
 	for _, n := range notes {
@@ -207,7 +207,7 @@ func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, sa
 		return s
 	}
 	s.Conclusion = conclusionOf(terminal.WithoutContest(l, summary), said)
-	b := terminal.Terminal{More: "the appendix"}.BuilderOf(c, nil)
+	b := terminal.Terminal{More: "the appendix"}.NewBuilder(c, nil)
 	g := b.GridOf(b.SubjectOf(l, l.Summarize().AskedSides()))
 	own := b.Section(g)
 	stated := append(terminal.StateAnomalies(summary), withFailover("", summary))

@@ -1,7 +1,6 @@
 package tables
 
 import (
-	"html/template"
 	"slices"
 	"strings"
 
@@ -9,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-const OfCapacityTables = "Each value is the worst of the step's runs, and ✗ marks a missed target."
+const CapacityCaption = "Each value is the worst of the step's runs, and ✗ marks a missed target."
 
 // CapacityFindings returns the sentence and the details of each search.
 func CapacityFindings(all []*sizing.Capacity) (groups []Group) {
@@ -19,8 +18,8 @@ func CapacityFindings(all []*sizing.Capacity) (groups []Group) {
 	return groups
 }
 
-// CapacityTables returns a table for each search that has runs, with a column for each step that ran.
-func CapacityTables(all []*sizing.Capacity) (tables []Named) {
+// Capacities returns a table for each search that has runs, with a column for each step that ran.
+func Capacities(all []*sizing.Capacity) (tables []Named) {
 	for _, c := range all {
 		steps := slices.DeleteFunc(slices.Clone(c.Steps), func(s sizing.CapacityStep) bool { return len(s.Runs) == 0 })
 		if len(steps) == 0 {
@@ -57,27 +56,11 @@ func CapacityTables(all []*sizing.Capacity) (tables []Named) {
 
 // CapacitySteps returns the steps of each search.
 func CapacitySteps(all []*sizing.Capacity) (doc document.Document) {
-	for _, t := range CapacityTables(all) {
+	for _, t := range Capacities(all) {
 		doc.Add(document.Paragraph(t.Name+":"), t.Block())
 	}
 	if len(doc) > 0 {
-		doc.Add(document.Paragraph(OfCapacityTables))
+		doc.Add(document.Paragraph(CapacityCaption))
 	}
 	return doc
-}
-
-// Named is a table with a caption, which may be empty.
-type Named struct {
-	Name string
-	Table
-	Folds bool // on narrow screens, stack each row's cells so that no column is hidden
-	// Show returns HTML to display instead of a cell's text, such as a link. If Show is nil or
-	// returns "", the text is displayed.
-	Show func(row, column int) template.HTML
-}
-
-// Group is a list of related notes with an optional heading.
-type Group struct {
-	Name  string
-	Notes []string
 }

@@ -50,7 +50,7 @@ func (s Scorecard) singleRuns() bool {
 }
 
 // Marks returns the marks that occur in the scorecard.
-func (s Scorecard) Marks() scoreMarkList {
+func (s Scorecard) Marks() CellMarks {
 	cells, single := s.cells(), s.singleRuns()
 	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool {
 		// With single runs, every number is inconclusive, and the lead says so once.
@@ -65,25 +65,25 @@ func (s Scorecard) Marks() scoreMarkList {
 		if kind := warning.Lookup(code); kind != nil && (s.Cautions || warning.UnlikeWork(code)) && !slices.Contains(codes, code) {
 			codes = append(codes, code)
 			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
-			symbol := Raised.Replace(strconv.Itoa(len(codes)))
+			symbol := Superscript.Replace(strconv.Itoa(len(codes)))
 			marks = append(marks, scoreMark{symbol, code, effect, func(c scorecard.Cell) bool { return c.Caution == code }})
 		}
 	}
 	return marks
 }
 
-// Raised turns digits into superscripts.
-var Raised = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
+// Superscript turns digits into superscripts.
+var Superscript = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
 
-type scoreMarkList []scoreMark
+type CellMarks []scoreMark
 
 // Of returns the marks of a cell.
-func (l scoreMarkList) Of(c scorecard.Cell) scoreMarkList {
+func (l CellMarks) Of(c scorecard.Cell) CellMarks {
 	return slices.DeleteFunc(slices.Clone(l), func(m scoreMark) bool { return !m.applies(c) })
 }
 
 // Symbols returns the symbols, each after a space.
-func (l scoreMarkList) Symbols() (symbols string) {
+func (l CellMarks) Symbols() (symbols string) {
 	for _, m := range l {
 		symbols += " " + m.Symbol
 	}
@@ -91,7 +91,7 @@ func (l scoreMarkList) Symbols() (symbols string) {
 }
 
 // Legend explains the marks.
-func (l scoreMarkList) Legend() (entries []string) {
+func (l CellMarks) Legend() (entries []string) {
 	for _, m := range l {
 		entries = append(entries, fmt.Sprintf("%s %s: %s.", m.Symbol, m.Name, m.Meaning))
 	}

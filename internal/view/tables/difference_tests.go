@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// Judged describes the tests and corrections that were applied to the differences.
-func Judged(all []*difference.Differences) string {
+// DescribeTests describes the tests and corrections that were applied to the differences.
+func DescribeTests(all []*difference.Differences) string {
 	var tests, primary []string
 	compared, paired, margin := 0, false, 0.0
 	for _, d := range all {

@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// SelfTable returns the table of false positive rates from A/A tests.
-func SelfTable(all []difference.Alarms) Table {
+// falsePositives returns the table of false positive rates from A/A tests.
+func falsePositives(all []difference.Alarms) Table {
 	t := Table{Columns: []Column{
 		{"series", false},
 		{"op", false},
@@ -38,13 +38,13 @@ func rate(r stats.Rate) []string {
 	return []string{format.Share(r.Share), fmt.Sprintf("[%s, %s]", format.Share(r.Low), format.Share(r.High))}
 }
 
-// PrintSelf prints the false positive rates from A/A tests.
-func PrintSelf(w io.Writer, all []difference.Alarms, c *comparison.Comparison) error {
+// PrintFalsePositives prints the false positive rates from A/A tests.
+func PrintFalsePositives(w io.Writer, all []difference.Alarms, c *comparison.Comparison) error {
 	title := fmt.Sprintf("false positive rate (A/A test): how often two halves of one series differ at significance level %s, with the 95 %% interval",
 		format.Exact(comparison.Significance))
 	facts := slices.Concat([]string{
 		`"in blocks" imitates a single experiment: consecutive runs are randomly assigned to the two groups`,
 		`"apart in time" imitates two separate experiments: six runs are compared with the next six`,
 	}, c.Machines)
-	return WriteText(w, document.Paragraph(title), SelfTable(all).Block(), document.Notes(facts, slices.Concat(c.Absent, c.RunWarnings)))
+	return WriteText(w, document.Paragraph(title), falsePositives(all).Block(), document.Notes(facts, slices.Concat(c.Absent, c.RunWarnings)))
 }

@@ -15,9 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// WaitsTables say how many syncs and round trips an operation waits for, with the fewest and the
+// Waits say how many syncs and round trips an operation waits for, with the fewest and the
 // most threads.
-func WaitsTables(s *summary.Summary) (tables []Named) {
+func Waits(s *summary.Summary) (tables []Named) {
 	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
 		waits := slices.DeleteFunc(slices.Clone(s.Waits), func(w summary.Wait) bool { return w.Key != key })
 		if len(waits) == 0 {
@@ -63,7 +63,7 @@ func UsedFormerHardware(c *conclusion.Comparison, experiments []record.Experimen
 	return slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
 }
 
-func TablesDocument(tables []Named) (doc document.Document) {
+func NamedDocument(tables []Named) (doc document.Document) {
 	for _, t := range tables {
 		doc.Add(document.Paragraph(t.Name), t.Block())
 	}

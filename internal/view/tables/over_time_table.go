@@ -13,8 +13,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// OpeningTables omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
-func OpeningTables(c *conclusion.Comparison) []*overtime.Table {
+// OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
+func OpeningOverTime(c *conclusion.Comparison) []*overtime.Table {
 	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *overtime.Table) bool {
 		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
 		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""

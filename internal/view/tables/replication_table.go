@@ -14,8 +14,8 @@ func SetupsOf(s *summary.Summary) finding.Setups {
 	return claim
 }
 
-// ReplicationTable returns the table of each store's results by cluster size, or none if the size does not vary.
-func ReplicationTable(s *summary.Summary) []Named {
+// Replication returns the table of each store's results by cluster size, or none if the size does not vary.
+func Replication(s *summary.Summary) []Named {
 	claim := SetupsOf(s)
 	r := claim.Replication
 	if r == nil {

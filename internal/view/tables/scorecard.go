@@ -21,8 +21,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// Coded escapes a sentence for HTML and marks up its benchctl commands as code.
-func Coded(text string) template.HTML {
+// WithCodeSpans escapes a sentence for HTML and marks up its benchctl commands as code.
+func WithCodeSpans(text string) template.HTML {
 	var b strings.Builder
 	text, command := document.CutCommand(text)
 	for i, part := range escape.Commands(text) {
@@ -52,19 +52,12 @@ func (s Scorecard) Names() storename.Names {
 	return storename.Of(runs)
 }
 
-func (t Named) Renamed(rename document.Renamer) Named {
-	t.Name = rename.Text(t.Name)
-	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename.Text(c.Name), c.Right} })
-	t.Rows = document.Map(t.Rows, rename.Each)
-	return t
-}
-
 // This file prints the table with which a report begins.
 
 const toAddRows = "To add the other rows, run:"
 
-// NextAfter returns the commands that would sharpen or complete a review.
-func NextAfter(r *conclusion.Review) (steps []summary.Suggestion) {
+// NextSteps returns the commands that would sharpen or complete a review.
+func NextSteps(r *conclusion.Review) (steps []summary.Suggestion) {
 	for _, source := range r.Sources {
 		if source.Sizing || source.Workload == nil || source.Workload.Summary == nil {
 			continue
@@ -226,7 +219,7 @@ var (
 	//go:embed scorecard.css
 	ScorecardStyle string
 
-	scorecardTemplate = template.Must(template.New("scorecard").Funcs(template.FuncMap{"coded": Coded}).Parse(scorecardHTML))
+	scorecardTemplate = template.Must(template.New("scorecard").Funcs(template.FuncMap{"coded": WithCodeSpans}).Parse(scorecardHTML))
 )
 
 // The data of the HTML template.
@@ -294,7 +287,7 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	columns := slices.Clone(s.Columns)
 	notes = document.Map(notes, rename)
 	if s.Review != nil {
-		for _, next := range NextAfter(s.Review) {
+		for _, next := range NextSteps(s.Review) {
 			notes = append(notes, next.Text+" "+next.Command)
 		}
 	}
@@ -309,11 +302,11 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
-		Lead                    string
-		Columns                 []scorecard.Column
-		Span                    int
-		Groups                  []scoreGroupView
-		Legend, Warnings, Notes []string
+		Lead                         string
+		Columns                      []scorecard.Column
+		Span                         int
+		Groups                       []scoreGroupView
+		Legend, Warnings, WriteNotes []string
 	}{lead, columns, len(s.Columns) + 1, groups, legend, s.warnings(), notes})
 	return template.HTML(b.String()), err
 }

@@ -24,15 +24,15 @@ func DescribeFailoverColumn(s *sizing.Sizing) string {
 // FailoverBlock shows what the clients of some candidates went through.
 func FailoverBlock(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) document.Block {
 	var doc document.Document
-	for _, t := range FailoverTables(s, candidates, full) {
+	for _, t := range Failovers(s, candidates, full) {
 		doc.Add(document.Compact{t.KeyedBlock(1), document.Paragraph(t.Name)})
 	}
 	return doc
 }
 
-// FailoverTables returns a table for the clients of the stores' libraries, and one for benchctl's clients.
+// Failovers returns a table for the clients of the stores' libraries, and one for benchctl's clients.
 // Unless it is `full`, the second has only the failovers that the first lacks. Empty tables are omitted.
-func FailoverTables(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tables []Named) {
+func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tables []Named) {
 	examples := finding.FailuresOf(s.FailoverExamples())
 	if len(examples.Stores) == 0 {
 		return nil

@@ -25,9 +25,9 @@ func ShortList(items []string) []string {
 }
 
 const (
-	UnknownCell   = "–"
-	OfBusiestNode = "Cores and memory are those of the busiest node"
-	toUseHosts    = "To measure on other hosts, with their real disks, replace the capitals and run:"
+	UnknownCell        = "–"
+	BusiestNodeCaption = "Cores and memory are those of the busiest node"
+	toUseHosts         = "To measure on other hosts, with their real disks, replace the capitals and run:"
 )
 
 // describeSizingValues says how the runs of a step give its values.
@@ -45,7 +45,7 @@ func DescribeSizingSteps(s *sizing.Sizing) string {
 // SizingDocument returns the table of candidates, and what the reader needs to know with it.
 func SizingDocument(s *sizing.Sizing, notes []string) document.Block {
 	return document.Document{
-		document.Compact{CandidatesTable(s).KeyedBlock(2), document.Paragraph(DescribeCandidatesTable(s))},
+		document.Compact{Candidates(s).KeyedBlock(2), document.Paragraph(DescribeCandidates(s))},
 		FailoverBlock(s, s.FailoverExamples(), false),
 		document.Compact{document.Notes(slices.Concat(SizingConditions(s), notes), ShortList(s.Details))},
 		RemoteHostsAdvice(s),
@@ -74,10 +74,10 @@ func RemoteHostsAdvice(s *sizing.Sizing) document.Block {
 	return document.Compact{document.Paragraph(IntroduceCommand(s)), document.Command(s.Command)}
 }
 
-func DescribeCandidatesTable(s *sizing.Sizing) string {
+func DescribeCandidates(s *sizing.Sizing) string {
 	headroom := ". Headroom is the multiple of the load that passed" + format.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed")
 	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + format.If(slices.ContainsFunc(s.Candidates, tellsHeadroom), headroom) +
-		". " + DescribeFailoverColumn(s) + ". Spare nodes may fail. " + OfBusiestNode +
+		". " + DescribeFailoverColumn(s) + ". Spare nodes may fail. " + BusiestNodeCaption +
 		format.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "."
 }
 
@@ -89,11 +89,11 @@ func tellsHeadroom(c *sizing.Candidate) bool {
 	return finding.TellsHeadroom(c.Headroom, c.MissedAt, c.MachineLimited)
 }
 
-// CandidatesTable has a row for each candidate. Of several targets, it shows the values of the first
+// Candidates has a row for each candidate. Of several targets, it shows the values of the first
 // and of those that some candidate missed.
-func CandidatesTable(s *sizing.Sizing) Table { return CandidatesTableWith(s, true) }
+func Candidates(s *sizing.Sizing) Table { return CandidatesWith(s, true) }
 
-func CandidatesTableWith(s *sizing.Sizing, withFailover bool) Table {
+func CandidatesWith(s *sizing.Sizing, withFailover bool) Table {
 	var shown []sizing.CapacityMeasure
 	for _, m := range s.Measures {
 		missed := slices.ContainsFunc(s.Candidates, func(c *sizing.Candidate) bool { return c.Stated().Misses(m) })
@@ -158,8 +158,8 @@ func resourceCells(c *sizing.Candidate) []string {
 	return []string{survives, cmp.Or(finding.FormatCores(c.NodeCores), UnknownCell), cmp.Or(finding.FormatMemory(c.NodeMemory), UnknownCell)}
 }
 
-// SizingStepsTable has a row for each step that was measured.
-func SizingStepsTable(s *sizing.Sizing) Table {
+// SizingSteps has a row for each step that was measured.
+func SizingSteps(s *sizing.Sizing) Table {
 	t := Table{Columns: []Column{{"candidate", false}, {"load", true}, {"runs", false}}}
 	measures := slices.DeleteFunc(slices.Clone(s.Measures), IsOfFault)
 	for _, m := range measures {

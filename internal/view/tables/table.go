@@ -2,6 +2,7 @@ package tables
 
 import (
 	"fmt"
+	"html/template"
 	"io"
 	"slices"
 	"strings"
@@ -12,6 +13,29 @@ import (
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 )
+
+// Named is a table with a caption, which may be empty.
+type Named struct {
+	Name string
+	Table
+	Folds bool // on narrow screens, stack each row's cells so that no column is hidden
+	// Show returns HTML to display instead of a cell's text, such as a link. If Show is nil or
+	// returns "", the text is displayed.
+	Show func(row, column int) template.HTML
+}
+
+// Group is a list of related notes with an optional heading.
+type Group struct {
+	Name  string
+	Notes []string
+}
+
+func (t Named) Renamed(rename document.Renamer) Named {
+	t.Name = rename.Text(t.Name)
+	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename.Text(c.Name), c.Right} })
+	t.Rows = document.Map(t.Rows, rename.Each)
+	return t
+}
 
 // Table is rows of text under named columns.
 type Table struct {
@@ -117,8 +141,8 @@ func (t Table) widthOf(column int) (width int) {
 	return width
 }
 
-// Notes prints notes below a table, each prefixed with `sign`.
-func Notes(w io.Writer, sign string, notes []string) {
+// WriteNotes prints notes below a table, each prefixed with `sign`.
+func WriteNotes(w io.Writer, sign string, notes []string) {
 	_ = WriteText(w, document.Bullets(sign, notes...)) // a note must not fail its command
 }
 
@@ -131,5 +155,3 @@ func estimateCells(u metric.Unit, e stats.Estimate) []string {
 	value, interval := answer.Estimate(u, e)
 	return []string{value, interval}
 }
-
-func Nanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }

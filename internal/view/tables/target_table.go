@@ -18,10 +18,10 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-const OfTargets = "targets, with the worst value of any run"
+const TargetsCaption = "targets, with the worst value of any run"
 
-// TargetsTable returns a row for each series and target, and the reasons for missing values.
-func TargetsTable(results []comparison.TargetResult) (t Table, reasons []string) {
+// Targets returns a row for each series and target, and the reasons for missing values.
+func Targets(results []comparison.TargetResult) (t Table, reasons []string) {
 	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
 	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
 	for _, r := range results {
@@ -62,9 +62,9 @@ func TargetsBlock(results []comparison.TargetResult) document.Block {
 	if len(results) == 0 {
 		return nil
 	}
-	t, reasons := TargetsTable(results)
+	t, reasons := Targets(results)
 	layouts := document.Layouts{t.whole(), t.withoutColumn("in").whole()}
-	return document.Compact{document.Paragraph(OfTargets + ":"), layouts, document.Warnings(reasons...)}
+	return document.Compact{document.Paragraph(TargetsCaption + ":"), layouts, document.Warnings(reasons...)}
 }
 
 // WithOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.

@@ -27,8 +27,8 @@ func (n Note) Remedy() string {
 // Note holds the caveats of one kind, the most severe first.
 type Note struct{ Caveats []comparison.Caveat }
 
-// Merged groups caveats by kind. The most severe note comes first.
-func Merged(caveats []comparison.Caveat) []Note {
+// MergeCaveats groups caveats by kind. The most severe note comes first.
+func MergeCaveats(caveats []comparison.Caveat) []Note {
 	caveats = slices.Clone(caveats)
 	slices.SortStableFunc(caveats, func(a, b comparison.Caveat) int { return warning.Weight(b.Severity) - warning.Weight(a.Severity) })
 	var notes []Note

@@ -20,8 +20,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// builder makes the one answer of `run`, `report`, `compare` and every gate. It judges nothing.
-type builder struct {
+// Builder makes the one answer of `run`, `report`, `compare` and every gate. It judges nothing.
+type Builder struct {
 	Terminal
 	*conclusion.Comparison // has the workloads that get a section
 
@@ -32,8 +32,8 @@ type builder struct {
 	Rename   document.Renamer
 }
 
-func (t Terminal) BuilderOf(c *conclusion.Comparison, asked []*difference.Differences) *builder {
-	b := &builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, Rename: RenamerOf(c)}
+func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Differences) *Builder {
+	b := &Builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, Rename: RenamerOf(c)}
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
@@ -47,7 +47,7 @@ func (t Terminal) BuilderOf(c *conclusion.Comparison, asked []*difference.Differ
 // detailed reports whether the answer has every workload, metric and warning.
 func (t Terminal) detailed() bool { return t.More == "" }
 
-func (b *builder) askedOf(l *conclusion.Workload) *difference.Differences {
+func (b *Builder) askedOf(l *conclusion.Workload) *difference.Differences {
 	for _, d := range b.asked {
 		if d.Workload == l.Workload {
 			return d
@@ -57,7 +57,7 @@ func (b *builder) askedOf(l *conclusion.Workload) *difference.Differences {
 }
 
 // Build returns the answer. Searches are other questions, so their own answers precede the verdict.
-func (b *builder) Build() (a answer.Answer) {
+func (b *Builder) Build() (a answer.Answer) {
 	searches := b.setSearchesAside()
 	var grids []*Grid
 	for _, l := range b.Workloads {
@@ -73,14 +73,14 @@ func (b *builder) Build() (a answer.Answer) {
 	return a
 }
 
-func (b *builder) GridOf(s Subject) *Grid {
+func (b *Builder) GridOf(s Subject) *Grid {
 	g := NewGrid(s, b.asked == nil || b.detailed())
 	g.Detailed = b.detailed()
 	return g
 }
 
 // verdict omits the lists of results that the tables have.
-func (b *builder) verdict(grids []*Grid) document.Block {
+func (b *Builder) verdict(grids []*Grid) document.Block {
 	if !slices.ContainsFunc(grids, func(g *Grid) bool { return g.gate != nil }) {
 		return document.Document{VerdictWithNotes(b.Verdict), tables.ThresholdsBlock(b.Verdict)}
 	}
@@ -99,7 +99,7 @@ func (b *builder) verdict(grids []*Grid) document.Block {
 }
 
 // Alerts reports a violated guarantee, unless it belongs to omitted experiments or the verdict has it.
-func (b *builder) Alerts(grids []*Grid) []answer.Note {
+func (b *Builder) Alerts(grids []*Grid) []answer.Note {
 	violated := b.scope.Violated
 	if len(grids) > 0 {
 		violated = Without(violated, func(id int64) bool {
@@ -119,7 +119,7 @@ func (b *builder) Alerts(grids []*Grid) []answer.Note {
 	return []answer.Note{{Text: "Verification failed in " + where + ": a store violated a guarantee.", Invalid: true}}
 }
 
-func (b *builder) Section(g *Grid) (s answer.Section) {
+func (b *Builder) Section(g *Grid) (s answer.Section) {
 	shown := g.shownRuns()
 	s.Heading = condition.Heading(shown)
 	s.Sides, s.Differs = g.differingSettings()
@@ -203,7 +203,7 @@ func (g *Grid) differingSettings() (sides []string, settings []answer.Setting) {
 
 // finding returns who meets the targets, the verdicts of the shown experiments, and the summary's sentences
 // without those on scaling.
-func (b *builder) finding(g *Grid) (sentences []string) {
+func (b *Builder) finding(g *Grid) (sentences []string) {
 	if g.Concluded.Targets != "" && !slices.Contains(tables.TargetsInVerdict(b.Comparison), g.Concluded.Targets) {
 		sentences = append(sentences, g.Concluded.Targets)
 	}
@@ -226,11 +226,11 @@ func (b *builder) finding(g *Grid) (sentences []string) {
 
 // tablesOverTime returns the tables that replace a workload's own. These need listed experiments, which have a
 // control store or number more than two.
-func (b *builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
+func (b *Builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
-	return Without(tables.OpeningTables(b.Comparison), func(t *overtime.Table) bool {
+	return Without(tables.OpeningOverTime(b.Comparison), func(t *overtime.Table) bool {
 		var covered []int64
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
@@ -241,7 +241,7 @@ func (b *builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
 }
 
 // nextSteps returns the most urgent command: to finish the experiment, to settle the comparison, or to draw it.
-func (b *builder) nextSteps(grids []*Grid) (steps []answer.Command) {
+func (b *Builder) nextSteps(grids []*Grid) (steps []answer.Command) {
 	var further []answer.Command
 	command := func(text, line string) answer.Command {
 		return answer.Command{Label: b.Rename.Text(text), Line: escape.ShellLine(line)}

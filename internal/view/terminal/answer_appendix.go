@@ -17,7 +17,7 @@ import (
 // This file adds the tables of other questions to an answer.
 
 // otherTables returns what follows the results of a workload: its targets, and the changes in its servers.
-func (b *builder) otherTables(g *Grid) (doc document.Document) {
+func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 	if b.targets {
 		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return r.Workload != g.Whole.Ref() })))
 	}
@@ -27,7 +27,7 @@ func (b *builder) otherTables(g *Grid) (doc document.Document) {
 	if !b.detailed() {
 		return doc
 	}
-	doc.Add(tables.TablesDocument(slices.Concat(tables.ReplicationTable(g.Concluded), tables.WaitsTables(g.Concluded))))
+	doc.Add(tables.NamedDocument(slices.Concat(tables.Replication(g.Concluded), tables.Waits(g.Concluded))))
 	if len(g.Whole.Runs) > len(g.Runs) {
 		doc.Add(document.Paragraph("All current results of "+g.Ref()+":"), resultsBlock(g.Whole))
 		stated := g.caveats(g.Series)
@@ -43,7 +43,7 @@ func (b *builder) otherTables(g *Grid) (doc document.Document) {
 }
 
 // appendix returns the scorecard, and the targets and warnings that no section has.
-func (b *builder) appendix(grids []*Grid) (doc document.Document) {
+func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	if b.targets {
 		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
 	}
@@ -64,12 +64,12 @@ func (b *builder) appendix(grids []*Grid) (doc document.Document) {
 			compared = append(compared, g.Sides)
 		}
 	}
-	facts := slices.Concat([]string{format.If(compared != nil, tables.Judged(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
-	overTime := Without(tables.OpeningTables(b.Comparison), (*overtime.Table).OfSizings)
+	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
+	overTime := Without(tables.OpeningOverTime(b.Comparison), (*overtime.Table).OfSizings)
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(Without(facts, Is("")), warnings))
 }
 
-func (b *builder) WarningsOfNoSection() []string {
+func (b *Builder) WarningsOfNoSection() []string {
 	var warnings []string
 	for _, c := range b.Caveats {
 		ofNoSection := c.Workload == "" && c.Runs == 0 || len(b.selected.Workloads) == 0 && b.LeftOut != ""
@@ -81,6 +81,6 @@ func (b *builder) WarningsOfNoSection() []string {
 	return warnings
 }
 
-func (b *builder) hasResults(ref string) bool {
+func (b *Builder) hasResults(ref string) bool {
 	return slices.ContainsFunc(b.selected.Workloads, func(l *conclusion.Workload) bool { return l.Ref() == ref })
 }

@@ -15,8 +15,8 @@ import (
 
 // This file decides which metrics have rows, and which stand beside the value.
 
-// metricChoice lists the metrics of a table.
-type metricChoice struct {
+// MetricChoice lists the metrics of a table.
+type MetricChoice struct {
 	rows    []metric.Metric // the first has the columns beside it
 	further []metric.Metric // these have a row only where it is gated, is primary, or alone has clearly changed
 	beside  []answer.Column
@@ -50,7 +50,7 @@ func (g *Grid) metricOf(f workload.Figure) metric.Metric {
 }
 
 // choose divides some metrics into those that have rows and those beside them. With one side, nothing is compared.
-func (g *Grid) choose(all []answer.Column, compared []string) (choice metricChoice) {
+func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoice) {
 	seen := map[string]bool{}
 	for _, c := range all {
 		isJudged := slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Name })
@@ -79,7 +79,7 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice metricChoi
 }
 
 // operationMetrics chooses the metrics of the table of operations. The user has asked for the `named` ones.
-func (g *Grid) operationMetrics(named []workload.Figure) metricChoice {
+func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	primary := workload.Figure(g.Primary().Name)
 	if primary.OfFaults() {
 		primary = workload.FigureThroughput
@@ -188,7 +188,7 @@ func keptRate(at position) bool {
 
 // withoutBeside gives a row to each column that must be kept, and drops the other metrics beside the value. In a table
 // of several metrics, a row holds only the metric that it names, its failures and, if that is wanted, the offered rate.
-func (c metricChoice) withoutBeside(wantsOffered bool) metricChoice {
+func (c MetricChoice) withoutBeside(wantsOffered bool) MetricChoice {
 	own := c
 	own.rows = slices.Clone(c.rows)
 	own.beside = nil
@@ -218,7 +218,7 @@ func (g *Grid) comparesProducts() bool {
 }
 
 // FaultMetrics chooses the metrics of the table of faults.
-func (g *Grid) FaultMetrics() metricChoice {
+func (g *Grid) FaultMetrics() MetricChoice {
 	var all []answer.Column
 	var compared []string
 	for _, m := range slices.Concat([]metric.Metric{metric.Of(workload.FigureOutage), metric.Of(workload.FigureRecovery)}, periodsShown(g.Workload)) {

@@ -22,7 +22,7 @@ import (
 // This file accounts for the selected results that an answer does not show.
 
 // omitted names the runs, setups and workloads without a row, and whatever is wrong with them.
-func (b *builder) omitted(grids []*Grid) (sentences []string) {
+func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	var parts, workloads, missing []string
 	found := doubts{}
 	var left, used []*comparison.Run
@@ -160,12 +160,12 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 }
 
 // changedOverTime reports whether a grid's workload has a listed change that the answer does not show.
-func (b *builder) changedOverTime(g *Grid) bool {
+func (b *Builder) changedOverTime(g *Grid) bool {
 	changed := func(t *overtime.Table) bool { return t.Workload == g.Whole.Ref() && t.Changed() }
 	pools := func(s *comparison.Series) bool { return g.hasCells[s] <= 1 && selection.Varies(s.Rows, "experiment") }
 	splitsExperiments := len(g.Runs) == len(g.Whole.Selected().Runs) && !slices.ContainsFunc(g.Series, pools)
 	if b.detailed() || splitsExperiments || len(b.tablesOverTime(g.Whole)) > 0 {
 		return false
 	}
-	return g.Concluded.Findings.HasHistory || slices.ContainsFunc(tables.OpeningTables(b.Comparison), changed)
+	return g.Concluded.Findings.HasHistory || slices.ContainsFunc(tables.OpeningOverTime(b.Comparison), changed)
 }

@@ -36,7 +36,7 @@ func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
 }
 
 // operationsTable has metrics beside the value only if all rows have the same metric, which then heads its column.
-func (g *Grid) operationsTable(choice metricChoice) answer.Table {
+func (g *Grid) operationsTable(choice MetricChoice) answer.Table {
 	before := g.shown
 	t := g.table(choice)
 	if g.Detailed || t.HasOneMetric() {
@@ -67,7 +67,7 @@ func isEmpty(r answer.Row) bool {
 }
 
 // table returns rows by title, metric and line, and then by the key with the most values.
-func (g *Grid) table(choice metricChoice) answer.Table {
+func (g *Grid) table(choice MetricChoice) answer.Table {
 	t := answer.Table{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.Detailed}
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
 	if len(g.NamedBy) > 0 && g.NamedBy[0] != "store" && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {

@@ -35,7 +35,7 @@ type Subject struct {
 }
 
 // SubjectOf returns the runs behind a workload's conclusion, divided into the `asked` sides or else the default ones.
-func (b *builder) SubjectOf(l *conclusion.Workload, asked *difference.Differences) Subject {
+func (b *Builder) SubjectOf(l *conclusion.Workload, asked *difference.Differences) Subject {
 	s := Subject{Whole: l, Asked: asked}
 	if asked == nil {
 		s.Concluded = l.Summarize()
@@ -257,4 +257,13 @@ func permuted[T any](all []T, order []int) (sorted []T) {
 		sorted = append(sorted, all[i])
 	}
 	return sorted
+}
+
+// SideKeys returns the display names of the keys that define the sides.
+func SideKeys(d *difference.Differences) string {
+	words := make([]string, len(d.By))
+	for i, key := range d.By {
+		words[i] = selection.Short(key)
+	}
+	return strings.Join(words, ", ")
 }

@@ -65,7 +65,7 @@ func (g *Grid) explainsNoCell(n answer.Note) bool {
 // mark gives a warning the next mark. A mark on every cell would tell the reader nothing, unless they are invalid.
 func (g *Grid) mark(n tables.Note, shown []*comparison.Series, invalid bool) string {
 	const mostMarks = 9
-	f := footnote{mark: tables.Raised.Replace(strconv.Itoa(len(g.notes) + 1)), worst: n.Caveats[0], bySeries: map[string]comparison.Caveat{}}
+	f := footnote{mark: tables.Superscript.Replace(strconv.Itoa(len(g.notes) + 1)), worst: n.Caveats[0], bySeries: map[string]comparison.Caveat{}}
 	for _, caveat := range n.Caveats {
 		for _, a := range caveat.Affects {
 			f.bySeries[a.Series] = comparison.Caveat{Affects: append(f.bySeries[a.Series].Affects, a)}
@@ -111,7 +111,7 @@ func (g *Grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 // addWarnings adds the alerts, the warnings that explain a missing result and the main caveat. It names the other
 // warnings, which the option `more` shows, and returns those on sides that are not like for like.
 func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more string) (unlike []comparison.Caveat) {
-	notes := tables.Merged(g.caveats(shown.Series))
+	notes := tables.MergeCaveats(g.caveats(shown.Series))
 	main := g.mainCaveat(notes)
 	isAlert := func(n tables.Note) bool {
 		alert, _ := stateAlert(n, shown.Runs)

@@ -71,8 +71,6 @@ func VerdictWithNotes(v *verdict.Verdict) document.Block {
 
 const toBisect = "To find the commit, replace the words in capitals and run:"
 
-const VerdictID = "verdict"
-
 // toneOf returns the CSS class that colours a verdict. A pass with reservations is not green.
 func toneOf(v *verdict.Verdict) string {
 	switch {

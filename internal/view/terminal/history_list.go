@@ -17,24 +17,24 @@ import (
 	"github.com/benchctl/benchctl/internal/view/document"
 )
 
-// changeList prints the list of changes, as far as it concerns some lines of a history.
-type changeList struct {
+// ChangeList prints the list of changes, as far as it concerns some lines of a history.
+type ChangeList struct {
 	*history.List
 	of       *historygate.History
 	detailed bool
 }
 
 // ChangesIn returns the list for some tables. The history is nil if all tables are about sizings.
-func ChangesIn(h *historygate.History, tables ...*overtime.Table) changeList {
+func ChangesIn(h *historygate.History, tables ...*overtime.Table) ChangeList {
 	h = cmp.Or(h, &historygate.History{})
 	inTables := func(l *history.Line) bool {
 		return slices.ContainsFunc(tables, func(t *overtime.Table) bool { return t.List != nil && slices.Contains(t.List.Lines, l) })
 	}
-	return changeList{List: h.List(inTables), of: h}
+	return ChangeList{List: h.List(inTables), of: h}
 }
 
 // document returns everything below the headline. Only the first change gets a table, unless the list is detailed.
-func (y changeList) document() (doc document.Document) {
+func (y ChangeList) document() (doc document.Document) {
 	if y.Ignored != "" {
 		doc.Add(document.Warnings(y.Ignored + "."))
 	}
@@ -54,7 +54,7 @@ func (y changeList) document() (doc document.Document) {
 }
 
 // command compares the levels in the headline's table, with the flags that the caller added to the first change's command.
-func (y changeList) command() string {
+func (y ChangeList) command() string {
 	if len(y.Entries) == 0 {
 		return ""
 	}
@@ -87,12 +87,12 @@ type numberedClaim struct {
 	number, since, recorded string
 }
 
-func (y changeList) dateOf(c history.Claim) string {
+func (y ChangeList) dateOf(c history.Claim) string {
 	return y.of.ShortDate(c.Typical.Line.TimeFrom(c.Typical.At))
 }
 
 // overview has a row for each claim, unless the headline is the only one.
-func (y changeList) overview() *document.Columns[numberedClaim] {
+func (y ChangeList) overview() *document.Columns[numberedClaim] {
 	var rows []numberedClaim
 	for _, e := range y.Entries {
 		s := e.Claims[0].Typical
@@ -123,7 +123,7 @@ func (y changeList) overview() *document.Columns[numberedClaim] {
 }
 
 // tables returns the table of the headline. Without entries, it compares the first and newest results of each workload and metric.
-func (y changeList) tables() (tables []*document.Columns[levelsRow]) {
+func (y ChangeList) tables() (tables []*document.Columns[levelsRow]) {
 	if len(y.Entries) > 0 {
 		title := "change " + strconv.Itoa(y.Entries[0].Number)
 		if y.Entries[0].Claims[0].Total != nil {
@@ -143,7 +143,7 @@ func (y changeList) tables() (tables []*document.Columns[levelsRow]) {
 }
 
 // levels has a row for each setup and operation of some shifts of one metric, with the measured values on both sides.
-func (y changeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
+func (y ChangeList) levels(shifts []*history.Shift, title, before, after string) *document.Columns[levelsRow] {
 	var rows []levelsRow
 	var controls []*history.Shift
 	byLine := func(a, b *history.Shift) int { return slices.Index(y.Lines, a.Line) - slices.Index(y.Lines, b.Line) }
@@ -217,7 +217,7 @@ type levelsRow struct {
 }
 
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
-func (y changeList) Notes(tables ...*overtime.Table) (notes []string) {
+func (y ChangeList) Notes(tables ...*overtime.Table) (notes []string) {
 	for i, e := range y.Entries {
 		own := Without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), Is(""))
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
@@ -234,7 +234,7 @@ func (y changeList) Notes(tables ...*overtime.Table) (notes []string) {
 	return Without(notes, Is(""))
 }
 
-func (y changeList) Footer() string {
+func (y ChangeList) Footer() string {
 	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
 	several := slices.ContainsFunc(y.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })
 	zones := format.Zones(y.of.From, y.of.Until)

@@ -61,7 +61,7 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	if h.OnlySizings() {
 		return append(doc, sizingsDocument(all), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
 	}
-	list := changeList{h.List(nil), h.History, t.detailed()}
+	list := ChangeList{h.List(nil), h.History, t.detailed()}
 	doc.Add(document.Paragraph(h.Headline + "."))
 	if h.Violation != "" {
 		doc.Add(document.Warnings(h.Violation + "."))
@@ -100,7 +100,7 @@ func optionalList(rank int, title string, items []string) document.Block {
 }
 
 // Named returns the tables of a list for a page.
-func (y changeList) Named() (theTables []tables.Named) {
+func (y ChangeList) Named() (theTables []tables.Named) {
 	if all := y.overview(); len(all.Rows) > 0 {
 		theTables = append(theTables, tables.Named{Name: "All changes", Table: FlatTable(all.Flat()), Folds: true})
 	}

@@ -34,7 +34,7 @@ func DetailedGrid(s Subject) *Grid {
 }
 
 // Named returns a table for a page. Its name explains its cells.
-func (g *Grid) Named(choice metricChoice) tables.Named {
+func (g *Grid) Named(choice MetricChoice) tables.Named {
 	g.shown = shownValues{}
 	all := []answer.Table{g.table(choice)}
 	name := Paragraph(slices.Concat([]string{g.describeValues(all)}, g.describeChanges(all), g.legends(all))...)
@@ -42,8 +42,8 @@ func (g *Grid) Named(choice metricChoice) tables.Named {
 }
 
 // Only chooses some metrics, of which the first has the rows.
-func (g *Grid) Only(figures ...workload.Figure) metricChoice {
-	choice := metricChoice{rows: []metric.Metric{g.metricOf(figures[0])}}
+func (g *Grid) Only(figures ...workload.Figure) MetricChoice {
+	choice := MetricChoice{rows: []metric.Metric{g.metricOf(figures[0])}}
 	for _, f := range figures[1:] {
 		choice.beside = append(choice.beside, answer.Column{Metric: g.metricOf(f), Need: answer.Kept})
 	}
@@ -94,7 +94,7 @@ func GatedResults(v *verdict.Verdict) (sections []answer.Section) {
 		g.shown = shown
 		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
 		for _, ofFaults := range []bool{true, false} {
-			var choice metricChoice
+			var choice MetricChoice
 			for _, m := range Without(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() != ofFaults }) {
 				choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
 			}

@@ -24,9 +24,9 @@ func ReviewTable(r *conclusion.Review) *tables.Scorecard {
 	return &tables.Scorecard{Scorecard: &printed, Review: r}
 }
 
-// ReviewCells returns the lines of a review's table as a terminal shows them. The first has the names
+// reviewCells returns the lines of a review's table as a terminal shows them. The first has the names
 // of the columns. A line with one cell names the group of the next lines.
-func ReviewCells(r *conclusion.Review) (lines [][]string) {
+func reviewCells(r *conclusion.Review) (lines [][]string) {
 	s := ReviewTable(r)
 	names := []string{""}
 	for _, c := range s.Columns {
@@ -49,7 +49,7 @@ func ReviewCells(r *conclusion.Review) (lines [][]string) {
 
 // ReviewDocument returns the table and its notes.
 func ReviewDocument(s tables.Scorecard) document.Document {
-	lines := ReviewCells(s.Review)
+	lines := reviewCells(s.Review)
 	text := document.Table{Titles: map[int]string{}}
 	markdown := document.GroupedTable{Columns: lines[0][1:]}
 	for _, name := range lines[0] {
@@ -77,7 +77,7 @@ func ReviewDocument(s tables.Scorecard) document.Document {
 		Short: document.Sentences(s.Marks().Legend()),
 	}
 	doc := document.Document{table, document.Facts(conditions...), notes}
-	for _, next := range tables.NextAfter(s.Review) {
+	for _, next := range tables.NextSteps(s.Review) {
 		doc.Add(document.Compact{document.Paragraph(next.Text), document.Command(escape.ShellLine(next.Command))})
 	}
 	return doc
@@ -124,7 +124,7 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 	if LeadsReview(c.Verdict, r) {
 		doc = append(RenamerOf(c).Document(VerdictWithNotes(c.Verdict)), doc...)
 	}
-	for _, table := range tables.OpeningTables(c) {
+	for _, table := range tables.OpeningOverTime(c) {
 		doc.Add(optional(answer.RankFurtherFindings, document.Paragraph(format.If(table.Changed() && EndsInReview(table, r), table.Headline+"."))))
 	}
 	var commands []string

@@ -19,8 +19,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Runs returns the run list, with a column for each dimension, parameter, option and label that varies.
-func Runs(lines []record.Line) tables.Table {
+// RunsTable returns the run list, with a column for each dimension, parameter, option and label that varies.
+func RunsTable(lines []record.Line) tables.Table {
 	t, fill := runList(slices.Values(lines))
 	for _, l := range lines {
 		t.Rows = append(t.Rows, fill(nil, l))

@@ -14,7 +14,7 @@ import (
 
 // A division separates a comparison's searches, which have their own verdicts, from the workloads whose
 // series are ranked.
-type division struct {
+type Division struct {
 	searched []*conclusion.Workload // their conclusion is the verdict of a search
 	Ranked   *conclusion.Comparison // all other workloads
 
@@ -29,8 +29,8 @@ type SizedWorkload struct {
 	Judged *verdict.Verdict
 }
 
-// Divide is the one place where this package finds the searches in a comparison.
-func Divide(c *conclusion.Comparison) (d division) {
+// DivideWorkloads is the one place where this package finds the searches in a comparison.
+func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 	d.searched, d.Ranked = c.SplitSearches()
 	sized, unsized := c.SplitSizing()
 	for _, l := range sized {
@@ -42,14 +42,14 @@ func Divide(c *conclusion.Comparison) (d division) {
 
 // setSearchesAside returns the answers of the sizings and the capacity searches, and leaves the other workloads to
 // the builder. A sizing whose sides the user compares has no answer of its own.
-func (b *builder) setSearchesAside() (doc document.Document) {
+func (b *Builder) setSearchesAside() (doc document.Document) {
 	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(sizingsDocument(Without(tables.OpeningTables(b.Comparison), ofOthers)))
-	d := Divide(b.Comparison)
+	doc.Add(sizingsDocument(Without(tables.OpeningOverTime(b.Comparison), ofOthers)))
+	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
 		b.Comparison = d.Unsized
-		d = Divide(b.Comparison)
+		d = DivideWorkloads(b.Comparison)
 	}
 	if len(d.searched) == 0 {
 		return doc

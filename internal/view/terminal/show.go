@@ -32,8 +32,8 @@ func known[T ~int | ~int64](n T, of record.OriginKind) string {
 	return format.Integer(n)
 }
 
-// Show prints everything about a run. Only the problems that invalidate its results precede them.
-func Show(w io.Writer, r record.Account) error {
+// ShowRun prints everything about a run. Only the problems that invalidate its results precede them.
+func ShowRun(w io.Writer, r record.Account) error {
 	var names storename.Names
 	names.Add(r.Store, r.StoreVersion, false)
 	title := fmt.Sprintf("experiment %d, run %d, %s: %s on %s", r.Experiment, r.ID, r.State, r.Workload, names.Name(r.Store))
@@ -59,8 +59,8 @@ func Show(w io.Writer, r record.Account) error {
 	if len(results.Rows) > 0 {
 		doc.Add(results.KeyedBlock(2))
 	}
-	doc.Add(document.Warnings(warning.Lines(others)...), Facts(r).Block())
-	for _, p := range PartsOf(r) {
+	doc.Add(document.Warnings(warning.Lines(others)...), RunFacts(r).Block())
+	for _, p := range RunParts(r) {
 		doc.Add(p.Table.Block())
 	}
 	for _, v := range r.Verdicts {
@@ -98,15 +98,15 @@ func MainResults(r record.Account) tables.Table {
 	return t
 }
 
-// accountPart is one table of a run's details.
-type accountPart struct {
+// AccountPart is one table of a run's details.
+type AccountPart struct {
 	Id, Title, Text string // for its section on a page
 	Table           tables.Table
 }
 
-// PartsOf returns a run's non-empty tables in display order.
-func PartsOf(r record.Account) []accountPart {
-	return slices.DeleteFunc([]accountPart{
+// RunParts returns a run's non-empty tables in display order.
+func RunParts(r record.Account) []AccountPart {
+	return slices.DeleteFunc([]AccountPart{
 		{"operations", "Operations", "", summaries(r)},
 		{"failures", "Failures", "Failed operations by cause. They are excluded from throughput and latency.", failures(r)},
 		{"faults", "Faults", "Injected faults and their impact.", FaultsTable(r)},
@@ -116,7 +116,7 @@ func PartsOf(r record.Account) []accountPart {
 		{"values", "Phase results", "Metrics that are measured once per phase.", PhaseValues(r)},
 		{"processes", "Processes", "", processes(r)},
 		{"events", "Events", "Times are relative to the start of the load.", events(r)},
-	}, func(p accountPart) bool { return len(p.Table.Rows) == 0 })
+	}, func(p AccountPart) bool { return len(p.Table.Rows) == 0 })
 }
 
 const (
@@ -133,7 +133,7 @@ func StartedRow(r record.Account) (label, suffix string) {
 	return "started", suffix
 }
 
-func Facts(r record.Account) tables.Table {
+func RunFacts(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{{Name: "", Right: false}, {Name: "", Right: false}}}
 	add := func(name, format string, args ...any) {
 		t.Rows = append(t.Rows, []string{name, fmt.Sprintf(format, args...)})

@@ -16,9 +16,9 @@ import (
 // This file presents the workloads whose conclusion is the verdict of a sizing experiment.
 
 const (
-	OfSizingWarnings = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. " +
+	SizingWarningsNote = "The steps above a candidate's headroom overload it on purpose, and operations fail while its leader is down. " +
 		"Warnings about those phases are expected."
-	OfSizingRuns = "Each run deploys a fresh cluster and warms it up. " +
+	SizingRunsNote = "Each run deploys a fresh cluster and warms it up. " +
 		"It then measures multiples of the load in ascending order, and may end with a failure of the leader. " +
 		"Steps are repeated where that can change the answer."
 )
@@ -75,13 +75,13 @@ func (t Terminal) sizings(c *conclusion.Comparison, sized []SizedWorkload, rest 
 		doc.Add(own, optional(answer.RankFurtherFindings, document.Sentences(OtherExperiments(l.Workload))))
 		if t.More == "" {
 			doc.Add(tables.FailoverBlock(v.Sizing, v.Sizing.Candidates, true))
-			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingStepsTable(v.Sizing).KeyedBlock(2), resultsBlock(l.Workload))
+			doc.Add(document.Paragraph(tables.DescribeSizingSteps(v.Sizing)), tables.SizingSteps(v.Sizing).KeyedBlock(2), resultsBlock(l.Workload))
 		}
 	}
 	if len(rest.Workloads) == 0 {
 		if t.More == "" {
 			notes := document.Notes(slices.Concat(GuaranteesOf(c), c.Verified, c.Machines), slices.Concat(c.Absent, c.RunWarnings))
-			doc.Add(document.Paragraph(OfSizingWarnings), notes)
+			doc.Add(document.Paragraph(SizingWarningsNote), notes)
 		}
 		return doc
 	}

@@ -39,8 +39,8 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 		advice = tables.RemoteHostsAdvice(s)
 	}
 	withFailover := slices.ContainsFunc(s.Measures, tables.IsOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
-	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + tables.OfBusiestNode + "." + format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".")
-	table := tables.CandidatesTableWith(s, withFailover)
+	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + tables.BusiestNodeCaption + "." + format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".")
+	table := tables.CandidatesWith(s, withFailover)
 	return document.Document{
 		document.Sentences(lines),
 		panel.Document(),

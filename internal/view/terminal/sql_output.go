@@ -26,8 +26,8 @@ type Rows interface {
 	Err() error
 }
 
-// Formats lists the formats of WriteRows.
-var Formats = []string{"table", "csv", "json", "markdown"}
+// RowFormats lists the formats of WriteRows.
+var RowFormats = []string{"table", "csv", "json", "markdown"}
 
 // WriteRows streams rows in the given format. The table format buffers one page of rows at a
 // time.
@@ -46,7 +46,7 @@ func WriteRows(w io.Writer, rows Rows, format string) error {
 	case "markdown":
 		return writeMarkdown(w, rows, names)
 	}
-	return fmt.Errorf("unknown format %q: want one of %s", format, strings.Join(Formats, ", "))
+	return fmt.Errorf("unknown format %q: want one of %s", format, strings.Join(RowFormats, ", "))
 }
 
 // each calls `visit` with every row. The values are valid only until `visit` returns.
@@ -73,9 +73,9 @@ const mostOfCell = 4 << 10
 // errEnough stops the iteration once enough rows have been read.
 var errEnough = errors.New("enough")
 
-// Collect reads rows into a table until the table has `most` rows or its size reaches
+// CollectRows reads rows into a table until the table has `most` rows or its size reaches
 // `bytes`. It reports whether more rows remain.
-func Collect(rows Rows, most, bytes int) (t tables.Table, more bool, err error) {
+func CollectRows(rows Rows, most, bytes int) (t tables.Table, more bool, err error) {
 	names, err := rows.Columns()
 	if err != nil {
 		return t, false, err

@@ -78,7 +78,7 @@ func (t Terminal) document(c *conclusion.Comparison, asked []*difference.Differe
 		doc.Add(t.review(c))
 	}
 	if !reviewed || t.detailed() || t.Metrics != "" {
-		b := t.BuilderOf(c, asked)
+		b := t.NewBuilder(c, asked)
 		b.targets = withTargets
 		doc.Add(b.Build().Document(), b.Rename.Document(tables.SincePrevious(c)))
 	}

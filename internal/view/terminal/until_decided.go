@@ -29,9 +29,9 @@ func NewDecisions(d difference.Deciding, pairs []difference.Decided) *Decisions 
 	return &Decisions{d.Margin, d.Looks.At, d.Looks.Level, pairs}
 }
 
-// NamesOf returns a name for each pair. If all pairs share the same settings, it omits the
+// NamesOfPairs returns a name for each pair. If all pairs share the same settings, it omits the
 // settings from the names and returns them in `both`.
-func NamesOf(pairs []difference.Decided) (names []string, both string) {
+func NamesOfPairs(pairs []difference.Decided) (names []string, both string) {
 	same := !slices.ContainsFunc(pairs, func(pair difference.Decided) bool { return pair.Both != pairs[0].Both })
 	for _, pair := range pairs {
 		name := fmt.Sprintf("%s against %s", storename.Label(pair.B), storename.Label(pair.A))
@@ -52,7 +52,7 @@ func (d *Decisions) Foretell(w io.Writer) {
 	if len(open) == 0 {
 		return
 	}
-	names, both := NamesOf(open)
+	names, both := NamesOfPairs(open)
 	of, are := "", "are"
 	if both != "" {
 		of = " of " + both
@@ -69,7 +69,7 @@ func (d *Decisions) Foretell(w io.Writer) {
 
 // Print prints how each pair was decided.
 func (d *Decisions) Print(w io.Writer) error {
-	names, both := NamesOf(d.Pairs)
+	names, both := NamesOfPairs(d.Pairs)
 	title := "decided with a margin of " + tables.Margin(d.Margin)
 	if both != "" {
 		title += ": " + both
@@ -172,9 +172,9 @@ func blocks(at []int) string {
 	return format.Count(at[0], "block")
 }
 
-// Looked summarizes an interim analysis of a pair in one line. Undecided parts show their
+// DescribeLook summarizes an interim analysis of a pair in one line. Undecided parts show their
 // confidence interval.
-func Looked(name string, pair difference.Decided) string {
+func DescribeLook(name string, pair difference.Decided) string {
 	var decided, open []string
 	n := 0
 	for _, look := range pair.Parts {

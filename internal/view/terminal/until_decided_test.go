@@ -66,7 +66,7 @@ func TestOmitsErrorRateIfNothingIsDecided(t *testing.T) {
 
 func TestInterimAnalysisSummary(t *testing.T) {
 	d := decisions(func(pairs []difference.Decided) { pairs[2].Both = "1 node, 1 thread" })
-	names, both := NamesOf(d.Pairs)
+	names, both := NamesOfPairs(d.Pairs)
 	if both != "" {
 		t.Errorf("they have %q in common", both)
 	}
@@ -75,12 +75,12 @@ func TestInterimAnalysisSummary(t *testing.T) {
 		"ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete; decided: create equal",
 	}
 	for i, want := range want {
-		if got := Looked(names[i], d.Pairs[i]); got != want {
+		if got := DescribeLook(names[i], d.Pairs[i]); got != want {
 			t.Errorf("got  %s\nwant %s", got, want)
 		}
 	}
 	d.Pairs[1].Parts = d.Pairs[1].Parts[1:]
-	if got, want := Looked(names[1], d.Pairs[1]), "ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
+	if got, want := DescribeLook(names[1], d.Pairs[1]), "ZooKeeper against etcd (3 nodes, 1 thread) is undecided after 13 blocks: set (ZooKeeper is 1.03× as fast, CI 0.99 to 1.07), delete"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
 }
