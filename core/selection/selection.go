@@ -1,4 +1,4 @@
-// Package selection parses the expressions that select runs.
+// Package selection parses the expressions that select runs. docs/reference/selections.md has their syntax.
 package selection
 
 import "github.com/benchctl/benchctl/internal/workload/selection"

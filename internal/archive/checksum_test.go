@@ -27,7 +27,7 @@ func fewRows(t *testing.T, runs int, phases ...record.Phase) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := load(w, 2, len(phases), 2, 60); err != nil {
+		if _, err := writeLoad(w, 2, len(phases), 2, 60); err != nil {
 			t.Fatal(err)
 		}
 		errs := []error{

@@ -21,7 +21,7 @@ func TestGroupSummaries(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	samples, err := load(w, 4, 1, 2, 300)
+	samples, err := writeLoad(w, 4, 1, 2, 300)
 	if err := errors.Join(err, w.Finish(t.Context(), record.Complete, "")); err != nil {
 		t.Fatal(err)
 	}

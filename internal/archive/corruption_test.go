@@ -31,7 +31,7 @@ func eventful(t *testing.T) string {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := load(w, 3, len(testPhases), 12, 40); err != nil {
+		if _, err := writeLoad(w, 3, len(testPhases), 12, 40); err != nil {
 			t.Fatal(err)
 		}
 		for i := range 40 {

@@ -24,7 +24,7 @@
 //   - secrets.go: masking passwords and other secrets.
 //
 // The commands:
-//   - sql*.go and resultsview*.go: users' queries, and the view `results`.
+//   - sql*.go and results_view*.go: users' queries, and the view `results`.
 //   - backup*.go, import*.go, info.go, merge*.go, notes.go, prune.go, remove*.go and verify*.go: the
 //     command of that name. Several of them share copy_run.go and experiment_rows.go.
 //

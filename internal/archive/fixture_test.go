@@ -127,9 +127,9 @@ func likely(rng *rand.Rand, at int64, n int, median float64) []sample.Sample {
 // written holds the samples that [load] wrote, by phase and thread.
 type written map[[2]int][]sample.Sample
 
-// load writes the first phases of a run, with the given number and size of chunks for each
+// writeLoad writes the first phases of a run, with the given number and size of chunks for each
 // thread and phase.
-func load(w *RunWriter, threads, phases, chunks, size int) (written, error) {
+func writeLoad(w *RunWriter, threads, phases, chunks, size int) (written, error) {
 	if err := w.Started(time.Now(), ""); err != nil {
 		return nil, err
 	}
@@ -179,7 +179,7 @@ func finished(t testing.TB, a *Archive, threads, chunks, size int) (int64, writt
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, err := load(w, threads, len(testPhases), chunks, size)
+	all, err := writeLoad(w, threads, len(testPhases), chunks, size)
 	if err != nil {
 		t.Fatal(err)
 	}

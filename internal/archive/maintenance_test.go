@@ -160,7 +160,7 @@ func recordUntilTold(ctx context.Context, path string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := load(w, 2, len(testPhases), 4, 200); err != nil {
+		if _, err := writeLoad(w, 2, len(testPhases), 4, 200); err != nil {
 			return err
 		}
 		if err := w.Finish(ctx, record.Complete, ""); err != nil {

@@ -212,7 +212,7 @@ func TestMergeJoinsSplitExperiment(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if _, err := load(more, 1, len(testPhases), 1, 10); err != nil {
+		if _, err := writeLoad(more, 1, len(testPhases), 1, 10); err != nil {
 			t.Fatal(err)
 		}
 		if err := more.Finish(t.Context(), record.Complete, ""); err != nil {

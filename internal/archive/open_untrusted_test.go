@@ -127,7 +127,7 @@ func TestForeignSchemaObjectsAreNotExecuted(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, _ = load(w, 1, len(testPhases), 1, 10)
+	_, _ = writeLoad(w, 1, len(testPhases), 1, 10)
 	if err := w.Finish(t.Context(), record.Complete, ""); err == nil || strings.Contains(err.Error(), "evil.so") {
 		t.Error("the trigger was run:", err)
 	}

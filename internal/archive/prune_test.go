@@ -69,7 +69,7 @@ func TestPruneSkipsRunInProgress(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if _, err := load(w, 2, 1, 3, 100); err != nil {
+	if _, err := writeLoad(w, 2, 1, 3, 100); err != nil {
 		t.Fatal(err)
 	}
 	for one[int](t, a, "select count(*) from chunks where run_id = ?", w.ID()) < 2*3 {

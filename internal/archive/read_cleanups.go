@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
-	loadpkg "github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -62,14 +62,14 @@ func cleaningGroups(w record.Workload, paramsJSON, name string) (groups []string
 		return nil
 	}
 	phases := l.Phases // the steps of a search have names of their own
-	if i := slices.IndexFunc(phases, func(p loadpkg.Phase) bool { return p.Name == name }); i >= 0 {
+	if i := slices.IndexFunc(phases, func(p load.Phase) bool { return p.Name == name }); i >= 0 {
 		phases = phases[i : i+1]
 	}
 	if onlyCleansUp(phases) {
 		groups = append(groups, "")
 	}
 	for _, g := range l.Groups {
-		own := (&loadpkg.Load{Groups: l.Groups, Phases: phases}).Of(g)
+		own := (&load.Load{Groups: l.Groups, Phases: phases}).Of(g)
 		if onlyCleansUp(own.Phases) {
 			groups = append(groups, g.Name)
 		}
@@ -78,7 +78,7 @@ func cleaningGroups(w record.Workload, paramsJSON, name string) (groups []string
 }
 
 // onlyCleansUp reports whether some phases take locks, and have no other reason to delete a key.
-func onlyCleansUp(phases []loadpkg.Phase) (locks bool) {
+func onlyCleansUp(phases []load.Phase) (locks bool) {
 	for _, p := range phases {
 		for _, share := range p.Mix {
 			// A warm-up deletes keys to limit their number: see load.Generator.

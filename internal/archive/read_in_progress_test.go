@@ -21,7 +21,7 @@ func TestARunIsFollowedWhileItIsWritten(t *testing.T) {
 	if id, err := a.UnderWay(t.Context()); id != w.ID() || err != nil {
 		t.Errorf("run %d is in progress, %v", id, err)
 	}
-	all, err := load(w, 2, 1, 3, 50)
+	all, err := writeLoad(w, 2, 1, 3, 50)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -22,7 +22,7 @@ func TestSampledFindsPartialReadBacks(t *testing.T) {
 	} {
 		w, err := begin(t.Context(), a, 2, testPhases)
 		if err == nil {
-			_, err = load(w, 2, len(testPhases), 1, 5)
+			_, err = writeLoad(w, 2, len(testPhases), 1, 5)
 		}
 		if err == nil {
 			err = w.Verdict(record.Verdict{Phase: "create", Property: "read-back", Result: c.result, Detail: c.detail})

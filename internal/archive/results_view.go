@@ -17,7 +17,7 @@ import (
 // defines it. Writers store it for other SQLite clients, which means that it may use only the
 // functions of SQLite 3.38. Readers create a temporary one if the stored view is missing or outdated.
 
-//go:embed resultsview.sql
+//go:embed results_view.sql
 var resultsTemplate string
 
 const (

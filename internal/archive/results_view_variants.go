@@ -16,7 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
-//go:embed resultsviewvariants.sql
+//go:embed results_view_variants.sql
 var variantsTemplate string
 
 // These are the keys of package selection that can set runs apart. A test compares the lists.

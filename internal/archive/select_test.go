@@ -25,7 +25,7 @@ func three(t *testing.T) (*Archive, []int64) {
 			t.Fatal(err)
 		}
 		if i < 2 {
-			if _, err := load(w, 2, len(testPhases), 1, 50); err != nil {
+			if _, err := writeLoad(w, 2, len(testPhases), 1, 50); err != nil {
 				t.Fatal(err)
 			}
 		}

@@ -57,7 +57,7 @@ func TestServerReadingsReportLosses(t *testing.T) {
 		c.Close(func(node string, err error) {
 			w.Event(record.Event{Kind: "no-server-metrics", Node: node, Detail: err.Error()})
 		})
-		if _, err := load(w, 1, len(testPhases), 1, 1); err != nil {
+		if _, err := writeLoad(w, 1, len(testPhases), 1, 1); err != nil {
 			t.Fatal(err)
 		}
 		if err := w.Finish(t.Context(), record.Complete, ""); err != nil {

@@ -42,7 +42,8 @@ func (v Verification) Err(path string) error {
 	if len(v.Problems) == 0 {
 		return nil
 	}
-	return usererr.With(usererr.RepairArchive, archiveErrorf(ErrDamaged, "archive %s is corrupt in %d places, and intact everywhere else", path, len(v.Problems)))
+	err := archiveErrorf(ErrDamaged, "archive %s is corrupt in %d places, and intact everywhere else", path, len(v.Problems))
+	return usererr.With(usererr.RepairArchive, err)
 }
 
 // Verify checks the archive's integrity:

@@ -52,7 +52,7 @@ func TestFileMovedDuringRun(t *testing.T) {
 			if beside(a.path, "-wal") || beside(a.path, "-shm") {
 				t.Error("side files are left for the next archive of this name")
 			}
-			if _, err := load(w, 1, len(testPhases), 2, 50); err != nil {
+			if _, err := writeLoad(w, 1, len(testPhases), 2, 50); err != nil {
 				t.Fatal(err)
 			}
 			if err := w.Finish(t.Context(), record.Interrupted, ""); err != nil {

@@ -62,7 +62,7 @@ func TestALockedArchiveIsWaitedFor(t *testing.T) {
 		t.Fatal(err)
 	}
 	release := lockedBy(t, a.Path())
-	if _, err := load(w, 2, len(testPhases), 3, 100); err != nil {
+	if _, err := writeLoad(w, 2, len(testPhases), 3, 100); err != nil {
 		t.Fatal(err)
 	}
 	<-said.first
@@ -150,7 +150,7 @@ func TestCancelledWaitReportsLostData(t *testing.T) {
 	}
 	release := lockedBy(t, path)
 	defer release()
-	if _, err := load(w, 2, len(testPhases), 3, 100); err != nil {
+	if _, err := writeLoad(w, 2, len(testPhases), 3, 100); err != nil {
 		t.Fatal(err)
 	}
 	<-said.first

@@ -52,7 +52,7 @@ func writeRuns(ctx context.Context, path string) error {
 		if err != nil {
 			return err
 		}
-		if _, err := load(w, childThreads, len(testPhases), childChunks, 500); err != nil {
+		if _, err := writeLoad(w, childThreads, len(testPhases), childChunks, 500); err != nil {
 			return err
 		}
 		if err := w.Finish(ctx, record.Complete, ""); err != nil {
@@ -113,7 +113,7 @@ func holdRun(ctx context.Context, path string) error {
 	if _, err := io.Copy(io.Discard, os.Stdin); err != nil {
 		return err
 	}
-	if _, err := load(w, 1, len(testPhases), 2, 10); err != nil {
+	if _, err := writeLoad(w, 1, len(testPhases), 2, 10); err != nil {
 		return err
 	}
 	return w.Finish(ctx, record.Complete, "")

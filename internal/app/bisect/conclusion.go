@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/view/terminal"
@@ -89,7 +89,7 @@ func (s *search) noteVerdict(t *track, r *Result) {
 		case followed, i == 0 && r.unjudged():
 		case i < len(s.verdict.regressions):
 			s.note("also regressed between the ends: %s", cause)
-		case r.unjudged(), s.verdict.status != verdictpkg.NotJudged:
+		case r.unjudged(), s.verdict.status != verdict.NotJudged:
 			s.note("not judged: %s", cause)
 		}
 	}

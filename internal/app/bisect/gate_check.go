@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -21,20 +21,20 @@ import (
 // The search only locates a change. The gate of `compare --fail-on` decides whether the runs allow a
 // favourable answer. This file supplies the gate with runs and thresholds.
 
-// verdict is the gate's answer for two revisions.
-type verdict struct {
-	status      verdictpkg.Status
+// gateAnswer is the gate's answer for two revisions.
+type gateAnswer struct {
+	status      verdict.Status
 	causes      []string // of a rejection
 	regressions []gate.Result
 	moreRounds  int // that the gate needs to test every result
 }
 
 // rejects reports whether the verdict rules out an improvement and the absence of a difference.
-func (v verdict) rejects() bool {
-	return v.status != "" && v.status != verdictpkg.Pass && v.status != verdictpkg.Inconclusive
+func (v gateAnswer) rejects() bool {
+	return v.status != "" && v.status != verdict.Pass && v.status != verdict.Inconclusive
 }
 
-func (v verdict) firstCause() string { return cmp.Or(cmp.Or(v.causes...), string(v.status)) }
+func (v gateAnswer) firstCause() string { return cmp.Or(cmp.Or(v.causes...), string(v.status)) }
 
 // errOtherResult ends the search for a result, because the gate has found a regression in another.
 var errOtherResult = errors.New("another result has regressed")
@@ -100,21 +100,21 @@ func scopeOf(part comparison.Part) string {
 }
 
 // judge asks the gate about the runs of two revisions. It ignores the end of the budget.
-func (s *search) judge(ctx context.Context, baseline int, runs []int64) (verdict, error) {
-	unmeasured := verdict{status: verdictpkg.NotJudged, causes: []string{"no round of the ends is complete"}}
+func (s *search) judge(ctx context.Context, baseline int, runs []int64) (gateAnswer, error) {
+	unmeasured := gateAnswer{status: verdict.NotJudged, causes: []string{"no round of the ends is complete"}}
 	criteria, err := s.criteria()
 	if err != nil || len(runs) == 0 || len(criteria.Thresholds) == 0 {
 		return unmeasured, err
 	}
 	c, err := s.measurer.compare(context.WithoutCancel(ctx), runs, criteria.Needs(results.SetupKey))
 	if err != nil {
-		return verdict{}, err
+		return gateAnswer{}, err
 	}
 	all, err := criteria.Split(c, []string{results.SetupKey}, s.revisions[baseline].Short)
 	if errors.Is(err, difference.ErrSides) {
 		return unmeasured, nil
 	} else if err != nil {
-		return verdict{}, err
+		return gateAnswer{}, err
 	}
 	g := gate.Of(criteria, all)
 	if len(g.Unaccepted) > 0 { // all revisions have the same setup, so this is part of their change
@@ -122,9 +122,9 @@ func (s *search) judge(ctx context.Context, baseline int, runs []int64) (verdict
 		criteria.Accept = g.Unaccepted
 		g = gate.Of(criteria, all)
 	}
-	attempts := verdictpkg.CountAttempts(c, 0)
-	judged := verdictpkg.Judgement{Comparison: c, Gate: g, Attempts: attempts}.Verdict()
-	v := verdict{status: judged.Status, regressions: g.With(gate.Regressed)}
+	attempts := verdict.CountAttempts(c, 0)
+	judged := verdict.Judgement{Comparison: c, Gate: g, Attempts: attempts}.Verdict()
+	v := gateAnswer{status: judged.Status, regressions: g.With(gate.Regressed)}
 	for _, r := range v.regressions {
 		v.causes = append(v.causes, r.String())
 	}
@@ -164,7 +164,7 @@ func (s *search) applyGate(ctx context.Context) error {
 	if err := s.updateVerdict(ctx); err != nil || s.foundRegression() {
 		return err
 	}
-	if s.verdict.status == verdictpkg.NotJudged && s.verdict.moreRounds > 0 {
+	if s.verdict.status == verdict.NotJudged && s.verdict.moreRounds > 0 {
 		if err := s.repeatEnds(ctx, s.verdict.moreRounds); err != nil {
 			return err
 		}
@@ -273,9 +273,9 @@ func (s *search) judgeImprovement(ctx context.Context, found culprit.Result) err
 	if !v.rejects() {
 		return err
 	}
-	s.verdict = verdict{status: v.status}
-	if v.status == verdictpkg.Regression { // but not of the bad end
-		s.verdict.status = verdictpkg.NotJudged
+	s.verdict = gateAnswer{status: v.status}
+	if v.status == verdict.Regression { // but not of the bad end
+		s.verdict.status = verdict.NotJudged
 	}
 	for _, cause := range v.causes {
 		s.verdict.causes = append(s.verdict.causes, fmt.Sprintf("from %s to %s, %s", s.revisions[found.Good].Short, s.revisions[found.Bad].Short, cause))

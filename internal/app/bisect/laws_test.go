@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/app/revision"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -217,8 +217,8 @@ func (s *simulation) compareRejects(t *rapid.T) bool {
 	if err != nil {
 		return true
 	}
-	status := verdictpkg.Judgement{Gate: gate.Of(criteria, all), Attempts: verdictpkg.CountAttempts(c, 0)}.Verdict().Status
-	return status != verdictpkg.Pass && status != verdictpkg.Inconclusive
+	status := verdict.Judgement{Gate: gate.Of(criteria, all), Attempts: verdict.CountAttempts(c, 0)}.Verdict().Status
+	return status != verdict.Pass && status != verdict.Inconclusive
 }
 
 // checkLaw checks a law for every metric that can be bisected.

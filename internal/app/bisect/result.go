@@ -56,8 +56,8 @@ type Result struct {
 	good, bad int
 	strict    bool
 
-	unexplained float64 // see culprit.Result
-	rejection   verdict // the gate's verdict, if it has overruled the search
+	unexplained float64    // see culprit.Result
+	rejection   gateAnswer // the gate's verdict, if it has overruled the search
 }
 
 // Revision is a commit or a ready binary.

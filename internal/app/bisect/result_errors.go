@@ -5,7 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/culprit"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -33,7 +33,7 @@ func (r *Result) Err() error {
 func (r *Result) notJudged() error {
 	kind := results.ErrNotJudged
 	switch {
-	case r.rejection.status == verdictpkg.Violated:
+	case r.rejection.status == verdict.Violated:
 		kind = errors.Join(kind, experiment.ErrViolated)
 	case r.strict:
 		kind = errors.Join(kind, results.ErrInconclusive)

@@ -33,7 +33,7 @@ type search struct {
 
 	scope      []difference.RunValues // the results that the metric names
 	evidence   map[[2]int][]int64     // the runs for the gate, by the positions that they compare
-	verdict    verdict
+	verdict    gateAnswer
 	redirected *track // the search for a result that the gate has rejected; may be nil
 }
 

@@ -1,6 +1,8 @@
 // Package published holds benchmark results published by others, each with its source and
 // caveats. A zero value means that the source does not give it.
 //
+// It also says what the archived runs of bundled sets and of earlier releases imply, where they recorded nothing.
+//
 // A set contains only values stated in its source. Nothing is estimated or filled in from
 // elsewhere.
 package published

@@ -1,5 +1,5 @@
-// Package sqlext exposes the samples in an archive's chunks as an SQLite virtual
-// table:
+// Package sqlext extends SQLite, in C, with aggregate functions and with a virtual table of the samples
+// in an archive's chunks:
 //
 //	samples(run_id, phase, thread, seq, op, status, intended_ns, start_ns, latency_ns, warmup)
 //

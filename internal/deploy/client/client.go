@@ -1,6 +1,8 @@
 // Package client is benchctl's side of the plugin protocol. Over any gRPC connection it
 // queries a plugin, receives the events of a run, and opens a store for single operations.
 //
+// It also finds the keys that dead runs have left, and recognizes the store behind an endpoint.
+//
 // It does not trust the plugin. A protocol violation or a hang becomes a one-sentence
 // error, and invalid data never reaches the rest of benchctl.
 package client

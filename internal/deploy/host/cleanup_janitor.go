@@ -8,7 +8,7 @@ import (
 	"syscall"
 
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // janitor is a helper process that runs a cleanup command if its parent exits without
@@ -59,7 +59,7 @@ func startJanitor(dir string, env, command []string, waits *janitor) (*janitor, 
 }
 
 func startDirJanitor(dirs []string) (*janitor, error) {
-	j, err := startJanitor("/", processpkg.MakeEnv(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
+	j, err := startJanitor("/", process.MakeEnv(nil), append([]string{"/bin/sh", "-c", removal, "janitor"}, dirs...), nil)
 	if err != nil {
 		return nil, fmt.Errorf("start the /bin/sh watchdog that removes %s if benchctl is killed: %w", dirs[0], err)
 	}

@@ -14,7 +14,7 @@ import (
 // DropPackets makes the kernel ignore every packet for the network sockets of a stopped process tree, as
 // if its machine had lost power. That needs the permission to trace the processes, and on current kernels
 // CAP_NET_ADMIN in their network namespace. The filters last until the processes exit.
-func (p *process) DropPackets() error {
+func (p *localProcess) DropPackets() error {
 	total := 0
 	for _, pid := range p.tree.Find() {
 		filtered, err := filterSockets(pid)

@@ -9,12 +9,12 @@ import (
 	"testing"
 	"time"
 
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
 // startHolding starts a process group that holds some files open.
-func startHolding(t *testing.T, files ...*os.File) *process {
+func startHolding(t *testing.T, files ...*os.File) *localProcess {
 	t.Helper()
 	cmd := exec.CommandContext(t.Context(), "sleep", "600")
 	cmd.SysProcAttr = &syscall.SysProcAttr{Setpgid: true}
@@ -24,7 +24,7 @@ func startHolding(t *testing.T, files ...*os.File) *process {
 		t.Fatal(err)
 	}
 	t.Cleanup(func() { _ = cmd.Wait() })
-	return &process{cmd: cmd, tree: processpkg.Group(cmd.Process.Pid)}
+	return &localProcess{cmd: cmd, tree: process.Group(cmd.Process.Pid)}
 }
 
 func TestDroppedPacketsAreNeitherAcceptedNorRefused(t *testing.T) {

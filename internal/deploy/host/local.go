@@ -16,7 +16,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/deploy/tempdir"
 )
 
@@ -31,11 +31,11 @@ type local struct {
 	mu        sync.Mutex
 	closed    bool
 	dirs      map[string]*managedDir
-	processes map[*process]bool
+	processes map[*localProcess]bool
 	ports     map[int]bool
 	listeners map[int]net.Listener // test listeners, by port
 	// idleReapers maps each reaper without a tree to the janitor that waits for it, which may be nil.
-	idleReapers map[*processpkg.Reaper]*janitor
+	idleReapers map[*process.Reaper]*janitor
 
 	usage struct { // state kept between Usage calls
 		sync.Mutex
@@ -54,10 +54,10 @@ func NewLocal(about About) Host {
 	return &local{
 		about:       about,
 		dirs:        map[string]*managedDir{},
-		processes:   map[*process]bool{},
+		processes:   map[*localProcess]bool{},
 		ports:       map[int]bool{},
 		listeners:   map[int]net.Listener{},
-		idleReapers: map[*processpkg.Reaper]*janitor{},
+		idleReapers: map[*process.Reaper]*janitor{},
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 const (
@@ -23,11 +23,11 @@ const (
 	lastWords = time.Second
 )
 
-// process is a local process.
-type process struct {
+// localProcess is a local process.
+type localProcess struct {
 	cmd     *exec.Cmd
-	reaper  *processpkg.Reaper // nil if the tree is only a process group
-	tree    *processpkg.Tree
+	reaper  *process.Reaper // nil if the tree is only a process group
+	tree    *process.Tree
 	log     string        // log file, if any
 	logged  int64         // size of the log at the start
 	keeper  *janitor      // janitor of the working directory, which kills the process if benchctl dies; may be nil
@@ -51,10 +51,10 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 		return nil, err
 	}
 	cmd := exec.Command(c.Args[0], c.Args[1:]...)
-	cmd.Dir, cmd.Env = c.Dir, append(processpkg.MakeEnv(nil), c.Env...)
+	cmd.Dir, cmd.Env = c.Dir, append(process.MakeEnv(nil), c.Env...)
 	cmd.Stdout, cmd.Stderr, cmd.WaitDelay = c.Stdout, c.Stderr, lastWords
 	cmd.SysProcAttr = attributes()
-	p := &process{
+	p := &localProcess{
 		cmd:    cmd,
 		log:    c.Log,
 		keeper: l.janitorOf(c.Dir),
@@ -103,14 +103,14 @@ func (l *local) Start(_ context.Context, c Command) (Process, error) {
 }
 
 // begin starts a process unless the host is closed.
-func (l *local) begin(p *process, c Command) error {
+func (l *local) begin(p *localProcess, c Command) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if l.closed {
 		return errClosed
 	}
 	var err error
-	if c.Tree && processpkg.Visible() {
+	if c.Tree && process.Visible() {
 		err = l.startTree(p, c)
 	} else {
 		err = p.startGroup()
@@ -124,21 +124,21 @@ func (l *local) begin(p *process, c Command) error {
 }
 
 // tellJanitors lets each janitor kill the process group first, so that a cleanup never races with the process.
-func (p *process) tellJanitors(what string) {
+func (p *localProcess) tellJanitors(what string) {
 	p.keeper.tell(what, p.ID())
 	p.janitor.tell(what, p.ID())
 }
 
-func (p *process) startGroup() error {
+func (p *localProcess) startGroup() error {
 	err := p.cmd.Start()
 	if err == nil {
-		p.tree = processpkg.Group(p.cmd.Process.Pid)
+		p.tree = process.Group(p.cmd.Process.Pid)
 	}
 	return err
 }
 
 // finish waits for the process to exit, kills the rest of its tree, and runs the Finally command.
-func (p *process) finish(finally []string) {
+func (p *localProcess) finish(finally []string) {
 	if p.reaper != nil {
 		p.endTree()
 	} else {
@@ -150,7 +150,7 @@ func (p *process) finish(finally []string) {
 	}
 }
 
-func (p *process) endTree() {
+func (p *localProcess) endTree() {
 	p.how = p.reaper.AwaitRoot()
 	p.tellJanitors("ended")
 	if p.stopping.Load() { // a wrapper may exit long before its server has shut down
@@ -163,7 +163,7 @@ func (p *process) endTree() {
 	p.survivor = p.tree.Signal(syscall.SIGKILL)
 }
 
-func (p *process) endGroup() {
+func (p *localProcess) endGroup() {
 	// Until the process is reaped, its ID is reserved, and the group with that ID is certainly its own.
 	// A process that writes to pipes is reaped first, so that its children can finish their output.
 	unreaped := p.log != "" && p.tree.AwaitRoot()
@@ -180,7 +180,7 @@ func (p *process) endGroup() {
 	p.how = p.cmd.ProcessState.String()
 }
 
-func (l *local) forget(p *process) {
+func (l *local) forget(p *localProcess) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	delete(l.processes, p)
@@ -188,7 +188,7 @@ func (l *local) forget(p *process) {
 
 // tidy runs the Finally command. A failure is only logged, because it often means that
 // there was nothing to clean up.
-func (p *process) tidy(command []string) {
+func (p *localProcess) tidy(command []string) {
 	if len(command) == 0 {
 		return
 	}
@@ -203,15 +203,15 @@ func (p *process) tidy(command []string) {
 	}
 }
 
-func (p *process) ID() int                { return p.tree.Root() }
-func (p *process) Logged() int64          { return p.logged }
-func (p *process) Ended() <-chan struct{} { return p.ended }
-func (p *process) How() string            { return p.how }
+func (p *localProcess) ID() int                { return p.tree.Root() }
+func (p *localProcess) Logged() int64          { return p.logged }
+func (p *localProcess) Ended() <-chan struct{} { return p.ended }
+func (p *localProcess) How() string            { return p.how }
 
 // Signal does nothing once the process is gone, because finish then kills the rest of its tree.
-func (p *process) Signal(s syscall.Signal) { _ = p.signal(s) }
+func (p *localProcess) Signal(s syscall.Signal) { _ = p.signal(s) }
 
-func (p *process) signal(s syscall.Signal) error {
+func (p *localProcess) signal(s syscall.Signal) error {
 	switch s {
 	case syscall.SIGTERM:
 		p.stopping.Store(true)
@@ -228,7 +228,7 @@ func (p *process) signal(s syscall.Signal) error {
 
 // Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running. After SIGKILL
 // it waits until the process has ended. Signal 0 only searches for the tree's processes.
-func (p *process) Deliver(s syscall.Signal) error {
+func (p *localProcess) Deliver(s syscall.Signal) error {
 	if s == 0 {
 		p.tree.Find()
 		return nil

@@ -4,11 +4,11 @@ import (
 	"cmp"
 	"os"
 
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // startTree starts a process below the reaper that its predecessor left, or else below a new one. The caller holds l.mu.
-func (l *local) startTree(p *process, c Command) (err error) {
+func (l *local) startTree(p *localProcess, c Command) (err error) {
 	if p.sharesReaper() {
 		p.reaper = l.takeIdleReaper(p.keeper)
 	}
@@ -17,7 +17,7 @@ func (l *local) startTree(p *process, c Command) (err error) {
 		if j := cmp.Or(p.janitor, p.keeper); j != nil {
 			held = append(held, j.stdin)
 		}
-		p.reaper, err = processpkg.NewReaper(c.Stdout, c.Stderr, held...)
+		p.reaper, err = process.NewReaper(c.Stdout, c.Stderr, held...)
 		if err != nil {
 			return err
 		}
@@ -28,10 +28,10 @@ func (l *local) startTree(p *process, c Command) (err error) {
 }
 
 // sharesReaper reports whether the process's reaper holds no pipe that belongs to this process alone.
-func (p *process) sharesReaper() bool { return p.log != "" && p.janitor == nil }
+func (p *localProcess) sharesReaper() bool { return p.log != "" && p.janitor == nil }
 
 // takeIdleReaper returns nil if there is none. The caller holds l.mu.
-func (l *local) takeIdleReaper(keeper *janitor) *processpkg.Reaper {
+func (l *local) takeIdleReaper(keeper *janitor) *process.Reaper {
 	for reaper, held := range l.idleReapers {
 		if held == keeper && reaper.Idle() {
 			delete(l.idleReapers, reaper)
@@ -42,7 +42,7 @@ func (l *local) takeIdleReaper(keeper *janitor) *processpkg.Reaper {
 }
 
 // releaseReaper keeps the reaper of an ended process for a restart, whose time would otherwise include the start of a new one.
-func (l *local) releaseReaper(p *process) {
+func (l *local) releaseReaper(p *localProcess) {
 	if p.reaper == nil {
 		return
 	}

@@ -7,7 +7,7 @@ import (
 	"runtime"
 	"slices"
 
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // User is the ordinary user as whom a process runs if the host's own user is root. That needs Linux.
@@ -29,7 +29,7 @@ func (c Command) asUser() (Command, error) {
 	if c.User == nil || runtime.GOOS != "linux" {
 		return c, nil
 	}
-	account, err := processpkg.FindAccount(c.User.Name)
+	account, err := process.FindAccount(c.User.Name)
 	if account == nil || err != nil {
 		return c, err
 	}
@@ -48,7 +48,7 @@ func (c Command) asUser() (Command, error) {
 		c.Finally = slices.Concat(account.Prefix(file), c.Finally)
 	}
 	running := file
-	if processpkg.Visible() { // the file may have been replaced
+	if process.Visible() { // the file may have been replaced
 		running = fmt.Sprintf("/proc/%d/exe", os.Getpid())
 	}
 	first := len(c.Args) - c.User.Args

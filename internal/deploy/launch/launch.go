@@ -25,7 +25,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/deploy/host"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 )
 
@@ -56,7 +56,7 @@ type Options struct {
 type Plugin struct {
 	name    string
 	within  time.Duration // handshake timeout
-	process *process
+	process *pluginProcess
 	socket  socket // directory for the plugin's socket
 	client  *plugin.Client
 	*client.Client
@@ -124,17 +124,17 @@ func launch(ctx context.Context, store string, open func(directory string) (*bin
 		return &lines{take: r.take, allowed: allowed}
 	}
 	mark := plugin.EnvUnixSocketDir + "=" + socket.directory
-	environment := processpkg.MakeEnv(options.Env, driver.HomeVariable(store), driver.CredentialsVariable(store))
+	environment := process.MakeEnv(options.Env, driver.HomeVariable(store), driver.CredentialsVariable(store))
 	if on != nil {
 		mark = plugin.EnvUnixSocketDir + "=" + on.directory
 		if !on.host.About().Here {
-			environment = processpkg.ListEnv(options.Env)
+			environment = process.ListEnv(options.Env)
 		}
 	}
 	if driven != nil {
 		environment = append(environment, protocol.FramesVariable+"="+driven.frames)
 	}
-	p.process = &process{binary: runs, mark: mark, remoteProcess: on, cmd: &exec.Cmd{Stderr: output()}, ended: make(chan struct{})}
+	p.process = &pluginProcess{binary: runs, mark: mark, remoteProcess: on, cmd: &exec.Cmd{Stderr: output()}, ended: make(chan struct{})}
 	dialling := append(client.DialOptions(), grpc.WithIdleTimeout(0),
 		grpc.WithConnectParams(grpc.ConnectParams{Backoff: backoff.DefaultConfig, MinConnectTimeout: cmp.Or(connectTimeout, options.StartTimeout)}))
 	if on != nil {

@@ -16,9 +16,9 @@ import (
 // the plugin exits.
 const lastWords = time.Second
 
-// process implements go-plugin's runner.Runner for a plugin process. When the process
+// pluginProcess implements go-plugin's runner.Runner for a plugin process. When the process
 // exits, its children are killed.
-type process struct {
+type pluginProcess struct {
 	binary        *binary
 	cmd           *exec.Cmd      // with Env and Stderr set
 	mark          string         // environment variable unique to this process and its children
@@ -28,7 +28,7 @@ type process struct {
 }
 
 // Start implements runner.Runner.
-func (p *process) Start(ctx context.Context) error {
+func (p *pluginProcess) Start(ctx context.Context) error {
 	if p.remoteProcess != nil {
 		return p.remoteProcess.start(ctx, p)
 	}
@@ -55,7 +55,7 @@ func (p *process) Start(ctx context.Context) error {
 }
 
 // Wait waits for the process to exit.
-func (p *process) Wait(context.Context) error {
+func (p *pluginProcess) Wait(context.Context) error {
 	<-p.ended
 	if how := p.how(); how != "exit status 0" {
 		return errors.New(how)
@@ -64,7 +64,7 @@ func (p *process) Wait(context.Context) error {
 }
 
 // how returns the exit status.
-func (p *process) how() string {
+func (p *pluginProcess) how() string {
 	if p.remoteProcess != nil && p.remoteProcess.Process != nil {
 		return p.remoteProcess.How()
 	}
@@ -72,7 +72,7 @@ func (p *process) how() string {
 }
 
 // pid returns the process ID on its host, or 0 if the process has not started.
-func (p *process) pid() int {
+func (p *pluginProcess) pid() int {
 	switch {
 	case p.remoteProcess != nil && p.remoteProcess.Process != nil:
 		return p.remoteProcess.ID()
@@ -83,12 +83,12 @@ func (p *process) pid() int {
 }
 
 // Kill kills the process and its group.
-func (p *process) Kill(context.Context) error {
+func (p *pluginProcess) Kill(context.Context) error {
 	p.kill()
 	return nil
 }
 
-func (p *process) kill() {
+func (p *pluginProcess) kill() {
 	select {
 	case <-p.ended: // the process ID may have been reused
 	default:
@@ -101,16 +101,16 @@ func (p *process) kill() {
 }
 
 // Stdout returns the stream on which the plugin prints its handshake.
-func (p *process) Stdout() io.ReadCloser { return p.stdout }
+func (p *pluginProcess) Stdout() io.ReadCloser { return p.stdout }
 
 // Stderr returns an empty reader, because stderr already goes to the log.
-func (p *process) Stderr() io.ReadCloser { return io.NopCloser(strings.NewReader("")) }
+func (p *pluginProcess) Stderr() io.ReadCloser { return io.NopCloser(strings.NewReader("")) }
 
 // Name returns the path of the binary.
-func (p *process) Name() string { return p.binary.path }
+func (p *pluginProcess) Name() string { return p.binary.path }
 
 // ID returns the process ID, or "" if the process has not started.
-func (p *process) ID() string {
+func (p *pluginProcess) ID() string {
 	if p.pid() == 0 {
 		return ""
 	}
@@ -118,15 +118,15 @@ func (p *process) ID() string {
 }
 
 // Diagnose returns "", because Plugin.explain diagnoses start failures.
-func (p *process) Diagnose(context.Context) string { return "" }
+func (p *pluginProcess) Diagnose(context.Context) string { return "" }
 
 // PluginToHost returns the address unchanged.
-func (p *process) PluginToHost(network, address string) (string, string, error) {
+func (p *pluginProcess) PluginToHost(network, address string) (string, string, error) {
 	return network, address, nil
 }
 
 // HostToPlugin returns the address unchanged.
-func (p *process) HostToPlugin(network, address string) (string, string, error) {
+func (p *pluginProcess) HostToPlugin(network, address string) (string, string, error) {
 	return network, address, nil
 }
 

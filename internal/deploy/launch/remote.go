@@ -44,7 +44,7 @@ func newRemoteProcess(ctx context.Context, on host.Host, runs *binary) (*remoteP
 }
 
 // start runs the program.
-func (a *remoteProcess) start(ctx context.Context, p *process) error {
+func (a *remoteProcess) start(ctx context.Context, p *pluginProcess) error {
 	read, write := io.Pipe()
 	started, err := a.host.Start(ctx, host.Command{Args: []string{a.program}, Env: p.cmd.Env, Dir: a.directory, Stdout: write, Stderr: p.cmd.Stderr})
 	if err != nil {

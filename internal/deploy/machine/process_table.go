@@ -6,14 +6,14 @@ import (
 	"github.com/prometheus/procfs"
 	"golang.org/x/sys/unix"
 
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // kernelThread is the PF_KTHREAD process flag.
 const kernelThread = 0x00200000
 
-// process is an entry in the process table.
-type process struct {
+// processEntry is an entry in the process table.
+type processEntry struct {
 	id, parent, group int
 	kernel            bool
 	used              float64 // CPU seconds, including those of reaped children
@@ -22,7 +22,7 @@ type process struct {
 
 // preciseSeconds is like the field `used`, but reads the CPU clock of the process itself, which is
 // not rounded down to ticks. It falls back to ticks if the kernel does not provide that clock.
-func (s system) preciseSeconds(p process) float64 {
+func (s system) preciseSeconds(p processEntry) float64 {
 	if s != here {
 		return p.used
 	}
@@ -37,7 +37,7 @@ func (s system) preciseSeconds(p process) float64 {
 
 // processes reads the process table entries for which `wanted` returns true. It runs
 // during measurement, so it opens as few files as possible.
-func (s system) processes(wanted func(id int) bool) (all []process) {
+func (s system) processes(wanted func(id int) bool) (all []processEntry) {
 	fs, err := procfs.NewFS(filepath.Join(string(s), "proc"))
 	if err != nil {
 		return nil
@@ -52,7 +52,7 @@ func (s system) processes(wanted func(id int) bool) (all []process) {
 			continue // the process has exited
 		}
 		reaped := float64(stat.CUTime+stat.CSTime) * tick
-		all = append(all, process{
+		all = append(all, processEntry{
 			id:     stat.PID,
 			parent: stat.PPID,
 			group:  stat.PGRP,
@@ -69,13 +69,13 @@ func (s system) trees() map[int]int {
 	if s != here {
 		return nil
 	}
-	return processpkg.Roots()
+	return process.Roots()
 }
 
 // adopt makes the processes of a node the children of its root, even if they are orphans.
-func adopt(all []process, trees map[int]int) {
+func adopt(all []processEntry, trees map[int]int) {
 	for i, p := range all {
-		if root, found := trees[p.id]; found && root != processpkg.NoRoot {
+		if root, found := trees[p.id]; found && root != process.NoRoot {
 			all[i].parent = root
 		}
 	}
@@ -84,7 +84,7 @@ func adopt(all []process, trees map[int]int) {
 // families maps each process to its nearest ancestor in `roots`, following both parents
 // and process groups. It ignores the process group of the process `self`, because that
 // group may contain unrelated processes.
-func families(all []process, roots []int, self int) map[int]int {
+func families(all []processEntry, roots []int, self int) map[int]int {
 	of := map[int]int{}
 	for _, root := range roots {
 		of[root] = root

@@ -8,7 +8,7 @@ import (
 	"strings"
 	"time"
 
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // Processes samples the resource usage of local processes. It remembers which processes
@@ -42,16 +42,16 @@ func (p *Processes) Usage(roots ...int) map[int]Usage {
 	// Include this process's children, because a later call may ask for them.
 	of := families(all, append([]int{p.self}, roots...), p.self)
 	found := map[int]*family{}
-	for _, process := range all {
-		root, ours := of[process.id]
-		living[process.id] = !ours
-		if !ours || trees[process.id] == processpkg.NoRoot || !slices.Contains(roots, root) {
+	for _, proc := range all {
+		root, ours := of[proc.id]
+		living[proc.id] = !ours
+		if !ours || trees[proc.id] == process.NoRoot || !slices.Contains(roots, root) {
 			continue
 		}
 		if found[root] == nil {
 			found[root] = &family{}
 		}
-		found[root].add(p.system, process)
+		found[root].add(p.system, proc)
 	}
 	p.strangers = living
 
@@ -87,7 +87,7 @@ type family struct {
 	aliased               bool // a process maps the same memory several times, or a memfd
 }
 
-func (f *family) add(s system, p process) {
+func (f *family) add(s system, p processEntry) {
 	dir := filepath.Join("proc", strconv.Itoa(p.id))
 	memory := strings.Fields(s.read(dir, "statm"))
 	if len(memory) < 3 {

@@ -251,7 +251,7 @@ func (c *Cluster) Close(keep bool) error {
 	c.closing.Do(func() {
 		ctx, cancel := context.WithTimeout(context.Background(), stopGrace)
 		defer cancel()
-		var all []*process
+		var all []*nodeProcess
 		for _, m := range c.nodes {
 			processes, running := m.close()
 			all = append(all, processes...)

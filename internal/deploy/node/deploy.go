@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -128,7 +128,7 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 	if err != nil {
 		return nil, err
 	}
-	added := processpkg.ListEnv(storeoption.EnvOf(d.Setup))
+	added := process.ListEnv(storeoption.EnvOf(d.Setup))
 	for i, n := range nodes {
 		nodes[i].Env = slices.Concat(n.Env, added)
 		command := slices.Concat(n.Command, n.Finally)

@@ -51,11 +51,11 @@ func (m *member) recordFlight(ctx context.Context, end <-chan struct{}) (Capture
 }
 
 // attachSocket returns the socket on which a HotSpot JVM accepts commands from its own user.
-func attachSocket(jvm *process) string { return fmt.Sprintf("/tmp/.java_pid%d", jvm.ID()) }
+func attachSocket(jvm *nodeProcess) string { return fmt.Sprintf("/tmp/.java_pid%d", jvm.ID()) }
 
 // jcmd runs a JVM diagnostic command and checks its output. It uses version 1 of the
 // attach protocol directly, because a Java runtime does not include the jcmd tool.
-func (m *member) jcmd(ctx context.Context, jvm *process, command, expect string) error {
+func (m *member) jcmd(ctx context.Context, jvm *nodeProcess, command, expect string) error {
 	conn, err := m.host.Dial(ctx, "unix", attachSocket(jvm))
 	if err != nil {
 		return fmt.Errorf("attach to the JVM: %w", err)

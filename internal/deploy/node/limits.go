@@ -70,7 +70,7 @@ func (c *Cluster) LiftCPUQuota(lifted bool) error {
 
 // awaitExit waits until a process has ended. It kills the process if another of the node was killed for
 // memory, because cgroup v1 kills only the largest, and a server such as PostgreSQL would replace that one.
-func (m *member) awaitExit(p *process) {
+func (m *member) awaitExit(p *nodeProcess) {
 	var check <-chan time.Time
 	if m.limited != nil && m.limited.Limits.Memory > 0 {
 		check = time.Tick(memoryKillsEvery)

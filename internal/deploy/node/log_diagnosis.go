@@ -61,7 +61,7 @@ var (
 // withLog adds the evidence in a process's log to the error about its start. If the log shows a
 // known cause, the error leads with that cause and quotes one line. Otherwise it ends with the
 // log's last lines, and `explained` is false. p is nil for a node in the plugin's process.
-func (c *Cluster) withLog(m *member, p *process, failure error) (explained bool, _ error) {
+func (c *Cluster) withLog(m *member, p *nodeProcess, failure error) (explained bool, _ error) {
 	if p == nil {
 		return false, failure
 	}
@@ -110,7 +110,7 @@ func (m *member) diskIsFull(parent string) bool {
 }
 
 // exitCause returns the line in the log of a process that explains its exit, or "".
-func (c *Cluster) exitCause(m *member, p *process) string {
+func (c *Cluster) exitCause(m *member, p *nodeProcess) string {
 	text, err := m.readEnd(p.name, p.Logged())
 	if err != nil {
 		return ""

@@ -31,20 +31,20 @@ type member struct {
 
 	control sync.Mutex // held while starting or stopping the node
 
-	mu        sync.Mutex // guards the fields below; held only briefly
-	processes []*process // in start order, so the main process is last
+	mu        sync.Mutex     // guards the fields below; held only briefly
+	processes []*nodeProcess // in start order, so the main process is last
 	running   bool
 	paused    bool
-	lost      *process // the process that exited unexpectedly, after which the others were killed
-	closed    bool     // the node must not be started again
-	joins     bool     // the node lost its data and must rejoin
-	sockets   []string // the attach sockets of all JVMs that the node has started
+	lost      *nodeProcess // the process that exited unexpectedly, after which the others were killed
+	closed    bool         // the node must not be started again
+	joins     bool         // the node lost its data and must rejoin
+	sockets   []string     // the attach sockets of all JVMs that the node has started
 }
 
 // mainProcess is the name of the process that runs a node's Command.
 const mainProcess = "node"
 
-func (m *member) state() (processes []*process, running bool) {
+func (m *member) state() (processes []*nodeProcess, running bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return slices.Clone(m.processes), m.running
@@ -68,7 +68,7 @@ func (m *member) begin() error {
 
 // add records a started process, or a node in the plugin's process if p is nil. It fails
 // if the node has ended in the meantime.
-func (m *member) add(p *process) error {
+func (m *member) add(p *nodeProcess) error {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	switch {
@@ -89,18 +89,18 @@ func (m *member) add(p *process) error {
 
 // lose records that a process exited unexpectedly and returns the node's remaining
 // processes. The result `first` is false if the node had already ended.
-func (m *member) lose(p *process) (left []*process, first bool) {
+func (m *member) lose(p *nodeProcess) (left []*nodeProcess, first bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	if m.lost != nil || !m.running || !slices.Contains(m.processes, p) {
 		return nil, false
 	}
 	m.lost, m.running = p, false
-	return slices.DeleteFunc(slices.Clone(m.processes), func(other *process) bool { return other == p }), true
+	return slices.DeleteFunc(slices.Clone(m.processes), func(other *nodeProcess) bool { return other == p }), true
 }
 
 // first returns the process that exited unexpectedly, or nil.
-func (m *member) first() *process {
+func (m *member) first() *nodeProcess {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.lost
@@ -114,7 +114,7 @@ func (m *member) pause(is bool) {
 }
 
 // resume continues the node's processes after a pause.
-func (m *member) resume(processes []*process) {
+func (m *member) resume(processes []*nodeProcess) {
 	m.pause(false)
 	for _, p := range processes {
 		p.Signal(syscall.SIGCONT)
@@ -136,7 +136,7 @@ func (m *member) rest() {
 }
 
 // close prevents further starts and returns the processes to kill.
-func (m *member) close() (processes []*process, running bool) {
+func (m *member) close() (processes []*nodeProcess, running bool) {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	running = m.running
@@ -146,7 +146,7 @@ func (m *member) close() (processes []*process, running bool) {
 
 // launch starts a node and returns its main process, or nil for a node in the plugin's
 // process.
-func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
+func (c *Cluster) launch(ctx context.Context, m *member) (*nodeProcess, error) {
 	m.control.Lock()
 	defer m.control.Unlock()
 	if earlier, running := m.state(); !running {
@@ -183,13 +183,13 @@ func (c *Cluster) launch(ctx context.Context, m *member) (*process, error) {
 
 // launchProcesses starts a node's processes in order, each after the previous one is
 // ready.
-func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, err error) {
+func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *nodeProcess, err error) {
 	start := func(what driver.Process) error {
 		if p, err = m.start(ctx, what); err != nil {
 			return err
 		}
 		if err := m.add(p); err != nil {
-			return errors.Join(err, kill([]*process{p}))
+			return errors.Join(err, kill([]*nodeProcess{p}))
 		}
 		watched := p
 		m.watchers.Go(func() { c.watch(m, watched) })
@@ -220,7 +220,7 @@ func (c *Cluster) launchProcesses(ctx context.Context, m *member) (p *process, e
 
 // watch waits for a process to exit. If the exit was unexpected, it kills the node's other
 // processes and reports an event.
-func (c *Cluster) watch(m *member, p *process) {
+func (c *Cluster) watch(m *member, p *nodeProcess) {
 	m.awaitExit(p)
 	if p.told.Load() {
 		return

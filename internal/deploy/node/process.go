@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 )
 
-// process is a process of a node.
-type process struct {
+// nodeProcess is a process of a node.
+type nodeProcess struct {
 	host.Process
 	name string      // unique within the node
 	at   time.Time   // start time
@@ -21,7 +21,7 @@ type process struct {
 }
 
 // start starts a process in the node's directory and logs its output there.
-func (m *member) start(ctx context.Context, what driver.Process) (*process, error) {
+func (m *member) start(ctx context.Context, what driver.Process) (*nodeProcess, error) {
 	started, err := m.host.Start(ctx, host.Command{
 		Args:    m.limited.Command(what.Command),
 		Env:     what.Env,
@@ -34,12 +34,12 @@ func (m *member) start(ctx context.Context, what driver.Process) (*process, erro
 	if err != nil {
 		return nil, err
 	}
-	return &process{Process: started, name: what.Name, at: time.Now()}, nil
+	return &nodeProcess{Process: started, name: what.Name, at: time.Now()}, nil
 }
 
 // deliver sends a signal. It fails if SIGSTOP or SIGKILL left a process running, provided that
 // the host can tell. Signal 0 makes the host search for the process's descendants.
-func (p *process) deliver(s syscall.Signal) error {
+func (p *nodeProcess) deliver(s syscall.Signal) error {
 	err := errors.ErrUnsupported
 	if d, ok := p.Process.(interface{ Deliver(syscall.Signal) error }); ok {
 		err = d.Deliver(s)
@@ -54,7 +54,7 @@ func (p *process) deliver(s syscall.Signal) error {
 }
 
 // concurrently calls `do` for all processes at the same time, so that none waits for another's search.
-func concurrently(processes []*process, do func(*process) error) error {
+func concurrently(processes []*nodeProcess, do func(*nodeProcess) error) error {
 	errs := make([]error, len(processes))
 	var doing sync.WaitGroup
 	for i, p := range processes {

@@ -73,7 +73,7 @@ func checkProfileSource(source driver.ProfileSource) error {
 }
 
 // main returns the node's main process, or nil if the node is not running.
-func (m *member) main() *process {
+func (m *member) main() *nodeProcess {
 	processes, running := m.state()
 	if !running || len(processes) == 0 {
 		return nil

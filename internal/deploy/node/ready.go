@@ -18,7 +18,7 @@ var ErrNotReady = errors.New("not ready")
 
 // awaitReady polls until a node's process is ready. p is nil for a node in the plugin's
 // process.
-func (c *Cluster) awaitReady(ctx context.Context, m *member, p *process, ready driver.Probe) error {
+func (c *Cluster) awaitReady(ctx context.Context, m *member, p *nodeProcess, ready driver.Probe) error {
 	tick := time.NewTicker(readyEvery)
 	defer tick.Stop()
 	who, ended := "node "+m.Name, (<-chan struct{})(nil)

@@ -92,7 +92,7 @@ func (c *Cluster) PauseNode(name string) error {
 		return fmt.Errorf("pause node %s: it has no running process", name)
 	}
 	m.pause(true)
-	err = concurrently(processes, func(p *process) error { return p.deliver(syscall.SIGSTOP) })
+	err = concurrently(processes, func(p *nodeProcess) error { return p.deliver(syscall.SIGSTOP) })
 	if err != nil {
 		m.resume(processes)
 		return fmt.Errorf("pause node %s: %w", name, err)
@@ -108,7 +108,7 @@ func (c *Cluster) FindProcesses(name string) error {
 		return err
 	}
 	processes, _ := m.state()
-	return concurrently(processes, func(p *process) error { return p.deliver(0) })
+	return concurrently(processes, func(p *nodeProcess) error { return p.deliver(0) })
 }
 
 // ResumeNode resumes a paused node and waits until it is ready.
@@ -132,11 +132,11 @@ func (c *Cluster) ResumeNode(ctx context.Context, name string) error {
 
 // kill kills processes and their descendants, and waits until they are gone. It fails if one
 // survives, also if that was known before.
-func kill(processes []*process) error {
+func kill(processes []*nodeProcess) error {
 	for _, p := range processes {
 		p.told.Store(true)
 	}
-	return concurrently(processes, func(p *process) error {
+	return concurrently(processes, func(p *nodeProcess) error {
 		err := p.deliver(syscall.SIGKILL)
 		if err == nil {
 			<-p.Ended()
@@ -146,7 +146,7 @@ func kill(processes []*process) error {
 }
 
 // stop shuts the process down gracefully, and kills it if it does not exit in time.
-func (p *process) stop() error {
+func (p *nodeProcess) stop() error {
 	p.told.Store(true)
 	p.Signal(syscall.SIGTERM)
 	p.Signal(syscall.SIGCONT) // a paused process cannot handle SIGTERM
@@ -154,5 +154,5 @@ func (p *process) stop() error {
 	case <-p.Ended():
 	case <-time.After(stopGrace):
 	}
-	return kill([]*process{p})
+	return kill([]*nodeProcess{p})
 }

@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/host/agent"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -328,13 +328,13 @@ func faultsWithoutPermission(dir string) error {
 	}
 	must(syscall.Setresuid(nobody, nobody, 0))
 	defer func() { must(syscall.Setresuid(0, 0, 0)) }() // the reaper has kept its permissions, and ends the child
-	if err := c.PauseNode("a"); !errors.Is(err, processpkg.ErrSurvived) || stateLetter(root) == "T" {
+	if err := c.PauseNode("a"); !errors.Is(err, process.ErrSurvived) || stateLetter(root) == "T" {
 		return fmt.Errorf("pause: %w; the node has the state %s", err, stateLetter(root))
 	}
-	if err := c.KillNode(context.Background(), "a"); !errors.Is(err, processpkg.ErrSurvived) {
+	if err := c.KillNode(context.Background(), "a"); !errors.Is(err, process.ErrSurvived) {
 		return fmt.Errorf("kill: %w", err)
 	}
-	if err := c.StartNode(context.Background(), "a"); !errors.Is(err, processpkg.ErrSurvived) {
+	if err := c.StartNode(context.Background(), "a"); !errors.Is(err, process.ErrSurvived) {
 		return fmt.Errorf("restart: %w", err)
 	}
 	return nil

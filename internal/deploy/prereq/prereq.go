@@ -2,6 +2,8 @@
 // system call reports the same "no such file or directory" for a missing /proc and for a
 // missing interpreter. Callers therefore consult this package before they blame one of the
 // user's files or directories.
+//
+// It also names the builds of a program for other platforms.
 package prereq
 
 import (

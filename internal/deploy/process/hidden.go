@@ -22,25 +22,25 @@ var hidesProcesses = sync.OnceValue(func() bool {
 })
 
 // openHidden returns the process with an ID if it exists although /proc does not show it.
-func openHidden(id int) (p process, found bool) {
+func openHidden(id int) (p entry, found bool) {
 	if !isProcess(id) {
-		return process{}, false
+		return entry{}, false
 	}
 	_, visible := readProcess(id)
 	if visible {
-		return process{}, false
+		return entry{}, false
 	}
 	handle, _ := os.FindProcess(id) // cannot fail on Unix
 	group, err := unix.Getpgid(id)
 	if err != nil || group == 0 { // a kernel thread has no group
 		_ = handle.Release()
-		return process{}, false
+		return entry{}, false
 	}
-	return process{id: id, group: group, name: "a program that /proc hides", handle: handle}, true
+	return entry{id: id, group: group, name: "a program that /proc hides", handle: handle}, true
 }
 
 // findProcess returns a process, whether /proc shows it or not.
-func findProcess(id int) (p process, found bool) {
+func findProcess(id int) (p entry, found bool) {
 	p, found = readProcess(id)
 	if found {
 		return p, true
@@ -48,10 +48,10 @@ func findProcess(id int) (p process, found bool) {
 	return openHidden(id)
 }
 
-func (p process) hidden() bool { return p.handle != nil }
+func (p entry) hidden() bool { return p.handle != nil }
 
 // refreshed returns a hidden process with its current group, or as a visible one after it has executed an ordinary program.
-func (p process) refreshed() process {
+func (p entry) refreshed() entry {
 	now, visible := readProcess(p.id)
 	if visible && p.exists() {
 		return now
@@ -64,13 +64,13 @@ func (p process) refreshed() process {
 }
 
 // leadsOwnGroup reports whether a process leads a group in this process's session, as a root does.
-func (p process) leadsOwnGroup() bool {
+func (p entry) leadsOwnGroup() bool {
 	session, err := unix.Getsid(p.id)
 	return err == nil && session == ownSession() && p.group == p.id
 }
 
 // children returns the IDs of a visible process's children, including the hidden ones.
-func (p process) children() (ids []int) {
+func (p entry) children() (ids []int) {
 	for _, thread := range p.threads() {
 		for _, field := range strings.Fields(string(readFile(p.id, "task/"+thread+"/children"))) {
 			id, err := strconv.Atoi(field)
@@ -88,19 +88,19 @@ func (t *Tree) addHidden() (grew bool) {
 	known := len(t.members)
 	for _, parent := range append(t.oldestFirst(), t.reaper) {
 		for _, id := range parent.children() {
-			t.addHiddenIf(id, func(process) bool { return slices.Contains(parent.children(), id) && parent.exists() })
+			t.addHiddenIf(id, func(entry) bool { return slices.Contains(parent.children(), id) && parent.exists() })
 		}
 	}
 	// The children of a hidden process are listed nowhere, so every ID that one could have is tried.
 	var newer idRange
 	newer, t.doubt = idsSince(cmp.Or(t.root, t.reaper.id))
 	for id := range newer.all {
-		t.addHiddenIf(id, func(p process) bool { return t.provesHidden(p, newer) })
+		t.addHiddenIf(id, func(p entry) bool { return t.provesHidden(p, newer) })
 	}
 	return len(t.members) > known
 }
 
-func (t *Tree) addHiddenIf(id int, belongs func(process) bool) {
+func (t *Tree) addHiddenIf(id int, belongs func(entry) bool) {
 	_, isMember := t.members[id]
 	if isMember {
 		return
@@ -118,7 +118,7 @@ func (t *Tree) addHiddenIf(id int, belongs func(process) bool) {
 
 // provesHidden asks the kernel for a process's parent. If it does not tell, only the process group
 // is a proof, and a process that may be a member all the same leaves a doubt.
-func (t *Tree) provesHidden(p process, newer idRange) bool {
+func (t *Tree) provesHidden(p entry, newer idRange) bool {
 	if t.reaper.id == 0 {
 		return t.proves(p, t.members)
 	}
@@ -141,7 +141,7 @@ func (t *Tree) checkComplete() error {
 	if t.visible && len(t.members) == 0 {
 		return fmt.Errorf("%w, or may be: /proc shows no process of the node", ErrSurvived)
 	}
-	if t.doubt != nil && slices.ContainsFunc(append(t.oldestFirst(), t.reaper), process.hidden) {
+	if t.doubt != nil && slices.ContainsFunc(append(t.oldestFirst(), t.reaper), entry.hidden) {
 		return fmt.Errorf("%w, or may be: /proc hides processes of the node (hidepid), and %w", ErrSurvived, t.doubt)
 	}
 	return nil
@@ -202,7 +202,7 @@ func (r idRange) all(yield func(int) bool) {
 }
 
 // holdsID is [process.exists] for a hidden process.
-func (p process) holdsID() bool {
+func (p entry) holdsID() bool {
 	err := p.handle.Signal(syscall.Signal(0))
 	if err != nil && !errors.Is(err, syscall.EPERM) {
 		return false
@@ -215,7 +215,7 @@ func (p process) holdsID() bool {
 }
 
 // isZombie reports whether a hidden process has exited, which makes its pidfd readable.
-func (p process) isZombie() (is bool) {
+func (p entry) isZombie() (is bool) {
 	_ = p.handle.WithHandle(func(pidfd uintptr) { // without one, the process counts until it is reaped
 		ready, _ := unix.Poll([]unix.PollFd{{Fd: int32(pidfd), Events: unix.POLLIN}}, 0)
 		is = ready > 0

@@ -89,7 +89,7 @@ func TestSignalsReachHiddenProcesses(t *testing.T) {
 	}
 	kernel := parentOf
 	self, _ := os.FindProcess(os.Getpid())
-	_, tellsParents := kernel(process{handle: self})
+	_, tellsParents := kernel(entry{handle: self})
 	for _, c := range []struct {
 		name, script, program string
 		needsParent           bool
@@ -104,7 +104,7 @@ func TestSignalsReachHiddenProcesses(t *testing.T) {
 		for _, oldKernel := range []bool{true, false} {
 			t.Run(fmt.Sprint(c.name, "/old kernel ", oldKernel), func(t *testing.T) {
 				if oldKernel {
-					parentOf = func(process) (int, bool) { return 0, false }
+					parentOf = func(entry) (int, bool) { return 0, false }
 					defer func() { parentOf = kernel }()
 				}
 				r, server := startServer(t, c.script, c.program)

@@ -9,8 +9,8 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// process is an entry of the process table.
-type process struct {
+// entry is an entry of the process table.
+type entry struct {
 	id, parent, group int
 	name              string
 	started           uint64 // in clock ticks since boot
@@ -35,22 +35,22 @@ func readFile(id int, name string) []byte {
 }
 
 // readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
-func readProcess(id int) (p process, found bool) {
+func readProcess(id int) (p entry, found bool) {
 	entry, err := procfs.NewProc(id)
 	if err != nil {
-		return process{}, false
+		return entry{}, false
 	}
 	stat, err := entry.Stat()
 	if err != nil {
-		return process{}, false
+		return entry{}, false
 	}
-	return process{id: id, parent: stat.PPID, group: stat.PGRP, name: stat.Comm, started: stat.Starttime}, true
+	return entry{id: id, parent: stat.PPID, group: stat.PGRP, name: stat.Comm, started: stat.Starttime}, true
 }
 
-func (p process) is(other process) bool { return p.id == other.id && p.started == other.started }
+func (p entry) is(other entry) bool { return p.id == other.id && p.started == other.started }
 
 // exists reports whether the process still has its ID.
-func (p process) exists() bool {
+func (p entry) exists() bool {
 	if p.hidden() {
 		return p.holdsID()
 	}
@@ -60,7 +60,7 @@ func (p process) exists() bool {
 
 // signal never reaches a later process with the same ID: the handle is a pidfd, and the
 // start time is checked after it was opened.
-func (p process) signal(s syscall.Signal) error {
+func (p entry) signal(s syscall.Signal) error {
 	handle := p.handle
 	if handle == nil {
 		handle, _ = os.FindProcess(p.id) // neither call can fail on Unix
@@ -73,7 +73,7 @@ func (p process) signal(s syscall.Signal) error {
 }
 
 // threads returns the IDs of the threads, or nil if the process has exited or is hidden.
-func (p process) threads() (ids []string) {
+func (p entry) threads() (ids []string) {
 	entries, _ := os.ReadDir("/proc/" + strconv.Itoa(p.id) + "/task")
 	for _, entry := range entries {
 		ids = append(ids, entry.Name())
@@ -82,7 +82,7 @@ func (p process) threads() (ids []string) {
 }
 
 // threadStates returns the state letter of each thread, as in proc(5).
-func (p process) threadStates() string {
+func (p entry) threadStates() string {
 	var states strings.Builder
 	threads, _ := procfs.AllThreads(p.id) // a process that has exited has none
 	for _, thread := range threads {
@@ -95,7 +95,7 @@ func (p process) threadStates() string {
 }
 
 // exited reports whether the process has released its ports and files.
-func (p process) exited() bool {
+func (p entry) exited() bool {
 	if p.hidden() {
 		return !p.exists() || p.isZombie()
 	}
@@ -106,7 +106,7 @@ func (p process) exited() bool {
 // to one thread, and the others keep running until that one is scheduled. A blocked thread (D)
 // cannot return to its code if another thread has stopped, or if it is the only one.
 // The state of a hidden process is unknown, but no process can refuse a SIGSTOP that the kernel has accepted.
-func (p process) stopped() bool {
+func (p entry) stopped() bool {
 	if p.hidden() {
 		return p.exited() || p.signal(syscall.SIGSTOP) == nil
 	}

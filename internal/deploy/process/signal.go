@@ -28,7 +28,7 @@ func (t *Tree) Signal(s syscall.Signal) error {
 	switch s {
 	case syscall.SIGSTOP:
 		t.send(s)
-		err := t.enforce(s, process.stopped, stopWithin)
+		err := t.enforce(s, entry.stopped, stopWithin)
 		if err != nil {
 			return err
 		}
@@ -39,7 +39,7 @@ func (t *Tree) Signal(s syscall.Signal) error {
 			_ = t.reaper.signal(syscall.SIGCONT) // a stopped reaper would never report the exit
 		}
 		t.unrelated = nil
-		return t.enforce(s, process.exited, exitWithin)
+		return t.enforce(s, entry.exited, exitWithin)
 	case syscall.SIGCONT: // the members cannot have changed while they were stopped
 		t.send(s)
 	default:
@@ -65,7 +65,7 @@ func (t *Tree) send(s syscall.Signal) {
 
 // enforce repeats a signal until `done` accepts every member. A member may fork just before it
 // obeys, so the last search must begin after all have obeyed, and must find no new member.
-func (t *Tree) enforce(s syscall.Signal, done func(process) bool, within time.Duration) error {
+func (t *Tree) enforce(s syscall.Signal, done func(entry) bool, within time.Duration) error {
 	deadline := time.Now().Add(within)
 	wasQuiet := false
 	for pause := 200 * time.Microsecond; ; pause = min(2*pause, 20*time.Millisecond) {

@@ -24,7 +24,7 @@ func isProcess(id int) bool {
 }
 
 // parentOf returns the parent of a hidden process, which Linux tells since 6.13. It is a variable so that tests can act as an earlier kernel.
-var parentOf = func(p process) (parent int, known bool) {
+var parentOf = func(p entry) (parent int, known bool) {
 	const getInfo = 0xC040FF0B // PIDFD_GET_INFO
 	var info struct {          // struct pidfd_info
 		_      [3]uint64

@@ -1,4 +1,5 @@
-// Package process finds and signals all processes that descend from a started command,
+// Package process gives started commands their environment and their user, and finds and signals
+// all processes that descend from a started command,
 // including orphans and those that left its process group. It needs no privileges.
 //
 // The command, the tree's root, runs below a [Reaper]. Linux makes that subreaper the parent of
@@ -26,14 +27,14 @@ const unrelatedFor = 2 * time.Second
 // It is safe for concurrent use.
 type Tree struct {
 	root    int
-	started uint64  // no member is older
-	reaper  process // zero if there is none
+	started uint64 // no member is older
+	reaper  entry  // zero if there is none
 	visible bool
 	hides   bool // /proc may hide members
 
 	mu        sync.Mutex
 	reaped    bool // the root's ID may belong to another process
-	members   map[int]process
+	members   map[int]entry
 	unrelated map[int]bool
 	searched  time.Time
 	doubt     error // why the last search may have missed the child of a hidden process
@@ -59,7 +60,7 @@ func newTree(root, reaper int) *Tree {
 	t := &Tree{root: root, started: parent.started, reaper: parent, visible: found}
 	leader, _ := findProcess(root)
 	if leader.parent == reaper || leader.hidden() && leader.leadsOwnGroup() { // otherwise it is already reaped
-		t.members = map[int]process{root: leader}
+		t.members = map[int]entry{root: leader}
 	}
 	t.hides = leader.hidden() || hidesProcesses()
 	return t
@@ -145,14 +146,14 @@ func (t *Tree) searchVisible() (grew bool) {
 	if time.Since(t.searched) > unrelatedFor {
 		t.unrelated = nil
 	}
-	members := map[int]process{}
+	members := map[int]entry{}
 	for id, p := range t.members {
 		if p.hidden() && p.exists() {
 			members[id] = p.refreshed()
 		}
 	}
 	unrelated := map[int]bool{}
-	var candidates []process
+	var candidates []entry
 	for _, id := range listProcesses() {
 		if t.unrelated[id] {
 			unrelated[id] = true
@@ -173,7 +174,7 @@ func (t *Tree) searchVisible() (grew bool) {
 	// A child may be listed before its parent, so repeat until nothing changes.
 	for before := -1; before != len(members); {
 		before = len(members)
-		candidates = slices.DeleteFunc(candidates, func(p process) bool {
+		candidates = slices.DeleteFunc(candidates, func(p entry) bool {
 			belongs := t.proves(p, members)
 			if belongs {
 				members[p.id] = p
@@ -192,7 +193,7 @@ func (t *Tree) searchVisible() (grew bool) {
 
 // proves reports whether a process provably belongs to the tree. Each file of /proc is read at
 // a different time, so a proof holds only if its process still has its ID afterwards.
-func (t *Tree) proves(p process, members map[int]process) bool {
+func (t *Tree) proves(p entry, members map[int]entry) bool {
 	if t.reaper.id == 0 {
 		return p.group == t.root && !t.reaped
 	}
@@ -204,8 +205,8 @@ func (t *Tree) proves(p process, members map[int]process) bool {
 }
 
 // oldestFirst returns the members, with parents before their children.
-func (t *Tree) oldestFirst() []process {
-	return slices.SortedFunc(maps.Values(t.members), func(a, b process) int {
+func (t *Tree) oldestFirst() []entry {
+	return slices.SortedFunc(maps.Values(t.members), func(a, b entry) int {
 		return cmp.Or(cmp.Compare(a.started, b.started), cmp.Compare(a.id, b.id))
 	})
 }

@@ -32,7 +32,7 @@ func TestReusedIDsAreNotSignalled(t *testing.T) {
 	for _, tree := range []*Tree{{reaped: true}, {reaper: former}} {
 		tree.root = former.id
 		tree.visible = true
-		tree.members = map[int]process{former.id: former}
+		tree.members = map[int]entry{former.id: former}
 		if err := tree.Signal(syscall.SIGKILL); err != nil || len(tree.Find()) > 0 || stranger.exited() {
 			t.Errorf("%v; members %v; the stranger's states are %q", err, tree.Find(), stranger.threadStates())
 		}

@@ -13,7 +13,7 @@
 // or begin with one of these topics:
 //
 //   - alarm: the timers on which threads sleep
-//   - liveclients: live clients, lost leases and the load generator's limits
+//   - live_clients: live clients, lost leases and the load generator's limits
 //   - op: the requests of each operation, and their failures
 //   - sample: the buffers between the threads and benchctl
 //   - session: opening sessions, and their lost connections and expiries

@@ -172,7 +172,8 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 // executes natively. The driver must also declare them, because the run's note relies on that.
 func (e *engine) nonNativeOps(session driver.Session) []sample.Op {
 	return slices.DeleteFunc(e.Load.Ops(), func(op sample.Op) bool {
-		return protocol.NativeLocksThroughout(e.Load, op, e.offeredBy(session)) && protocol.NativeLocksThroughout(e.Load, op, e.offeredBy(e.Driver.Info().Session))
+		return protocol.NativeLocksThroughout(e.Load, op, e.offeredBy(session)) &&
+			protocol.NativeLocksThroughout(e.Load, op, e.offeredBy(e.Driver.Info().Session))
 	})
 }
 

@@ -2,6 +2,8 @@
 // the JSON documents, and the encoding and decoding of every message of a run. Both
 // directions are kept together, so that the two sides cannot disagree about a field.
 //
+// It also holds the rules that both sides apply, such as the comparison of their clocks and the choice of a native lock.
+//
 // The protobuf messages are in driverpb. core/protocol/README.md is the full
 // specification.
 package protocol

@@ -1,5 +1,7 @@
 // Package storename reads the name of a store. An existing cluster or a second build can have a name of its own, as in
 // etcd/staging. It then counts as a separate store everywhere, and shares only its driver with others.
+//
+// [Names] is the one rule by which outputs name stores, and [Sides] holds the user's own order and names.
 package storename
 
 import (

@@ -1,4 +1,5 @@
-// Package storeoption finds the values of options for runs whose driver did not have those options yet.
+// Package storeoption reads the options of stores that benchctl itself understands, such as a JVM's heap and the
+// servers' environment. It also finds the values of options for runs whose driver did not have those options yet.
 //
 // A run records every option of its driver, and its plan has only those that were set. An option that is in
 // a run but not in its plan is therefore at its default, which is how the driver behaved without the option.

@@ -1,6 +1,6 @@
-// Package usererr attaches remedies to errors.
+// Package usererr gives an error its kind, such as a usage error, and its remedy.
 //
-// Packages in core do not know the command line, so an error's message states only the cause.
+// Lower packages do not know the command line, so an error's message states only the cause.
 // A [Hint] names the remedy as a value, and internal/cli turns it into the flag to use. Hints
 // survive wrapping with %w and errors.Join, and never change an error's message.
 package usererr

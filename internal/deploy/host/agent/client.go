@@ -18,7 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/freespace"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
-	processpkg "github.com/benchctl/benchctl/internal/deploy/process"
+	"github.com/benchctl/benchctl/internal/deploy/process"
 )
 
 // ErrTooOld is the error of [Connect] for an agent that benchctl does not support.
@@ -258,8 +258,8 @@ func (r *remote) Close() error {
 	return r.closed
 }
 
-// process is a process on a remote host.
-type process struct {
+// remoteProcess is a process on a remote host.
+type remoteProcess struct {
 	started
 	stream  *yamux.Stream
 	paused  chan struct{} // holds the agent's acknowledgement of SIGSTOP
@@ -273,7 +273,7 @@ type process struct {
 }
 
 func (r *remote) Start(ctx context.Context, c host.Command) (host.Process, error) {
-	p := &process{paused: make(chan struct{}, 1), dropped: make(chan string, 1), delivered: make(chan error, 1), ended: make(chan struct{})}
+	p := &remoteProcess{paused: make(chan struct{}, 1), dropped: make(chan string, 1), delivered: make(chan error, 1), ended: make(chan struct{})}
 	var err error
 	if p.stream, err = r.begin(ctx, callStart, command{c.Args, c.Env, c.Dir, c.Log, c.Finally, c.Tree, c.User}, &p.started); err != nil {
 		return nil, err
@@ -313,13 +313,13 @@ func write(to io.Writer, text []byte) {
 	}
 }
 
-func (p *process) ID() int                { return p.started.ID }
-func (p *process) Logged() int64          { return p.started.Logged }
-func (p *process) Ended() <-chan struct{} { return p.ended }
-func (p *process) How() string            { return p.how }
+func (p *remoteProcess) ID() int                { return p.started.ID }
+func (p *remoteProcess) Logged() int64          { return p.started.Logged }
+func (p *remoteProcess) Ended() <-chan struct{} { return p.ended }
+func (p *remoteProcess) How() string            { return p.how }
 
 // DropPackets makes the stopped process ignore all packets.
-func (p *process) DropPackets() error {
+func (p *remoteProcess) DropPackets() error {
 	if !p.Drops {
 		return errors.ErrUnsupported
 	}
@@ -339,7 +339,7 @@ func (p *process) DropPackets() error {
 }
 
 // Signal ignores errors, which mean that the process has exited or the host is lost.
-func (p *process) Signal(s syscall.Signal) {
+func (p *remoteProcess) Signal(s syscall.Signal) {
 	if err := send(p.stream, signals.toWire(s)); err != nil || s != syscall.SIGSTOP {
 		return
 	}
@@ -351,7 +351,7 @@ func (p *process) Signal(s syscall.Signal) {
 }
 
 // Deliver is like Signal, but fails if SIGSTOP or SIGKILL left a process running.
-func (p *process) Deliver(s syscall.Signal) error {
+func (p *remoteProcess) Deliver(s syscall.Signal) error {
 	p.delivering.Lock()
 	defer p.delivering.Unlock()
 	_ = send(p.stream, deliver+signals.toWire(s)) // fails only if the process is ending, or the host is lost
@@ -367,7 +367,7 @@ func (p *process) Deliver(s syscall.Signal) error {
 type survivor string
 
 func (s survivor) Error() string     { return string(s) }
-func (s survivor) Is(err error) bool { return err == processpkg.ErrSurvived }
+func (s survivor) Is(err error) bool { return err == process.ErrSurvived }
 
 func survivorIn(n news) error {
 	if n.Survivor == nil || *n.Survivor == "" {

@@ -56,7 +56,7 @@ func TestSignalsOfAnotherPlatform(t *testing.T) {
 		t.Fatal(err)
 	}
 	defer agent.Close()
-	p := &process{ended: make(chan struct{})}
+	p := &remoteProcess{ended: make(chan struct{})}
 	close(p.ended) // so that no acknowledgement is awaited
 	p.stream, err = controller.OpenStream()
 	if err != nil {

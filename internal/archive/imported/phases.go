@@ -1,4 +1,5 @@
-// Package imported matches the results of other tools with the phases and operations of a workload.
+// Package imported matches the results of other tools with each other and with workloads: their phases and
+// operations, the spellings of their numbers, and the setting "none". A history thereby continues across imports.
 package imported
 
 import (

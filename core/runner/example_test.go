@@ -9,8 +9,8 @@ import (
 	"log"
 	"path/filepath"
 
-	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/app/runner"
+	"github.com/benchctl/benchctl/core/results"
+	"github.com/benchctl/benchctl/core/runner"
 )
 
 // The experiment file compares two setups, and has the threshold p50>+10%.
