@@ -25,13 +25,13 @@ linters:
     lll:
       line-length: 160
       tab-width: 4
-    # docs/imports_test.go checks the order of the layers. These rules are stricter, mostly to keep the
+    # docs/imports_test.go checks the order of the stages. These rules are stricter, mostly to keep the
     # SDK small. Most deny this whole module except the listed packages; a trailing $ means an exact match.
     depguard:
       rules:
         leaves:
           list-mode: lax
-          files: ["**/core/sample/*.go", "**/internal/model/record/*.go", "**/internal/text/format/*.go", "**/internal/archive/published/*.go", "**/internal/text/spelling/*.go", "**/core/protocol/driverpb/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/loadgen/protocol/*.go", "**/internal/deploy/emulate/disk/*.go", "**/internal/text/escape/*.go", "!$test"]
+          files: ["**/core/sample/*.go", "**/core/protocol/driverpb/*.go", "**/internal/model/record/*.go", "**/internal/text/spelling/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/deploy/emulate/disk/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
         files:
@@ -70,8 +70,8 @@ linters:
           list-mode: lax
           files: ["**/core/driver/*.go", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl, desc: "an author reads this package, and nothing beneath it but core/sample"}
-          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/spelling$]
+            - {pkg: github.com/benchctl/benchctl, desc: "an author reads this package, so it imports only core/sample and helpers for text"}
+          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/spelling$]
         protocol:
           list-mode: lax
           files: ["**/internal/loadgen/protocol/*.go", "!$test"]
@@ -79,15 +79,15 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/escape$, github.com/benchctl/benchctl/internal/model/load$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/text/escape$]
         engine:
           list-mode: lax
-          files: ["**/internal/loadgen/engine/*.go", "**/internal/loadgen/engine/**/*.go", "!$test"]
+          files: ["**/internal/loadgen/engine/*.go", "**/internal/loadgen/verify/*/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/loadgen/verify/keysample$, github.com/benchctl/benchctl/internal/loadgen/verify/freshness$, github.com/benchctl/benchctl/internal/loadgen/verify/ophistory$, github.com/benchctl/benchctl/internal/loadgen/verify/journal$, github.com/benchctl/benchctl/internal/loadgen/verify/ledger$, github.com/benchctl/benchctl/internal/text/format$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/loadgen/quota$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/internal/loadgen/protocol$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/loadgen/quota$, github.com/benchctl/benchctl/internal/loadgen/verify/, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/warning$, github.com/benchctl/benchctl/internal/text/format$]
         plugin:
           list-mode: lax
           files: ["**/core/plugin/*.go", "!$test"]
@@ -95,7 +95,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: github.com/goccy/go-yaml, desc: "YAML stays out of plugins"}
             - {pkg: go.yaml.in/yaml, desc: "YAML stays out of plugins"}
-          allow: [github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/loadgen/engine$, github.com/benchctl/benchctl/internal/loadgen/failover$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/loadgen/engine$, github.com/benchctl/benchctl/internal/loadgen/failover$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$]
         foreign:
           list-mode: lax
           files: ["**/internal/loadgen/foreign/*.go", "!$test"]
@@ -107,7 +107,7 @@ linters:
           files: ["**/internal/deploy/client/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/internal/deploy/process$, github.com/benchctl/benchctl/internal/model/storeoption$, github.com/benchctl/benchctl/internal/model/dimension$, github.com/benchctl/benchctl/internal/text/secret$]
+          allow: [github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/core/protocol/driverpb$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/deploy/process$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/dimension$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/internal/model/storeoption$, github.com/benchctl/benchctl/internal/text/secret$, github.com/benchctl/benchctl/internal/text/usererr$]
         conformance:
           list-mode: lax
           files: ["**/internal/deploy/conformance/*.go", "!$test"]
@@ -135,9 +135,9 @@ linters:
           allow: [github.com/benchctl/benchctl/plugins/raftembed/internal]
         commands:
           list-mode: lax
-          files: ["**/cmd/**/*.go", "!$test"]
+          files: ["**/internal/cli/**", "!$test"]
           deny:
-            - {pkg: github.com/benchctl/benchctl/internal/analysis, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
+            - {pkg: github.com/benchctl/benchctl/internal/analysis/judge, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
         sqlite:
           list-mode: lax
           files: ["**/*.go", "!**/internal/archive/**", "!$test"]

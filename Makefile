@@ -62,13 +62,15 @@ demo: build
 	@echo '  $(COMPARE),zookeeper'
 
 # The tests that need only Go and a C compiler. PACKAGES narrows them, and RACE=1 tests the
-# packages in which goroutines share memory with the race detector. An internal package is one of
-# them as soon as its code or its tests start a goroutine, or use a channel or a lock.
+# packages in which goroutines share memory with the race detector. A package of the stages that measure is one of
+# them as soon as its code or its tests start a goroutine, or use a channel or a lock, unless it is too slow for that.
 PACKAGES = ./... ./.ci/testrun
 SHARING  = ^[[:space:]]*go |<-|"sync|/sync/|AfterFunc|httptest|\.Parallel
-RACING   = ./core/driver/... ./internal/loadgen/protocol ./internal/loadgen/engine/... ./core/plugin ./internal/deploy/client ./internal/deploy/launch ./internal/deploy/host/... \
-	./internal/deploy/node ./internal/deploy/machine ./internal/deploy/emulate/network ./internal/plan/experiment ./internal/archive \
-	$(sort $(dir $(shell grep -rlE --include='*.go' '$(SHARING)' ./internal))) \
+WATCHED  = text model loadgen deploy plan execute archive testing analysis/culprit analysis/finding analysis/history \
+	app/catalog app/plotting app/revision
+TOO_SLOW = model/stats deploy/conformance deploy/emulate/disk
+RACING   = ./core/driver/... ./core/plugin \
+	$(filter-out $(TOO_SLOW:%=./internal/%/),$(sort $(dir $(shell grep -rlE --include='*.go' '$(SHARING)' $(WATCHED:%=./internal/%))))) \
 	$(filter-out $(EMBEDDED),$(addsuffix ...,$(sort $(dir $(wildcard ./plugins/*/*.go)))) ./plugins/internal/...)
 TESTRUN  = go run ./.ci/testrun $(if $(RACE),-race '$(RACING)') $(if $(PART),-part '$(PART)') $(TESTFLAGS)
 

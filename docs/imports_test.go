@@ -3,6 +3,7 @@ package docs_test
 import (
 	"go/build"
 	"io/fs"
+	"os"
 	"os/exec"
 	"path"
 	"path/filepath"
@@ -16,44 +17,38 @@ import (
 
 const module = "github.com/benchctl/benchctl/"
 
-var (
-	layerRow = regexp.MustCompile("(?m)^\\| `internal/([a-z]+)` \\| [^|]+ \\| ([^|]+) \\|$")
-	quoted   = regexp.MustCompile("`([^`]+)`")
-)
+// stageLine matches a stage in the tree of architecture.md, with the packages of core that belong to it.
+var stageLine = regexp.MustCompile(`(?m)^  ([a-z]+)/ .*?(?:\(core: (.*)\))?$`)
 
-// layers is the table of layers in architecture.md.
-type layers struct {
-	order []string          // the highest first, and then the test helpers
-	roots map[string]string // the layer of a directory and of everything below it
+// stages is the tree in architecture.md.
+type stages struct {
+	order []string          // the lowest first
+	roots map[string]string // the stage of a directory and of everything below it
 }
 
-func readLayers(t *testing.T) layers {
+func readStages(t *testing.T) stages {
 	t.Helper()
-	table := layers{roots: map[string]string{"cmd": "commands", "plugins": "plugin", "workloads": "values", "migrations": "values"}}
-	for _, row := range layerRow.FindAllStringSubmatch(read(t, "development/architecture.md"), -1) {
-		table.order = append(table.order, row[1])
-		table.roots["internal/"+row[1]] = row[1]
-		for _, name := range quoted.FindAllStringSubmatch(row[2], -1) {
-			table.roots["core/"+name[1]] = row[1]
+	tree := stages{roots: map[string]string{"cmd": "cli", "workloads": "workload", "migrations": "archive"}}
+	for _, line := range stageLine.FindAllStringSubmatch(read(t, "development/architecture.md"), -1) {
+		tree.order = append(tree.order, line[1])
+		tree.roots["internal/"+line[1]] = line[1]
+		for name := range strings.FieldsSeq(strings.ReplaceAll(line[2], ",", "")) {
+			tree.roots["core/"+name] = line[1]
 		}
 	}
-	return table
+	return tree
 }
 
-// of returns the layer of a package, or "".
-func (l layers) of(dir string) string {
-	for dir != "." && l.roots[dir] == "" {
+// of returns the stage of a package, or "".
+func (s stages) of(dir string) string {
+	for dir != "." && s.roots[dir] == "" {
 		dir = path.Dir(dir)
 	}
-	return l.roots[dir]
+	return s.roots[dir]
 }
 
-func (l layers) allows(from, to string) bool {
-	const helpers = "testing"
-	if from == helpers {
-		return true
-	}
-	return to != helpers && to != "" && slices.Index(l.order, to) >= slices.Index(l.order, from)
+func (s stages) allows(from, to string) bool {
+	return to != "" && slices.Index(s.order, to) <= slices.Index(s.order, from)
 }
 
 // imports returns the packages of this module that each package below some directories imports, tests aside.
@@ -93,31 +88,31 @@ func imports(t *testing.T, roots ...string) map[string][]string {
 	return found
 }
 
-func TestNoLayerImportsAHigherOne(t *testing.T) {
-	table := readLayers(t)
+func TestNoStageImportsALaterOne(t *testing.T) {
+	tree := readStages(t)
 	found := imports(t, "cmd", "core", "internal", "migrations", "workloads")
 	for dir, imported := range found {
-		layer := table.of(dir)
-		if layer == "" && (dir != "core" || len(imported) > 0) { // core itself has only a comment
-			t.Errorf("%s belongs to no layer of architecture.md", dir)
+		stage := tree.of(dir)
+		if stage == "" {
+			t.Errorf("%s belongs to no stage of architecture.md", dir)
 			continue
 		}
 		for _, other := range imported {
-			if !table.allows(layer, table.of(other)) {
-				t.Errorf("%s, in the layer %s, imports %s, in the layer %q", dir, layer, other, table.of(other))
+			if !tree.allows(stage, tree.of(other)) {
+				t.Errorf("%s, in the stage %s, imports %s, in the stage %q", dir, stage, other, tree.of(other))
 			}
 		}
 	}
-	for root := range table.roots {
-		_, exists := found[root]
-		if !exists && strings.HasPrefix(root, "core/") {
-			t.Errorf("architecture.md lists %s, which is no package", root)
+	for root := range tree.roots {
+		_, err := os.Stat("../" + root)
+		if err != nil {
+			t.Errorf("architecture.md lists a missing directory: %v", err)
 		}
 	}
 }
 
-func TestTheRuleOfLayers(t *testing.T) {
-	table := readLayers(t)
+func TestTheOrderOfStages(t *testing.T) {
+	tree := readStages(t)
 	for _, c := range []struct {
 		from, to string
 		allowed  bool
@@ -126,10 +121,12 @@ func TestTheRuleOfLayers(t *testing.T) {
 		{"internal/analysis/results", "internal/analysis/comparison", true},
 		{"internal/workload", "internal/analysis/judge", false},
 		{"internal/loadgen/verify/journal", "internal/deploy/host/ssh", false},
+		{"core/driver", "internal/loadgen/engine", false},
+		{"internal/app/web", "core/results", false},
 		{"cmd/benchctl", "internal/testing/sshtest", false},
 		{"core/driver/drivertest", "internal/deploy/client", true},
 	} {
-		got := table.allows(table.of(c.from), table.of(c.to))
+		got := tree.allows(tree.of(c.from), tree.of(c.to))
 		if got != c.allowed {
 			t.Errorf("%s may import %s: %v, want %v", c.from, c.to, got, c.allowed)
 		}

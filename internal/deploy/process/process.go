@@ -9,7 +9,7 @@ import (
 	"github.com/prometheus/procfs"
 )
 
-// entry is an entry of the process table.
+// entry is a row of the process table.
 type entry struct {
 	id, parent, group int
 	name              string
@@ -36,11 +36,11 @@ func readFile(id int, name string) []byte {
 
 // readProcess rejects an entry that it cannot read in full. A zero would pass for a parent, a group or a start time.
 func readProcess(id int) (p entry, found bool) {
-	entry, err := procfs.NewProc(id)
+	proc, err := procfs.NewProc(id)
 	if err != nil {
 		return entry{}, false
 	}
-	stat, err := entry.Stat()
+	stat, err := proc.Stat()
 	if err != nil {
 		return entry{}, false
 	}
