@@ -13,12 +13,12 @@ import (
 
 // These columns are not among those of exported summaries.
 const (
-	ErrorRate = "error_rate" // the percentage of requests that failed
-	Unstored  = "unstored"   // a statistic of the latency that archives do not have, such as the minimum
+	errorRateColumn = "error_rate" // the percentage of requests that failed
+	unstoredColumn  = "unstored"   // a statistic of the latency that archives do not have, such as the minimum
 )
 
-// Meaning is what a heading says about its column.
-type Meaning struct {
+// headingMeaning is what a heading says about its column.
+type headingMeaning struct {
 	Column string // as in exported summaries; empty if the heading is not understood
 	Unit   string // as written; it may not suit the column
 	Vague  bool   // the heading has other uses, so it counts only if nothing else gives the column
@@ -33,7 +33,7 @@ var common = []struct{ column, clear, vague string }{
 	{"op", "op operation command", "test name label kind type method benchmark"},
 	{"ops", "ops requests operations samples requestcount totalrequests totalops numrequests", "count"},
 	{"errors", "errors failures failed fails failurecount errorcount", ""},
-	{ErrorRate, "errorrate failurerate error% errors% failures% failed% %errors", ""},
+	{errorRateColumn, "errorrate failurerate error% errors% failures% failed% %errors", ""},
 	{"seconds", "seconds totalseconds duration runtime", ""},
 	{"started_at", "date timestamp", ""},
 }
@@ -67,47 +67,47 @@ func keyOf(title string) string {
 	}, key)
 }
 
-// Parse returns the meaning of a heading such as clients, Requests/sec or "p99 (ms)".
-func Parse(title string) Meaning {
+// parseHeading returns the meaning of a heading such as clients, Requests/sec or "p99 (ms)".
+func parseHeading(title string) headingMeaning {
 	const longest = 100
 	if len(title) > longest {
-		return Meaning{}
+		return headingMeaning{}
 	}
 	if m := parseWithFinalUnit(title); m.Column != "" {
 		return m
 	}
 	for _, at := range word.FindAllStringIndex(title, -1) {
 		unit := title[at[0]:at[1]]
-		if !IsUnit(unit) {
+		if !isUnit(unit) {
 			continue
 		}
 		m := parseKey(keyOf(title[:at[0]] + strings.TrimLeft(title[at[1]:], ")],")))
-		if m.Unit == "" && InnerUnit(m.Column, title) == unit {
-			return Meaning{Column: m.Column, Unit: unit, Vague: true}
+		if m.Unit == "" && innerUnit(m.Column, title) == unit {
+			return headingMeaning{Column: m.Column, Unit: unit, Vague: true}
 		}
 	}
-	return Meaning{}
+	return headingMeaning{}
 }
 
-func parseWithFinalUnit(title string) Meaning {
+func parseWithFinalUnit(title string) headingMeaning {
 	whole := parseKey(keyOf(title))
 	parts := bracketed.FindStringSubmatch(title)
 	if whole.Column != "" || parts == nil {
 		return whole
 	}
 	m := parseKey(keyOf(parts[1]))
-	if !TakesUnit(m.Column) && m.Column != Unstored || !IsUnit(parts[2]) {
-		return Meaning{}
+	if !takesUnit(m.Column) && m.Column != unstoredColumn || !isUnit(parts[2]) {
+		return headingMeaning{}
 	}
 	m.Unit = parts[2]
 	return m
 }
 
-func parseKey(key string) Meaning {
+func parseKey(key string) headingMeaning {
 	for _, c := range common {
 		vague := slices.Contains(strings.Fields(c.vague), key)
 		if vague || slices.Contains(strings.Fields(c.clear), key) {
-			m := Meaning{Column: c.column, Vague: vague}
+			m := headingMeaning{Column: c.column, Vague: vague}
 			if strings.HasSuffix(key, "seconds") {
 				m.Unit = "s"
 			}
@@ -115,27 +115,27 @@ func parseKey(key string) Meaning {
 		}
 	}
 	if parts := duration.FindStringSubmatch(key); parts != nil {
-		return Meaning{Column: "seconds", Unit: parts[1]}
+		return headingMeaning{Column: "seconds", Unit: parts[1]}
 	}
 	if parts := throughput.FindStringSubmatch(key); parts != nil {
 		unit := parts[1] + parts[2]
 		if unit == "m" { // the key has lost the case
 			unit = "M"
 		}
-		return Meaning{Column: "throughput", Unit: unit}
+		return headingMeaning{Column: "throughput", Unit: unit}
 	}
 	parts := latency.FindStringSubmatch(key)
 	if parts == nil {
-		return Meaning{}
+		return headingMeaning{}
 	}
 	statistic := statisticOf(parts[2])
 	switch {
 	case statistic == "":
-		return Meaning{Column: Unstored}
+		return headingMeaning{Column: unstoredColumn}
 	case parts[1] != "":
 		statistic = "service_" + statistic
 	}
-	return Meaning{Column: statistic + "_ns", Unit: parts[3]}
+	return headingMeaning{Column: statistic + "_ns", Unit: parts[3]}
 }
 
 var (
@@ -161,8 +161,8 @@ func statisticOf(word string) string {
 	return percentiles[percent]
 }
 
-// IsLatency reports whether a column holds nanoseconds.
-func IsLatency(column string) bool { return strings.HasSuffix(column, "_ns") }
+// isLatencyColumn reports whether a column holds nanoseconds.
+func isLatencyColumn(column string) bool { return strings.HasSuffix(column, "_ns") }
 
-// Name returns the name of a column without its unit.
-func Name(column string) string { return strings.TrimSuffix(column, "_ns") }
+// headingName returns the name of a column without its unit.
+func headingName(column string) string { return strings.TrimSuffix(column, "_ns") }

@@ -29,8 +29,8 @@ func TestParse(t *testing.T) {
 		"started_at 0":     {"Date"},
 	} {
 		for _, title := range titles {
-			m := Parse(title)
-			scale, _ := Scale(m.Column, m.Unit) // 0 without a suitable unit
+			m := parseHeading(title)
+			scale, _ := unitScale(m.Column, m.Unit) // 0 without a suitable unit
 			if got := fmt.Sprint(m.Column, " ", scale); got != want {
 				t.Errorf("%s: got %s, want %s", title, got, want)
 			}

@@ -20,8 +20,8 @@ var (
 	prefixes   = map[string]float64{"": 1, "k": 1e3, "m": 1e6}
 )
 
-// SplitCell splits a cell such as "11.5 ms". A cell that does not begin with a number has no unit.
-func SplitCell(cell string) (number, unit string) {
+// splitCell splits a cell such as "11.5 ms". A cell that does not begin with a number has no unit.
+func splitCell(cell string) (number, unit string) {
 	if cell == "" || '0' <= cell[len(cell)-1] && cell[len(cell)-1] <= '9' {
 		return cell, ""
 	}
@@ -32,9 +32,9 @@ func SplitCell(cell string) (number, unit string) {
 	return input.Trim(parts[1]), parts[2]
 }
 
-// UnitIn returns the unit at the end of any heading, such as "tail (ms)" or tail_ms, or "".
-func UnitIn(title string) string {
-	if parts := bracketed.FindStringSubmatch(title); parts != nil && IsUnit(parts[2]) {
+// unitIn returns the unit at the end of any heading, such as "tail (ms)" or tail_ms, or "".
+func unitIn(title string) string {
+	if parts := bracketed.FindStringSubmatch(title); parts != nil && isUnit(parts[2]) {
 		return parts[2]
 	}
 	parts := finalToken.FindStringSubmatch(title)
@@ -47,11 +47,11 @@ func UnitIn(title string) string {
 	return ""
 }
 
-// InnerUnit returns the only word of a heading that is a unit of a latency or a rate, as in read_ms_tail, or "".
-func InnerUnit(column, title string) string {
+// innerUnit returns the only word of a heading that is a unit of a latency or a rate, as in read_ms_tail, or "".
+func innerUnit(column, title string) string {
 	units := slices.DeleteFunc(word.FindAllString(title, -1), func(unit string) bool {
 		key := keyOf(unit)
-		suits := IsLatency(column) && wholeTime.MatchString(key) || isRate(column) && wholeRate.MatchString(key) && key != "ops"
+		suits := isLatencyColumn(column) && wholeTime.MatchString(key) || isRate(column) && wholeRate.MatchString(key) && key != "ops"
 		return !suits
 	})
 	if len(units) != 1 {
@@ -60,8 +60,8 @@ func InnerUnit(column, title string) string {
 	return units[0]
 }
 
-// IsUnit reports whether a text is a unit of time, rate, data or count, or a percent sign.
-func IsUnit(text string) bool {
+// isUnit reports whether a text is a unit of time, rate, data or count, or a percent sign.
+func isUnit(text string) bool {
 	key := keyOf(text)
 	return nanoseconds(key) > 0 || wholeRate.MatchString(key) || dataUnit.MatchString(key) || multiplier(text) > 0 || key == "%"
 }
@@ -104,27 +104,27 @@ func isCountHeading(column string) bool {
 	return column == "ops" || column == "errors" || column == "threads"
 }
 
-// NeedsUnit reports whether a bare number in a column has no meaning.
-func NeedsUnit(column string) bool {
-	return IsLatency(column) || column == "seconds" || column == ErrorRate
+// needsUnit reports whether a bare number in a column has no meaning.
+func needsUnit(column string) bool {
+	return isLatencyColumn(column) || column == "seconds" || column == errorRateColumn
 }
 
-// TakesUnit reports whether a column's numbers may have a unit.
-func TakesUnit(column string) bool {
-	return NeedsUnit(column) || isRate(column) || isCountHeading(column)
+// takesUnit reports whether a column's numbers may have a unit.
+func takesUnit(column string) bool {
+	return needsUnit(column) || isRate(column) || isCountHeading(column)
 }
 
-// Scale returns the factor that converts a number in a unit to the unit of a column. The error's
+// unitScale returns the factor that converts a number in a unit to the unit of a column. The error's
 // message has no subject, because the caller puts the heading or the cell in front of it.
-func Scale(column, unit string) (float64, error) {
+func unitScale(column, unit string) (float64, error) {
 	key := keyOf(unit)
 	scale, want := 0.0, "no unit"
 	switch {
-	case IsLatency(column):
+	case isLatencyColumn(column):
 		scale, want = nanoseconds(key), "ns, us, ms or s"
 	case column == "seconds":
 		scale, want = nanoseconds(key)/1e9, "ms, s or min"
-	case column == ErrorRate:
+	case column == errorRateColumn:
 		scale, want = map[string]float64{"%": 0.01, "fraction": 1}[key], "% or fraction"
 	case isRate(column):
 		scale, want = max(multiplier(unit), ratePerSecond(key)), "operations per time, such as ops/s, kops/s or ops/min"
@@ -132,7 +132,7 @@ func Scale(column, unit string) (float64, error) {
 		scale, want = multiplier(unit), "a count, with k or M at most"
 	}
 	if scale == 0 {
-		return 0, fmt.Errorf("has the unit %s, but %s takes %s", input.Quote(unit), Name(column), want)
+		return 0, fmt.Errorf("has the unit %s, but %s takes %s", input.Quote(unit), headingName(column), want)
 	}
 	return scale, nil
 }
@@ -149,13 +149,13 @@ func ratePerSecond(key string) float64 {
 	return scale
 }
 
-// CellScale is like [Scale] for a cell's unit in a column whose heading has a unit too, or has "".
-func CellScale(column, ofHeading, ofCell string) (float64, error) {
-	scale, err := Scale(column, ofCell)
+// cellScale is like [Scale] for a cell's unit in a column whose heading has a unit too, or has "".
+func cellScale(column, ofHeading, ofCell string) (float64, error) {
+	scale, err := unitScale(column, ofCell)
 	if err != nil || ofHeading == "" {
 		return scale, err
 	}
-	stated, err := Scale(column, ofHeading)
+	stated, err := unitScale(column, ofHeading)
 	switch {
 	case err != nil, stated == scale:
 		return stated, err

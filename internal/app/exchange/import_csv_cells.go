@@ -106,7 +106,7 @@ func (t *csvTable) takeRow(written []string) error {
 	}
 	if len(t.missing.Answers) > 0 { // the row is only tried, to find the other answers that are needed
 		row["store"], row["op"] = cmp.Or(row["store"], "store"), cmp.Or(row["op"], "op")
-		maps.DeleteFunc(row, func(column, _ string) bool { return IsLatency(column) && t.scales[column] == 0 })
+		maps.DeleteFunc(row, func(column, _ string) bool { return isLatencyColumn(column) && t.scales[column] == 0 })
 	}
 	if kind == failedRow && len(t.missing.Answers) == 0 {
 		_, stated := t.writtenRate(written)
@@ -123,7 +123,7 @@ func (t *csvTable) takeRow(written []string) error {
 
 // readCell returns a cell without its unit, which it records in t.scales.
 func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
-	if IsMissing(escape.FromCSVCell(cell)) && !t.isName(c, cell) {
+	if isMissingCell(escape.FromCSVCell(cell)) && !t.isName(c, cell) {
 		cell = ""
 	}
 	if c.value != "" && cell != "" && cell != c.value {
@@ -138,15 +138,15 @@ func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
 	case !c.isNumeric():
 		return cmp.Or(c.spellings[cell], cell), nil
 	}
-	number, unit := SplitCell(cell)
+	number, unit := splitCell(cell)
 	if unit != "" {
-		scale, err := CellScale(c.name, c.unit, unit)
+		scale, err := cellScale(c.name, c.unit, unit)
 		t.scales[c.name] = scale
 		return number, err
 	}
 	if c.source == exactly {
 		t.scales[c.name] = 1
-		if IsLatency(c.name) && fewNanoseconds.MatchString(cell) {
+		if isLatencyColumn(c.name) && fewNanoseconds.MatchString(cell) {
 			t.warnOnce("tiny latencies", "%s %s is read as nanoseconds; if that is not its unit, correct the heading", c.title, input.Quote(cell))
 		}
 		return cell, nil
@@ -155,7 +155,7 @@ func (t *csvTable) readCell(c *csvColumn, cell string) (string, error) {
 	if unit == "" {
 		return cell, nil
 	}
-	scale, err := Scale(c.name, unit)
+	scale, err := unitScale(c.name, unit)
 	t.scales[c.name] = scale
 	return cell, err
 }
@@ -168,14 +168,14 @@ func (t *csvTable) unitOfBareNumber(c *csvColumn, cell string) string {
 	_, err := input.Point.Number(cell)
 	isZero := strings.Trim(cell, "0.,") == ""
 	switch {
-	case c.unit != "", !NeedsUnit(c.name), isZero, err != nil:
-	case IsLatency(c.name) && t.options.settings[latencyUnit] != "":
+	case c.unit != "", !needsUnit(c.name), isZero, err != nil:
+	case isLatencyColumn(c.name) && t.options.settings[latencyUnit] != "":
 		t.assumedUnit[c.name] = true
 		return t.options.settings[latencyUnit]
-	case IsLatency(c.name):
+	case isLatencyColumn(c.name):
 		t.missing.Add(fmt.Sprintf("latencies such as %s in column %s have no unit (ns, us, ms or s)", cell, input.Quote(c.title)),
 			Answer{Text: latencyUnit + "=UNIT"})
-	case c.name == ErrorRate:
+	case c.name == errorRateColumn:
 		t.missing.Add(fmt.Sprintf("column %s needs the unit %% or fraction", input.Quote(c.title)), Answer{Heading: c.title, Text: c.name + ":UNIT"})
 	default:
 		t.missing.Add(fmt.Sprintf("column %s has no unit (ms, s or min)", input.Quote(c.title)), Answer{Heading: c.title, Text: c.name + ":UNIT"})

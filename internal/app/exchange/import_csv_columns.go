@@ -43,19 +43,19 @@ func columnOf(title string) csvColumn {
 	c := csvColumn{described: importColumns[headerKey(title)], title: title, source: exactly}
 	prefix, key, _ := strings.Cut(title, ".")
 	prefix = strings.ToLower(prefix)
-	meaning := Parse(title)
+	meaning := parseHeading(title)
 	switch {
 	case key != "" && (prefix == "label" || prefix == "param"):
 		c.described, c.key = described{prefix + "s", text}, key
-	case IsLatency(c.name):
+	case isLatencyColumn(c.name):
 		c.unit = "ns"
 	case c.name == "seconds":
 		c.unit = "s"
 	case c.name != "":
-	case meaning.Column == Unstored:
+	case meaning.Column == unstoredColumn:
 		c.omitted, c.skipped = true, "archives do not store that statistic"
 	case meaning.Column != "":
-		c.described = cmp.Or(importColumns[headerKey(meaning.Column)], described{ErrorRate, float})
+		c.described = cmp.Or(importColumns[headerKey(meaning.Column)], described{errorRateColumn, float})
 		c.unit, c.source = meaning.Unit, commonly
 		if meaning.Vague {
 			c.source = vaguely
@@ -71,14 +71,14 @@ func (c csvColumn) sameAs(other csvColumn) bool {
 func (c csvColumn) isNumeric() bool { return c.kind == integer || c.kind == float }
 
 // isResult reports whether the column holds a measurement, and so has no bearing on the series.
-func (c csvColumn) isResult() bool { return TakesUnit(c.name) && c.name != "threads" }
+func (c csvColumn) isResult() bool { return takesUnit(c.name) && c.name != "threads" }
 
 // meaning returns the column's name as the user would write it.
 func (c csvColumn) meaning() string {
 	if c.key != "" {
 		return strings.TrimSuffix(c.name, "s") + "." + c.key
 	}
-	return Name(c.name)
+	return headingName(c.name)
 }
 
 func (c *csvColumn) skip(why string) {
@@ -121,7 +121,7 @@ func (t *csvTable) resolveColumns() error {
 		if c.unit == "" || c.name == "started_at" {
 			continue
 		}
-		if _, err := Scale(c.name, c.unit); err != nil {
+		if _, err := unitScale(c.name, c.unit); err != nil {
 			t.missing.Add(fmt.Sprintf("column %s %v", input.Quote(c.title), err), Answer{Heading: c.title, Text: "ignore"})
 			delete(t.byName, c.name)
 			c.skip("")
@@ -146,7 +146,7 @@ func (t *csvTable) ignoreOwnInvalid() {
 		}
 		for _, row := range t.rows {
 			cell := escape.FromCSVCell(row.cell(i))
-			if _, isTruth := parseTruth(cell); !isTruth && !IsMissing(cell) {
+			if _, isTruth := parseTruth(cell); !isTruth && !isMissingCell(cell) {
 				why := input.Quote(cell) + " is not a truth value, so this column marks no result as invalid"
 				t.columns[i] = csvColumn{title: c.title, omitted: true, skipped: why}
 				break
@@ -209,7 +209,7 @@ func (t *csvTable) settleRivals(i int) error {
 }
 
 func (c csvColumn) hasSuitableUnit() bool {
-	_, err := Scale(c.name, c.unit)
+	_, err := unitScale(c.name, c.unit)
 	return c.unit == "" || c.name == "started_at" || err == nil
 }
 
@@ -238,7 +238,7 @@ func (t *csvTable) askAboutMisspellings() {
 		meant := spelling.Nearest(strings.ToLower(c.title), absent)
 		if meant != "" && !isWord && !t.has(meant) {
 			// Without its unit, the suggested name cannot turn milliseconds into nanoseconds.
-			problem := fmt.Sprintf("unknown column %s (did you mean %s?): give its meaning, or ignore", input.Quote(c.title), Name(meant))
+			problem := fmt.Sprintf("unknown column %s (did you mean %s?): give its meaning, or ignore", input.Quote(c.title), headingName(meant))
 			t.missing.Add(problem, Answer{Heading: c.title, Text: "MEANING"})
 		}
 	}

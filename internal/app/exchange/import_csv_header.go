@@ -75,7 +75,7 @@ func findHeader(text []byte, isKnown func(title string) bool) (best csvHeader) {
 
 func isExact(title string) bool { return importColumns[headerKey(title)].name != "" }
 
-func isUnderstood(title string) bool { return isExact(title) || Parse(title).Column != "" }
+func isUnderstood(title string) bool { return isExact(title) || parseHeading(title).Column != "" }
 
 // isSufficient reports whether the exact headings alone give a store, an operation and a rate.
 func (h csvHeader) isSufficient() bool {
@@ -107,9 +107,9 @@ func (h csvHeader) withUnitsRow() csvHeader {
 	}
 	for i, cell := range units {
 		unit := strings.Trim(cell, "()[]")
-		switch stated := Parse(h.cells[i]).Unit; {
-		case cell == "", IsUnitless(unit) && AreUnits(units), strings.EqualFold(stated, unit):
-		case stated != "", !IsUnit(unit):
+		switch stated := parseHeading(h.cells[i]).Unit; {
+		case cell == "", isUnitless(unit) && areUnits(units), strings.EqualFold(stated, unit):
+		case stated != "", !isUnit(unit):
 			return h
 		default:
 			merged.cells[i] += " (" + unit + ")"

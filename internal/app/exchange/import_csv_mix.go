@@ -27,7 +27,7 @@ func (t *csvTable) detectMix() {
 	totals := slices.Clone(t.skipped.lines[totalRow])
 	for _, r := range t.runs {
 		for i, s := range r.Summaries {
-			if IsTotal(s.Op) { // under the exact heading op, it was read as an operation
+			if isTotalCell(s.Op) { // under the exact heading op, it was read as an operation
 				totals = append(totals, r.lines[i])
 			}
 		}
@@ -71,7 +71,7 @@ func (t *csvTable) findSum(totals []int, runs []*pendingRun) int {
 	var sum, highest float64
 	for _, r := range runs {
 		for i, s := range r.Summaries {
-			if !s.Warmup && !IsTotal(s.Op) {
+			if !s.Warmup && !isTotalCell(s.Op) {
 				rate, _ := t.writtenRate(t.unpack(t.rowAt(r.lines[i])))
 				sum += rate
 				highest = max(highest, rate)
@@ -108,7 +108,7 @@ func (t *csvTable) writtenNumber(row []string, column string) (x float64, readab
 	if i < 0 {
 		return 0, false
 	}
-	number, unit := SplitCell(t.cellOf(row, i))
+	number, unit := splitCell(t.cellOf(row, i))
 	x, err := cmp.Or(t.decimal, input.Point).Number(number)
 	if err != nil {
 		return 0, false
@@ -116,9 +116,9 @@ func (t *csvTable) writtenNumber(row []string, column string) (x float64, readab
 	scale := 1.0
 	switch stated := t.columns[i].unit; {
 	case unit != "":
-		scale, err = CellScale(column, stated, unit)
+		scale, err = cellScale(column, stated, unit)
 	case stated != "":
-		scale, err = Scale(column, stated)
+		scale, err = unitScale(column, stated)
 	}
 	if err != nil {
 		return 0, false

@@ -19,7 +19,7 @@ func (t *csvTable) findDecimalMark() error {
 			continue
 		}
 		for _, row := range t.rows {
-			number, _ := SplitCell(row.cell(i))
+			number, _ := splitCell(row.cell(i))
 			t.decimal.Observe(number)
 		}
 	}
@@ -60,7 +60,7 @@ func (t *csvTable) findNumericParams() error {
 		keepsMarks := t.isName(c, "-")
 		for _, row := range t.rows {
 			cell := row.cell(i)
-			if cell != "" && (keepsMarks || !IsMissing(cell)) && (!LabelsSummary(cell) || t.kindOf(t.unpack(row)) != totalRow) {
+			if cell != "" && (keepsMarks || !isMissingCell(cell)) && (!labelsSummaryRow(cell) || t.kindOf(t.unpack(row)) != totalRow) {
 				cells[cell] = true
 			}
 		}

@@ -72,7 +72,7 @@ func deriveThroughput(s *record.Summary, threads int) error {
 // countFailures makes a summary count only successful operations. Many tools include the failed requests
 // in their count and their rate, and others do not, so the user must say which.
 func (in *cellReader) countFailures(s *record.Summary) error {
-	t, rate := in.table, in.float(ErrorRate)
+	t, rate := in.table, in.float(errorRateColumn)
 	choice := in.options.settings[failures]
 	hasExactRate := !t.has("ops") && t.isExact("throughput") && t.header.isSufficient()
 	asExported := rate == 0 && choice == "" && t.isExact("errors") && (t.isExact("ops") || hasExactRate || t.allExact)
@@ -80,7 +80,7 @@ func (in *cellReader) countFailures(s *record.Summary) error {
 	case in.err != nil, s.Errors == 0 && rate == 0, asExported:
 		return in.err
 	case rate > 1:
-		in.reject(ErrorRate, "is above 100 %")
+		in.reject(errorRateColumn, "is above 100 %")
 		return in.err
 	case in.row["ops"] == "":
 		t.missing.Add("failed requests need the number of all requests", Answer{Text: "ops=N"})
@@ -95,7 +95,7 @@ func (in *cellReader) countFailures(s *record.Summary) error {
 	count := float64(s.Ops)
 	if choice == "excluded" {
 		if rate == 1 {
-			in.reject(ErrorRate, "leaves the number of failed requests unknown")
+			in.reject(errorRateColumn, "leaves the number of failed requests unknown")
 			return in.err
 		}
 		s.Errors = cmp.Or(s.Errors, int64(math.Round(min(count*rate/(1-rate), maxInteger))))

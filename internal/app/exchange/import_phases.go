@@ -12,7 +12,7 @@ import (
 func (c *collector) completeParts(r *importedRun) {
 	if c.isMix(r) {
 		for i, s := range r.Summaries {
-			if !s.Warmup && !IsTotal(s.Op) { // a total that was read as an operation must not count twice
+			if !s.Warmup && !isTotalCell(s.Op) { // a total that was read as an operation must not count twice
 				r.Summaries[i].Phase = mixPhase
 			}
 		}

@@ -126,7 +126,7 @@ func (c *collector) take(row cells) error {
 	if invalid {
 		r.invalid = append(r.invalid, len(r.Summaries))
 	}
-	if s.Ops > 0 && !s.Warmup && row["errors"] == "" && row[ErrorRate] == "" {
+	if s.Ops > 0 && !s.Warmup && row["errors"] == "" && row[errorRateColumn] == "" {
 		r.errorsUnknown = true
 	}
 	r.Summaries = append(r.Summaries, s)

@@ -68,11 +68,11 @@ func (im *Importer) NameColumn(title, meaning string) error {
 // settleUnit takes a column's unit from its name, its heading or the user. Those that state one must agree.
 func (c *csvColumn) settleUnit(title, given string) error {
 	stated := ""
-	if TakesUnit(c.name) {
-		stated = cmp.Or(Parse(title).Unit, UnitIn(title))
+	if takesUnit(c.name) {
+		stated = cmp.Or(parseHeading(title).Unit, unitIn(title))
 	}
 	if stated+given+c.unit == "" {
-		stated = InnerUnit(c.name, title)
+		stated = innerUnit(c.name, title)
 	}
 	if c.name == "seconds" && stated+given != "" { // the name of this column is no statement about the file
 		c.unit = ""
@@ -80,7 +80,7 @@ func (c *csvColumn) settleUnit(title, given string) error {
 	units := slices.DeleteFunc([]string{stated, given, c.unit}, func(unit string) bool { return unit == "" })
 	var first float64
 	for _, unit := range units {
-		scale, err := Scale(c.name, unit)
+		scale, err := unitScale(c.name, unit)
 		if err != nil {
 			return fmt.Errorf("column %s %w", input.Quote(title), err)
 		}
@@ -111,7 +111,7 @@ func (im *Importer) SetValue(name, value string) error {
 	case choices != nil:
 		im.options.settings[setting] = value
 	case setting == latencyUnit:
-		if _, err := Scale("p99_ns", value); err != nil {
+		if _, err := unitScale("p99_ns", value); err != nil {
 			return errors.New("the unit is ns, us, ms or s")
 		}
 		im.options.settings[setting] = value

@@ -151,7 +151,7 @@ func (t *csvTable) settingScore(c *unknownCells) int {
 	recurs := 2*len(sizes) <= len(values)
 	isBalanced := (recurs || len(sizes) <= shortSweep) && 8*slices.Min(sizes) >= 7*slices.Max(sizes) && t.guard.hasEqualRepeats(values)
 	precedesRate := !slices.ContainsFunc(t.columns[:c.index], func(other csvColumn) bool { return other.name == "throughput" })
-	score := SettingScore(t.columns[c.index].title)
+	score := settingScore(t.columns[c.index].title)
 	for _, sign := range []bool{recurs, isBalanced, precedesRate, !c.hasUneven, recurs && !c.hasNumber} {
 		if sign {
 			score++

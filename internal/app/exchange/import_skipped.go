@@ -31,13 +31,13 @@ type skippedRows struct {
 func (t *csvTable) hasResult(row []string) bool {
 	has := func(column string) bool {
 		for i := range t.columns {
-			if t.columns[i].name == column && IsNonzero(t.cellOf(row, i)) {
+			if t.columns[i].name == column && isNonzeroCell(t.cellOf(row, i)) {
 				return true
 			}
 		}
 		return false
 	}
-	return has("throughput") || has("throughput_per_thread") || has("ops") && has("seconds") || has("errors") || has(ErrorRate)
+	return has("throughput") || has("throughput_per_thread") || has("ops") && has("seconds") || has("errors") || has(errorRateColumn)
 }
 
 func (t *csvTable) cellOf(row []string, column int) string {
@@ -54,7 +54,7 @@ func (t *csvTable) kindOf(row []string) rowKind {
 	for i := range t.columns {
 		c := &t.columns[i]
 		cell := t.cellOf(row, i)
-		if cell == "" || IsMissing(cell) && !t.isName(c, cell) {
+		if cell == "" || isMissingCell(cell) && !t.isName(c, cell) {
 			continue
 		}
 		hasStore = hasStore || c.name == "store"
@@ -64,12 +64,12 @@ func (t *csvTable) kindOf(row []string) rowKind {
 		}
 		filled++
 		hasSetup = hasSetup || !c.isResult()
-		if !LabelsSummary(cell) {
+		if !labelsSummaryRow(cell) {
 			continue
 		}
 		labelled = true
 		marksTotals := c.name == "op" && c.source != exactly || c.name == "store" && !t.archived[[2]string{c.name, cell}]
-		if marksTotals && IsTotal(cell) && len(t.rows) > 1 || c.isNumeric() && !c.isResult() || c.name == "started_at" {
+		if marksTotals && isTotalCell(cell) && len(t.rows) > 1 || c.isNumeric() && !c.isResult() || c.name == "started_at" {
 			return totalRow
 		}
 	}
@@ -79,7 +79,7 @@ func (t *csvTable) kindOf(row []string) rowKind {
 		return totalRow
 	case t.hasResult(row):
 		return resultRow
-	case !named && filled <= 1 && row[0] != "", !hasStore && !hasOp, AreUnits(row):
+	case !named && filled <= 1 && row[0] != "", !hasStore && !hasOp, areUnits(row):
 		return noteRow
 	}
 	return failedRow
@@ -93,15 +93,15 @@ func (t *csvTable) skipRow(kind rowKind, row []string) error {
 	t.skipped.lines[kind] = append(t.skipped.lines[kind], t.line)
 	for i, c := range t.columns[:t.width] {
 		unit := strings.Trim(row[i], "()[]")
-		if kind != noteRow || !c.isResult() || IsUnitless(unit) || !IsUnit(unit) && i == 0 {
+		if kind != noteRow || !c.isResult() || isUnitless(unit) || !isUnit(unit) && i == 0 {
 			continue
 		}
 		assumed := "ops/s"
-		if IsLatency(c.name) {
+		if isLatencyColumn(c.name) {
 			assumed = t.options.settings[latencyUnit]
 		}
-		stated, err := Scale(c.name, unit)
-		used, _ := Scale(c.name, cmp.Or(c.unit, assumed)) // 0 if the column has no unit
+		stated, err := unitScale(c.name, unit)
+		used, _ := unitScale(c.name, cmp.Or(c.unit, assumed)) // 0 if the column has no unit
 		if err != nil || stated != used {
 			return fmt.Errorf("%s is not the unit of column %s: give one unit, in the heading", input.Quote(unit), input.Quote(c.title))
 		}

@@ -201,7 +201,7 @@ func (im Reimport) reads(origin record.Origin) bool {
 func givenValues(command string) (pairs []string) {
 	for _, pair := range nextcommand.SetValues(command) {
 		name, _, _ := strings.Cut(strings.ReplaceAll(pair, "-", "_"), "=")
-		if !TakesUnit(Parse(name).Column) && !slices.Contains([]string{"store", "op", "phase", "latency_unit", "decimal"}, name) {
+		if !takesUnit(parseHeading(name).Column) && !slices.Contains([]string{"store", "op", "phase", "latency_unit", "decimal"}, name) {
 			pairs = append(pairs, pair)
 		}
 	}

@@ -21,9 +21,9 @@ var (
 	quantityWord = regexp.MustCompile(`%|\b(min|max|total|count|time|rate|ops|cpu|mem|rss|gc|pct|percent|` + timeUnit + `)\b`)
 )
 
-// SettingScore is positive if the words of an unknown heading suggest a setting, and negative if they suggest a result
+// settingScore is positive if the words of an unknown heading suggest a setting, and negative if they suggest a result
 // or the number of a repeat.
-func SettingScore(title string) int {
+func settingScore(title string) int {
 	words := strings.ToLower(wordStart.ReplaceAllString(title, "$1 $2"))
 	words = strings.TrimSpace(wordGap.ReplaceAllString(words, " "))
 	isSetting := settingWord.MatchString(words)

@@ -32,7 +32,7 @@ func (c *Client) nameOtherStore(ctx context.Context, setup driver.Setup, endpoin
 	if !setup.External || len(setup.Hosts) > 0 || errors.Is(failure, ErrPlugin) {
 		return failure
 	}
-	return ExplainWrongStore(ctx, c.store, endpoints, failure)
+	return explainWrongStore(ctx, c.store, endpoints, failure)
 }
 
 func (c *Client) inspect(ctx context.Context, setup driver.Setup, otherData bool) (found protocol.Inspection, err error) {

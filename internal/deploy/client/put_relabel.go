@@ -26,7 +26,7 @@ func replacePut(r protocol.RunRequest) (protocol.RunRequest, *putLabeler, error)
 		return r, nil, err
 	}
 	labeler := &putLabeler{replacement: op, stages: r.Load.Stages(), encoder: sample.NewEncoder()}
-	r.Load = ReplacePuts(r.Load, op)
+	r.Load = replacePuts(r.Load, op)
 	return r, labeler, nil
 }
 

@@ -149,9 +149,9 @@ type wrongStore struct {
 func (e *wrongStore) Error() string { return e.text }
 func (e *wrongStore) Unwrap() error { return e.cause }
 
-// ExplainWrongStore takes the error with which a store's driver failed to use some endpoints. If another
+// explainWrongStore takes the error with which a store's driver failed to use some endpoints. If another
 // store answers there, the returned error says so. Otherwise Explain returns `failure`.
-func ExplainWrongStore(ctx context.Context, store string, endpoints []string, failure error) error {
+func explainWrongStore(ctx context.Context, store string, endpoints []string, failure error) error {
 	found := make([]string, min(len(endpoints), maxEndpoints))
 	var probing sync.WaitGroup
 	for i := range found {

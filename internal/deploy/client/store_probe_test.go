@@ -83,7 +83,7 @@ func TestExplain(t *testing.T) {
 		"an unknown driver":       {"valkey", []string{redis}, true, false},
 		"an unknown server":       {"etcd", []string{serve(t, always("?"))}, false, false},
 	} {
-		err := ExplainWrongStore(t.Context(), c.store, c.endpoints, failure)
+		err := explainWrongStore(t.Context(), c.store, c.endpoints, failure)
 		if !errors.Is(err, failure) || strings.Contains(err.Error(), redis) != c.named ||
 			strings.Contains(err.Error(), failure.Error()) == c.replaced || (len(usererr.HintOf(err)) == 1) != c.replaced {
 			t.Errorf("%s: %v", name, err)

@@ -33,9 +33,9 @@ func PutReplacement(l *load.Load) (sample.Op, error) {
 	return op, nil
 }
 
-// ReplacePuts returns a copy of a load with its [PutReplacement] in place of put. The copy generates the
+// replacePuts returns a copy of a load with its [PutReplacement] in place of put. The copy generates the
 // same keys and values in the same order.
-func ReplacePuts(l *load.Load, op sample.Op) *load.Load {
+func replacePuts(l *load.Load, op sample.Op) *load.Load {
 	changed := *l
 	changed.Phases = replaceInPhases(l.Phases, op)
 	changed.ClimbLimits = replaceInLimits(l, op)

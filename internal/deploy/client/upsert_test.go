@@ -77,7 +77,7 @@ func TestReplacement(t *testing.T) {
 			if err != nil {
 				return
 			}
-			expectEquivalent(t, l, ReplacePuts(l, op), op)
+			expectEquivalent(t, l, replacePuts(l, op), op)
 			if !reflect.DeepEqual(l, bind(t, c.keys, c.phases)) {
 				t.Error("the original load has changed")
 			}
@@ -122,7 +122,7 @@ func TestClimbLimitsFollowThePut(t *testing.T) {
 	l := bind(t, shared, fill+mixed("put: 1, get: 1"))
 	l.ClimbLimits = []load.ClimbLimit{limit(sample.OpGet), limit(sample.OpPut), limit(sample.OpSet)}
 	want := []load.ClimbLimit{limit(sample.OpGet), limit(sample.OpPut, sample.OpSet)}
-	if got := ReplacePuts(l, sample.OpSet).ClimbLimits; !reflect.DeepEqual(got, want) {
+	if got := replacePuts(l, sample.OpSet).ClimbLimits; !reflect.DeepEqual(got, want) {
 		t.Errorf("got %v, want %v", got, want)
 	}
 }

@@ -14,8 +14,8 @@ import (
 // only a few inherited variables and any explicitly added ones, because other variables in
 // benchctl's environment could silently change the results.
 
-// InheritedEnv lists the variables that plugins and servers inherit from benchctl.
-var InheritedEnv = []string{"HOME", "JAVA_HOME", "PATH", "TMPDIR", "TZ"}
+// inheritedEnv lists the variables that plugins and servers inherit from benchctl.
+var inheritedEnv = []string{"HOME", "JAVA_HOME", "PATH", "TMPDIR", "TZ"}
 
 // locale is always set, so that file names and text are UTF-8 regardless of the user's
 // locale.
@@ -29,7 +29,7 @@ var paths = []string{"HOME", "PATH", "TMPDIR"}
 // followed by the variables in `added`. Inherited paths are made absolute.
 func MakeEnv(added map[string]string, more ...string) []string {
 	made := []string{locale}
-	for _, name := range slices.Concat(InheritedEnv, more) {
+	for _, name := range slices.Concat(inheritedEnv, more) {
 		if value, set := os.LookupEnv(name); set && value != "" {
 			made = append(made, name+"="+absolute(name, value))
 		}

@@ -9,7 +9,7 @@ import (
 )
 
 func TestInheritsOnlyListedVariables(t *testing.T) {
-	for _, name := range InheritedEnv {
+	for _, name := range inheritedEnv {
 		t.Setenv(name, "")
 	}
 	for _, name := range []string{"ETCD_NAME", "_JAVA_OPTIONS", "LD_PRELOAD", "GOGC", "LANG", "PLUGIN_MIN_PORT"} {
