@@ -1,5 +1,6 @@
 // Package condition states the conditions of a result: the stores and their settings, the load and the test bed.
-// [Of] words each condition once. A view only chooses which kinds it prints, and where.
+// [Of] words each condition once. A view only chooses which kinds it prints, and where. The functions
+// about a review return its rows, notes and doubts, which all views of it share.
 package condition
 
 import (

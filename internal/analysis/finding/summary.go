@@ -13,7 +13,7 @@
 //   - used_runs_text.go, left_out_text.go: the runs that a conclusion uses and omits
 //   - verdict_headline.go, who_meets_target.go: the sentences on gates and targets
 //   - sizing*, failover*: the answer of a sizing, and its failures of the leader
-//   - slidetitles*: the titles of slides
+//   - slide_titles*: the titles of slides
 //   - signed_change.go, word_lists.go, writes_or_reads.go: small parts of sentences
 package finding
 

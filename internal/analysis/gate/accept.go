@@ -20,6 +20,7 @@ const (
 	aspectTransport  = "transport"
 )
 
+// Aspects names the ways in which the sides of a gate may differ only if the user accepts it.
 var Aspects = []string{aspectDurability, aspectHeldBy, aspectReads, aspectTransport}
 
 // CheckAccept validates the names for difference.Criteria.Accept.
@@ -36,7 +37,8 @@ func CheckAccept(names []string) error {
 // judged, for a load. It omits those in k.Accept.
 func Unaccepted(k difference.Criteria, l *load.Load, setups [2]driver.Setup, guarantees [2]driver.Guarantees) []string {
 	used := comparison.UsageOfLoad(l)
-	a, b := &comparison.Run{Setup: &setups[0], Guarantees: &guarantees[0], Used: used}, &comparison.Run{Setup: &setups[1], Guarantees: &guarantees[1], Used: used}
+	a := &comparison.Run{Setup: &setups[0], Guarantees: &guarantees[0], Used: used}
+	b := &comparison.Run{Setup: &setups[1], Guarantees: &guarantees[1], Used: used}
 	return k.Unaccepted(differingAspects([]*comparison.Run{a, b}))
 }
 

@@ -14,6 +14,7 @@ import (
 
 // This file lists the results that a gate was asked about, for [judge.Tally.Unaccounted].
 
+// Unreadable is the obstacle for selected results that could not be read.
 var Unreadable = judge.Obstacle{
 	Reason: "the archive could not be read",
 	Remedy: "check the archive with `benchctl archive verify`, or narrow the selection",

@@ -17,6 +17,7 @@ type WeightedSum struct{ sum, Weight float64 }
 
 func (s WeightedSum) mean() float64 { return s.sum / max(s.Weight, 1) }
 
+// Combined adds up the sums and their weights.
 func Combined(sums []WeightedSum) (all WeightedSum) {
 	for _, s := range sums {
 		all.sum += s.sum

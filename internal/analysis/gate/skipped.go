@@ -24,7 +24,7 @@ func skippedOp(r *record.Run) string { return strings.Join(r.WarningDetails[0].O
 
 // ReadEarlierUse finds the skipped rows whose operation has an earlier result in the same setup, selected or not. A tool does
 // not merely print such an operation: it has stopped working.
-func ReadEarlierUse(m *comparison.Measured, ctx context.Context, from comparison.Source) error {
+func ReadEarlierUse(ctx context.Context, m *comparison.Measured, from comparison.Source) error {
 	type subject struct{ store, workload, op string }
 	skipped := map[subject][]*record.Run{}
 	for i := range m.Runs {

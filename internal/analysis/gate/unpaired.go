@@ -35,6 +35,7 @@ type UnpairedResults struct {
 	ends      map[*comparison.Run]time.Time
 }
 
+// NewUnpairedResults indexes the runs of the workloads, in order to explain why a result has no counterpart.
 func (g *Gate) NewUnpairedResults(workloads []*comparison.Workload) *UnpairedResults {
 	u := &UnpairedResults{
 		sides:     map[int64]string{},

@@ -2,7 +2,7 @@
 // and attributes each change to the versions, options or machines that changed with it.
 //
 // Call [SeriesOf], add a [Line] for each metric, and then call [History.Analyze]. [Line.Stand]
-// supplies the evidence for a threshold, which package gate judges.
+// supplies the evidence for a threshold, which package judge decides.
 //
 // A result is the average of a series in one experiment, or of imported runs less than an hour apart.
 // A level is the typical value of at least four consecutive results. A gradual change is attributed

@@ -15,7 +15,8 @@ type acceptanceSource interface {
 	Acceptances(ctx context.Context) ([]record.Acceptance, error)
 }
 
-func ReadAcceptances(m *comparison.Measured, ctx context.Context, from comparison.Source) (err error) {
+// ReadAcceptances adds the levels that users have accepted to m, if the source keeps them.
+func ReadAcceptances(ctx context.Context, m *comparison.Measured, from comparison.Source) (err error) {
 	if source, ok := from.(acceptanceSource); ok {
 		m.Acceptances, err = source.Acceptances(ctx)
 	}

@@ -75,10 +75,12 @@ func OfWorkload(l *comparison.Workload, margin float64) *History {
 	return h
 }
 
+// LevelChanges returns whether the history lists a change, and the periods between its changes.
 func (h *History) LevelChanges() comparison.LevelChanges {
 	return comparison.LevelChanges{Listed: len(h.Changes) > 0, Periods: h.Periods()}
 }
 
+// ChangesIn finds the changes of level in a workload's results, without a margin.
 func ChangesIn(l *comparison.Workload) comparison.LevelChanges {
 	return OfWorkload(l, 0).LevelChanges()
 }

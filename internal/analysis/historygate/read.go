@@ -21,7 +21,7 @@ type searchSource interface {
 
 // OmitSearches drops the runs of bisections and capacity searches, unless the selection names them
 // or has no others. It returns their number.
-func OmitSearches(m *comparison.Measured, ctx context.Context, from comparison.Source, e *selection.Expression) (n int, err error) {
+func OmitSearches(ctx context.Context, m *comparison.Measured, from comparison.Source, e *selection.Expression) (n int, err error) {
 	if slices.Contains(e.Keys(), selection.LabelPrefix+selection.BisectionLabel) {
 		return 0, nil
 	}

@@ -20,7 +20,8 @@ type invocationSource interface {
 	Invocations(ctx context.Context) ([]record.Invocation, error)
 }
 
-func ReadInvocations(m *comparison.Measured, ctx context.Context, from comparison.Source) (err error) {
+// ReadInvocations adds the archived invocations of benchctl to m, if the source keeps them.
+func ReadInvocations(ctx context.Context, m *comparison.Measured, from comparison.Source) (err error) {
 	if source, ok := from.(invocationSource); ok {
 		m.Invocations, err = source.Invocations(ctx)
 	}

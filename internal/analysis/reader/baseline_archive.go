@@ -45,7 +45,7 @@ func AgainstArchive(k difference.Criteria, ctx context.Context, baseline, from c
 			missing = lacking
 		}
 	}
-	err := gate.ReadEarlierUse(&both[1], ctx, baseline.Source)
+	err := gate.ReadEarlierUse(ctx, &both[1], baseline.Source)
 	if err != nil {
 		return nil, nil, fmt.Errorf("%s: %w", baseline.Name, err)
 	}

@@ -35,7 +35,7 @@ func History(k difference.Criteria, ctx context.Context, from comparison.Source,
 	}
 	omitted := 0
 	if k.Nightly || len(k.Thresholds) > 0 {
-		if omitted, err = historygate.OmitSearches(&m, ctx, from, e); err != nil {
+		if omitted, err = historygate.OmitSearches(ctx, &m, from, e); err != nil {
 			return nil, nil, err
 		}
 		if err := m.ReadScopes(ctx, from, e); err != nil {

@@ -184,7 +184,7 @@ func read(m *comparison.Measured, ctx context.Context, from comparison.Source, n
 		return err
 	})
 	group.Go(func() error { return readSummaries(m, reading, from, ids) })
-	group.Go(func() error { return historygate.ReadInvocations(m, reading, from) })
+	group.Go(func() error { return historygate.ReadInvocations(reading, m, from) })
 	if err := group.Wait(); err != nil {
 		return err
 	}
@@ -198,13 +198,13 @@ func read(m *comparison.Measured, ctx context.Context, from comparison.Source, n
 		m.DropCorrupt(l.LeftOut(), ids)
 	}
 	if needs.Gated {
-		if err := gate.ReadEarlierUse(m, ctx, from); err != nil {
+		if err := gate.ReadEarlierUse(ctx, m, from); err != nil {
 			return err
 		}
 	}
 	markReplaced(m)
 	m.Runs = design.DeleteRepeatedVoids(m.Runs)
-	return historygate.ReadAcceptances(m, ctx, from)
+	return historygate.ReadAcceptances(ctx, m, from)
 }
 
 // Experiment compares the runs of an experiment. If a run was retried after a resume, only its

@@ -49,7 +49,7 @@ func capacitiesOf(
 		}
 		all = append(all, capacity)
 	}
-	return all, sizing.JudgeCapacities(c.Comparison, ctx, from, all, plan.Require)
+	return all, sizing.JudgeCapacities(ctx, c.Comparison, from, all, plan.Require)
 }
 
 // placeOf returns the words with which a sentence says where a run's nodes are.

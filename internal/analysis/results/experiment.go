@@ -70,7 +70,7 @@ func (r *Result) judge(ctx context.Context, from *archive.Archive) error {
 }
 
 func (r *Result) judgeComparison(ctx context.Context, from *archive.Archive) (err error) {
-	err = targetcheck.Judge(r.Comparison.Comparison, ctx, from, r.Plan.Require)
+	err = targetcheck.Judge(ctx, r.Comparison.Comparison, from, r.Plan.Require)
 	if err != nil {
 		return err
 	}
@@ -98,7 +98,14 @@ func (r *Result) conclude(ctx context.Context, from *archive.Archive, gate *gate
 	if err != nil || gate == nil && len(r.Targets)+len(r.Plan.Require) == 0 {
 		return err
 	}
-	j := verdict.Judgement{Title: Title(r.Plan), Comparison: r.Comparison.Comparison, Differences: r.Differences, Gate: gate, Targets: r.Targets, Attempts: r.Attempts}
+	j := verdict.Judgement{
+		Title:       Title(r.Plan),
+		Comparison:  r.Comparison.Comparison,
+		Differences: r.Differences,
+		Gate:        gate,
+		Targets:     r.Targets,
+		Attempts:    r.Attempts,
+	}
 	if gate == nil && r.Plan.StopsEarly() { // a gate has counted its remaining runs itself
 		j.Attempts.Missing += r.Remaining
 	}

@@ -72,7 +72,7 @@ func TestBenchctlsTimingDecidesNoOutageTarget(t *testing.T) {
 			for target, want := range c.want {
 				s := plannedSizing([]string{"alpha"}, sizingMultiples)
 				judged := judgePlanned(t, a, a.accounts, s, []string{target})
-				check(t, targetcheck.Judge(judged.Comparison, t.Context(), a, []string{target}))
+				check(t, targetcheck.Judge(t.Context(), judged.Comparison, a, []string{target}))
 				if got := judged.Targets[0]; got.Result != want || string(s.Candidates[0].Result) != want {
 					t.Errorf("%s: %s (%s), and %s in sizing; want %s", target, got.Result, got.Reason, s.Candidates[0].Result, want)
 				}

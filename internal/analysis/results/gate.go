@@ -47,7 +47,7 @@ func (r *Result) readGate(ctx context.Context, from *archive.Archive) (*conclusi
 func (r *Result) judgeGate(ctx context.Context, from *archive.Archive) error {
 	criteria, err := CriteriaOf(r.Plan.Gate)
 	if err == nil {
-		err = targetcheck.Judge(r.Comparison.Comparison, ctx, from, r.Plan.Require)
+		err = targetcheck.Judge(ctx, r.Comparison.Comparison, from, r.Plan.Require)
 	}
 	if err != nil {
 		return err

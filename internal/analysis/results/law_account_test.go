@@ -210,7 +210,7 @@ var jobGates = map[string]jobGate{
 		c, err := reader.Select(t.Context(), a, parseSelection(t, selected), difference.Needs{Latency: true})
 		check(t, err)
 		c = difference.Reconciled(c)
-		check(t, targetcheck.Judge(c, t.Context(), a, []string{"p99<20us", "throughput>5000"}))
+		check(t, targetcheck.Judge(t.Context(), c, a, []string{"p99<20us", "throughput>5000"}))
 		return verdict.Judgement{Comparison: c, Targets: c.Targets}.Verdict()
 	},
 }

@@ -181,7 +181,7 @@ func (s scenario) readCandidate(t *testing.T) (*lawArchive, *conclusion.Comparis
 
 func judgeTargets(t *testing.T, s scenario) *verdict.Verdict {
 	a, c := s.readCandidate(t)
-	check(t, targetcheck.Judge(c.Comparison, t.Context(), a, s.targets()))
+	check(t, targetcheck.Judge(t.Context(), c.Comparison, a, s.targets()))
 	return verdict.Judgement{Comparison: c.Comparison, Targets: c.Targets}.Verdict()
 }
 
@@ -193,7 +193,7 @@ func judgeCapacity(t *testing.T, s scenario) *verdict.Verdict {
 		step.Positions = append(step.Positions, i)
 	}
 	all := []*sizing.Capacity{{Store: a.store, Steps: []sizing.CapacityStep{step}}}
-	check(t, sizing.JudgeCapacities(c.Comparison, t.Context(), a, all, s.targets()))
+	check(t, sizing.JudgeCapacities(t.Context(), c.Comparison, a, all, s.targets()))
 	return verdict.OfCapacities("", all, verdict.CountAttempts(c.Comparison, 0).Violated)
 }
 
@@ -205,6 +205,6 @@ func judgeSizing(t *testing.T, s scenario) *verdict.Verdict {
 		candidate.Positions = append(candidate.Positions, i)
 	}
 	sized := &sizing.Sizing{Candidates: []*sizing.Candidate{candidate}}
-	check(t, sizing.Judge(c.Comparison, t.Context(), a, sized, s.targets()))
+	check(t, sizing.Judge(t.Context(), c.Comparison, a, sized, s.targets()))
 	return verdict.OfSizing(sized, verdict.CountAttempts(c.Comparison, 0).Violated)
 }

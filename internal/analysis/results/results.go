@@ -12,7 +12,7 @@
 //   - choice*: the runs that answer a question, in a table or a chart
 //   - review*: the experiments and rows with which a report begins
 //   - history*: the results of `history`, and the experiments in its tables
-//   - experimentlist*: the list of experiments
+//   - experiment_list*: the list of experiments
 //   - bisect_advice.go, repeat_advice.go, precision_goal.go, unfinished.go: what to run next
 //   - sql_leads_and_sizings.go: the rows of the SQL tables leads and sizings
 //   - verdict_errors.go: the error for each verdict, from which the exit code follows
@@ -145,10 +145,10 @@ func Of(ctx context.Context, from *archive.Archive, q Query) (*Result, error) {
 		return nil, err
 	}
 	if q.Baseline == nil { // the runs of two archives cannot be read from one
-		if err := targetcheck.Judge(r.Comparison.Comparison, ctx, from, q.Require); err != nil {
+		if err := targetcheck.Judge(ctx, r.Comparison.Comparison, from, q.Require); err != nil {
 			return nil, err
 		}
-		if err := targetcheck.JudgeRequired(r.Comparison.Comparison, ctx, from); err != nil {
+		if err := targetcheck.JudgeRequired(ctx, r.Comparison.Comparison, from); err != nil {
 			return nil, err
 		}
 	}

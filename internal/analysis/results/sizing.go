@@ -67,7 +67,7 @@ func (r *Result) sizing(ctx context.Context, from *archive.Archive) (*sizing.Siz
 		s.Candidates = append(s.Candidates, c)
 	}
 	s.Candidates = storename.ByStore(storename.SidesFrom(ctx), s.Candidates, func(c *sizing.Candidate) string { return c.Store })
-	err = sizing.Judge(r.Comparison.Comparison, ctx, from, s, r.Plan.Require)
+	err = sizing.Judge(ctx, r.Comparison.Comparison, from, s, r.Plan.Require)
 	if err != nil {
 		return nil, err
 	}

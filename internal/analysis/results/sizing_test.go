@@ -140,7 +140,7 @@ func judgePlanned(t *testing.T, from targetcheck.Source, runs []record.Account, 
 		c, err = conclusion.OfRead(reader.Again(t.Context(), from, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
 	}
 	check(t, err)
-	check(t, sizing.Judge(c.Comparison, t.Context(), from, s, targets))
+	check(t, sizing.Judge(t.Context(), c.Comparison, from, s, targets))
 	return c
 }
 

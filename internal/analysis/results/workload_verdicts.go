@@ -52,7 +52,7 @@ func (j judges) verdictOf(ctx context.Context, id int64) (*verdict.Verdict, erro
 // JudgeGates sets the verdict of each workload whose runs all belong to one gate or search, so that
 // its charts do not contradict that verdict. It also judges the required targets. [Of] does this too.
 func JudgeGates(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) error {
-	err := targetcheck.JudgeRequired(c.Comparison, ctx, from)
+	err := targetcheck.JudgeRequired(ctx, c.Comparison, from)
 	if err != nil || len(c.Workloads) == 0 {
 		return err
 	}

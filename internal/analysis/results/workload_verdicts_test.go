@@ -93,7 +93,7 @@ func TestCapacityDoesNotBlameTheStoreForTheGenerator(t *testing.T) {
 		a.add(1, 0, 0, "candidate", trial{Slowdown: c.slowdown})
 		warning.Add(&a.accounts[0].Run, c.warning)
 		search := &sizing.Capacity{Steps: []sizing.CapacityStep{{Size: 1, Positions: []int{0}}}}
-		check(t, sizing.JudgeCapacities(s.read(t, a, difference.Needs{Latency: true}).Comparison, t.Context(), a, []*sizing.Capacity{search}, s.targets()))
+		check(t, sizing.JudgeCapacities(t.Context(), s.read(t, a, difference.Needs{Latency: true}).Comparison, a, []*sizing.Capacity{search}, s.targets()))
 		if got := search.Steps[0].Result; got != c.want || strings.Contains(search.Sentence, "was the limit") != (got == sizing.StepNotJudged) {
 			t.Errorf("%s: got %s, want %s: %s", name, got, c.want, search.Sentence)
 		}

@@ -131,7 +131,8 @@ func newScoring(c *comparison.Comparison, summaries map[*comparison.Workload]*su
 func (b *scoring) newLoad(l *comparison.Workload, summary *summary.Summary) *scoredLoad {
 	chosen := &scoredLoad{
 		Workload: l, summarized: summary, series: make([]*comparison.Series, len(b.card.Columns)), caveats: comparison.BySeries(l.Caveats),
-		setting: b.columns.chooseSetting(b.convertRuns(comparison.OnePerConfiguration(l.Runs)), l.Keys), attempts: b.columns.split(b.convertRuns(l.SelectedRuns)),
+		setting:  b.columns.chooseSetting(b.convertRuns(comparison.OnePerConfiguration(l.Runs)), l.Keys),
+		attempts: b.columns.split(b.convertRuns(l.SelectedRuns)),
 	}
 	for _, s := range l.Series {
 		if len(s.Rows) > 0 && chosen.setting.Includes(s.Rows[0].Run) {
@@ -217,7 +218,8 @@ func (b *scoring) invalidates(l *scoredLoad, s *comparison.Series, m comparison.
 // voidsPaired reports whether interference voids a series' absolute values, although its ratios hold.
 func voidsPaired(code string, s *comparison.Series, part comparison.Part) bool {
 	hasCode := func(w record.Warning) bool { return w.Code == code }
-	return comparison.Interference(code) && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return slices.ContainsFunc(r.ArchivedVoiding(part), hasCode) })
+	return comparison.Interference(code) &&
+		slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return slices.ContainsFunc(r.ArchivedVoiding(part), hasCode) })
 }
 
 // scoreCaution returns the code of the first caution that names a series and affects one of

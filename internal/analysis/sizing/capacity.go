@@ -110,6 +110,7 @@ func (s CapacityStep) count(result StepResult) (n int) {
 	return n
 }
 
+// Outcome derives the result of the step from its runs.
 func (s CapacityStep) Outcome() StepResult {
 	switch {
 	case len(s.Runs) == 0:
@@ -161,6 +162,7 @@ func (s CapacityStep) Deciding() []CapacityRun {
 	return s.Runs
 }
 
+// Search returns the steps in the form from which package search computes the status and the next runs.
 func (c *Capacity) Search() (steps search.Capacity) {
 	for _, s := range c.Steps {
 		steps = append(steps, s.inSearch())
@@ -176,7 +178,7 @@ func (c *Capacity) Needed() (positions []int) { return c.Search().Needed() }
 
 // JudgeCapacities judges the steps of the searches of one experiment, whose runs the comparison
 // holds. Each search must have its names and planned steps.
-func JudgeCapacities(c *comparison.Comparison, ctx context.Context, from targetcheck.Source, all []*Capacity, require []string) error {
+func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetcheck.Source, all []*Capacity, require []string) error {
 	given, err := difference.ParseTargets(require)
 	if err != nil {
 		return err
@@ -263,7 +265,7 @@ func (c *Capacity) Judge(ctx context.Context, from targetcheck.Source, r *target
 			unjudged = append(unjudged, decision.Reason)
 		}
 	}
-	if err := readEvidence(r, ctx, from); err != nil {
+	if err := readEvidence(ctx, r, from); err != nil {
 		return run, err
 	}
 	run.GeneratorLimited = r.Warned(warning.GeneratorLimit.Code).Code != ""
@@ -316,7 +318,7 @@ func describeFailure(r *targetcheck.Run, missed []string) string {
 }
 
 // readEvidence adds the failures and events of a failed run to its account, for storeFailed.
-func readEvidence(r *targetcheck.Run, ctx context.Context, from targetcheck.Source) (err error) {
+func readEvidence(ctx context.Context, r *targetcheck.Run, from targetcheck.Source) (err error) {
 	if r.State != record.Failed {
 		return nil
 	}

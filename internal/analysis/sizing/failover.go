@@ -43,11 +43,13 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 		c.judgedFailures = append(c.judgedFailures, failureOf(s.role))
 	}
 	for _, f := range s.Account.Faults {
-		outageOf := func(arg0 record.Fault) (targetcheck.Outage, bool) { return sampledOutage(s.Run, arg0) }
+		var o targetcheck.Outage
+		var known bool
 		if j.Pooled {
-			outageOf = s.ProbedOutage
+			o, known = s.ProbedOutage(f)
+		} else {
+			o, known = sampledOutage(s.Run, f)
 		}
-		o, known := outageOf(f)
 		if !known {
 			continue
 		}

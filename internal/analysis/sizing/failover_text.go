@@ -19,6 +19,7 @@ func DescribeFailure(f targetcheck.LeaderFailure) string {
 	return finding.StateFailure(f == LeaderSilence)
 }
 
+// Failovers names the embedded field of a [Candidate] that has its findings about failures of the leader.
 type Failovers = finding.Failing
 
 // storeAndSettings names a candidate without its size.
@@ -44,6 +45,7 @@ func (s *Sizing) FailoverExamples() (examples []*Candidate) {
 	return examples
 }
 
+// FailoverFinding returns the effects of the leader's failures on the candidates of [Sizing.FailoverExamples].
 func (s *Sizing) FailoverFinding() (found finding.LeaderFailures) {
 	for _, c := range s.FailoverExamples() {
 		found.Stores = append(found.Stores, c.Failures())
@@ -62,6 +64,7 @@ func (s *Sizing) StateNoFailover() (sentences []string) {
 	return sentences
 }
 
+// Failures returns how the candidate recovered from a crashed and from a silent leader.
 func (c *Candidate) Failures() finding.FailingStore {
 	store := finding.FailingStore{Name: c.storeAndSettings(), Crash: c.recovery(LeaderCrash), Silence: c.recovery(LeaderSilence)}
 	store.Survives = c.survivesFailure()

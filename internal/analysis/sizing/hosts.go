@@ -16,6 +16,7 @@ func (s *Sizing) Remote() bool { return s.Machines != "" }
 // LoadTooFar reports whether the distance between the load and the nodes kept a candidate from being judged.
 func (s *Sizing) LoadTooFar() bool { return s.DistanceCause() != "" }
 
+// DistanceCause returns the cause if the distance between the load and the nodes kept a candidate from being judged, and otherwise "".
 func (s *Sizing) DistanceCause() string {
 	for _, c := range s.Candidates {
 		for _, r := range c.Stated().Deciding() {

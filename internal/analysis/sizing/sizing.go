@@ -122,7 +122,7 @@ func (c *Candidate) step(multiple float64) *CapacityStep {
 
 // Judge judges the candidates of one experiment, whose runs the comparison holds. Each
 // candidate must have its names, its positions and its planned steps.
-func Judge(c *comparison.Comparison, ctx context.Context, from targetcheck.Source, s *Sizing, require []string) error {
+func Judge(ctx context.Context, c *comparison.Comparison, from targetcheck.Source, s *Sizing, require []string) error {
 	given, err := difference.ParseTargets(require)
 	if err != nil {
 		return err
@@ -271,6 +271,7 @@ func (s *Sizing) Needed(isPending func(position int) bool) (needed []NeededRun) 
 	return needed
 }
 
+// Needed returns the pending runs that the candidate still needs.
 func (c *Candidate) Needed(measures []CapacityMeasure, isPending func(position int) bool) (needed []NeededRun) {
 	if c.Violated || c.ChangedHosts() {
 		return nil

@@ -47,7 +47,7 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 	}
 	var steps []sizingStep
 	for _, r := range runs {
-		own, err := sizingSteps(r, ctx, j.from)
+		own, err := sizingSteps(ctx, r, j.from)
 		if err != nil {
 			return err
 		}
@@ -55,7 +55,7 @@ func (j sizingJudge) judgeCandidate(ctx context.Context, c *Candidate, runs []*t
 			c.Unusable[r.Position] = fmt.Sprintf("run %d: %s", r.ID, cmp.Or(describeFailure(r, nil), "it has no results"))
 			continue
 		}
-		err = readTails(r, ctx, j.from, own, slices.Concat(r.Own, j.given))
+		err = readTails(ctx, r, j.from, own, slices.Concat(r.Own, j.given))
 		if err != nil {
 			return err
 		}
@@ -100,7 +100,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		return nil
 	}
 	if !slices.ContainsFunc(targets, func(t target.Target) bool { return t.Metric.Group == metric.Latency }) {
-		err = noteLatency(s.Run, ctx, j.from, &run)
+		err = noteLatency(ctx, s.Run, j.from, &run)
 	}
 	if err != nil {
 		return err
@@ -136,12 +136,13 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 var unlimitedLatency = MustParseTarget(untargetedLatency.Name + "<1h")
 
 // noteLatency adds the value of [untargetedLatency] to a step, without changing its result.
-func noteLatency(r *targetcheck.Run, ctx context.Context, from targetcheck.Source, run *CapacityRun) error {
+func noteLatency(ctx context.Context, r *targetcheck.Run, from targetcheck.Source, run *CapacityRun) error {
 	measured, err := (&Capacity{}).Judge(ctx, from, r, nil, []target.Target{unlimitedLatency})
 	maps.Copy(run.Values, measured.Values)
 	return err
 }
 
+// MustParseTarget parses a target that is fixed in the code, and panics if it is malformed.
 func MustParseTarget(text string) target.Target {
 	t, err := target.Parse(text)
 	if err != nil {
@@ -152,17 +153,17 @@ func MustParseTarget(text string) target.Target {
 
 // sizingSteps divides a run into the steps that it executed. If the store broke down in a step, the
 // later steps are dropped. A run that failed for another reason has no steps.
-func sizingSteps(r *targetcheck.Run, ctx context.Context, from targetcheck.Source) (steps []sizingStep, err error) {
+func sizingSteps(ctx context.Context, r *targetcheck.Run, from targetcheck.Source) (steps []sizingStep, err error) {
 	phases, err := from.Phases(ctx, r.ID)
 	if err != nil {
 		return nil, err
 	}
 	phases = slices.DeleteFunc(phases, func(p record.Phase) bool { return !p.Begun })
-	err = readEvidence(r, ctx, from)
+	err = readEvidence(ctx, r, from)
 	if err != nil {
 		return nil, err
 	}
-	err = readLibraries(r, ctx, from)
+	err = readLibraries(ctx, r, from)
 	if err != nil {
 		return nil, err
 	}

@@ -33,7 +33,7 @@ func (s sizingStep) rise(targets []target.Target) string {
 }
 
 // readTails gives the steps of a run their lengths and, if they are pooled, their evidence.
-func readTails(r *targetcheck.Run, ctx context.Context, from targetcheck.Source, steps []sizingStep, targets []target.Target) error {
+func readTails(ctx context.Context, r *targetcheck.Run, from targetcheck.Source, steps []sizingStep, targets []target.Target) error {
 	phases, err := from.Phases(ctx, r.ID)
 	pooled := evidence.Pooled(r.Run.Run)
 	if err == nil && pooled {

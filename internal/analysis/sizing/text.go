@@ -23,6 +23,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
+// RemedyForTooClose says what to do about a result that is too close to its limit to be judged.
 func (s *Sizing) RemedyForTooClose() string {
 	if s.LongerCommand == "" {
 		return "measure for longer, by raising the workload's duration"
@@ -30,6 +31,7 @@ func (s *Sizing) RemedyForTooClose() string {
 	return "measure for longer: " + s.LongerCommand
 }
 
+// Finding returns the facts from which package finding writes the answer of the sizing.
 func (s *Sizing) Finding() finding.Sizing {
 	found := finding.Sizing{Targets: len(s.Measures), Writes: s.Writes, Reads: s.Reads, Remote: s.Remote()}
 	for _, c := range s.Candidates {
@@ -294,4 +296,17 @@ func describeSizedGuarantees(runs []*comparison.Run) (sentence string, unlike bo
 		return "This is not like for like, because of " + reason + ": " + strings.Join(comparison.Guarantees(compared), "; ") + ".", true
 	}
 	return finding.StateGuarantees([]string{cmp.Or(compared[0].Promise, declared(compared[0]).Conditions().Promises[0])}), false
+}
+
+// FormatHeadroom returns the bounds of the headroom, as in "2–4×" or "≥ 4×".
+func (c *Candidate) FormatHeadroom() string {
+	switch {
+	case c.Headroom != nil && c.MissedAt != nil:
+		return format.Exact(*c.Headroom) + "–" + format.Exact(*c.MissedAt) + "×"
+	case c.Headroom != nil:
+		return "≥ " + format.Exact(*c.Headroom) + "×"
+	case c.MissedAt != nil:
+		return "< " + format.Exact(*c.MissedAt) + "×"
+	}
+	return "–"
 }

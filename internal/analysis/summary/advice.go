@@ -27,7 +27,8 @@ func (s *Summary) comparesReusedClusters() bool {
 	return slices.ContainsFunc(s.Differences.Compared(), func(c difference.Compared) bool {
 		baseline := c.RowsOf(0)
 		side := c.RowsOf(c.Side)
-		return len(baseline) > 0 && len(side) > 0 && !maps.Equal(difference.ClustersOf(comparison.RunsOf(baseline)), difference.ClustersOf(comparison.RunsOf(side)))
+		return len(baseline) > 0 && len(side) > 0 &&
+			!maps.Equal(difference.ClustersOf(comparison.RunsOf(baseline)), difference.ClustersOf(comparison.RunsOf(side)))
 	})
 }
 

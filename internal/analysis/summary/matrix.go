@@ -115,7 +115,8 @@ func matrix(l *comparison.Workload, d *difference.Differences) *Matrix {
 		return nil
 	}
 	keys := append(slices.Clone(finding.MatrixKeys[:]), emulated...)
-	if len(selection.GroupBy(runs, keys...)) != len(l.Series) || slices.ContainsFunc(runs, func(r *comparison.Run) bool { return r.Nodes == 0 || r.Threads == 0 }) {
+	lacksSize := func(r *comparison.Run) bool { return r.Nodes == 0 || r.Threads == 0 }
+	if len(selection.GroupBy(runs, keys...)) != len(l.Series) || slices.ContainsFunc(runs, lacksSize) {
 		return nil
 	}
 	for _, key := range finding.MatrixKeys {

@@ -188,47 +188,48 @@ func TestAPeakIsNamed(t *testing.T) {
 }
 
 func TestMatrixSafeguards(t *testing.T) {
-	type theRecord = comparisontest.Record
 	base := matrixOf(rand.New(rand.NewPCG(1, 2)), 3, 0.01, typical)
-	without := func(drop func(theRecord) bool) []theRecord { return slices.DeleteFunc(slices.Clone(base), drop) }
+	without := func(drop func(comparisontest.Record) bool) []comparisontest.Record {
+		return slices.DeleteFunc(slices.Clone(base), drop)
+	}
 	for name, c := range map[string]struct {
-		records []theRecord
+		records []comparisontest.Record
 		holds   func(*summary.Summary) bool
 	}{
-		"a missing cell is left out for all stores": {without(func(r theRecord) bool { return r.Store == "s1" && r.Nodes == 3 }), func(s *summary.Summary) bool {
+		"a missing cell is left out for all stores": {without(func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 }), func(s *summary.Summary) bool {
 			return strings.Contains(s.Headline, "1 node")
 		}},
-		"an incomplete round is left out": {without(func(r theRecord) bool { return r.Run == 1 }), func(s *summary.Summary) bool {
+		"an incomplete round is left out": {without(func(r comparisontest.Record) bool { return r.Run == 1 }), func(s *summary.Summary) bool {
 			return runsIn(s, 0) == 17 && runsIn(s, 5) == 18
 		}},
-		"one round decides nothing": {without(func(r theRecord) bool { return r.Repeat > 0 }), func(s *summary.Summary) bool {
+		"one round decides nothing": {without(func(r comparisontest.Record) bool { return r.Repeat > 0 }), func(s *summary.Summary) bool {
 			return s.RepeatsNeeded == 6 && s.Setups[5].Entries[2].Rank == 1
 		}},
-		"one store": {without(func(r theRecord) bool { return r.Store != "s0" }), func(s *summary.Summary) bool {
+		"one store": {without(func(r comparisontest.Record) bool { return r.Store != "s0" }), func(s *summary.Summary) bool {
 			return len(s.Sentences) == 3 && strings.Contains(s.Headline, "16 threads")
 		}},
-		"unequal guarantees": {comparisontest.Changed(base, func(r *theRecord) {
+		"unequal guarantees": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Store == "s2" && r.Nodes == 3 {
 				r.Durability = driver.DurableMemory
 			}
 		}), func(s *summary.Summary) bool {
 			return !s.LikeForLike() && !strings.Contains(s.Sentences[0], "s2") && s.Setups[5].Entries[2].Rank == 0
 		}},
-		"failed operations": {comparisontest.Changed(base, func(r *theRecord) {
+		"failed operations": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Store == "s2" && r.Op == "set" {
 				r.Errors = 100
 			}
 		}), func(s *summary.Summary) bool {
 			return strings.Contains(s.Headline, "failed") && strings.Contains(s.Sentences[2], "failed")
 		}},
-		"one operation is reversed": {comparisontest.Changed(base, func(r *theRecord) {
+		"one operation is reversed": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Store == "s2" && r.Op == "delete" {
 				r.Throughput /= 3
 			}
 		}), func(s *summary.Summary) bool {
 			return strings.Contains(s.Headline, "delete") && strings.Contains(s.Sentences[1], "delete")
 		}},
-		"equal throughput hides no latency": {comparisontest.Changed(matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.03, func(_, _, _ int) float64 { return 1 }), func(r *theRecord) {
+		"equal throughput hides no latency": {comparisontest.Changed(matrixOf(rand.New(rand.NewPCG(1, 2)), 2, 0.03, func(_, _, _ int) float64 { return 1 }), func(r *comparisontest.Record) {
 			if r.Store == "s1" {
 				r.P99 *= 2
 			}
@@ -241,32 +242,34 @@ func TestMatrixSafeguards(t *testing.T) {
 		}), func(s *summary.Summary) bool {
 			return strings.Contains(s.Headline, "On 3 nodes with 16 threads, s0 is 1.6")
 		}},
-		"a failed run takes its round out": {comparisontest.Changed(base, func(r *theRecord) {
+		"a failed run takes its round out": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Run == 20 {
 				r.State, r.Throughput = record.Failed, 1e9
 			}
 		}), func(s *summary.Summary) bool {
 			return runsIn(s, 1) == 17 && math.Abs(s.Setups[1].Entries[1].Ratio.Value-2) < 0.1
 		}},
-		"an interrupted round is left out": {comparisontest.Changed(base, func(r *theRecord) {
+		"an interrupted round is left out": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Repeat == 5 && r.Threads > 1 {
 				r.State = record.Interrupted
 			}
 		}), func(s *summary.Summary) bool { return runsIn(s, 5) == 15 }},
-		"one invalid run invalidates the findings": {comparisontest.Changed(base, func(r *theRecord) {
+		"one invalid run invalidates the findings": {comparisontest.Changed(base, func(r *comparisontest.Record) {
 			if r.Paired = false; r.Run == 20 {
 				w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
 				r.Warnings, r.WarningDetails = []string{w.Text}, []record.Warning{w}
 			}
 		}), func(s *summary.Summary) bool { return len(s.Invalid) > 0 }},
-		"whole experiments add their rounds": {comparisontest.Changed(base, func(r *theRecord) { r.Experiment, r.Repeat = int64(1+r.Repeat/3), r.Repeat%3 }),
+		"whole experiments add their rounds": {comparisontest.Changed(base, func(r *comparisontest.Record) { r.Experiment, r.Repeat = int64(1+r.Repeat/3), r.Repeat%3 }),
 			func(s *summary.Summary) bool { return runsIn(s, 5) == 18 }},
-		"more repeats of one store add no round": {slices.Concat(base, comparisontest.Changed(without(func(r theRecord) bool { return r.Store != "s0" }), func(r *theRecord) {
+		"more repeats of one store add no round": {slices.Concat(base, comparisontest.Changed(without(func(r comparisontest.Record) bool { return r.Store != "s0" }), func(r *comparisontest.Record) {
 			r.Run, r.Repeat, r.Throughput = r.Run+1000, r.Repeat+100, 9*r.Throughput
 		})), func(s *summary.Summary) bool {
 			return s.Setups[5].Entries[0].Side == "s2" && math.Abs(s.Setups[5].Entries[1].Ratio.Value-2) < 0.1
 		}},
-		"six imports are no rounds": {comparisontest.Changed(base, func(r *theRecord) { r.Imported, r.Paired, r.Experiment, r.Repeat = true, false, int64(1+r.Repeat), 0 }),
+		"six imports are no rounds": {comparisontest.Changed(base, func(r *comparisontest.Record) {
+			r.Imported, r.Paired, r.Experiment, r.Repeat = true, false, int64(1+r.Repeat), 0
+		}),
 			func(s *summary.Summary) bool {
 				return !slices.ContainsFunc(s.Differences.Compared(), func(c difference.Compared) bool { return c.Difference.Paired })
 			}},

@@ -81,7 +81,8 @@ func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.R
 		name := names.Series(shortName(series))
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
-				all = append(all, finding.Result{Name: comparison.JoinNames(name, format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)), Estimate: e})
+				partName := format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)
+				all = append(all, finding.Result{Name: comparison.JoinNames(name, partName), Estimate: e})
 			}
 		}
 	}

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// An experiment with a budget but without a gate repeats until its headline is decided. difference/stats_shared_noise.go
+// An experiment with a budget but without a gate repeats until its headline is decided. Package difference
 // judges its ratios. A difference that is no ratio gets the sequential test of an adaptive gate.
 
 // Undecided reports whether more repeats are needed to tell which side is best.

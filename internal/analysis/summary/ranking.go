@@ -306,6 +306,7 @@ func (r Ranking) asCase() finding.Case {
 	return c
 }
 
+// PlainCases converts rankings to the cases of package finding.
 func PlainCases(rankings []Ranking) []finding.Case {
 	cases := make([]finding.Case, len(rankings))
 	for i, r := range rankings {

@@ -180,7 +180,8 @@ func geometricMeans(results []*unitResult, series int) []*comparison.Row {
 	}
 	means := make([]*comparison.Row, len(first))
 	for i, row := range first {
-		means[i] = &comparison.Row{Run: row.Run, Summary: &record.Summary{RunID: row.RunID, Phase: row.Phase, Seconds: row.Seconds, Ops: row.Ops, Throughput: math.Exp(logs[i])}}
+		mean := &record.Summary{RunID: row.RunID, Phase: row.Phase, Seconds: row.Seconds, Ops: row.Ops, Throughput: math.Exp(logs[i])}
+		means[i] = &comparison.Row{Run: row.Run, Summary: mean}
 	}
 	return means
 }

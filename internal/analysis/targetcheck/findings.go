@@ -29,6 +29,7 @@ func AxesOf(keys []string, r *comparison.Run) finding.Axes {
 	}
 }
 
+// WithoutKeys returns a copy of the keys without the omitted ones.
 func WithoutKeys(keys []string, omitted ...string) []string {
 	return slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return slices.Contains(omitted, key) })
 }
@@ -52,13 +53,13 @@ func SharedEmulation(r *comparison.Run, varying []string) string {
 // JudgeRequired judges the targets that lead the conclusions and charts, unless
 // [Judge] has. These are the targets of [difference.Needs.Targets], or else those that the
 // experiments required. Each experiment is judged on its own, and the newest counts for a series.
-func JudgeRequired(c *comparison.Comparison, ctx context.Context, from Source) error {
+func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) error {
 	required := c.Required
 	if required == nil || required.Results != nil {
 		return nil
 	}
 	if required.Given != nil {
-		return Judge(c, ctx, from, comparison.TargetTexts(required.Given))
+		return Judge(ctx, c, from, comparison.TargetTexts(required.Given))
 	}
 	experiments := map[int64]bool{}
 	for _, l := range c.Workloads {
@@ -73,7 +74,7 @@ func JudgeRequired(c *comparison.Comparison, ctx context.Context, from Source) e
 		own := &comparison.Comparison{Definitions: c.Definitions}
 		own.SelectedRuns = slices.DeleteFunc(slices.Clone(c.SelectedRuns), func(r *comparison.Run) bool { return r.Experiment != id })
 		// The selection may omit the workload that a target applies to.
-		if err := Judge(own, ctx, from, comparison.TargetTexts(required.Planned[id])); err != nil && !errors.Is(err, difference.ErrTarget) {
+		if err := Judge(ctx, own, from, comparison.TargetTexts(required.Planned[id])); err != nil && !errors.Is(err, difference.ErrTarget) {
 			return err
 		}
 		required.Results = append(required.Results, own.Targets...)

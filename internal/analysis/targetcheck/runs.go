@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
+// LatestAttempts keeps one run for each position of a plan: the last complete one, or else the last. It overwrites its argument.
 func LatestAttempts(runs []record.Run) []record.Run {
 	last := map[int]record.Run{}
 	for _, run := range runs {
@@ -56,21 +57,7 @@ func (r *Run) LibraryError(phase string) string {
 	return ""
 }
 
-func (o Outage) AdapterImpacts() []AdapterImpact {
-	if o.Library == nil {
-		return o.AdaptersWithoutLibrary()
-	}
-	return o.Library.Adapters
-}
-
-// AdaptersWithoutLibrary reads [Outage.Adapters], which is a pointer so that outages stay comparable.
-func (o Outage) AdaptersWithoutLibrary() []AdapterImpact {
-	if o.Adapters == nil {
-		return nil
-	}
-	return *o.Adapters
-}
-
+// WarmUpWarning returns the warning that the store was cold or not yet steady. Its code is empty if the run has neither.
 func (r *Run) WarmUpWarning() record.Warning {
 	cold := r.Warned(warning.ColdStore.Code)
 	if cold.Code != "" {
@@ -259,4 +246,14 @@ func (r *Run) countedRow(name RowName) *evidence.Row {
 		}
 	}
 	return nil
+}
+
+// PhaseValue returns a value that the run recorded for a phase, and whether it recorded one.
+func (r *Run) PhaseValue(phase, name string) (value float64, known bool) {
+	for _, v := range r.Account.PhaseValues {
+		if v.Phase == phase && v.Name == name {
+			return v.Value, true
+		}
+	}
+	return 0, false
 }

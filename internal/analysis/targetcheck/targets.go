@@ -51,6 +51,7 @@ const (
 // ResultByStatus holds the released names of the statuses of a target.
 var ResultByStatus = map[judge.Status]string{judge.Passed: Pass, judge.TargetMissed: Fail, judge.TargetNotJudged: NotJudged}
 
+// StatusOf is the inverse of [ResultByStatus]. An unknown result counts as not judged.
 func StatusOf(result string) judge.Status {
 	for status, name := range ResultByStatus {
 		if name == result {
@@ -70,7 +71,7 @@ type Source interface {
 
 // Judge fills in c.Targets. It judges all selected runs, complete or not, by the
 // targets of their workloads and by those in `require`.
-func Judge(c *comparison.Comparison, ctx context.Context, from Source, require []string) error {
+func Judge(ctx context.Context, c *comparison.Comparison, from Source, require []string) error {
 	given, err := difference.ParseTargets(require)
 	if err != nil {
 		return err

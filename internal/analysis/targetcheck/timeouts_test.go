@@ -117,7 +117,7 @@ func TestLatencyTargetsCountTheWaitsOfFailedRequests(t *testing.T) {
 				t.Helper()
 				compared, err := reader.Experiment(t.Context(), from, 1, difference.Needs{})
 				if err == nil {
-					err = targetcheck.Judge(compared, t.Context(), from, []string{target})
+					err = targetcheck.Judge(t.Context(), compared, from, []string{target})
 				}
 				if err != nil {
 					t.Fatal(err)

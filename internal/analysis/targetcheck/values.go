@@ -85,6 +85,7 @@ type Value struct {
 	Tail      *ClassTail       // set if the value is judged together with those of other runs
 }
 
+// Known reports whether the value was measured, and no warning invalidates it.
 func (v Value) Known() bool { return v.missing == "" && len(v.invalid) == 0 }
 
 func (n RowName) String() string {

@@ -301,6 +301,7 @@ func (j Judgement) tally() judge.Tally {
 	return t
 }
 
+// Tally returns the counts by which the attempts affect the status of a verdict.
 func (a Attempts) Tally() judge.Tally {
 	return judge.Tally{Violated: a.Violated, Unusable: a.Missing + a.Lost, Final: a.OutOfMemory}
 }

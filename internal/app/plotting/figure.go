@@ -66,7 +66,7 @@ func historyFigure(ctx context.Context, from *archive.Archive, c *conclusion.Com
 	if err != nil {
 		return chart.Figure{}, usererr.MarkUsage(err)
 	}
-	err = targetcheck.JudgeRequired(c.Comparison, ctx, from)
+	err = targetcheck.JudgeRequired(ctx, c.Comparison, from)
 	if err != nil {
 		return chart.Figure{}, err
 	}

@@ -1,7 +1,7 @@
 // Package chart renders figures as SVG, PNG or PDF. A figure has panels, a panel has axes
 // and marks, and a mark holds estimates. A "place" is a position on the x axis. The
 // package knows nothing of archives, and uses store names only to choose colours. Package
-// chart/kinds builds figures from results. Each file embeds its provenance, which can be
+// plot builds figures from results. Each file embeds its provenance, which can be
 // read back.
 //
 // gonum/plot provides the canvases, fonts and marker shapes. Its plots, bar charts and
@@ -19,7 +19,7 @@
 //   - series_styles.go and colour_bar.go: shades, dashes, markers and colour scales. Package slide has the colours.
 //   - split*.go: dividing a large figure into parts or small multiples.
 //   - layout*.go: arranging panels and pictures on a page.
-//   - toslide*.go: handing bars, tables, titles and footers to package slide, which draws them.
+//   - to_slide*.go: handing bars, tables, titles and footers to package slide, which draws them.
 //   - theme_presets.go and zoom_canvas.go: page sizes, text styles and scaling.
 //   - text*.go: fonts, shaping and line breaks.
 //   - render.go, svg*.go, png.go and pdf.go: the file formats.

@@ -1,14 +1,12 @@
 package page
 
 import (
-	"bytes"
 	"html"
 	"io"
 	"os/exec"
 	"regexp"
 	"strings"
 	"testing"
-	"unicode/utf8"
 
 	"github.com/russross/blackfriday/v2"
 
@@ -17,22 +15,10 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
-
-func printed(t *testing.T, write func(io.Writer) error) string {
-	t.Helper()
-	var b bytes.Buffer
-	if err := write(&b); err != nil {
-		t.Fatal(err)
-	}
-	if !utf8.Valid(b.Bytes()) || bytes.ContainsFunc(b.Bytes(), format.Steers) {
-		t.Errorf("the output has invalid UTF-8 or control characters:\n%q", b.String())
-	}
-	return b.String()
-}
 
 // rendered converts Markdown to HTML.
 func rendered(markdown string) string {
@@ -60,9 +46,9 @@ func documentsOf(t *testing.T, name, command string) map[string]string {
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare":    rendered(printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, differences, c) })),
-		"report.md":  rendered(printed(t, page.WriteMarkdown)),
-		"index.html": printed(t, page.WriteHTML),
+		"compare":    rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, differences, c) })),
+		"report.md":  rendered(viewtest.Printed(t, page.WriteMarkdown)),
+		"index.html": viewtest.Printed(t, page.WriteHTML),
 	}
 }
 
@@ -113,26 +99,5 @@ func TestCommandsKeepTheirArguments(t *testing.T) {
 		if out, err := exec.Command("sh", "-c", command).Output(); err != nil || string(out) != label {
 			t.Errorf("%s: the command %q passes %q: %v", file, command, out, err)
 		}
-	}
-}
-
-func TestQueryCSV(t *testing.T) {
-	for name, c := range map[string]struct {
-		rows *queryResult
-		want string
-	}{
-		"a lone null is not an empty line": {rowsOf("a", []any{nil}, []any{"x"}), "a\n\"\"\nx\n"},
-		"no text begins a formula":         {rowsOf("-a,b,c", []any{"=1+2", int64(-5), "-1.5"}), "'-a,b,c\n'=1+2,-5,-1.5\n"},
-	} {
-		if got := printed(t, func(w io.Writer) error { return terminal.WriteRows(w, c.rows, "csv") }); got != c.want {
-			t.Errorf("%s: got %q, want %q", name, got, c.want)
-		}
-	}
-}
-
-func TestColumnsAlignAroundEscapes(t *testing.T) {
-	table := tables.Table{Columns: make([]tables.Column, 2), Rows: [][]string{{"\xe9\x1b", "a"}, {"x", "b"}}}
-	if got, want := printed(t, table.Write), "\\xe9\\x1b  a\nx         b\n"; got != want {
-		t.Errorf("got %q, want %q", got, want)
 	}
 }

@@ -212,7 +212,13 @@ func (r Review) limits() []tables.Group {
 
 // failures builds the section on failed operations and excluded runs.
 func (r Review) failures() Section {
-	t := tables.Table{Columns: []tables.Column{{Name: "series"}, {Name: "op"}, {Name: "failed", Right: true}, {Name: "of", Right: true}, {Name: "share", Right: true}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "series"},
+		{Name: "op"},
+		{Name: "failed", Right: true},
+		{Name: "of", Right: true},
+		{Name: "share", Right: true},
+	}}
 	all := int64(0)
 	var counted []string
 	for _, l := range r.Workloads {

@@ -306,7 +306,13 @@ func days(c *conclusion.Comparison) string {
 
 // setupsTable lists the stores' versions with their options.
 func setupsTable(names storename.Names, setups []comparison.Setup) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "store"}, {Name: "version"}, {Name: "nodes", Right: true}, {Name: "runs", Right: true}, {Name: "options"}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "store"},
+		{Name: "version"},
+		{Name: "nodes", Right: true},
+		{Name: "runs", Right: true},
+		{Name: "options"},
+	}}
 	for _, s := range setups {
 		selector := format.If(storename.Driver(s.Store) != s.Store, " (store:"+s.Store+")") // its name may not reveal it
 		t.Rows = append(t.Rows, []string{

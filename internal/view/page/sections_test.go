@@ -3,12 +3,10 @@ package page
 import (
 	"bytes"
 	"errors"
-	"math"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -16,36 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
-
-// side describes a store's synthetic results.
-type side struct {
-	store      string
-	factor     float64
-	durability driver.Durability
-	nodes      []int
-}
-
-// measured returns repeats of the given sides, with one block per repeat. The added noise is the
-// same in every test.
-func measured(repeats int, sides ...side) []comparisontest.Record {
-	var records []comparisontest.Record
-	for repeat := range repeats {
-		for s, of := range sides {
-			for _, nodes := range of.nodes {
-				id := int64(1 + repeat*100 + s*10 + nodes)
-				noise := 1 + 0.02*math.Sin(float64(7*repeat+3*s+nodes))
-				records = append(records, comparisontest.Record{
-					Run: id, Experiment: 3, Repeat: repeat, Store: of.store, Nodes: nodes, Threads: 10, Phase: "set", Op: "set", Ops: 100_000, Throughput: 1000 * of.factor * noise,
-					P50: time.Duration(float64(time.Millisecond) / noise), P99: 2 * time.Millisecond, Durability: of.durability, Promised: driver.Linearizable, Reads: driver.Linearizable,
-					Cost: record.Cost{Ops: 1000, CPUSeconds: noise, RSSBytes: 1 << 20},
-				})
-			}
-		}
-	}
-	return records
-}
 
 // pageOf renders the report for records as Markdown.
 func pageOf(t *testing.T, records []comparisontest.Record) string {
@@ -75,13 +46,6 @@ func section(page, title string) string {
 	return strings.TrimSpace(text)
 }
 
-func changed(records []comparisontest.Record, change func(*comparisontest.Record)) []comparisontest.Record {
-	for i := range records {
-		change(&records[i])
-	}
-	return records
-}
-
 func TestReportStartsWithConclusion(t *testing.T) {
 	one := []int{1}
 	busy := func(r *comparisontest.Record) {
@@ -92,20 +56,20 @@ func TestReportStartsWithConclusion(t *testing.T) {
 		records []comparisontest.Record
 		want    []string // in this order
 	}{
-		"decided": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}, side{"c", 1, driver.DurableFsync, one}),
+		"decided": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "c", Factor: 1, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"b is 1.99× as fast as the runner-up", "All have the same guarantees", "| b | ", "| b 1.99× (1.9"}},
-		"invalid": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), busy),
+		"invalid": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), busy),
 			[]string{"Invalid result", "as fast as a", "> **Do not rely on this result:**", "other processes used 1.74 of 2 cores", "Stop the other processes", "| 1,991 ¹ |"}},
-		"inconclusive": {measured(3, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}),
+		"inconclusive": {viewtest.Measured(3, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"Too few runs (3 each) to decide", "As measured, b is ", "\nbenchctl suite run compare-stores --store a,b\n", "Too few runs for a verdict", "| b 1.9× |"}},
-		"a series is missing": {measured(10, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableFsync, one}),
+		"a series is missing": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1, 3}}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}),
 			[]string{"as fast as a", "no result for b on 3 nodes"}},
-		"in-process": {changed(measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableFsync, one}), func(r *comparisontest.Record) {
+		"in-process": {comparisontest.Changed(viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), func(r *comparisontest.Record) {
 			if r.Store == "a" {
 				r.Connections = 1
 			}
 		}), []string{"as fast as a", "This is not like for like: ", "in-process", "round trip (", "† Not like for like", "† |"}},
-		"unequal guarantees": {measured(10, side{"a", 1, driver.DurableFsync, one}, side{"b", 2, driver.DurableMemory, one}),
+		"unequal guarantees": {viewtest.Measured(10, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableMemory, Nodes: one}),
 			[]string{"b is 1.99× as fast as a", "This is not like for like: the guarantees differ", "† Not like for like", "| b 1.99×", "† |"}},
 	} {
 		got := section(pageOf(t, c.records), "Summary")
@@ -121,9 +85,12 @@ func TestReportStartsWithConclusion(t *testing.T) {
 }
 
 func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
-	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
-	second := changed(measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
-	page := pageOf(t, append(measured(6, sides...), second...))
+	sides := []viewtest.Side{
+		{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}},
+		{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: []int{1}},
+	}
+	second := comparisontest.Changed(viewtest.Measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
+	page := pageOf(t, append(viewtest.Measured(6, sides...), second...))
 	summary := section(page, "Summary")
 	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
 		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
@@ -136,19 +103,22 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 }
 
 func TestInvalidWorkloadIsNamed(t *testing.T) {
-	sides := []side{{"a", 1, driver.DurableFsync, []int{1}}, {"b", 2, driver.DurableFsync, []int{1}}}
+	sides := []viewtest.Side{
+		{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}},
+		{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: []int{1}},
+	}
 	w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
-	busy := changed(measured(6, sides...), func(r *comparisontest.Record) {
+	busy := comparisontest.Changed(viewtest.Measured(6, sides...), func(r *comparisontest.Record) {
 		r.Run, r.Workload, r.Warnings, r.WarningDetails = r.Run+10_000, "x", []string{w.Text}, []record.Warning{w}
 	})
-	summary := section(pageOf(t, append(measured(6, sides...), busy...)), "Summary")
+	summary := section(pageOf(t, append(viewtest.Measured(6, sides...), busy...)), "Summary")
 	if !regexp.MustCompile(`(?s)\[w@1\]\S+ On 1 node .*\[x@1\]\S+ Invalid result.*Do not rely on x@1:\*\* other processes`).MatchString(summary) {
 		t.Errorf("want only x@1 to be called invalid:\n%s", summary)
 	}
 }
 
 func TestReportDoesNotRepeatItself(t *testing.T) {
-	records := measured(8, side{"a", 1, driver.DurableFsync, []int{1, 3}}, side{"b", 2, driver.DurableMemory, []int{1}})
+	records := viewtest.Measured(8, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1, 3}}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableMemory, Nodes: []int{1}})
 	for i := range records {
 		w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", float64(i)/50), warning.Cores(2), warning.Fraction(float64(i)/100))
 		records[i].Warnings, records[i].WarningDetails = []string{w.Text}, []record.Warning{w}

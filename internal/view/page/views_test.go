@@ -22,6 +22,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/lawtest"
+	"github.com/benchctl/benchctl/internal/testing/viewtest"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
@@ -39,8 +40,8 @@ type gatedRuns struct {
 
 func (g gatedRuns) judge(t *testing.T) ([]*difference.Differences, *conclusion.Comparison) {
 	one := []int{1}
-	records := measured(g.Repeats, side{"a", 1, driver.DurableFsync, one}, side{"b", g.Speed, driver.DurableFsync, one})
-	c := comparisontest.Compare(t, changed(records, func(r *comparisontest.Record) {
+	records := viewtest.Measured(g.Repeats, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: g.Speed, Durability: driver.DurableFsync, Nodes: one})
+	c := comparisontest.Compare(t, comparisontest.Changed(records, func(r *comparisontest.Record) {
 		r.Paired = g.Paired
 		if g.Pipelined {
 			r.Definition = pipelinedWorkload
@@ -87,11 +88,11 @@ func viewsOf(t *testing.T, all []*difference.Differences, c *conclusion.Comparis
 		t.Fatal(err)
 	}
 	return map[string]string{
-		"compare as text":     printed(t, func(w io.Writer) error { return terminal.Terminal{}.PrintDifferences(w, all, c) }),
-		"compare as Markdown": visible(rendered(printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, all, c) }))),
-		"report as text":      printed(t, func(w io.Writer) error { return terminal.Terminal{}.Print(w, c) }),
-		"report as Markdown":  visible(rendered(printed(t, page.WriteMarkdown))),
-		"report as HTML":      visible(printed(t, page.WriteHTML)),
+		"compare as text":     viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.PrintDifferences(w, all, c) }),
+		"compare as Markdown": visible(rendered(viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.MarkdownDifferences(w, all, c) }))),
+		"report as text":      viewtest.Printed(t, func(w io.Writer) error { return terminal.Terminal{}.Print(w, c) }),
+		"report as Markdown":  visible(rendered(viewtest.Printed(t, page.WriteMarkdown))),
+		"report as HTML":      visible(viewtest.Printed(t, page.WriteHTML)),
 	}
 }
 
@@ -111,7 +112,7 @@ func (g gatedRuns) disagreements(t *testing.T) (found []string) {
 			}
 		}
 	}
-	encoded := printed(t, func(w io.Writer) error { return terminal.WriteJSON(w, terminal.NewDifferences(all, c)) })
+	encoded := viewtest.Printed(t, func(w io.Writer) error { return terminal.WriteJSON(w, terminal.NewDifferences(all, c)) })
 	if err := json.Unmarshal([]byte(encoded), &doc); err != nil {
 		t.Fatal(err)
 	}

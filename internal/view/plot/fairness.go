@@ -83,7 +83,8 @@ func stateShares(panels []chart.Panel) string {
 // severalThreads rejects a workload whose runs all have one thread.
 func severalThreads(l *conclusion.Workload) error {
 	if l, _ := multiThreaded(l); len(l.Series) == 0 {
-		return usererr.With(usererr.RunThreadCounts, usererr.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads"))
+		err := usererr.Errorf(ErrOneThread, "all selected runs have one thread, but fairness needs runs with several threads")
+		return usererr.With(usererr.RunThreadCounts, err)
 	}
 	return nil
 }

@@ -266,7 +266,7 @@ func TestSingleRunEdgeCases(t *testing.T) {
 		long = append(long, [2]string{"etcd", fmt.Sprintf("snapshot-every-%d-entries-or-when-the-log-exceeds-%d-MiB-whichever-comes-first", 1000*(i+1), 64+i)})
 	}
 	cases := map[string]struct {
-		load
+		load  load
 		empty bool // there is nothing to draw
 	}{
 		"one point":        {of(func(d *load) { d.ops, d.threads = 2, 1 }), false},

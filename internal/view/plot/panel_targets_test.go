@@ -25,7 +25,7 @@ func (o sqlOracle) withTarget(target string) *conclusion.Workload {
 	needs.Targets = target
 	c, err := conclusion.OfRead(reader.Again(o.Context(), o.archive, ids, all, needs))
 	o.must(err)
-	o.must(targetcheck.JudgeRequired(c.Comparison, o.Context(), o.archive))
+	o.must(targetcheck.JudgeRequired(o.Context(), c.Comparison, o.archive))
 	return c.Workloads[0]
 }
 

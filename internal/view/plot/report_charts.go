@@ -36,6 +36,7 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	emulated := fitting.Name == "hardware"
 	matrix := (fitting.Name == "threads" || emulated) && isMatrix(l)
 	findings := emulated || matrix && hasMatrixFindings(l.Summarize())
+	contrast := difference.Contrast(l.Workload)
 	var chosen []Chosen
 	for _, c := range []struct {
 		name    string
@@ -44,7 +45,7 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	}{
 		{"threads", emulated && matrix, Options{}},
 		{"hardware", emulated, Options{}},
-		{"verdict", findings || difference.Contrast(l.Workload) != "" && lines(difference.Contrast(l.Workload))*(len(selection.ValuesOf(l.Runs, difference.Contrast(l.Workload)))-1) <= mostOnPage, Options{}},
+		{"verdict", findings || contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= mostOnPage, Options{}},
 		{fitting.Name, !emulated, options},
 		{"answers", fitting.Name == "stability", Options{}},
 		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},

@@ -68,7 +68,8 @@ func (b *briefing) claimThreads(s finding.Scaling) {
 // stateGrowth returns the claim of a sweep of one store, if the most threads are clearly the fastest in every case.
 func (b *briefing) stateGrowth() string {
 	counts := selection.ValuesOf(b.slide.Runs, "threads")
-	if difference.Contrast(b.l.Workload) != "threads" || b.primary != workload.FigureThroughput || len(counts) != len(b.l.Series) || decidedHeadline(b.l.Summary) == "" {
+	if difference.Contrast(b.l.Workload) != "threads" || b.primary != workload.FigureThroughput ||
+		len(counts) != len(b.l.Series) || decidedHeadline(b.l.Summary) == "" {
 		return ""
 	}
 	for _, part := range partsOf(b.l, b.primary) {

@@ -75,6 +75,7 @@ func (s Scorecard) Marks() CellMarks {
 // Superscript turns digits into superscripts.
 var Superscript = strings.NewReplacer("0", "⁰", "1", "¹", "2", "²", "3", "³", "4", "⁴", "5", "⁵", "6", "⁶", "7", "⁷", "8", "⁸", "9", "⁹")
 
+// CellMarks lists marks that qualify the cells of a scorecard.
 type CellMarks []scoreMark
 
 // Of returns the marks of a cell.

@@ -30,6 +30,7 @@ func NotedExperiments(c *conclusion.Comparison) (newest []int64, earlier int) {
 	return noted[earlier:], earlier
 }
 
+// NoteLines returns a line with the user's note on each of the experiments.
 func NoteLines(c *conclusion.Comparison, experiments []int64) (lines []string) {
 	for _, id := range experiments {
 		lines = append(lines, fmt.Sprintf("Note on experiment %d: %s", id, c.ExperimentNotes[id]))
@@ -37,6 +38,7 @@ func NoteLines(c *conclusion.Comparison, experiments []int64) (lines []string) {
 	return lines
 }
 
+// LiteralLines returns a [document.Literal] for each line.
 func LiteralLines(lines []string) (block document.Compact) {
 	for _, line := range lines {
 		block = append(block, document.Literal(line))

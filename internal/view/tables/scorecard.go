@@ -39,6 +39,7 @@ func WithCodeSpans(text string) template.HTML {
 	return template.HTML(b.String())
 }
 
+// Names returns the names of the scorecard's stores.
 func (s Scorecard) Names() storename.Names {
 	if s.Review != nil {
 		return condition.ReviewNames(s.Review)
@@ -158,6 +159,7 @@ func (s Scorecard) address(r scorecard.Row, c scorecard.Cell) string {
 // Starts reports whether row i is the first of its group.
 func (s Scorecard) Starts(i int) bool { return i == 0 || s.Rows[i-1].Group != s.Rows[i].Group }
 
+// Document returns the scorecard with its introduction, legend and warnings.
 func (s Scorecard) Document() document.Document {
 	table, sources := s.table()
 	notes := document.Compact{document.Sentences(s.Marks().Legend())}

@@ -1,12 +1,14 @@
 package tables_test
 
 import (
+	"io"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -27,10 +29,10 @@ func TestScorecardForms(t *testing.T) {
 		Link: func(r scorecard.Row, _ scorecard.Cell) string { return "#" + r.Workload.Name },
 	}
 	var markdown, text strings.Builder
-	if err := WriteMarkdown(card, &markdown); err != nil {
+	if err := writeMarkdown(card, &markdown); err != nil {
 		t.Fatal(err)
 	}
-	if err := WriteText(card, &text); err != nil {
+	if err := writeText(card, &text); err != nil {
 		t.Fatal(err)
 	}
 	html, err := card.HTML()
@@ -82,4 +84,14 @@ func TestOnePagerOfSingleRunsAndManyStores(t *testing.T) {
 			t.Errorf("too wide: %s", line)
 		}
 	}
+}
+
+// writeText prints the scorecard for a terminal.
+func writeText(s tables.Scorecard, w io.Writer) error {
+	return s.Document().Write(w, document.Text)
+}
+
+// writeMarkdown prints the scorecard as a table and its legend, without a heading.
+func writeMarkdown(s tables.Scorecard, w io.Writer) error {
+	return s.Document().Write(w, document.Markdown)
 }

@@ -17,7 +17,7 @@ func TestEveryScorecardMarksUnlikeWork(t *testing.T) {
 		}}},
 	}}
 	var text strings.Builder
-	if err := WriteText(card, &text); err != nil {
+	if err := writeText(card, &text); err != nil {
 		t.Fatal(err)
 	}
 	if got := text.String(); !strings.Contains(got, "5/s ¹") || !strings.Contains(got, "¹ native-lock") || strings.Count(got, "¹") != 2 {

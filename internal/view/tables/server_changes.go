@@ -16,6 +16,7 @@ func Sentence(text string) string {
 	return strings.ToUpper(text[:1]) + text[1:]
 }
 
+// The title of the changes in the servers, and the reservation that accompanies them.
 const (
 	ExplanationTitle = "Changes in the servers"
 	NotProof         = "evidence, not proof"

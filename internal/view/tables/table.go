@@ -30,6 +30,7 @@ type Group struct {
 	Notes []string
 }
 
+// Renamed returns a copy in which the name, the headings and the cells call the stores by their display names.
 func (t Named) Renamed(rename document.Renamer) Named {
 	t.Name = rename.Text(t.Name)
 	t.Columns = document.Map(t.Columns, func(c Column) Column { return Column{rename.Text(c.Name), c.Right} })
@@ -72,6 +73,7 @@ func (t Table) WriteMarkdown(w io.Writer) error {
 	return document.Document{t.Block()}.Write(w, document.Markdown)
 }
 
+// Block returns the table as a block whose first column identifies the rows.
 func (t Table) Block() document.Block { return t.KeyedBlock(1) }
 
 // KeyedBlock is like block, for a table whose rows are identified by its first columns.
@@ -146,6 +148,7 @@ func WriteNotes(w io.Writer, sign string, notes []string) {
 	_ = WriteText(w, document.Bullets(sign, notes...)) // a note must not fail its command
 }
 
+// WriteText prints blocks for a terminal.
 func WriteText(w io.Writer, blocks ...document.Block) error {
 	return document.Document(blocks).Write(w, document.Text)
 }
@@ -154,4 +157,12 @@ func WriteText(w io.Writer, blocks ...document.Block) error {
 func estimateCells(u metric.Unit, e stats.Estimate) []string {
 	value, interval := answer.Estimate(u, e)
 	return []string{value, interval}
+}
+
+// NamedDocument returns the tables, each below its name.
+func NamedDocument(tables []Named) (doc document.Document) {
+	for _, t := range tables {
+		doc.Add(document.Paragraph(t.Name), t.Block())
+	}
+	return doc
 }

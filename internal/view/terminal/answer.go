@@ -32,6 +32,7 @@ type Builder struct {
 	Rename   document.Renamer
 }
 
+// NewBuilder prepares the answer about a comparison. `asked` has the sides that the user asked to compare, and may be nil.
 func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Differences) *Builder {
 	b := &Builder{Terminal: t, selected: c, asked: asked, scope: t.Scope, Rename: RenamerOf(c)}
 	if b.detailed() {
@@ -73,6 +74,7 @@ func (b *Builder) Build() (a answer.Answer) {
 	return a
 }
 
+// GridOf arranges the results of a subject, with as much detail as the answer has.
 func (b *Builder) GridOf(s Subject) *Grid {
 	g := NewGrid(s, b.asked == nil || b.detailed())
 	g.Detailed = b.detailed()
@@ -119,6 +121,7 @@ func (b *Builder) Alerts(grids []*Grid) []answer.Note {
 	return []answer.Note{{Text: "Verification failed in " + where + ": a store violated a guarantee.", Invalid: true}}
 }
 
+// Section returns the heading, the tables and the notes of one grid.
 func (b *Builder) Section(g *Grid) (s answer.Section) {
 	shown := g.shownRuns()
 	s.Heading = condition.Heading(shown)

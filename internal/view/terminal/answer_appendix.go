@@ -69,6 +69,7 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(Without(facts, Is("")), warnings))
 }
 
+// WarningsOfNoSection returns the warnings that belong to no section of the answer.
 func (b *Builder) WarningsOfNoSection() []string {
 	var warnings []string
 	for _, c := range b.Caveats {

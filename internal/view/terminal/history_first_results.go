@@ -32,7 +32,7 @@ func (h History) firstResults() (doc document.Document) {
 
 // firstResultsTable has a row for each operation of each series, and a column for each metric.
 func firstResultsTable(series []*history.Series) (t tables.Table, invalid []string) {
-	t.Columns = []tables.Column{{Name: "series", Right: false}, {Name: "op", Right: false}}
+	t.Columns = []tables.Column{{Name: "series"}, {Name: "op"}}
 	var rows []map[string]string
 	for _, s := range series {
 		rowOf := map[string]map[string]string{}

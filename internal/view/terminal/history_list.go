@@ -234,6 +234,7 @@ func (y ChangeList) Notes(tables ...*overtime.Table) (notes []string) {
 	return Without(notes, Is(""))
 }
 
+// Footer states the period of the list, and how to read it.
 func (y ChangeList) Footer() string {
 	recorded := slices.ContainsFunc(y.Entries, func(e history.Entry) bool { return len(e.Events) > 0 })
 	several := slices.ContainsFunc(y.overview().Rows, func(c numberedClaim) bool { return len(c.Shifts) > 1 })

@@ -20,6 +20,7 @@ func GuaranteesOf(c *conclusion.Comparison) []string {
 	return document.Map(c.Guarantees, NamesIn(c).Series)
 }
 
+// RenamerOf returns the renamer that gives the stores of a comparison their display names.
 func RenamerOf(c *conclusion.Comparison) document.Renamer { return newRenamer(NamesIn(c)) }
 
 // NamesIn names the stores of a comparison, which may be nil.

@@ -18,6 +18,7 @@ import (
 
 // This file gives single tables of the answer to pages and to callers of this package.
 
+// FlatTable converts a document's table to the form that pages take.
 func FlatTable(t document.Table) (flat tables.Table) {
 	for _, c := range t.Columns {
 		flat.Columns = append(flat.Columns, tables.Column(c))

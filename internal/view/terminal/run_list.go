@@ -64,8 +64,20 @@ func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 // runList returns the run list without rows, and a function that appends a run's cells to a row.
 func runList(lines iter.Seq[record.Line]) (tables.Table, func(row []string, l record.Line) []string) {
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "run", Right: true}, {Name: "experiment", Right: true}, {Name: "started", Right: false}, {Name: "state", Right: false}, {Name: "store", Right: false}, {Name: "nodes", Right: true}, {Name: "threads", Right: true},
-		{Name: "workload", Right: false}, {Name: "ops/s", Right: true}, {Name: "worst p99", Right: true}, {Name: "ops", Right: true}, {Name: "failed", Right: true}, {Name: "verified", Right: false}, {Name: "warnings", Right: true},
+		{Name: "run", Right: true},
+		{Name: "experiment", Right: true},
+		{Name: "started"},
+		{Name: "state"},
+		{Name: "store"},
+		{Name: "nodes", Right: true},
+		{Name: "threads", Right: true},
+		{Name: "workload"},
+		{Name: "ops/s", Right: true},
+		{Name: "worst p99", Right: true},
+		{Name: "ops", Right: true},
+		{Name: "failed", Right: true},
+		{Name: "verified"},
+		{Name: "warnings", Right: true},
 	}}
 	imported := false
 	var dimensions dimensionColumns

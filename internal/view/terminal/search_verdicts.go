@@ -14,6 +14,7 @@ import (
 
 // A division separates a comparison's searches, which have their own verdicts, from the workloads whose
 // series are ranked.
+// A Division separates the workloads that a search or a sizing concludes from the others.
 type Division struct {
 	searched []*conclusion.Workload // their conclusion is the verdict of a search
 	Ranked   *conclusion.Comparison // all other workloads

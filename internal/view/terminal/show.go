@@ -119,10 +119,10 @@ func RunParts(r record.Account) []AccountPart {
 	}, func(p AccountPart) bool { return len(p.Table.Rows) == 0 })
 }
 
-const (
-	LogKept  = "node-log" // the event kind whose detail is the tail of a log
-	logShown = 15         // lines to print; `benchctl sql` shows the rest
-)
+// LogKept is the kind of event whose detail is the tail of a log.
+const LogKept = "node-log"
+
+const logShown = 15 // lines to print; `benchctl sql` shows the rest
 
 // StartedRow returns the label of the row that shows a run's start time, and the text that
 // follows the time. The web UI formats the time itself.
@@ -133,8 +133,9 @@ func StartedRow(r record.Account) (label, suffix string) {
 	return "started", suffix
 }
 
+// RunFacts returns the facts about one run, as a table of names and values.
 func RunFacts(r record.Account) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "", Right: false}, {Name: "", Right: false}}}
+	t := tables.Table{Columns: []tables.Column{{Name: ""}, {Name: ""}}}
 	add := func(name, format string, args ...any) {
 		t.Rows = append(t.Rows, []string{name, fmt.Sprintf(format, args...)})
 	}
@@ -210,12 +211,27 @@ func kindOf(r record.Account) record.OriginKind {
 
 func summaries(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "phase", Right: false}, {Name: "op", Right: false}, {Name: "ops", Right: true}, {Name: "failed", Right: true}, {Name: "seconds", Right: true}, {Name: "ops/s", Right: true}, {Name: "per thread", Right: true},
-		{Name: "mean", Right: true}, {Name: "p50", Right: true}, {Name: "p90", Right: true}, {Name: "p99", Right: true}, {Name: "p99.9", Right: true}, {Name: "max", Right: true},
+		{Name: "phase"},
+		{Name: "op"},
+		{Name: "ops", Right: true},
+		{Name: "failed", Right: true},
+		{Name: "seconds", Right: true},
+		{Name: "ops/s", Right: true},
+		{Name: "per thread", Right: true},
+		{Name: "mean", Right: true},
+		{Name: "p50", Right: true},
+		{Name: "p90", Right: true},
+		{Name: "p99", Right: true},
+		{Name: "p99.9", Right: true},
+		{Name: "max", Right: true},
 	}}
 	late := r.Origin == nil && slices.ContainsFunc(r.Summaries, func(s record.Summary) bool { return s.MeanNS != s.ServiceMeanNS })
 	if late {
-		t.Columns = append(t.Columns, tables.Column{Name: "service p50", Right: true}, tables.Column{Name: "p99", Right: true}, tables.Column{Name: "max", Right: true})
+		t.Columns = append(t.Columns,
+			tables.Column{Name: "service p50", Right: true},
+			tables.Column{Name: "p99", Right: true},
+			tables.Column{Name: "max", Right: true},
+		)
 	}
 	off, _ := clocks(r)
 	rows := r.Summaries
@@ -278,7 +294,14 @@ func percentile(s record.Summary, percent float64, ns int64) string {
 }
 
 func failures(r record.Account) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "phase", Right: false}, {Name: "op", Right: false}, {Name: "cause", Right: false}, {Name: "count", Right: true}, {Name: "first at", Right: true}, {Name: "message", Right: false}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "phase"},
+		{Name: "op"},
+		{Name: "cause"},
+		{Name: "count", Right: true},
+		{Name: "first at", Right: true},
+		{Name: "message"},
+	}}
 	for _, f := range r.Failures {
 		phase := f.Phase
 		if f.Warmup {
@@ -290,7 +313,12 @@ func failures(r record.Account) tables.Table {
 }
 
 func verdicts(r record.Account) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "phase", Right: false}, {Name: "verified", Right: false}, {Name: "result", Right: false}, {Name: "detail", Right: false}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "phase"},
+		{Name: "verified"},
+		{Name: "result"},
+		{Name: "detail"},
+	}}
 	for _, v := range r.Verdicts {
 		t.Rows = append(t.Rows, []string{v.Phase, v.Property, verificationCell(v.Result), v.Detail})
 	}
@@ -299,7 +327,7 @@ func verdicts(r record.Account) tables.Table {
 
 // PhaseValues returns the table of the values that were measured once per phase, in the order of the phases.
 func PhaseValues(r record.Account) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "phase", Right: false}, {Name: "metric", Right: false}, {Name: "value", Right: true}}}
+	t := tables.Table{Columns: []tables.Column{{Name: "phase"}, {Name: "metric"}, {Name: "value", Right: true}}}
 	position := func(v record.PhaseValue) int {
 		return slices.IndexFunc(r.Phases, func(p record.Phase) bool { return p.Name == v.Phase })
 	}

@@ -18,13 +18,28 @@ import (
 // FaultsTable returns the table of one run's faults. JSON output and the archive have more fields.
 func FaultsTable(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "fault", Right: false}, {Name: "nodes", Right: false}, {Name: "phase", Right: false}, {Name: "injected at", Right: true}, {Name: "undone after", Right: true}, {Name: "ready after", Right: true},
-		{Name: "outage", Right: true}, {Name: "thread outage", Right: true}, {Name: "first write after", Right: true}, {Name: "recovery time", Right: true},
-		{Name: "ops lost", Right: true}, {Name: "p99 before", Right: true}, {Name: "during", Right: true}, {Name: "after", Right: true},
+		{Name: "fault"},
+		{Name: "nodes"},
+		{Name: "phase"},
+		{Name: "injected at", Right: true},
+		{Name: "undone after", Right: true},
+		{Name: "ready after", Right: true},
+		{Name: "outage", Right: true},
+		{Name: "thread outage", Right: true},
+		{Name: "first write after", Right: true},
+		{Name: "recovery time", Right: true},
+		{Name: "ops lost", Right: true},
+		{Name: "p99 before", Right: true},
+		{Name: "during", Right: true},
+		{Name: "after", Right: true},
 	}}
 	watched := slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Recovery != nil && f.Recovery.WatchesMissed != nil })
 	if watched {
-		t.Columns = append(t.Columns, tables.Column{Name: "watches missed", Right: true}, tables.Column{Name: "delivered late", Right: true}, tables.Column{Name: "max delay", Right: true})
+		t.Columns = append(t.Columns,
+			tables.Column{Name: "watches missed", Right: true},
+			tables.Column{Name: "delivered late", Right: true},
+			tables.Column{Name: "max delay", Right: true},
+		)
 	}
 	periods := slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
 		return !slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return m.AppliesTo(f) && (m.Unmeasured(f) == "" || f.Unmeasured != "") })
@@ -34,7 +49,7 @@ func FaultsTable(r record.Account) tables.Table {
 	}
 	settings := comparison.OutageSettingsOf(r.Run, r.Failures)
 	if settings.FailureDetection != "" {
-		t.Columns = append(t.Columns, tables.Column{Name: "failure detection", Right: false})
+		t.Columns = append(t.Columns, tables.Column{Name: "failure detection"})
 	}
 	for _, f := range r.Faults {
 		name := comparison.FaultName(f)
@@ -137,7 +152,12 @@ func eventsAndFaults(r record.Account) []record.Event {
 }
 
 func events(r record.Account) tables.Table {
-	t := tables.Table{Columns: []tables.Column{{Name: "at", Right: true}, {Name: "event", Right: false}, {Name: "node", Right: false}, {Name: "detail", Right: false}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "at", Right: true},
+		{Name: "event"},
+		{Name: "node"},
+		{Name: "detail"},
+	}}
 	for _, e := range eventsAndFaults(r) {
 		if e.Kind == LogKept || e.Kind == metric.LibraryEvent || e.Kind == wallclock.Event {
 			continue // logs are shown last, and the others hold JSON for sizings and exports

@@ -16,10 +16,10 @@ import (
 // nodes.
 func hosts(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "process", Right: false},
-		{Name: "threads", Right: false},
-		{Name: "host", Right: false},
-		{Name: "machine", Right: false},
+		{Name: "process"},
+		{Name: "threads"},
+		{Name: "host"},
+		{Name: "machine"},
 		{Name: "RTT to nearest node", Right: true},
 		{Name: "RTT to furthest node", Right: true},
 	}}

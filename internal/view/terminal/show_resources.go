@@ -18,11 +18,16 @@ func interferenceTable(r record.Account) tables.Table {
 		return tables.Table{}
 	}
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "phase", Right: false}, {Name: "took", Right: true}, {Name: "longest idle", Right: true},
-		{Name: "background CPU", Right: true}, {Name: "CPU steal", Right: true}, {Name: "benchctl throttled", Right: true}, {Name: "waited for CPU", Right: true},
+		{Name: "phase"},
+		{Name: "took", Right: true},
+		{Name: "longest idle", Right: true},
+		{Name: "background CPU", Right: true},
+		{Name: "CPU steal", Right: true},
+		{Name: "benchctl throttled", Right: true},
+		{Name: "waited for CPU", Right: true},
 	}}
 	if others {
-		t.Columns = slices.Insert(t.Columns, 1, tables.Column{Name: "on", Right: false})
+		t.Columns = slices.Insert(t.Columns, 1, tables.Column{Name: "on"})
 	}
 	seconds := func(s float64) string { return format.Duration(time.Duration(s * float64(time.Second))) }
 	for _, p := range r.Phases {
@@ -54,7 +59,7 @@ func interferenceTable(r record.Account) tables.Table {
 
 func processes(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{
-		{Name: "process", Right: false},
+		{Name: "process"},
 		{Name: "CPU", Right: true},
 		{Name: "cores used", Right: true},
 		{Name: "peak memory", Right: true},

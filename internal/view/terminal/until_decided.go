@@ -74,7 +74,15 @@ func (d *Decisions) Print(w io.Writer) error {
 	if both != "" {
 		title += ": " + both
 	}
-	t := tables.Table{Columns: []tables.Column{{Name: "pair", Right: false}, {Name: "", Right: false}, {Name: "metric", Right: false}, {Name: "difference", Right: false}, {Name: "", Right: false}, {Name: "blocks", Right: true}, {Name: "", Right: false}}}
+	t := tables.Table{Columns: []tables.Column{
+		{Name: "pair"},
+		{Name: ""},
+		{Name: "metric"},
+		{Name: "difference"},
+		{Name: ""},
+		{Name: "blocks", Right: true},
+		{Name: ""},
+	}}
 	for i, pair := range d.Pairs {
 		if len(pair.Parts) == 0 {
 			t.Rows = append(t.Rows, []string{names[i], "", "", "–", "", "0", string(difference.Undecided)})

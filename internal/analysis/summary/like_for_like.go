@@ -1,0 +1,89 @@
+package summary
+
+import (
+	"maps"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+)
+
+// adviseFairSettings makes the next command the one that the experiment's plan found to be fair, with equal
+// session timeouts. It advises nothing if that would leave the sides unlike.
+func (s *Summary) adviseFairSettings(l *comparison.Workload, experiments []record.Experiment) {
+	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == l.Runs[0].Experiment })
+	if i < 0 || s.Differences == nil {
+		return
+	}
+	warns := func(kind *warning.Kind) bool {
+		return slices.ContainsFunc(s.Differences.Caveats, func(c comparison.Caveat) bool { return c.Code == kind.Code })
+	}
+	found := s.Findings
+	if warns(warning.UnequalLockStorage) && len(found.Conditions.Premises) > 0 {
+		return
+	}
+	var reads string
+	options := map[string]string{}
+	if s.unlike && !found.Conditions.OnlyPremises() {
+		plan, err := design.Decode(experiments[i].Plan)
+		if err != nil || plan.FairSettings == nil {
+			return
+		}
+		reads = string(plan.FairSettings.Reads)
+		maps.Copy(options, plan.FairSettings.Options)
+	}
+	if warns(warning.UnequalSessionTimeouts) {
+		maps.Copy(options, comparison.EqualTimeouts(l.UnlikeResults(comparison.UnequalTimeouts)))
+	}
+	if reads == "" && len(options) == 0 {
+		return
+	}
+	s.Command = nextcommand.WithSettings(nextcommand.WithShippedSuite(experiments[i].Command), reads, options)
+	found.MakesFair = s.Command != ""
+}
+
+// ranksNoStores reports whether the sides are stores of which no two are like for like in any case.
+// More repeats cannot change that.
+func (s *Summary) ranksNoStores() bool {
+	ranks := func(c finding.Case) bool { return !c.Incomparable }
+	return s.unlike && slices.Equal(s.Differences.By, []string{"store"}) && !slices.ContainsFunc(PlainCases(s.Ranking), ranks)
+}
+
+// primaryConditions compares the guarantees, transports and premises of the sides in their primary results.
+func primaryConditions(d *difference.Differences, rankings []Ranking) finding.Conditions {
+	var cases [][]*comparison.Conditions
+	// Sides without a value count too, because the conclusion names them.
+	for _, row := range d.Table(d.Primary).Rows {
+		if !row.Cells[len(row.Cells)-1].Primary {
+			continue
+		}
+		sides := make([]*comparison.Conditions, len(row.Cells))
+		for side, cell := range row.Cells {
+			if cell.Ran {
+				sides[side] = &row.Samples[side].Under
+			}
+		}
+		cases = append(cases, sides)
+	}
+	c := d.CompareConditions(cases)
+	for _, w := range d.Caveats {
+		if warning.UnlikeWork(w.Code) {
+			c.UnlikeWork = append(c.UnlikeWork, w.Message)
+		}
+		if comparison.IsOfPremise(w) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
+			c.Premises = append(c.Premises, w.Message)
+		}
+	}
+	return c
+}
+
+func (r Ranking) hasUnequalPremises() bool {
+	return slices.ContainsFunc(r.Row.Samples, func(a difference.Sampled) bool {
+		return slices.ContainsFunc(r.Row.Samples, func(b difference.Sampled) bool { return a.Premise.Against(b.Premise) != "" })
+	})
+}

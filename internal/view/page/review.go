@@ -1,0 +1,80 @@
+package page
+
+import (
+	"cmp"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// reviewConclusion returns what precedes the table.
+func reviewConclusion(r *conclusion.Review) *Conclusion {
+	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: terminal.StateLeftOut(r)}
+	for _, doubt := range tables.ShortList(condition.ReviewDoubts(r, r.Finding)) {
+		c.Alerts = append(c.Alerts, Alert{Text: doubt})
+	}
+	if r.Unfinished != nil {
+		c.Advice = r.Unfinished.Advice()
+		c.Command = r.Unfinished.Command
+	}
+	if r.Caveat != "" {
+		c.Alerts = append(c.Alerts, Alert{Text: r.Caveat})
+	}
+	return c
+}
+
+// addReview makes the review and the slides of its sources the page, and everything else its appendix.
+func (r Review) addReview(page *Page) {
+	var ids []string
+	for _, id := range r.Review.Experiments {
+		ids = append(ids, strconv.FormatInt(id, 10))
+	}
+	page.Title = cmp.Or(r.Title, r.Review.Title)
+	page.Lead = "From experiment" + format.If(len(ids) > 1, "s") + " " + finding.List(ids) + " in " + filepath.Base(r.Archive) +
+		format.If(r.Selection != "", ", selected by "+r.Selection) + "."
+	page.appendix = true
+	changed := map[string]bool{} // the sections on what changed up to one of the review's experiments
+	for i, t := range r.OverTime.ByFirstChange() {
+		changed[overTimeID(i)] = terminal.EndsInReview(t, r.Review)
+	}
+	isFirst := func(slide Slide) bool {
+		return slices.ContainsFunc(r.FirstSlides, func(first Slide) bool { return first.PNG == slide.PNG })
+	}
+	var first, changes, appendix []Section
+	for _, s := range page.Sections {
+		s.opens = false
+		switch {
+		case s.ID == VerdictID && terminal.LeadsReview(r.Verdict, r.Review):
+			s.opens = true
+			first = append(first, s)
+			continue
+		case changed[s.ID] && len(s.Conclusion.Slides) > 0:
+			slides := &Conclusion{Slides: s.Conclusion.Slides}
+			changes = append(changes, Section{ID: s.ID + "-slide", Title: s.Title, Under: true, Conclusion: slides, opens: true})
+			s.Conclusion.Slides = nil
+		case s.Conclusion != nil:
+			s.Conclusion.Slides = slices.DeleteFunc(slices.Clone(s.Conclusion.Slides), isFirst)
+		}
+		appendix = append(appendix, s)
+	}
+	table := Section{
+		ID:         "review",
+		Title:      "The stores side by side",
+		Conclusion: reviewConclusion(r.Review),
+		scorecard:  terminal.ReviewTable(r.Review),
+		opens:      true,
+	}
+	first = append(first, table)
+	if len(r.FirstSlides)+len(changes) > 0 {
+		first = append(first, Section{ID: "slides", Title: "Slides", Conclusion: &Conclusion{Slides: r.FirstSlides}, opens: true})
+	}
+	page.Sections = slices.Concat(first, changes, appendix)
+}

@@ -1,0 +1,95 @@
+package page
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/view/terminal"
+)
+
+// sizingTopics has the heading for each kind of slide. The slide's own title states the finding.
+var sizingTopics = map[string]string{
+	"target":   "At the required load",
+	"headroom": "Headroom",
+	"failover": "When the leader fails",
+}
+
+// pageWithSizing builds a page that opens with the answers of sizing experiments.
+func (r Review) pageWithSizing(sized []terminal.SizedWorkload, rest *conclusion.Comparison) (Page, error) {
+	page := Page{Title: r.title(), Lead: r.lead()}
+	var steps []Section
+	for _, l := range sized {
+		answer, err := r.sizingAnswer(l)
+		if err != nil {
+			return page, err
+		}
+		page.Sections = append(page.Sections, answer...)
+		v := l.Judged
+		table := tables.SizingSteps(v.Sizing)
+		steps = append(steps, Section{
+			ID:        fmt.Sprintf("steps-%d", v.Experiment),
+			Title:     strings.TrimSuffix("All steps: "+terminal.SizingHeading(r.Comparison, l), ": "),
+			Text:      []string{tables.DescribeSizingSteps(v.Sizing)},
+			Tables:    []tables.Named{{Table: table}},
+			Collapsed: format.If(r.Review != nil, "Show "+format.Count(len(table.Rows), "step")),
+		})
+	}
+	page.Sections = append(page.Sections, steps...)
+	if len(rest.Workloads) > 0 {
+		others := r
+		others.Comparison = rest
+		others.Draw = func(l *conclusion.Workload, _ string) ([]Figure, error) {
+			return r.Draw(l, FileSuffix(r.Comparison, l))
+		}
+		following, err := others.page()
+		for i, s := range following.Sections {
+			if s.ID == "summary" {
+				following.Sections[i].Title = "Summary of " + rest.Refs()
+			}
+		}
+		page.Sections = append(page.Sections, following.Sections...)
+		return page, err
+	}
+	method := slices.Concat([]string{terminal.SizingRunsNote, r.where()}, terminal.GuaranteesOf(r.Comparison), r.Verified)
+	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: method}}})
+	warnings := slices.Concat(r.Absent, r.RunWarnings)
+	if len(warnings) > 0 {
+		page.add(Section{Title: "Warnings", Text: []string{terminal.SizingWarningsNote}, Groups: []tables.Group{{Notes: warnings}}})
+	}
+	page.add(r.environmentSection())
+	page.add(r.reproduceSection())
+	return page, nil
+}
+
+// sizingAnswer returns the sections with the verdict of a workload's newest sizing experiment and its charts.
+func (r Review) sizingAnswer(l terminal.SizedWorkload) ([]Section, error) {
+	v := l.Judged
+	figures, err := r.Draw(l.Workload, FileSuffix(r.Comparison, l.Workload))
+	if err != nil {
+		return nil, err
+	}
+	verdict := VerdictSection(v)
+	verdict.opens = true
+	if heading := terminal.SizingHeading(r.Comparison, l); heading != "" {
+		verdict.ID = fmt.Sprintf("sizing-%d", v.Experiment)
+		verdict.Text = slices.Concat([]string{"This is " + heading + "."}, terminal.OtherExperiments(l.Workload))
+	}
+	return append([]Section{verdict}, sizingSections(v.Experiment, figures)...), nil
+}
+
+func sizingSections(experiment int64, figures []Figure) (sections []Section) {
+	for i, f := range figures {
+		sections = append(sections, Section{
+			ID:     fmt.Sprintf("chart-%d-%d", experiment, i+1),
+			Title:  cmp.Or(sizingTopics[f.Kind], f.Title),
+			Figure: &figures[i],
+			opens:  true,
+		})
+	}
+	return sections
+}

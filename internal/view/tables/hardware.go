@@ -1,0 +1,72 @@
+package tables
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/escape"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Waits say how many syncs and round trips an operation waits for, with the fewest and the
+// most threads.
+func Waits(s *summary.Summary) (tables []Named) {
+	for _, key := range []string{selection.Disk, selection.Fsync, selection.Distance} {
+		waits := slices.DeleteFunc(slices.Clone(s.Waits), func(w summary.Wait) bool { return w.Key != key })
+		if len(waits) == 0 {
+			continue
+		}
+		byThreads := func(a, b summary.Wait) int { return a.Threads - b.Threads }
+		threads := slices.Compact([]int{slices.MinFunc(waits, byThreads).Threads, slices.MaxFunc(waits, byThreads).Threads})
+		t := Named{Name: fmt.Sprintf("%s that an operation waits for, from its latency at %s and %s (median and range of the repeats)",
+			map[string]string{selection.Disk: "Device writes", selection.Fsync: "Fsyncs", selection.Distance: "Round trips"}[key],
+			format.ExactDuration(waits[0].From), format.ExactDuration(waits[0].To))}
+		t.Columns = []Column{{"store", false}, {"nodes", true}}
+		for _, n := range threads {
+			t.Columns = append(t.Columns, Column{format.Count(n, "thread"), false})
+		}
+		for i, w := range waits {
+			if i == 0 || w.Store != waits[i-1].Store || w.Nodes != waits[i-1].Nodes {
+				store := s.Findings.StoreNames.Name(w.Store)
+				t.Rows = append(t.Rows, append([]string{store, format.Integer(w.Nodes)}, slices.Repeat([]string{"–"}, len(threads))...))
+			}
+			if at := slices.Index(threads, w.Threads); at >= 0 && w.From == waits[0].From && w.To == waits[0].To {
+				t.Rows[len(t.Rows)-1][2+at] = formatWait(w)
+			}
+		}
+		tables = append(tables, t)
+	}
+	return tables
+}
+
+func formatWait(w summary.Wait) string {
+	if w.Least == w.Most {
+		return fmt.Sprintf("%.1f", w.Count)
+	}
+	return fmt.Sprintf("%.1f (%.1f to %.1f)", w.Count, w.Least, w.Most)
+}
+
+// UsedFormerHardware reports whether repeating an experiment's command would emulate another disk.
+func UsedFormerHardware(c *conclusion.Comparison, experiments []record.Experiment) bool {
+	named := map[int64]bool{}
+	for _, e := range experiments {
+		named[e.ID] = nextcommand.NamesHardware(e.Command)
+	}
+	former := func(r *comparison.Run) bool { return named[r.Experiment] && r.Setup.Fsync != "" }
+	return slices.ContainsFunc(c.Workloads, func(l *conclusion.Workload) bool { return slices.ContainsFunc(l.Runs, former) })
+}
+
+// SuggestionsDocument returns the text and the command of each suggestion.
+func SuggestionsDocument(all []summary.Suggestion) (doc document.Compact) {
+	for _, s := range all {
+		doc = append(doc, document.Paragraph(s.Text), document.Command(escape.ShellLine(s.Command)))
+	}
+	return doc
+}

@@ -1,0 +1,118 @@
+package tables
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// OpeningOverTime omits the tables of experiments that merely have too few repeats, because the conclusion pools those.
+func OpeningOverTime(c *conclusion.Comparison) []*overtime.Table {
+	return slices.DeleteFunc(c.OverTime.ByFirstChange(), func(t *overtime.Table) bool {
+		flawed := slices.ContainsFunc(t.Rows, func(row overtime.Row) bool { return row.Invalid != "" || row.Incomplete })
+		return c.OverTimeOfSuite || !t.Tested() && !flawed && !t.Changed() || t.List != nil && t.List.Period == ""
+	})
+}
+
+// SincePrevious returns the sentence that ends the answer of a suite that has run before. Of several
+// workloads, it is about the worst change of a newest result, if there is one.
+func SincePrevious(c *conclusion.Comparison) document.Block {
+	if c == nil || len(c.OverTime) == 0 || !c.OverTimeOfSuite {
+		return nil
+	}
+	tables := c.OverTime.ByFirstChange()
+	t := tables[max(0, slices.IndexFunc(tables, func(t *overtime.Table) bool { return t.NewestChange() >= 0 }))]
+	return document.Paragraph(format.If(len(tables) > 1 && !t.Changed(), t.Workload+": ") + t.SincePrevious)
+}
+
+// OverTimeCaption explains the lines and the dates of a [Timeline].
+func OverTimeCaption(t *overtime.Table) string {
+	text := strings.TrimSpace("Each line has one experiment's own results of " + t.Title() + " " + t.Setup.String())
+	return text + format.If(t.Reference != "", ", with confidence intervals") + ". Dates are in " + format.Zones(t.Rows[0].Started, t.Newest().Started)
+}
+
+// Timeline has a line for each experiment.
+func Timeline(of *overtime.Table, typed storename.Sides) *document.Columns[int] {
+	t := document.ColumnsOf(of.AllRows())
+	t.AddNumbers("date", of.ShortDate)
+	t.AddNumbers("exp", func(i int) string { return format.Integer(of.Rows[i].Experiment) })
+	for _, op := range of.Operations {
+		for _, side := range typed.Stores(of.Sides) {
+			t.AddNumbers(storename.Label(side)+"\n"+overtime.ValueHeading(of.Metric, op), func(i int) string {
+				return estimateCells(of.Metric.Unit, of.Rows[i].Case(of.Setup, op).Value(side))[0]
+			})
+		}
+		for _, rival := range typed.Stores(of.Rivals()) {
+			pair := format.If(len(of.Sides) > 2, " of "+storename.Label(of.Reference)+" or "+storename.Label(rival))
+			t.AddText("lead"+pair+"\nin "+op.Name, func(i int) string { return leadBetween(of.Rows[i].Case(of.Setup, op), of.Reference, rival) })
+		}
+	}
+	t.AddText("changed", func(i int) string { return remarksOn(of.Rows[i]) })
+	return t
+}
+
+func leadBetween(c overtime.Case, side, rival string) string {
+	r := c.Lead(side, rival)
+	if r.Flaw != "" {
+		return r.Flaw.NoLead()
+	}
+	if !r.Known() {
+		return UnknownCell
+	}
+	if r.Value < 1 {
+		r = r.Inverse()
+		side = rival
+	}
+	text := storename.Label(side) + " " + r.Factor()
+	switch {
+	case !r.Bounded():
+		return text + " (too few runs)"
+	case r.Outcome == finding.Equivalent:
+		return "tied"
+	}
+	return text + r.ShortInterval() + format.If(r.Outcome != finding.Differs, ", unclear")
+}
+
+func remarksOn(row overtime.Row) string {
+	return format.JoinNames(
+		format.If(row.Invalid != "", "invalid"),
+		format.If(row.Incomplete, "incomplete"),
+		format.If(row.Failures != "", "failed requests"),
+		row.Marker(),
+	)
+}
+
+// SizingsOverTime has a line for each candidate of each sizing.
+func SizingsOverTime(t *overtime.Table) Table {
+	measure := t.Newest().Candidates
+	name := "value"
+	if len(measure) > 0 {
+		name = cmp.Or(measure[0].Measure, name)
+	}
+	table := Table{Columns: []Column{
+		{"candidate", false}, {"date", true}, {"exp", true}, {"meets", false}, {name, true}, {"headroom", true}, {"failover", true}, {"changed", false},
+	}}
+	for _, side := range t.Sides {
+		label := storename.Label(side)
+		for i, row := range t.Rows {
+			at := slices.IndexFunc(row.Candidates, func(c overtime.Candidate) bool { return c.Side == side })
+			if at < 0 {
+				continue
+			}
+			c := row.Candidates[at]
+			value := strings.TrimSpace(format.If(c.Measure != name, c.Measure) + " " + c.Cells.Value)
+			remarks := remarksOn(row.Of(c.Store))
+			cells := []string{label, t.ShortDate(i), format.Integer(row.Experiment), c.Cells.Meets, value, c.Cells.Headroom, c.Cells.Failover, remarks}
+			table.Rows = append(table.Rows, cells)
+			label = ""
+		}
+	}
+	return table
+}

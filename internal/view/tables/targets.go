@@ -1,0 +1,109 @@
+package tables
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+)
+
+// TargetsCaption describes the table of [Targets].
+const TargetsCaption = "targets, with the worst value of any run"
+
+// Targets returns a row for each series and target, and the reasons for missing values.
+func Targets(results []comparison.TargetResult) (t Table, reasons []string) {
+	several := slices.ContainsFunc(results, func(r comparison.TargetResult) bool { return r.Workload != results[0].Workload })
+	t.Columns = []Column{{"series", false}, {"target", false}, {"result", false}, {"measured", true}, {"in", false}, {"runs met", true}}
+	for _, r := range results {
+		series, result, measured := storename.Label(r.Series), r.Result, "–"
+		if several {
+			series = r.Workload + " " + series
+		}
+		if result != targetcheck.Pass {
+			result = strings.ToUpper(result)
+		}
+		if r.Worst != nil {
+			measured = r.Unit.Format(*r.Worst)
+			if r.Unit == metric.PerSecond {
+				measured += "/s"
+			}
+			if r.AtLeast {
+				measured = answer.AtLeast + measured
+			}
+		}
+		t.Rows = append(t.Rows, []string{series, r.Target, result, measured, r.Where, fmt.Sprintf("%d of %d", r.Met, r.Runs)})
+		if reason := format.Plain(series + ": " + r.Reason); r.Reason != "" && !slices.Contains(reasons, reason) {
+			reasons = append(reasons, reason)
+		}
+	}
+	return t, reasons
+}
+
+// PrintTargets prints the results of absolute targets, if there are any.
+func PrintTargets(w io.Writer, results []comparison.TargetResult) error {
+	if len(results) == 0 {
+		return nil
+	}
+	return WriteText(w, document.Margin{}, TargetsBlock(results))
+}
+
+// TargetsBlock returns the table of some targets, or nil. A narrow terminal omits where each worst value occurred.
+func TargetsBlock(results []comparison.TargetResult) document.Block {
+	if len(results) == 0 {
+		return nil
+	}
+	t, reasons := Targets(results)
+	layouts := document.Layouts{t.whole(), t.withoutColumn("in").whole()}
+	return document.Compact{document.Paragraph(TargetsCaption + ":"), layouts, document.Warnings(reasons...)}
+}
+
+// WithOneVerdict returns the comparison without its verdict, if that is only about targets and the review judges them.
+func WithOneVerdict(c *conclusion.Comparison) *conclusion.Comparison {
+	v := c.Verdict
+	if v == nil || v.Sizing != nil || v.Gate != nil || v.Capacities != nil || v.Status == verdict.Violated ||
+		!condition.ReviewJudges(c.Review, v.Required) {
+		return c
+	}
+	shown := c.Copy()
+	shown.Verdict = nil
+	return shown
+}
+
+// TargetsInReview returns the summaries' findings about targets that the review judges instead.
+func TargetsInReview(c *conclusion.Comparison) (said []string) {
+	for _, l := range c.Workloads {
+		if condition.ReviewJudges(c.Review, l.RequiredTargets()) {
+			said = append(said, l.Summarize().Targets)
+		}
+	}
+	return said
+}
+
+// TargetsInVerdict returns the summaries' findings about targets that the verdict or the review covers. The
+// verdict of a query covers all selected runs, and therefore all summaries.
+func TargetsInVerdict(c *conclusion.Comparison) (said []string) {
+	said = TargetsInReview(c)
+	v := c.Verdict
+	if v == nil || len(v.Findings) == 0 {
+		return said
+	}
+	for _, l := range c.Workloads {
+		own := l.Summarize().Targets
+		same := func(text string) bool { return strings.HasPrefix(own, strings.TrimPrefix(text, l.Ref()+": ")) }
+		if v.Experiment == 0 || slices.ContainsFunc(v.Findings, same) {
+			said = append(said, own)
+		}
+	}
+	return said
+}

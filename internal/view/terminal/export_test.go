@@ -1,0 +1,29 @@
+package terminal
+
+import (
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/view/tables"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// These helpers serve the tests that also import package page.
+var (
+	PrintPlain      = printPlain
+	Contest         = contest
+	DifferenceTable = differenceTable
+)
+
+// PlainRecords returns one run with two operations for each combination of so many stores, nodes and threads.
+func PlainRecords(stores, nodes, threads int) []comparisontest.Record {
+	return plainPlan{stores: stores, nodes: nodes, threads: threads, ops: 2, repeats: 1}.records()
+}
+
+func differenceTable(d *difference.Differences, t difference.Table) tables.Table {
+	own := *d
+	own.Tables = []difference.Table{t}
+	g := NewGrid(Subject{Workload: conclusion.OfWorkload(d.Workload), Sides: &own}, false)
+	g.Detailed = true
+	return g.Named(g.Only(workload.Figure(t.Name))).Table
+}

@@ -1,0 +1,116 @@
+package terminal
+
+import (
+	"io"
+	"slices"
+
+	"github.com/benchctl/benchctl/internal/analysis/historygate"
+	"github.com/benchctl/benchctl/internal/analysis/overtime"
+	"github.com/benchctl/benchctl/internal/analysis/summary"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/answer"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/tables"
+)
+
+// History is the JSON document of a history.
+type History struct {
+	Version int `json:"version"`
+	*historygate.History
+}
+
+// NewHistory returns the document of a history.
+func NewHistory(h *historygate.History) History { return History{DocumentVersion, h} }
+
+// PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
+// without a height gets every item of each list. If More is set, only the first change gets a table.
+func (t Terminal) PrintHistory(w io.Writer, h History) error {
+	limit := tables.ShortList
+	if page, isPage := w.(document.Page); isPage && page.Height() == 0 {
+		limit = slices.Clone
+	}
+	return tables.WriteText(w, h.renamer().Document(h.document(limit, t)), t.shortenedNotice())
+}
+
+// MarkdownHistory is like [Terminal.PrintHistory], in Markdown.
+func (t Terminal) MarkdownHistory(w io.Writer, h History) error {
+	doc := h.renamer().Document(h.document(tables.ShortList, t))
+	if len(h.Series) > 0 { // a job's summary is read in other time zones
+		doc.Add(document.Paragraph("Dates are in " + format.Zones(h.From, h.Until) + "."))
+	}
+	return doc.Write(w, document.Markdown)
+}
+
+// document returns the history. `limit` chooses the items of a list that may be long.
+func (h History) document(limit func([]string) []string, t Terminal) (doc document.Document) {
+	if h.Verdict != nil {
+		v := *h.Verdict
+		v.Regressions = limit(v.Regressions)
+		v.Suspects = limit(v.Suspects)
+		v.Obstacles = limit(v.Obstacles)
+		doc.Add(VerdictWithNotes(&v))
+	}
+	if h.AcceptCommand != "" {
+		doc.Add(document.Paragraph("If the change is intended, replace REASON and run:"), document.Command(h.AcceptCommand))
+	}
+	if h.RetireCommand != "" {
+		doc.Add(document.Paragraph("If the missing series are no longer measured on purpose, replace REASON and run:"), document.Command(h.RetireCommand))
+	}
+	all := h.OverTime.ByFirstChange()
+	if h.OnlySizings() {
+		return append(doc, sizingsDocument(all), optionalList(answer.RankFurtherFindings, "Notes:", h.Notes))
+	}
+	list := ChangeList{h.List(nil), h.History, t.detailed()}
+	doc.Add(document.Paragraph(h.Headline + "."))
+	if h.Violation != "" {
+		doc.Add(document.Warnings(h.Violation + "."))
+	}
+	doc.Add(list.document())
+	if command := list.command(); command != "" && !t.detailed() {
+		doc.Add(optional(answer.RankNextStep, document.Command(command)))
+	}
+	first := h.firstResults()
+	if len(first) > 0 && h.Verdict == nil {
+		doc.Add(first)
+	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
+		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
+	}
+	measured := Without(all, (*overtime.Table).OfSizings)
+	for i := 0; t.detailed() && i < len(measured); i++ {
+		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
+	}
+	doc.Add(
+		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
+		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
+		optionalList(answer.RankFindings, "", append(list.Notes(measured...), Without(h.Notes, among(h.Alerts()))...)),
+		document.Paragraph(list.Footer()),
+		sizingsDocument(all),
+	)
+	if t.Plot != "" && list.Period != "" && h.Verdict == nil {
+		doc.Add(optional(answer.RankNextStep, tables.SuggestionsDocument([]summary.Suggestion{{Text: "To draw it:", Command: t.Plot}})))
+	}
+	return doc
+}
+
+// optionalList returns a list that a page can reduce to its first items.
+func optionalList(rank int, title string, items []string) document.Block {
+	first := optional(rank, document.Facts(tables.ShortList(items)...).Titled(title))
+	return document.Optional{Rank: rank, Full: document.Facts(items...).Titled(title), Short: first}
+}
+
+// Named returns the tables of a list for a page.
+func (y ChangeList) Named() (named []tables.Named) {
+	if all := y.overview(); len(all.Rows) > 0 {
+		named = append(named, tables.Named{Name: "All changes", Table: FlatTable(all.Flat()), Folds: true})
+	}
+	for _, t := range y.tables() {
+		named = append(named, tables.Named{Name: y.Title, Table: FlatTable(t.Flat()), Folds: true})
+	}
+	return named
+}
+
+// OnlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
+func (h History) OnlySizings() bool {
+	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(Without(h.OverTime, (*overtime.Table).OfSizings)) == 0
+}
