@@ -33,15 +33,15 @@ type scenario struct {
 	Unselected []trial
 }
 
-// judge gives the verdict of one command.
-type judge struct {
+// commandJudge gives the verdict of one command.
+type commandJudge struct {
 	name     string
 	absolute bool // it sees only the candidate
 	verdict  func(*testing.T, scenario) *verdict.Verdict
 }
 
 // judges omits bisections, whose search has its laws in internal/app/bisect.
-var judges = []judge{
+var judges = []commandJudge{
 	{"run", false, func(t *testing.T, s scenario) *verdict.Verdict { return s.judgeSides(t, 1, nil) }},
 	{"compare", false, func(t *testing.T, s scenario) *verdict.Verdict { return s.judgeSides(t, 2, nil) }},
 	{"budget", false, func(t *testing.T, s scenario) *verdict.Verdict { return s.judgeSides(t, 1, budgetPlan(t)) }},

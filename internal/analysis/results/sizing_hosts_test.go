@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	judgepkg "github.com/benchctl/benchctl/internal/analysis/judge"
+	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -73,7 +73,7 @@ func TestSizingFromAfarNamesTheRoundTrip(t *testing.T) {
 		l := c.Workloads[0]
 		check(t, l.JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))
 		for _, f := range drawSlidesOf(t, l, plot.OfSizing()[:2]) {
-			expectFacts(t, f.Warnings, "80.0 ms", judgepkg.RemedyForDistance)
+			expectFacts(t, f.Warnings, "80.0 ms", judge.RemedyForDistance)
 			expectFacts(t, f.Conditions, "3 hosts", "Intel Xeon Platinum 8375C, 4 cores, 32 GiB", "1.40 ms", "310 µs", "AMD EPYC 7R13, 8 cores", "80.0 ms")
 		}
 	}
@@ -102,5 +102,5 @@ func TestSizingDoesNotPoolAResizedHost(t *testing.T) {
 	if v.Status != verdict.NotJudged {
 		t.Errorf("the verdict is %q", v.Lines())
 	}
-	expectFacts(t, v.Doubts(), judgepkg.ChangedHosts().Reason)
+	expectFacts(t, v.Doubts(), judge.ChangedHosts().Reason)
 }

@@ -39,7 +39,7 @@ func TestVerdictsOnPlantedDefects(t *testing.T) {
 		{"the same losses on both sides", "budget", third, "No regression found"},
 		{"a quarter of the runs is slow", "budget", healthy("throughput", 10, 24).with(6, func(tr *trial) { tr.Slowdown *= 10 }).spread(), "Inconclusive"},
 	} {
-		j := judges[slices.IndexFunc(judges, func(j judge) bool { return j.name == c.judge })]
+		j := judges[slices.IndexFunc(judges, func(j commandJudge) bool { return j.name == c.judge })]
 		v := j.verdict(t, c.scenario)
 		if !strings.HasPrefix(v.Headline, c.headline) {
 			t.Errorf("%s: got %q, want %q", c.name, v, c.headline)
@@ -105,7 +105,7 @@ func TestCapacityDoesNotBlameTheStoreForTheGenerator(t *testing.T) {
 func TestHealthyGatesExitWithZero(t *testing.T) {
 	testenv.Slow(t)
 	testenv.WithoutRace(t)
-	for _, j := range slices.DeleteFunc(slices.Clone(judges), func(j judge) bool { return j.absolute }) {
+	for _, j := range slices.DeleteFunc(slices.Clone(judges), func(j commandJudge) bool { return j.absolute }) {
 		t.Run(j.name, func(t *testing.T) {
 			random, n, refused, passed := rand.New(rand.NewPCG(5, 4)), trials(100, 1000), 0, 0
 			draw := func(repeats int) (all []trial) {

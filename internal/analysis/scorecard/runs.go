@@ -24,7 +24,7 @@ type Run struct {
 	Compared    bool // the run has results that are compared
 	OwnReadMode bool // the read mode belongs to the workload, and does not describe a column
 
-	Column int // set by [NewColumns]; -1 if the run belongs to no column
+	Column int // set by [newColumns]; -1 if the run belongs to no column
 }
 
 var _ storename.ShownRun = (*Run)(nil)

@@ -135,7 +135,7 @@ func (b *scoring) newLoad(l *comparison.Workload, summary *summary.Summary) *sco
 		attempts: b.columns.split(b.convertRuns(l.SelectedRuns)),
 	}
 	for _, s := range l.Series {
-		if len(s.Rows) > 0 && chosen.setting.Includes(s.Rows[0].Run) {
+		if len(s.Rows) > 0 && chosen.setting.includes(s.Rows[0].Run) {
 			chosen.series[b.runs[s.Rows[0].Run].Column] = s
 		}
 	}

@@ -17,8 +17,8 @@ type Setting struct {
 	keys, values []string
 }
 
-// Includes reports whether a result was measured at the setting.
-func (s Setting) Includes(r selection.Row) bool {
+// includes reports whether a result was measured at the setting.
+func (s Setting) includes(r selection.Row) bool {
 	return slices.EqualFunc(s.keys, s.values, func(key, value string) bool { return r.Value(key) == value })
 }
 

@@ -13,11 +13,11 @@ import (
 )
 
 // keepsUp tolerates as many operations that never started as a target tolerates failed ones.
-var keepsUp = MustParseTarget(fmt.Sprintf("achieved>=%g%%", 100*(1-judge.ToleratedFailures)))
+var keepsUp = mustParseTarget(fmt.Sprintf("achieved>=%g%%", 100*(1-judge.ToleratedFailures)))
 
-// JudgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
+// judgeBacklog withdraws the pass of a step whose operations piled up. Its targets cover only the
 // operations that started, and need not limit latency at all.
-func JudgeBacklog(r *targetcheck.Run, run *CapacityRun) {
+func judgeBacklog(r *targetcheck.Run, run *CapacityRun) {
 	for _, w := range r.WarningDetails {
 		clients := slices.DeleteFunc(slices.Clone(r.Clients), func(c target.Clients) bool { return c.Phase != w.Phase })
 		if w.Code != warning.RateNotReached.Code || len(clients) == 0 {

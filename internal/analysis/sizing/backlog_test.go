@@ -21,7 +21,7 @@ func TestABacklogThatTheDistanceExplains(t *testing.T) {
 		targettest.Place(r, "local a b c", distance, nil)
 		r.WarningDetails = []record.Warning{warning.RateNotReached.New(warning.Phase("p"), warning.Fraction(0.06))}
 		run := CapacityRun{Result: StepPass}
-		JudgeBacklog(r, &run)
+		judgeBacklog(r, &run)
 		if run.Result != want {
 			t.Errorf("at %v: got %s (%s), want %s", distance, run.Result, run.Cause, want)
 		}

@@ -80,8 +80,8 @@ type CapacityRun struct {
 	Values map[string]float64 `json:"values,omitempty"`
 	Missed []string           `json:"missed,omitempty"` // the names of the measures that missed their targets
 
-	Position         int    `json:"-"`
-	GeneratorLimited bool   `json:"-"`
+	position         int
+	generatorLimited bool
 	Advice           string `json:"-"` // how to get a verdict, if a target was not judged for any reason
 	SharedCores      bool   `json:"-"` // saturated shared cores kept a target from being judged
 	remedy           string // if the test bed kept a target from being judged
@@ -110,8 +110,8 @@ func (s CapacityStep) count(result StepResult) (n int) {
 	return n
 }
 
-// Outcome derives the result of the step from its runs.
-func (s CapacityStep) Outcome() StepResult {
+// result derives the result of the step from its runs.
+func (s CapacityStep) result() StepResult {
 	switch {
 	case len(s.Runs) == 0:
 		return StepNotRun
@@ -128,8 +128,8 @@ func (s CapacityStep) inSearch() search.CapacityStep {
 	step := search.CapacityStep{Pending: slices.Clone(s.Positions), Stopped: s.Stopped != ""}
 	for _, r := range s.Runs {
 		step.Runs = append(step.Runs, targetcheck.StatusOf(string(r.Result)))
-		step.Pending = slices.DeleteFunc(step.Pending, func(position int) bool { return position == r.Position })
-		step.GeneratorLimited = step.GeneratorLimited || r.GeneratorLimited
+		step.Pending = slices.DeleteFunc(step.Pending, func(position int) bool { return position == r.position })
+		step.GeneratorLimited = step.GeneratorLimited || r.generatorLimited
 	}
 	return step
 }
@@ -207,7 +207,7 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 				case r.State == record.Complete || r.State == record.Failed:
 					first = cmp.Or(first, r)
 					r.FirstStep = first
-					judged, err := search.Judge(ctx, from, r, c.Definitions[r.WorkloadSHA256], given)
+					judged, err := search.judge(ctx, from, r, c.Definitions[r.WorkloadSHA256], given)
 					if err != nil {
 						return err
 					}
@@ -216,19 +216,19 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 					step.Stopped = cmp.Or(step.Stopped, r.Warned(warning.StepStopped.Code).Strings["detail"])
 				}
 			}
-			step.Result = step.Outcome()
+			step.Result = step.result()
 		}
 		if first != nil && first.DataInMemory() {
 			search.Where += ", with data in memory"
 		}
-		search.Describe(omitted)
+		search.describe(omitted)
 	}
 	return nil
 }
 
-// Judge judges one run by its own targets and by those of `given` that apply to its workload.
-func (c *Capacity) Judge(ctx context.Context, from targetcheck.Source, r *targetcheck.Run, d *workload.Definition, given []target.Target) (CapacityRun, error) {
-	run := CapacityRun{ID: r.ID, Values: map[string]float64{}, Position: r.Position}
+// judge judges one run by its own targets and by those of `given` that apply to its workload.
+func (c *Capacity) judge(ctx context.Context, from targetcheck.Source, r *targetcheck.Run, d *workload.Definition, given []target.Target) (CapacityRun, error) {
+	run := CapacityRun{ID: r.ID, Values: map[string]float64{}, position: r.Position}
 	var primary []workload.Figure
 	if d != nil {
 		primary = d.Answers().Figures
@@ -268,16 +268,16 @@ func (c *Capacity) Judge(ctx context.Context, from targetcheck.Source, r *target
 	if err := readEvidence(ctx, r, from); err != nil {
 		return run, err
 	}
-	run.GeneratorLimited = r.Warned(warning.GeneratorLimit.Code).Code != ""
+	run.generatorLimited = r.Warned(warning.GeneratorLimit.Code).Code != ""
 	run.Advice = cmp.Or(r.SettingLimit().Remedy, run.Advice)
 	c.addUntargeted(&run, r, primary, targets)
-	run.Result, run.Cause = JudgeStep(r, missed, unjudged, len(targets))
+	run.Result, run.Cause = stepResult(r, missed, unjudged, len(targets))
 	return run, nil
 }
 
-// JudgeStep returns the result of a run, and its cause. `missed` and `unjudged` describe the
+// stepResult returns the result of a run, and its cause. `missed` and `unjudged` describe the
 // targets that did not pass.
-func JudgeStep(r *targetcheck.Run, missed, unjudged []string, targets int) (StepResult, string) {
+func stepResult(r *targetcheck.Run, missed, unjudged []string, targets int) (StepResult, string) {
 	e := judge.Evidence{Absolute: true, Position: judge.Within}
 	limit := r.Warned(warning.GeneratorLimit.Code)
 	harmless := r.Tails != nil && judge.OnlySlows(limit) // see sizingStep.disturbance

@@ -23,9 +23,9 @@ func plantedSearch(steps string) *Capacity {
 		s := CapacityStep{Size: float64(int(100) << i), Positions: []int{2 * i, 2*i + 1}}
 		for repeat, letter := range strings.Trim(runs, "-") {
 			result := map[rune]StepResult{'p': StepPass, 'f': StepFail, 'u': StepNotJudged, 'g': StepNotJudged}[letter]
-			s.Runs = append(s.Runs, CapacityRun{Result: result, Cause: "CAUSE", Values: map[string]float64{}, Position: 2*i + repeat, GeneratorLimited: letter == 'g'})
+			s.Runs = append(s.Runs, CapacityRun{Result: result, Cause: "CAUSE", Values: map[string]float64{}, position: 2*i + repeat, generatorLimited: letter == 'g'})
 		}
-		s.Result = s.Outcome()
+		s.Result = s.result()
 		c.Steps = append(c.Steps, s)
 	}
 	return c
@@ -47,7 +47,7 @@ func TestGrowthIsStatedOnlyIfItIsClear(t *testing.T) {
 		for i, s := range c.seconds {
 			search.Steps[i].Size, search.Steps[i].Runs[0].Values[m.Name] = float64(int(128<<20)<<i), s*float64(time.Second)
 		}
-		text := search.DescribeGrowth(m)[0]
+		text := search.describeGrowth(m)[0]
 		if strings.Contains(text, "grows") != (c.growth != "") || !strings.Contains(text, c.growth) {
 			t.Errorf("%v: %q, want the growth %q", c.seconds, text, c.growth)
 		}
@@ -70,7 +70,7 @@ func TestFailedRunFailsItsStepOnlyWithEvidence(t *testing.T) {
 		compared := c.account.Run
 		compared.Error = "" // as in an archive
 		r := targetcheck.Run{Run: &comparison.Run{Run: &compared, Setup: &driver.Setup{}}, Account: &c.account}
-		if got, cause := JudgeStep(&r, nil, nil, 1); got != c.want || cause != "cause" {
+		if got, cause := stepResult(&r, nil, nil, 1); got != c.want || cause != "cause" {
 			t.Errorf("%s: %s (%s), want %s", name, got, cause, c.want)
 		}
 	}
@@ -83,7 +83,7 @@ func TestSentenceQuotesTheWorstRun(t *testing.T) {
 		r := &search.Steps[1].Runs[i]
 		r.Cause, r.Missed, r.Values["p99"] = cause, []string{"p99"}, float64(i+1)
 	}
-	if search.Describe(nil); !strings.Contains(search.Sentence, "WORSE") {
+	if search.describe(nil); !strings.Contains(search.Sentence, "WORSE") {
 		t.Error(search.Sentence)
 	}
 }
@@ -117,7 +117,7 @@ func TestOwnSettingsDoNotFailAStep(t *testing.T) {
 				r.WarningDetails = []record.Warning{warning.NodeExited.New(warning.Node("node-1"), warning.Detail(c.message))}
 			}
 			c.change(r)
-			got, cause := JudgeStep(r, nil, nil, 1)
+			got, cause := stepResult(r, nil, nil, 1)
 			if got != c.want || cause == "" {
 				t.Errorf("%s in a %s run: %s (%q), want %s", name, state, got, cause, c.want)
 			}
@@ -136,7 +136,7 @@ func TestAFullDataDirectoryIsNotTheStoresFailure(t *testing.T) {
 		if _, blamed := fatalPhase(r, []record.Phase{{Name: "load"}}); blamed == full {
 			t.Errorf("full %t: a sizing blames the store: %t", full, blamed)
 		}
-		if result, cause := JudgeStep(r, nil, nil, 1); (result == StepNotJudged) != full {
+		if result, cause := stepResult(r, nil, nil, 1); (result == StepNotJudged) != full {
 			t.Errorf("full %t: a step's result is %s: %s", full, result, cause)
 		}
 	}

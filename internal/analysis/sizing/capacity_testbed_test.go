@@ -120,12 +120,12 @@ func TestTargetsThatTheTestBedMissed(t *testing.T) {
 			}
 
 			search := plantedSearch("pp -")
-			step, err := search.Judge(t.Context(), nil, c.run, nil, []target.Target{parsed})
+			step, err := search.judge(t.Context(), nil, c.run, nil, []target.Target{parsed})
 			if err != nil || string(step.Result) != want {
 				t.Fatalf("as a step: got %+v, %v; want %s", step, err, want)
 			}
 			search.Steps[1].Runs = []CapacityRun{step}
-			search.Describe(nil)
+			search.describe(nil)
 			if search.Carries == nil || !strings.Contains(strings.Join(search.Details, " "), remedy) {
 				t.Errorf("the search lacks its result or the remedy: %s %q", search.Sentence, search.Details)
 			}

@@ -98,8 +98,8 @@ func otherMisses(n int) string {
 	return fmt.Sprintf(", and %d other targets are missed", n)
 }
 
-// Describe sets the conclusion of a search whose steps are judged.
-func (c *Capacity) Describe(omitted []record.Warning) {
+// describe sets the conclusion of a search whose steps are judged.
+func (c *Capacity) describe(omitted []record.Warning) {
 	best := c.Search().Best()
 	c.Sentence = fmt.Sprintf("%s, %s passed no step", c.Where, storename.Label(c.Name()))
 	if c.Steps[0].count(StepFail) == 0 {
@@ -133,7 +133,7 @@ func (c *Capacity) Describe(omitted []record.Warning) {
 	}
 	for _, m := range c.Measures {
 		if metric.Of(m.Metric).Scope == metric.Fault {
-			c.Details = append(c.Details, c.DescribeGrowth(m)...)
+			c.Details = append(c.Details, c.describeGrowth(m)...)
 		}
 	}
 	for _, w := range omitted {
@@ -185,9 +185,9 @@ func (c *Capacity) quotedRun(s CapacityStep, result StepResult) CapacityRun {
 	}))]
 }
 
-// DescribeGrowth returns a sentence about a measure's value at the largest step that has one,
+// describeGrowth returns a sentence about a measure's value at the largest step that has one,
 // and about its growth up to there. The growth is fitted to all runs.
-func (c *Capacity) DescribeGrowth(m CapacityMeasure) []string {
+func (c *Capacity) describeGrowth(m CapacityMeasure) []string {
 	var sizes, values, worst []float64
 	for _, s := range c.Steps {
 		for _, r := range s.Runs {

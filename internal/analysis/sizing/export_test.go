@@ -3,6 +3,6 @@ package sizing
 // DescribedSearch returns a [plantedSearch] with its sentences, for the tests that also import package verdict.
 func DescribedSearch(steps string) *Capacity {
 	c := plantedSearch(steps)
-	c.Describe(nil)
+	c.describe(nil)
 	return c
 }

@@ -187,7 +187,7 @@ func (c *Candidate) unjudgedFailures() []targetcheck.LeaderFailure {
 
 // failoverResult passes only if every failure to which a target applies has met it.
 func (c *Candidate) failoverResult() StepResult {
-	result := CapacityStep{Runs: c.Failover}.Outcome()
+	result := CapacityStep{Runs: c.Failover}.result()
 	if result == StepPass && len(c.unjudgedFailures()) > 0 {
 		return StepNotJudged
 	}

@@ -168,7 +168,7 @@ func (c *Candidate) conclude(measures []CapacityMeasure) {
 			step.Cause = step.pooled.Cause
 			step.Slow = step.pooled.slow
 		}
-		step.Result = step.Outcome()
+		step.Result = step.result()
 	}
 	c.Result = c.Stated().Result
 	failover := c.failoverResult()

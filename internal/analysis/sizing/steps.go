@@ -88,10 +88,10 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	}
 	measures := j.measures
 	if len(targets) == 0 && !s.role.Failover { // all targets are about the failover
-		targets = []target.Target{MustParseTarget("error-rate<=1%")}
+		targets = []target.Target{mustParseTarget("error-rate<=1%")}
 		measures = &Capacity{}
 	}
-	run, err := measures.Judge(ctx, j.from, s.Run, nil, targets)
+	run, err := measures.judge(ctx, j.from, s.Run, nil, targets)
 	if err != nil {
 		return err
 	}
@@ -106,7 +106,7 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 		return err
 	}
 	if run.Result == StepPass {
-		JudgeBacklog(s.Run, &run)
+		judgeBacklog(s.Run, &run)
 	}
 	run.SharedCores = run.Result == StepNotJudged && run.remedy != "" && !run.tooFar() && slices.ContainsFunc(s.Clients, func(c target.Clients) bool {
 		return s.SharedCoresLimit(c.Phase).Reason != ""
@@ -133,17 +133,17 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 }
 
 // unlimitedLatency yields the value of [untargetedLatency].
-var unlimitedLatency = MustParseTarget(untargetedLatency.Name + "<1h")
+var unlimitedLatency = mustParseTarget(untargetedLatency.Name + "<1h")
 
 // noteLatency adds the value of [untargetedLatency] to a step, without changing its result.
 func noteLatency(ctx context.Context, r *targetcheck.Run, from targetcheck.Source, run *CapacityRun) error {
-	measured, err := (&Capacity{}).Judge(ctx, from, r, nil, []target.Target{unlimitedLatency})
+	measured, err := (&Capacity{}).judge(ctx, from, r, nil, []target.Target{unlimitedLatency})
 	maps.Copy(run.Values, measured.Values)
 	return err
 }
 
-// MustParseTarget parses a target that is fixed in the code, and panics if it is malformed.
-func MustParseTarget(text string) target.Target {
+// mustParseTarget parses a target that is fixed in the code, and panics if it is malformed.
+func mustParseTarget(text string) target.Target {
 	t, err := target.Parse(text)
 	if err != nil {
 		panic(err)

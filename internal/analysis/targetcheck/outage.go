@@ -1,8 +1,6 @@
 package targetcheck
 
-import (
-	"time"
-)
+import "time"
 
 // This file has the types that describe a leader's failure. Package sizing fills most of them.
 

@@ -21,7 +21,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-func Nanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }
+func formatNanoseconds(ns float64) string { return metric.Nanoseconds.Format(ns) }
 
 // method describes how the results were measured.
 func (r Review) method() []string {
@@ -88,7 +88,7 @@ func describeDurations(l *conclusion.Workload) string {
 	}
 	for _, phase := range l.Phases {
 		if seconds[phase] != nil {
-			phases = append(phases, fmt.Sprintf("%s %s", phase, Nanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
+			phases = append(phases, fmt.Sprintf("%s %s", phase, formatNanoseconds(stats.Summarize(seconds[phase]).Value*1e9)))
 		}
 	}
 	if phases == nil {

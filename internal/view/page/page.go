@@ -95,7 +95,7 @@ func (p Page) Opening() []Section {
 	for i, s := range p.Sections[:min(len(p.Sections), 2)] {
 		if s.Conclusion != nil {
 			return p.Sections[:i+1]
-		} else if s.ID != VerdictID {
+		} else if s.ID != verdictID {
 			break
 		}
 	}

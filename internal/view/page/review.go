@@ -52,7 +52,7 @@ func (r Review) addReview(page *Page) {
 	for _, s := range page.Sections {
 		s.opens = false
 		switch {
-		case s.ID == VerdictID && terminal.LeadsReview(r.Verdict, r.Review):
+		case s.ID == verdictID && terminal.LeadsReview(r.Verdict, r.Review):
 			s.opens = true
 			first = append(first, s)
 			continue

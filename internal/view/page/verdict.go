@@ -8,12 +8,12 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
-const VerdictID = "verdict"
+const verdictID = "verdict"
 
 // VerdictSection returns the section with which a page opens if thresholds or targets apply.
 func VerdictSection(v *verdict.Verdict) Section {
 	title, _ := terminal.TitleAndLines(v)
-	s := Section{ID: VerdictID, Title: title, verdict: terminal.PanelOf(v)}
+	s := Section{ID: verdictID, Title: title, verdict: terminal.PanelOf(v)}
 	if len(v.Notes) > 0 {
 		s.Groups = []tables.Group{{Name: "Notes", Notes: v.Notes}}
 	}

@@ -9,7 +9,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -32,27 +32,27 @@ var loads = map[string]string{
 
 // recordsOf returns six runs of a workload for each of two stores and three rates. `ops`
 // is the operation count of each run.
-func recordsOf(load string, rate float64, ops int64, of ...string) []record {
-	var out []record
+func recordsOf(load string, rate float64, ops int64, of ...string) []testRecord {
+	var out []testRecord
 	for s, store := range []string{"etcd", "zookeeper"} {
 		for value := range 3 {
 			for repeat := range 6 {
 				for o, op := range of {
 					spread := 1 + 0.02*float64(repeat-3)
 					latency := time.Duration(float64(time.Millisecond) * float64(1+s+o) * float64(1+value*value) * spread)
-					r := record{
+					r := testRecord{
 						Run: int64(100*s + 10*value + repeat + 1), Started: time.Date(2026, 1, 2+repeat, 0, 0, 0, 0, time.UTC),
 						Store: store, Nodes: 3, Threads: 10, Workload: "load", Definition: loads[load], Params: map[string]string{"rate": fmt.Sprint(500 * (value + 1))},
 						Reads: "linearizable", Durability: "fsync", Connections: 1, Phase: "load", Op: op, Ops: ops, Throughput: rate * float64(value+1) / float64(len(of)),
 						P50: latency, P90: 2 * latency, P99: 5 * latency, P999: 20 * latency, Max: 100 * latency,
 					}
 					if rate > 0 {
-						r.Offered = recordpkg.Offered{Rate: rate * float64(value+1)}
+						r.Offered = record.Offered{Rate: rate * float64(value+1)}
 					}
 					if load == "search" {
-						r.Offered.Bound = recordpkg.BoundKept
+						r.Offered.Bound = record.BoundKept
 						if value == 1 {
-							r.Offered.Bound = recordpkg.BoundBroken
+							r.Offered.Bound = record.BoundBroken
 						}
 					}
 					out = append(out, r)
@@ -124,7 +124,7 @@ func TestFailedRateSearchIsNotPlotted(t *testing.T) {
 
 // A chart must list the metrics that it omits because of too few samples.
 func TestMissingMetricsAreListedInCaption(t *testing.T) {
-	rare := func(load string, ops int64, of ...string) []record {
+	rare := func(load string, ops int64, of ...string) []testRecord {
 		records := recordsOf(load, 500, 2000, of...)
 		for i, r := range records {
 			if r.Op == of[0] {
@@ -136,7 +136,7 @@ func TestMissingMetricsAreListedInCaption(t *testing.T) {
 	failed := recordsOf("open", 500, 0, "set")
 	cases := map[string]struct {
 		kind    string
-		records []record
+		records []testRecord
 		panels  int
 		missing []string
 	}{
@@ -182,10 +182,10 @@ func TestTheFooterStatesHowLatencyIsMeasured(t *testing.T) {
 	const request, due = "from request to reply", "from intended start to reply"
 	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
 	cases := map[string]struct {
-		load string
-		rate float64
-		ops  []string
-		want string
+		syntheticLoad string
+		rate          float64
+		ops           []string
+		want          string
 	}{
 		"closed loop":            {"closed", 0, []string{"get", "set"}, request},
 		"open loop":              {"open", 500, []string{"get", "set"}, due},
@@ -197,11 +197,11 @@ func TestTheFooterStatesHowLatencyIsMeasured(t *testing.T) {
 		"expiry of some":         {"expiry", 0, []string{"expire", "open-session"}, request + ", for expire " + gone},
 	}
 	for name, c := range cases {
-		l := comparisontest.Workload(t, recordsOf(c.load, c.rate, 2000, c.ops...))
+		l := comparisontest.Workload(t, recordsOf(c.syntheticLoad, c.rate, 2000, c.ops...))
 		if got := measuredFrom(l, l.Parts); got != c.want {
 			t.Errorf("%s: %q, want %q", name, got, c.want)
 		}
-		f := figureOf(t, "latency", recordsOf(c.load, c.rate, 2000, c.ops...))
+		f := figureOf(t, "latency", recordsOf(c.syntheticLoad, c.rate, 2000, c.ops...))
 		if strings.Contains(methodOf(f), c.want+".") == (c.want == request) {
 			t.Errorf("%s: %q", name, f.SlideFooter)
 		}

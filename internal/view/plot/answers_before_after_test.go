@@ -10,10 +10,10 @@ import (
 )
 
 // changedEtcd returns six runs before and after a change, which multiplies the throughput by a factor.
-func changedEtcd(factor float64, change func(*record)) (all []record) {
+func changedEtcd(factor float64, change func(*testRecord)) (all []testRecord) {
 	for i := range 12 {
 		for _, op := range []string{"put", "get"} {
-			r := record{Run: int64(i + 1), Experiment: int64(i/6 + 1), Repeat: i % 6, Store: "etcd", StoreVersion: "etcd 3.6.4", Nodes: 1, Threads: 10}
+			r := testRecord{Run: int64(i + 1), Experiment: int64(i/6 + 1), Repeat: i % 6, Store: "etcd", StoreVersion: "etcd 3.6.4", Nodes: 1, Threads: 10}
 			r.Phase = "mix"
 			r.Op = op
 			r.Ops = 10_000
@@ -31,18 +31,18 @@ func changedEtcd(factor float64, change func(*record)) (all []record) {
 }
 
 func TestBeforeAndAfter(t *testing.T) {
-	option := func(r *record) { r.Options = map[string]string{"flag.batch": "1"} }
+	option := func(r *testRecord) { r.Options = map[string]string{"flag.batch": "1"} }
 	for name, c := range map[string]struct {
-		records                 []record
+		records                 []testRecord
 		title, subtitle, change string
 	}{
 		"an option": {changedEtcd(0.5, option), "With batch=1, etcd served 50 % fewer requests", "flag.batch went from its default to 1", "−50 % ("},
 		"a downgrade, whose name sorts first": {
-			changedEtcd(1.5, func(r *record) { r.StoreVersion = "etcd 3.5.17" }),
+			changedEtcd(1.5, func(r *testRecord) { r.StoreVersion = "etcd 3.5.17" }),
 			"With version 3.5.17, etcd served 50 % more requests", "etcd went from 3.6.4 to 3.5.17", "+50 % (",
 		},
 		"only the p99": {
-			changedEtcd(1, func(r *record) {
+			changedEtcd(1, func(r *testRecord) {
 				option(r)
 				r.P99 *= 2
 			}),
@@ -50,7 +50,7 @@ func TestBeforeAndAfter(t *testing.T) {
 		},
 		"no effect": {changedEtcd(1, option), "What changed for etcd with batch=1?", "flag.batch", "0.0 % ("},
 		"an option that turns off the fsync": {
-			changedEtcd(2, func(r *record) {
+			changedEtcd(2, func(r *testRecord) {
 				option(r)
 				r.Durability = "memory"
 			}),
@@ -78,7 +78,7 @@ func TestBeforeAndAfter(t *testing.T) {
 }
 
 func TestVariantsStateADifferenceThatSeparatesNoSeries(t *testing.T) {
-	f := mustMake(t, "throughput", changedEtcd(2, func(r *record) {
+	f := mustMake(t, "throughput", changedEtcd(2, func(r *testRecord) {
 		r.Labels = map[string]string{"config": "after"}
 		r.Durability = "memory"
 	}), Options{})
@@ -95,9 +95,9 @@ func TestFooterHasTheVersionOfTheWorkload(t *testing.T) {
 }
 
 // upgradedEtcd returns a setup for each factor, with 1, 2, 3 and more threads.
-func upgradedEtcd(factors ...float64) (all []record) {
+func upgradedEtcd(factors ...float64) (all []testRecord) {
 	for i, factor := range factors {
-		for _, r := range changedEtcd(factor, func(r *record) { r.StoreVersion = "etcd 3.7" }) {
+		for _, r := range changedEtcd(factor, func(r *testRecord) { r.StoreVersion = "etcd 3.7" }) {
 			r.Run = 100*r.Run + int64(i)
 			r.Threads = i + 1
 			all = append(all, r)
@@ -131,7 +131,7 @@ func TestBeforeAndAfterInSeveralSetups(t *testing.T) {
 }
 
 func TestBeforeAndAfterNamesTheOnlySetupThatItCompares(t *testing.T) {
-	lacking := slices.DeleteFunc(upgradedEtcd(0.5, 1.5), func(r record) bool { return r.Threads == 1 && r.Experiment == 2 })
+	lacking := slices.DeleteFunc(upgradedEtcd(0.5, 1.5), func(r testRecord) bool { return r.Threads == 1 && r.Experiment == 2 })
 	for i := range lacking {
 		lacking[i].Experiment = 1
 	}
@@ -146,12 +146,12 @@ func TestBeforeAndAfterNamesTheOnlySetupThatItCompares(t *testing.T) {
 }
 
 func TestOnlyALabelDiffersOnlyOnDeployedServers(t *testing.T) {
-	for name, place := range map[string]func(*record){
-		"deployed": func(*record) {},
-		"existing": func(r *record) { r.Endpoints = []string{"127.0.0.1:1"} },
-		"imported": func(r *record) { r.Imported = true },
+	for name, place := range map[string]func(*testRecord){
+		"deployed": func(*testRecord) {},
+		"existing": func(r *testRecord) { r.Endpoints = []string{"127.0.0.1:1"} },
+		"imported": func(r *testRecord) { r.Imported = true },
 	} {
-		records := changedEtcd(2, func(r *record) { r.Labels = map[string]string{"build": "new"} })
+		records := changedEtcd(2, func(r *testRecord) { r.Labels = map[string]string{"build": "new"} })
 		for i := range records {
 			place(&records[i])
 		}

@@ -8,19 +8,19 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	loadpkg "github.com/benchctl/benchctl/internal/model/load"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // ownRuns returns a run of etcd and one of ZooKeeper in a workload with the parameter n and one phase.
-func ownRuns(phase, answers string, ops ...string) (records []record) {
+func ownRuns(phase, answers string, ops ...string) (records []testRecord) {
 	definition := "{name: own, version: 1, params: {n: {default: 7, help: h}}, keys: {space: shared, count: $n}, values: {size: 8}, " +
 		"phases: [{name: fill, warmup: true, mix: {create: 1}, fill: true}, {name: load, for: 9s, " + phase + "}]" + answers + "}"
 	for i, store := range []string{"etcd", "zookeeper"} {
 		for _, op := range ops {
-			records = append(records, record{
+			records = append(records, testRecord{
 				Run: int64(i + 1), Store: store, Nodes: 3, Threads: 2, Workload: "own", Definition: definition, Params: map[string]string{"n": "7"},
 				Phase: "load", Op: op, Ops: 5000, Throughput: 100, P50: time.Millisecond, P99: time.Second, Max: time.Second,
 			})
@@ -29,7 +29,7 @@ func ownRuns(phase, answers string, ops ...string) (records []record) {
 	return records
 }
 
-func briefAnswers(t *testing.T, records []record) chart.Figure {
+func briefAnswers(t *testing.T, records []testRecord) chart.Figure {
 	t.Helper()
 	kind, _ := Find("answers")
 	f, err := kind.Make(comparisontest.Workload(t, records), Options{Brief: true})
@@ -78,10 +78,10 @@ func TestABarSaysIfItIsATimeoutOrNeverEnded(t *testing.T) {
 	for _, outage := range []time.Duration{time.Second, timeout} {
 		records := ownRuns("mix: {set: 1}", "", "set")
 		for i, end := range []*time.Duration{&outage, nil} {
-			recovery := &recordpkg.Recovery{Outage: outage, FirstAck: end, Recovered: end, RateBefore: 100}
-			records[i].Faults = []recordpkg.Fault{{Phase: "load", Action: "kill", Target: "leader", Recovery: recovery}}
+			recovery := &record.Recovery{Outage: outage, FirstAck: end, Recovered: end, RateBefore: 100}
+			records[i].Faults = []record.Fault{{Phase: "load", Action: "kill", Target: "leader", Recovery: recovery}}
 			records[i].Timeout = timeout
-			records[i].Failures = []recordpkg.Failure{{Status: "timeout", Count: 1}}
+			records[i].Failures = []record.Failure{{Status: "timeout", Count: 1}}
 		}
 		for _, p := range briefAnswers(t, records).Panels[:2] {
 			bars := p.Marks[0].(chart.Bars)
@@ -114,12 +114,12 @@ func TestHeadingsCountWatchersAndLocks(t *testing.T) {
 }
 
 func TestEveryFaultHasWords(t *testing.T) {
-	for _, needs := range loadpkg.Actions {
+	for _, needs := range load.Actions {
 		if actionPhrases[needs.Action] == "" {
 			t.Errorf("the action %s has none", needs.Action)
 		}
 	}
-	for _, target := range loadpkg.Targets {
+	for _, target := range load.Targets {
 		if targetPhrases[target] == "" {
 			t.Errorf("the target %s has none", target)
 		}

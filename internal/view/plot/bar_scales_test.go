@@ -45,11 +45,11 @@ func TestLawBarsOfOneScaleAreProportional(t *testing.T) {
 		random := rand.New(rand.NewPCG(uint64(seed), 1))
 		stores := threeStores[:1+seed%3]
 		farApart := seed == 7
-		var all []record
+		var all []testRecord
 		var values []float64
 		for phase := range 2 + seed {
 			for i, store := range stores {
-				r := record{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 8, Phase: fmt.Sprint("p", phase), Op: "set", Ops: 9000}
+				r := testRecord{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 8, Phase: fmt.Sprint("p", phase), Op: "set", Ops: 9000}
 				r.Throughput = 10_000 + 30_000*random.Float64()
 				if farApart && phase == 0 {
 					r.Throughput /= 100

@@ -7,18 +7,18 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // pairedMatrix returns paired rounds of two stores and four sizes. ZooKeeper is twice as fast, unless `change` says otherwise.
-func pairedMatrix(change func(*record)) (all []record) {
+func pairedMatrix(change func(*testRecord)) (all []testRecord) {
 	for round := range 6 {
 		for _, size := range [][2]int{{1, 1}, {1, 16}, {3, 1}, {3, 16}} {
 			for i, store := range []string{"etcd", "zookeeper"} {
-				r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: size[0], Threads: size[1]}
+				r := testRecord{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: size[0], Threads: size[1]}
 				r.Op = "set"
 				r.Ops = 9000
 				r.Throughput = float64(1000*(1+i) + round*i)
@@ -31,9 +31,9 @@ func pairedMatrix(change func(*record)) (all []record) {
 	return all
 }
 
-func warn(r *record, w recordpkg.Warning) {
+func warn(r *testRecord, w record.Warning) {
 	r.Warnings = []string{w.Text}
-	r.WarningDetails = []recordpkg.Warning{w}
+	r.WarningDetails = []record.Warning{w}
 }
 
 // redText returns the warnings of a figure as they are drawn.
@@ -46,7 +46,7 @@ func redText(f chart.Figure) (text string) {
 
 func TestAChartSaysThatPairedValuesAreInvalid(t *testing.T) {
 	for load, invalid := range map[float64]bool{0.2: false, 0.8: true} {
-		all := pairedMatrix(func(r *record) { warn(r, warning.BackgroundLoad.New(warning.Fraction(load))) })
+		all := pairedMatrix(func(r *testRecord) { warn(r, warning.BackgroundLoad.New(warning.Fraction(load))) })
 		for _, kind := range []string{"answers", "latency", "threads", "grid", "verdict", "boxplot"} {
 			text := redText(figureOf(t, kind, all))
 			if strings.Contains(text, "invalid") != invalid {
@@ -57,10 +57,10 @@ func TestAChartSaysThatPairedValuesAreInvalid(t *testing.T) {
 }
 
 func TestAChartNamesAViolatedGuarantee(t *testing.T) {
-	all := pairedMatrix(func(r *record) {
+	all := pairedMatrix(func(r *testRecord) {
 		if r.Run == 2 {
-			r.State = recordpkg.Failed
-			r.Verified = recordpkg.Violated
+			r.State = record.Failed
+			r.Verified = record.Violated
 		}
 	})
 	for _, kind := range []string{"answers", "latency", "threads", "replication", "grid", "verdict", "boxplot"} {
@@ -76,7 +76,7 @@ func TestAChartNamesAViolatedGuarantee(t *testing.T) {
 
 func TestAWithheldLeadHasNoFactor(t *testing.T) {
 	for _, failing := range []bool{false, true} {
-		all := pairedMatrix(func(r *record) {
+		all := pairedMatrix(func(r *testRecord) {
 			if failing && r.Store == "zookeeper" {
 				r.Errors = 2 * r.Ops
 			}
@@ -96,7 +96,7 @@ func TestAWithheldLeadHasNoFactor(t *testing.T) {
 
 func TestAWarningWithoutASubjectNamesItsStore(t *testing.T) {
 	w := warning.PairingDeferredWork.New(warning.Float("used", 0.9), warning.Cores(2), warning.Fraction(0.45))
-	all := pairedMatrix(func(r *record) {
+	all := pairedMatrix(func(r *testRecord) {
 		if r.Store == "zookeeper" {
 			r.Throughput *= 0.6
 			warn(r, w)
@@ -114,9 +114,9 @@ func TestAWarningWithoutASubjectNamesItsStore(t *testing.T) {
 }
 
 func TestAGridExplainsALeadThatIsNotTheRatioOfItsCells(t *testing.T) {
-	all := pairedMatrix(func(r *record) { r.Throughput *= float64(r.Repeat + 3) })
-	lacksRound := slices.DeleteFunc(slices.Clone(all), func(r record) bool { return r.Store == "zookeeper" && r.Repeat == 1 })
-	for explained, records := range map[bool][]record{false: all, true: lacksRound} {
+	all := pairedMatrix(func(r *testRecord) { r.Throughput *= float64(r.Repeat + 3) })
+	lacksRound := slices.DeleteFunc(slices.Clone(all), func(r testRecord) bool { return r.Store == "zookeeper" && r.Repeat == 1 })
+	for explained, records := range map[bool][]testRecord{false: all, true: lacksRound} {
 		notes := figureOf(t, "grid", records).Notes
 		if strings.Contains(strings.Join(notes, " "), unlikeBars) != explained {
 			t.Errorf("with a missing round %v: %q", explained, notes)
@@ -126,8 +126,8 @@ func TestAGridExplainsALeadThatIsNotTheRatioOfItsCells(t *testing.T) {
 
 func TestAVerdictGivesOnlyTheTotalOfAMixALeadInThroughput(t *testing.T) {
 	for imported, want := range map[bool][]string{false: {"all operations"}, true: {"set", "get"}} {
-		var all []record
-		for _, r := range only(pairedMatrix(func(*record) {}), func(r record) bool { return r.Nodes == 1 && r.Threads == 16 }) {
+		var all []testRecord
+		for _, r := range only(pairedMatrix(func(*testRecord) {}), func(r testRecord) bool { return r.Nodes == 1 && r.Threads == 16 }) {
 			r.Imported = imported
 			r.Phase = "mix"
 			all = append(all, r)

@@ -8,7 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -81,7 +81,7 @@ func (t timed) usedTable() chart.Values {
 	table := chart.Values{Title: "processes", Columns: []string{"process", "from", "CPU cores used", "memory, MiB", "disk writes, MiB/s"}}
 	each := columnsPerRow(len(t.runTimeline.Nodes), mostRowsOfTable)
 	for _, node := range t.nodes {
-		var seconds []recordpkg.NodeSecond
+		var seconds []record.NodeSecond
 		for _, n := range t.runTimeline.Nodes {
 			if n.Node == node && n.Second >= 0 && n.Seconds >= reader.Covered && time.Duration(n.Second)*time.Second < t.end() {
 				seconds = append(seconds, n)

@@ -13,7 +13,7 @@ import (
 func TestTimeChartsHaveDataTables(t *testing.T) {
 	for _, c := range []struct {
 		kind string
-		of   load
+		of   syntheticLoad
 		want []string // tables, with their columns
 	}{
 		{"timeline", ofTwo.only(), []string{"load: phase, operation, from, successful ops/s, p50, p99, failed ops/s", "processes: process, from, CPU cores used, memory, MiB, disk writes, MiB/s"}},

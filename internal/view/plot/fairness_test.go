@@ -24,7 +24,7 @@ func TestAThreadHasAP99OnlyIfEveryRunHasOne(t *testing.T) {
 
 func TestNoSeriesHidesTheThreadsOfAnother(t *testing.T) {
 	for _, threads := range []int{2, 10, 640} {
-		all := only(faulted(), func(r record) bool { return r.Repeat == 0 })
+		all := only(faulted(), func(r testRecord) bool { return r.Repeat == 0 })
 		for i := range all {
 			all[i].Threads = threads
 		}

@@ -22,10 +22,10 @@ func headingsOf(f chart.Figure) (headings []string) {
 
 func TestTheFooterCountsTheRuns(t *testing.T) {
 	first := records()[0].Started.Day()
-	for want, keep := range map[string]func(record) bool{
-		"Medians of 6 runs.":                     func(record) bool { return true },
-		"Medians of 6 runs; on 1 node, one run.": func(r record) bool { return r.Nodes > 1 || r.Started.Day() == first },
-		"Each value is from one run.":            func(r record) bool { return r.Started.Day() == first },
+	for want, keep := range map[string]func(testRecord) bool{
+		"Medians of 6 runs.":                     func(testRecord) bool { return true },
+		"Medians of 6 runs; on 1 node, one run.": func(r testRecord) bool { return r.Nodes > 1 || r.Started.Day() == first },
+		"Each value is from one run.":            func(r testRecord) bool { return r.Started.Day() == first },
 	} {
 		for _, kind := range []string{"throughput", "threads", "latency"} {
 			got := methodOf(figureOf(t, kind, only(records(), keep)))
@@ -64,7 +64,7 @@ func TestSeriesWithoutAValueAreNamed(t *testing.T) {
 }
 
 func TestAnImportHasNoFiller(t *testing.T) {
-	l := comparisontest.Workload(t, edited(at("90"), func(r *record) { r.Imported = true }))
+	l := comparisontest.Workload(t, edited(at("90"), func(r *testRecord) { r.Imported = true }))
 	l.Version = 0
 	for _, r := range l.Runs {
 		r.WorkloadVersion = 0
@@ -78,7 +78,7 @@ func TestAnImportHasNoFiller(t *testing.T) {
 
 func TestATunedElectionIsStatedWithFaults(t *testing.T) {
 	for name, c := range map[string]struct {
-		records []record
+		records []testRecord
 		timeout time.Duration
 		want    int
 	}{
@@ -87,7 +87,7 @@ func TestATunedElectionIsStatedWithFaults(t *testing.T) {
 		"unknown":  {faulted(), 0, 0},
 		"no fault": {at("90"), time.Second, 0},
 	} {
-		l := comparisontest.Workload(t, edited(c.records, func(r *record) { r.Store = strings.Replace(r.Store, "etcd", "consul", 1) }))
+		l := comparisontest.Workload(t, edited(c.records, func(r *testRecord) { r.Store = strings.Replace(r.Store, "etcd", "consul", 1) }))
 		for _, r := range l.Runs {
 			r.Guarantees.FailureTimeout = c.timeout
 		}
@@ -100,10 +100,10 @@ func TestATunedElectionIsStatedWithFaults(t *testing.T) {
 
 func TestAChangeThatIsNotTheRatioOfItsBarsIsExplained(t *testing.T) {
 	for _, lacksRounds := range []bool{false, true} {
-		var all []record
+		var all []testRecord
 		for round := range 8 {
 			for i, config := range []string{"before", "after"} {
-				r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: "etcd", Nodes: 3, Threads: 8, Op: "set", Ops: 9000}
+				r := testRecord{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: "etcd", Nodes: 3, Threads: 8, Op: "set", Ops: 9000}
 				r.Labels = map[string]string{"config": config}
 				r.Throughput = float64(1000*(round+3)*(1+2*i) + round%2)
 				if !lacksRounds || i == 0 || round > 1 {

@@ -12,8 +12,8 @@ import (
 
 // gridded returns a sweep of two parameters. Compared with etcd, ZooKeeper is equal at reads=10,
 // noisy at reads=50 and twice as fast at reads=90, where it lacks the larger size.
-func gridded() []record {
-	var all []record
+func gridded() []testRecord {
+	var all []testRecord
 	run := int64(0)
 	for _, store := range []string{"etcd", "zookeeper"} {
 		for i, reads := range []string{"10", "50", "90"} {
@@ -28,7 +28,7 @@ func gridded() []record {
 						throughput *= []float64{1 + 0.002*float64(repeat%2*2-1), 1 + 0.3*float64(repeat%2*2-1), 2}[i]
 					}
 					for o, op := range []string{"get", "set"} {
-						all = append(all, record{
+						all = append(all, testRecord{
 							Run: run, Experiment: 1, Repeat: repeat, Started: time.Date(2026, 1, 2, 0, repeat, 0, 0, time.UTC), Store: store, Nodes: 3, Threads: 10,
 							Workload: "read-write", Params: map[string]string{"reads": reads, "size": size}, Phase: "mix", Op: op, Ops: 1000, Throughput: throughput * (0.25 + 0.5*float64(o)),
 							P50: time.Millisecond, P99: time.Duration(1e10 / throughput), Reads: "linearizable", Durability: "fsync", Connections: 1,
@@ -71,12 +71,12 @@ func TestGridRejectsBadRequests(t *testing.T) {
 	for i := range three {
 		three[i].Threads += three[i].Repeat % 2
 	}
-	etcd := only(gridded(), func(r record) bool { return r.Store == "etcd" })
+	etcd := only(gridded(), func(r testRecord) bool { return r.Store == "etcd" })
 	for want, c := range map[string]struct {
-		records []record
+		records []testRecord
 		options Options
 	}{
-		"only reads varies":               {only(gridded(), func(r record) bool { return r.Params["size"] == "256" }), Options{}},
+		"only reads varies":               {only(gridded(), func(r testRecord) bool { return r.Params["size"] == "256" }), Options{}},
 		"differ in reads, size, threads":  {three, Options{}},
 		"over reads: want two different":  {etcd, Options{Over: "reads"}},
 		"size,size: want two different":   {etcd, Options{Over: "size,size"}},

@@ -10,7 +10,7 @@ import (
 )
 
 // onTwoDisks returns a matrix whose order changes on a slow disk.
-func onTwoDisks() (records []record) {
+func onTwoDisks() (records []testRecord) {
 	_, native := matrixOf(threeStores)
 	for _, r := range native {
 		slow := r

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -89,7 +89,7 @@ func caveatsOfLines(whole *conclusion.Workload, lines timeseries.Group) *conclus
 		if slices.Contains(ofPooledRuns, c.Code) || oneStore && slices.Contains(ofUnequalStores, c.Code) {
 			return true
 		}
-		return len(l.Series) < len(whole.Series) && kept.severityOf(c) == "" && c.Severity != recordpkg.SeverityInvalid
+		return len(l.Series) < len(whole.Series) && kept.severityOf(c) == "" && c.Severity != record.SeverityInvalid
 	})
 	return l
 }

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -63,7 +63,7 @@ func TestGridLabelsEveryChangeInItsPanel(t *testing.T) {
 }
 
 func TestGridHasEveryResultOnceAndJoinsNoUnlikeSettings(t *testing.T) {
-	var records []record
+	var records []testRecord
 	for _, r := range (planted{points: 2}).records() {
 		for setup := range 4 * 5 * 2 {
 			r.Run = int64(len(records) + 1)
@@ -132,7 +132,7 @@ func TestLawHistoryChartBeginsWithTheFirstChangeAndLabelsOnlyListedShifts(t *tes
 		random := rand.New(rand.NewPCG(seed, 1))
 		at := 5 + random.IntN(10)
 		size := 1.3 + random.Float64()
-		c := comparisontest.Compare(t, planted{points: 30, matrix: seed < 4, edit: func(point int, r *record) {
+		c := comparisontest.Compare(t, planted{points: 30, matrix: seed < 4, edit: func(point int, r *testRecord) {
 			hit := r.Store == "etcd" && r.Nodes > 1 && point >= at
 			switch shape := seed % 4; {
 			case shape == 0 && hit, shape == 1 && hit && point < at+8, shape == 2 && point >= at:
@@ -184,7 +184,7 @@ func countLabels(f chart.Figure) map[string]int {
 }
 
 func TestDriftIsASpanWithoutALetter(t *testing.T) {
-	_, f := drawnHistory(t, planted{points: 40, edit: func(point int, r *record) { slower(r, 1+0.01*float64(point)) }}.records(), Options{})
+	_, f := drawnHistory(t, planted{points: 40, edit: func(point int, r *testRecord) { slower(r, 1+0.01*float64(point)) }}.records(), Options{})
 	p := f.Panels[0]
 	if len(marksOfType[chart.Spans](p)) != 1 || len(marksOfType[chart.Rules](p)[0].X) != 0 || len(gridLabels(f)) != 1 {
 		t.Errorf("the key is %s, and the labels are %q", keyOf(f), gridLabels(f))
@@ -192,7 +192,7 @@ func TestDriftIsASpanWithoutALetter(t *testing.T) {
 }
 
 func TestOneSetupOfTwoStoresHasTheirRatio(t *testing.T) {
-	records := slices.DeleteFunc(planted{points: 6, matrix: true}.records(), func(r record) bool {
+	records := slices.DeleteFunc(planted{points: 6, matrix: true}.records(), func(r testRecord) bool {
 		return r.Store == "raftembed" || r.Store == "etcd" && r.Experiment == 3
 	})
 	_, f := drawnHistory(t, records, Options{By: byStore})
@@ -205,7 +205,7 @@ func TestOneSetupOfTwoStoresHasTheirRatio(t *testing.T) {
 }
 
 func TestHistoryWithABaselineDrawsTheRatios(t *testing.T) {
-	var records []record
+	var records []testRecord
 	for _, r := range (planted{points: 16}).records() {
 		slower(&r, 1+float64(r.Experiment%3)) // the machine
 		for _, setup := range []string{"baseline", "nightly"} {
@@ -245,7 +245,7 @@ func TestHistoryOverASettingMarksNoDate(t *testing.T) {
 }
 
 func TestSingleResultsGetNoPart(t *testing.T) {
-	records := planted{points: 6, edit: func(point int, r *record) { r.Params = map[string]string{"size": fmt.Sprint(min(point, 3))} }}.records()
+	records := planted{points: 6, edit: func(point int, r *testRecord) { r.Params = map[string]string{"size": fmt.Sprint(min(point, 3))} }}.records()
 	_, f := drawnHistory(t, records, Options{})
 	if len(f.Pictures()) != 1 || !strings.Contains(strings.Join(f.Missing, " "), "3 lines") {
 		t.Errorf("%d parts omit %q", len(f.Pictures()), f.Missing)
@@ -253,10 +253,10 @@ func TestSingleResultsGetNoPart(t *testing.T) {
 }
 
 func TestOnlyDoubtfulResultsAreHollow(t *testing.T) {
-	c := comparisontest.Compare(t, planted{points: 4, edit: func(point int, r *record) {
+	c := comparisontest.Compare(t, planted{points: 4, edit: func(point int, r *testRecord) {
 		if point == 1 {
 			r.Warnings = []string{"busy"}
-			r.WarningDetails = []recordpkg.Warning{{Code: "background-load", Severity: recordpkg.SeverityInvalid, Message: "busy", Text: "busy"}}
+			r.WarningDetails = []record.Warning{{Code: "background-load", Severity: record.SeverityInvalid, Message: "busy", Text: "busy"}}
 		}
 	}}.records())
 	h := historygate.Of(c.Comparison, 0)

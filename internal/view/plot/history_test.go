@@ -22,10 +22,10 @@ type planted struct {
 	points int
 	apart  time.Duration // a day by default
 	matrix bool          // 18 series instead of one
-	edit   func(point int, r *record)
+	edit   func(point int, r *testRecord)
 }
 
-func (p planted) records() (all []record) {
+func (p planted) records() (all []testRecord) {
 	random := rand.New(rand.NewPCG(7, 8))
 	stores, nodes, threads := []string{"etcd"}, []int{3}, []int{10}
 	if p.matrix {
@@ -40,7 +40,7 @@ func (p planted) records() (all []record) {
 					for repeat := range 3 {
 						p50 := level * (1 + 0.02*random.NormFloat64())
 						p99 := time.Duration(4.25 * level * (1 + 0.03*random.NormFloat64()))
-						r := record{
+						r := testRecord{
 							Run: int64(len(all) + 1), Experiment: int64(point + 1), Repeat: repeat, Started: start.Add(time.Duration(repeat) * time.Second),
 							Store: store, StoreVersion: "3.5.15", Nodes: n, Threads: t, Workload: "steady-writes", Phase: "set", Op: "set", Machine: "Xeon",
 							Ops: 5000, Throughput: float64(t) * 1e9 / p50, P50: time.Duration(p50), P90: p99 / 2, P99: p99, P999: 2 * p99, Max: 3 * p99,
@@ -58,15 +58,15 @@ func (p planted) records() (all []record) {
 }
 
 // upgradeAt raises etcd's p99 by 60 % with a new version.
-func upgradeAt(at int) func(int, *record) {
-	return func(point int, r *record) {
+func upgradeAt(at int) func(int, *testRecord) {
+	return func(point int, r *testRecord) {
 		if point >= at && r.Store == "etcd" {
 			r.StoreVersion, r.P99 = "3.5.16", r.P99*8/5
 		}
 	}
 }
 
-func slower(r *record, by float64) {
+func slower(r *testRecord, by float64) {
 	r.Throughput, r.P50, r.P99 = r.Throughput/by, time.Duration(by*float64(r.P50)), time.Duration(by*float64(r.P99))
 }
 
@@ -75,12 +75,12 @@ func historyCases() map[string]planted {
 		"upgrade":          {points: 24, edit: upgradeAt(14)},
 		"six-of-eighteen":  {points: 24, matrix: true, edit: upgradeAt(14)},
 		"none-of-eighteen": {points: 24, matrix: true},
-		"all-of-eighteen": {points: 24, matrix: true, edit: func(point int, r *record) {
+		"all-of-eighteen": {points: 24, matrix: true, edit: func(point int, r *testRecord) {
 			if point >= 9 {
 				slower(r, 1.3)
 			}
 		}},
-		"builds": {points: 365, edit: func(point int, r *record) {
+		"builds": {points: 365, edit: func(point int, r *testRecord) {
 			r.Labels = map[string]string{"build": fmt.Sprint("b", 1000+point)}
 			if point >= 100 {
 				r.P99 = r.P99 * 13 / 10
@@ -89,13 +89,13 @@ func historyCases() map[string]planted {
 				r.StoreVersion, r.P99 = "3.6.0", r.P99*3/5
 			}
 		}},
-		"machine": {points: 24, edit: func(point int, r *record) {
+		"machine": {points: 24, edit: func(point int, r *testRecord) {
 			if point >= 12 {
 				r.Machine = "EPYC"
 				slower(r, 1.4)
 			}
 		}},
-		"workload": {points: 24, edit: func(point int, r *record) {
+		"workload": {points: 24, edit: func(point int, r *testRecord) {
 			if point >= 12 {
 				r.WorkloadSHA256 = "0123456789abcdef"
 				slower(r, 1.4)
@@ -104,12 +104,12 @@ func historyCases() map[string]planted {
 			}
 		}},
 		"hour": {points: 16, apart: 200 * time.Second, edit: upgradeAt(8)},
-		"years": {points: 156, apart: 7 * 24 * time.Hour, edit: func(point int, r *record) {
+		"years": {points: 156, apart: 7 * 24 * time.Hour, edit: func(point int, r *testRecord) {
 			if r.StoreVersion = fmt.Sprint("3.5.", point/15); point >= 60 {
 				r.P99 = r.P99 * 3 / 2
 			}
 		}},
-		"bursts": {points: 16, apart: time.Minute, edit: func(point int, r *record) {
+		"bursts": {points: 16, apart: time.Minute, edit: func(point int, r *testRecord) {
 			if upgradeAt(8)(point, r); point >= 8 {
 				r.Started = r.Started.AddDate(0, 2, 0)
 			}
@@ -119,7 +119,7 @@ func historyCases() map[string]planted {
 }
 
 // drawnHistory returns the history of some records, and its chart.
-func drawnHistory(t *testing.T, records []record, o Options) (*historygate.History, chart.Figure) {
+func drawnHistory(t *testing.T, records []testRecord, o Options) (*historygate.History, chart.Figure) {
 	t.Helper()
 	c := comparisontest.Compare(t, records)
 	h := historygate.Of(c.Comparison, 0)
@@ -180,9 +180,9 @@ func TestHistoryChartHasTheValuesOfTheHistory(t *testing.T) {
 }
 
 func TestHistoryChartNeverHasMoreThanSixLines(t *testing.T) {
-	var records []record
+	var records []testRecord
 	for i := range 9 {
-		records = append(records, planted{points: 10, edit: func(_ int, r *record) { r.Store, r.Run = fmt.Sprint("store", i), r.Run+int64(1000*i) }}.records()...)
+		records = append(records, planted{points: 10, edit: func(_ int, r *testRecord) { r.Store, r.Run = fmt.Sprint("store", i), r.Run+int64(1000*i) }}.records()...)
 	}
 	_, f := drawnHistory(t, records, Options{})
 	var lines []int
@@ -223,14 +223,14 @@ func TestHistoryChartWarnsOfGuaranteesOnlyBetweenStores(t *testing.T) {
 		_, f := drawnHistory(t, p.records(), Options{})
 		return strings.Contains(strings.Join(f.Warnings, "\n"), warning.UnequalGuarantees.Code)
 	}
-	if warns(planted{points: 10, edit: func(point int, r *record) {
+	if warns(planted{points: 10, edit: func(point int, r *testRecord) {
 		if point > 4 {
 			r.StoreVersion, r.Durability = "3.5.16", driver.DurableMemory
 		}
 	}}) {
 		t.Error("one series has unequal guarantees")
 	}
-	if !warns(planted{points: 10, matrix: true, edit: func(_ int, r *record) {
+	if !warns(planted{points: 10, matrix: true, edit: func(_ int, r *testRecord) {
 		if r.Store == "etcd" {
 			r.Durability = driver.DurableMemory
 		}
@@ -241,7 +241,7 @@ func TestHistoryChartWarnsOfGuaranteesOnlyBetweenStores(t *testing.T) {
 
 func TestHistoryChartNamesMissingValues(t *testing.T) {
 	for name, from := range map[string]int{"in the newest results": 10, "in all results": 0} {
-		_, f := drawnHistory(t, planted{points: 14, edit: func(point int, r *record) {
+		_, f := drawnHistory(t, planted{points: 14, edit: func(point int, r *testRecord) {
 			if point >= from {
 				r.Ops = 50 // too few for a p99
 			}
@@ -262,7 +262,7 @@ func TestBriefHistoryOnlyNarrows(t *testing.T) {
 }
 
 func TestHistoryWithoutAChangeShowsEveryStore(t *testing.T) {
-	var records []record
+	var records []testRecord
 	const stores = 5
 	for _, r := range (planted{points: 3}).records() {
 		for setup := range 2 * stores {

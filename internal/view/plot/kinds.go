@@ -299,7 +299,7 @@ var All = withBriefFlag([]Kind{
 		Flags:    []string{"by", "vs", "margin", "metric"},
 		Needs:    []Input{Latency, Costs},
 		omits:    ofIntervals,
-		make:     verdict,
+		make:     verdictFigure,
 	},
 })
 

@@ -10,14 +10,14 @@ import (
 	"testing"
 	"time"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // made makes a figure of a kind with options.
-func made(t *testing.T, kind string, records []record, o Options) (chart.Figure, error) {
+func made(t *testing.T, kind string, records []testRecord, o Options) (chart.Figure, error) {
 	t.Helper()
 	k, ok := Find(kind)
 	if !ok {
@@ -26,7 +26,7 @@ func made(t *testing.T, kind string, records []record, o Options) (chart.Figure,
 	return k.Make(comparisontest.Workload(t, records), o)
 }
 
-func mustMake(t *testing.T, kind string, records []record, o Options) chart.Figure {
+func mustMake(t *testing.T, kind string, records []testRecord, o Options) chart.Figure {
 	t.Helper()
 	f, err := made(t, kind, records, o)
 	if err != nil {
@@ -36,13 +36,13 @@ func mustMake(t *testing.T, kind string, records []record, o Options) chart.Figu
 }
 
 // only returns the records that satisfy the predicate `keep`.
-func only(records []record, keep func(record) bool) []record {
-	return slices.DeleteFunc(slices.Clone(records), func(r record) bool { return !keep(r) })
+func only(records []testRecord, keep func(testRecord) bool) []testRecord {
+	return slices.DeleteFunc(slices.Clone(records), func(r testRecord) bool { return !keep(r) })
 }
 
 // costed returns the records of one experiment with resource usage.
-func costed() []record {
-	all := only(records(), func(r record) bool { return r.Threads == 10 })
+func costed() []testRecord {
+	all := only(records(), func(r testRecord) bool { return r.Threads == 10 })
 	random := rand.New(rand.NewPCG(3, 4))
 	for i := range all {
 		r := &all[i]
@@ -51,7 +51,7 @@ func costed() []record {
 		r.Throughput *= noise
 		r.Experiment, r.Repeat, r.Phase, r.Folder = 1, int(r.Run), r.Op, "ext4"
 		r.Repeat = r.Started.Day()
-		r.Cost = recordpkg.Cost{Ops: 1000, CPUSeconds: 0.3 / math.Sqrt(r.Throughput) * float64(r.Nodes), RSSBytes: int64(r.Nodes) * 80 << 20, WrittenBytes: &written}
+		r.Cost = record.Cost{Ops: 1000, CPUSeconds: 0.3 / math.Sqrt(r.Throughput) * float64(r.Nodes), RSSBytes: int64(r.Nodes) * 80 << 20, WrittenBytes: &written}
 		if r.Store == "zookeeper" {
 			r.Cost.RSSBytes *= 4
 		}
@@ -62,8 +62,8 @@ func costed() []record {
 // nightly returns daily experiments of six repeats. etcd's set operations slow down on the
 // day given by `slower`. All of ZooKeeper's operations speed up on the day given by
 // `faster`.
-func nightly(days, slower, faster int) []record {
-	var all []record
+func nightly(days, slower, faster int) []testRecord {
+	var all []testRecord
 	random := rand.New(rand.NewPCG(1, 2))
 	run := int64(0)
 	for day := range days {
@@ -82,7 +82,7 @@ func nightly(days, slower, faster int) []record {
 						}
 					}
 					p99 := time.Duration(3 * latency)
-					all = append(all, record{
+					all = append(all, testRecord{
 						Run: run, Experiment: int64(day + 1), Repeat: repeat, Started: time.Date(2026, 3, 1+day, 2, repeat, 0, 0, time.UTC), Store: store, Nodes: 3, Threads: 10,
 						Workload: "read-write", Phase: "mix", Op: op, Ops: 1000, Throughput: 5e9 / latency, P50: time.Duration(latency), P90: p99, P99: p99, P999: 2 * p99, Max: 3 * p99,
 						Reads: "linearizable", Durability: "fsync", Connections: 1, Labels: map[string]string{"build": fmt.Sprintf("b%d", day*13%days)},
@@ -97,7 +97,7 @@ func nightly(days, slower, faster int) []record {
 // moreFigures returns figures of the kinds that need only a comparison's summaries.
 func moreFigures(t *testing.T) map[string]chart.Figure {
 	t.Helper()
-	ten := only(records(), func(r record) bool { return r.Threads == 10 })
+	ten := only(records(), func(r testRecord) bool { return r.Threads == 10 })
 	return map[string]chart.Figure{
 		"replication":          mustMake(t, "replication", ten, Options{}),
 		"tradeoff":             mustMake(t, "tradeoff", records(), Options{}),
@@ -162,24 +162,24 @@ func saidOf(m chart.Mark) string {
 }
 
 // hardRecords returns runs that are hard to draw.
-func hardRecords() map[string][]record {
-	ten := only(records(), func(r record) bool { return r.Threads == 10 })
-	eachOf := func(records []record, change func(*record)) []record {
+func hardRecords() map[string][]testRecord {
+	ten := only(records(), func(r testRecord) bool { return r.Threads == 10 })
+	eachOf := func(records []testRecord, change func(*testRecord)) []testRecord {
 		records = slices.Clone(records)
 		for i := range records {
 			change(&records[i])
 		}
 		return records
 	}
-	failed := func(r *record) { r.Ops, r.Errors, r.Throughput = 0, 100, 0 }
-	stretched := func(r *record) {
+	failed := func(r *testRecord) { r.Ops, r.Errors, r.Throughput = 0, 100, 0 }
+	stretched := func(r *testRecord) {
 		if r.Store == "zookeeper" {
 			by := time.Duration(1_000_000)
 			r.Throughput /= 1e6
 			r.P50, r.P90, r.P99, r.P999, r.Max = r.P50*by/10, r.P90*by/10, r.P99*by/10, r.P999*by/10, r.Max*by/10
 		}
 	}
-	var eighteen []record
+	var eighteen []testRecord
 	for i, store := range []string{"etcd", "raftembed", "zookeeper"} {
 		for _, r := range records() {
 			if r.Store == "etcd" {
@@ -188,12 +188,12 @@ func hardRecords() map[string][]record {
 			}
 		}
 	}
-	named := func(r *record) {
+	named := func(r *testRecord) {
 		r.Labels = map[string]string{"policy": fmt.Sprintf("snapshot-every-%d-entries-or-when-the-log-exceeds-%d-MiB-whichever-comes-first-%s", r.Nodes*1000, r.Nodes*64, r.Store)}
 	}
-	return map[string][]record{
-		"one-point":  only(ten, func(r record) bool { return r.Run == ten[0].Run }),
-		"all-errors": eachOf(records(), failed), "some-errors": eachOf(records(), func(r *record) {
+	return map[string][]testRecord{
+		"one-point":  only(ten, func(r testRecord) bool { return r.Run == ten[0].Run }),
+		"all-errors": eachOf(records(), failed), "some-errors": eachOf(records(), func(r *testRecord) {
 			if r.Store == "etcd" {
 				failed(r)
 			}
@@ -228,12 +228,12 @@ type discard struct{}
 func (discard) Write(b []byte) (int, error) { return len(b), nil }
 
 func TestRejectsUnplottableSelections(t *testing.T) {
-	ten := only(records(), func(r record) bool { return r.Threads == 10 })
-	etcd := only(ten, func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 })
-	two := only(records(), func(r record) bool { return r.Threads != 10 })
+	ten := only(records(), func(r testRecord) bool { return r.Threads == 10 })
+	etcd := only(ten, func(r testRecord) bool { return r.Store == "etcd" && r.Nodes == 3 })
+	two := only(records(), func(r testRecord) bool { return r.Threads != 10 })
 	cases := map[string]struct {
 		kind    string
-		records []record
+		records []testRecord
 		options Options
 		err     string
 	}{

@@ -13,14 +13,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-// load describes synthetic runs for the charts that need more than summaries.
-type load struct {
+// syntheticLoad describes synthetic runs for the charts that need more than summaries.
+type syntheticLoad struct {
 	setups  [][2]string // store and option names
 	runs    int         // per setup
 	threads int
@@ -29,22 +29,22 @@ type load struct {
 	failing bool    // all operations fail
 	phases  []string
 	bare    bool // no resource usage and no events
-	faults  []recordpkg.Fault
+	faults  []record.Fault
 }
 
-var ofTwo = load{setups: [][2]string{{"etcd", "a"}, {"zookeeper", "a"}}, runs: 3, threads: 4, ops: 400, spread: 0.5, phases: []string{"create", "set"}}
+var ofTwo = syntheticLoad{setups: [][2]string{{"etcd", "a"}, {"zookeeper", "a"}}, runs: 3, threads: 4, ops: 400, spread: 0.5, phases: []string{"create", "set"}}
 
 // only reduces the load to one setup and one run.
-func (d load) only() load {
+func (d syntheticLoad) only() syntheticLoad {
 	d.setups, d.runs = d.setups[:1], 1
 	return d
 }
 
 // faultyRun returns a run with faults on two nodes. One of the faults lasts until the
 // phase ends.
-func faultyRun() load {
+func faultyRun() syntheticLoad {
 	d := ofTwo.only()
-	d.faults = []recordpkg.Fault{
+	d.faults = []record.Fault{
 		{Phase: "create", Action: "kill", Target: "leader", Nodes: []string{"node-1"}, Injected: 2900 * time.Millisecond, Lifted: 3200 * time.Millisecond, Undone: 3500 * time.Millisecond},
 		{Phase: "set", Action: "pause", Target: "any", Nodes: []string{"node-3"}, Injected: 6 * time.Second},
 	}
@@ -52,9 +52,9 @@ func faultyRun() load {
 }
 
 // made generates the runs from a fixed seed.
-func (d load) made() (*comparisontest.Detailed, []record) {
+func (d syntheticLoad) made() (*comparisontest.Detailed, []testRecord) {
 	var all comparisontest.Detailed
-	var records []record
+	var records []testRecord
 	rng := rand.New(rand.NewPCG(1, 2))
 	id := int64(0)
 	for i, setup := range d.setups {
@@ -85,10 +85,10 @@ func (d load) made() (*comparisontest.Detailed, []record) {
 						all.Load = append(all.Load, chunk)
 					}
 				}
-				all.InPhases = append(all.InPhases, recordpkg.Phase{RunID: id, Index: index, Name: name, Warmup: index == 0, Begun: true, Started: time.Duration(begin), Ended: time.Duration(last)})
+				all.InPhases = append(all.InPhases, record.Phase{RunID: id, Index: index, Name: name, Warmup: index == 0, Begun: true, Started: time.Duration(begin), Ended: time.Duration(last)})
 				begin = last
 				if index > 0 {
-					records = append(records, record{
+					records = append(records, testRecord{
 						Run: id, Started: time.Date(2026, 1, int(id), 0, 0, 0, 0, time.UTC), Store: setup[0], Nodes: 3, Threads: d.threads, Workload: "create-set", Options: map[string]string{"policy": setup[1]},
 						Reads: "linearizable", Durability: "fsync", Connections: 1, Phase: name, Op: op.String(), Ops: succeeded, Throughput: 100, Faults: d.faults,
 					})
@@ -105,15 +105,15 @@ func (d load) made() (*comparisontest.Detailed, []record) {
 // happen adds resource usage and events for three nodes, one of which exits.
 func happen(in *comparisontest.Detailed, run int64, until time.Duration) {
 	for second := range int(until/time.Second) + 1 {
-		for node, name := range []string{recordpkg.ClientNode, "node-1", "node-2", "node-3"} {
-			in.Used = append(in.Used, recordpkg.NodeSecond{RunID: run, Node: name, Second: second, Seconds: 1, CPUSeconds: 0.1 * float64(node+1), RSSBytes: int64(50+10*node+second) << 20, WrittenBytes: new(int64(node) << 18)})
+		for node, name := range []string{record.ClientNode, "node-1", "node-2", "node-3"} {
+			in.Used = append(in.Used, record.NodeSecond{RunID: run, Node: name, Second: second, Seconds: 1, CPUSeconds: 0.1 * float64(node+1), RSSBytes: int64(50+10*node+second) << 20, WrittenBytes: new(int64(node) << 18)})
 		}
 	}
-	in.Happened = append(in.Happened, recordpkg.Event{RunID: run, At: -time.Second, Kind: "node-ready", Node: "node-1"},
-		recordpkg.Event{RunID: run, At: until / 2, Kind: "node-exited", Node: "node-2", Detail: "exit status 1"})
+	in.Happened = append(in.Happened, record.Event{RunID: run, At: -time.Second, Kind: "node-ready", Node: "node-1"},
+		record.Event{RunID: run, At: until / 2, Kind: "node-exited", Node: "node-2", Detail: "exit status 1"})
 }
 
-func (d load) figure(t *testing.T, kind string) (chart.Figure, error) {
+func (d syntheticLoad) figure(t *testing.T, kind string) (chart.Figure, error) {
 	t.Helper()
 	all, records := d.made()
 	l := comparisontest.Workload(t, records)
@@ -131,7 +131,7 @@ func (d load) figure(t *testing.T, kind string) (chart.Figure, error) {
 }
 
 // drawn builds a figure and fails the test on error.
-func (d load) drawn(t *testing.T, kind string) chart.Figure {
+func (d syntheticLoad) drawn(t *testing.T, kind string) chart.Figure {
 	t.Helper()
 	f, err := d.figure(t, kind)
 	if err != nil {
@@ -253,7 +253,7 @@ func TestJainsIndex(t *testing.T) {
 
 func TestSingleRunEdgeCases(t *testing.T) {
 	testenv.Slow(t)
-	of := func(change func(*load)) load {
+	of := func(change func(*syntheticLoad)) syntheticLoad {
 		d := ofTwo
 		change(&d)
 		return d
@@ -266,23 +266,23 @@ func TestSingleRunEdgeCases(t *testing.T) {
 		long = append(long, [2]string{"etcd", fmt.Sprintf("snapshot-every-%d-entries-or-when-the-log-exceeds-%d-MiB-whichever-comes-first", 1000*(i+1), 64+i)})
 	}
 	cases := map[string]struct {
-		load  load
-		empty bool // there is nothing to draw
+		syntheticLoad syntheticLoad
+		empty         bool // there is nothing to draw
 	}{
-		"one point":        {of(func(d *load) { d.ops, d.threads = 2, 1 }), false},
-		"one run":          {of(func(d *load) { *d = d.only() }), false},
-		"eighteen series":  {of(func(d *load) { d.setups, d.runs, d.ops = eighteen, 1, 120 }), false},
-		"eighteen threads": {of(func(d *load) { d.threads = 18 }), false},
-		"many threads":     {of(func(d *load) { d.threads, d.ops = 500, 20 }), false},
-		"all errors":       {of(func(d *load) { d.failing = true }), true},
-		"a million":        {of(func(d *load) { d.spread = 2.8 }), false},
-		"equal":            {of(func(d *load) { d.spread = 0 }), false},
-		"long names":       {of(func(d *load) { d.setups = long }), false},
-		"bare":             {of(func(d *load) { d.bare = true }), false},
+		"one point":        {of(func(d *syntheticLoad) { d.ops, d.threads = 2, 1 }), false},
+		"one run":          {of(func(d *syntheticLoad) { *d = d.only() }), false},
+		"eighteen series":  {of(func(d *syntheticLoad) { d.setups, d.runs, d.ops = eighteen, 1, 120 }), false},
+		"eighteen threads": {of(func(d *syntheticLoad) { d.threads = 18 }), false},
+		"many threads":     {of(func(d *syntheticLoad) { d.threads, d.ops = 500, 20 }), false},
+		"all errors":       {of(func(d *syntheticLoad) { d.failing = true }), true},
+		"a million":        {of(func(d *syntheticLoad) { d.spread = 2.8 }), false},
+		"equal":            {of(func(d *syntheticLoad) { d.spread = 0 }), false},
+		"long names":       {of(func(d *syntheticLoad) { d.setups = long }), false},
+		"bare":             {of(func(d *syntheticLoad) { d.bare = true }), false},
 	}
 	for name, c := range cases {
 		for _, kind := range []string{"cdf", "fairness", "heatmap", "timeline"} {
-			d := c.load
+			d := c.syntheticLoad
 			if kind == "timeline" {
 				d = d.only()
 			}

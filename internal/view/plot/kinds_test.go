@@ -17,19 +17,19 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/core/driver"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
-type record = comparisontest.Record
+type testRecord = comparisontest.Record
 
 var update = flag.Bool("update", false, "write the golden files")
 
 // records returns six runs for each of two stores, two node counts and three thread counts, with
 // a wide range of throughputs.
-func records() []record {
-	var out []record
+func records() []testRecord {
+	var out []testRecord
 	run := int64(0)
 	for s, store := range []string{"etcd", "zookeeper"} {
 		for n, nodes := range []int{1, 3} {
@@ -39,7 +39,7 @@ func records() []record {
 					for o, op := range []string{"create", "set", "delete"} {
 						spread := 1 + 0.02*float64(repeat-3)
 						latency := time.Duration(float64(200*time.Microsecond) * float64(1+s+2*n) * (1 + float64(threads)/20) * spread)
-						out = append(out, record{
+						out = append(out, testRecord{
 							Run: run, Repeat: repeat + 1, Started: time.Date(2026, 1, 2+repeat, 0, 0, 0, 0, time.UTC),
 							Store: store, Nodes: nodes, Threads: threads, Workload: "create-set-delete",
 							Reads: "linearizable", Durability: []driver.Durability{"fsync", "memory"}[s], Connections: 1, Op: op, Ops: 1000,
@@ -55,18 +55,18 @@ func records() []record {
 }
 
 // searched returns rate search results in which one store found no rate.
-func searched() []record {
-	var out []record
+func searched() []testRecord {
+	var out []testRecord
 	for s, store := range []string{"etcd", "zookeeper", "memory"} {
 		for repeat := range 6 {
 			for _, op := range []string{"set", "get"} {
 				spread := 1 + 0.02*float64(repeat-3)
 				latency := time.Duration(float64(time.Millisecond) * float64(1+s) * spread)
-				offered := recordpkg.Offered{Rate: spread * 1000 / float64(1+s), Bound: recordpkg.BoundKept}
+				offered := record.Offered{Rate: spread * 1000 / float64(1+s), Bound: record.BoundKept}
 				if store == "memory" {
-					offered = recordpkg.Offered{Rate: 100, Bound: recordpkg.BoundBroken}
+					offered = record.Offered{Rate: 100, Bound: record.BoundBroken}
 				}
-				out = append(out, record{
+				out = append(out, testRecord{
 					Run: int64(10*s + repeat), Started: time.Date(2026, 1, 2+repeat, 0, 0, 0, 0, time.UTC), Store: store, Nodes: 3, Threads: 10, Workload: "find",
 					Reads: "linearizable", Durability: "fsync", Connections: 1, Phase: "search", Op: op, Ops: 1000, Throughput: offered.Rate / 2, Offered: offered,
 					P50: latency, P90: 2 * latency, P99: 5 * latency, P999: 20 * latency, Max: 100 * latency,
@@ -80,7 +80,7 @@ func searched() []record {
 }
 
 // figureOf makes a figure of a kind.
-func figureOf(t *testing.T, kind string, records []record) chart.Figure {
+func figureOf(t *testing.T, kind string, records []testRecord) chart.Figure {
 	t.Helper()
 	k, ok := Find(kind)
 	if !ok {
@@ -98,9 +98,9 @@ func TestGolden(t *testing.T) {
 	figures := map[string]chart.Figure{"sweep": sweepOfReads(t), "sweep-answers": sweepOfRates(t), "answers": figureOf(t, "answers", searched())}
 	figures["throughput"] = mustMake(t, "throughput", records(), Options{Metric: "throughput-per-thread"})
 	figures["threads"] = figureOf(t, "threads", records())
-	figures["latency"] = figureOf(t, "latency", only(records(), func(r record) bool { return r.Op == "set" }))
-	figures["threads-of-one-setup"] = figureOf(t, "threads", only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 }))
-	figures["latency-percentiles"] = figureOf(t, "latency", only(records(), func(r record) bool { return r.Threads == 10 }))
+	figures["latency"] = figureOf(t, "latency", only(records(), func(r testRecord) bool { return r.Op == "set" }))
+	figures["threads-of-one-setup"] = figureOf(t, "threads", only(records(), func(r testRecord) bool { return r.Store == "etcd" && r.Nodes == 3 }))
+	figures["latency-percentiles"] = figureOf(t, "latency", only(records(), func(r testRecord) bool { return r.Threads == 10 }))
 	figures["hardware"] = figureOf(t, "hardware", onTwoDisks())
 	figures["stability"] = stabilityOfKilledLeader(t)
 	maps.Copy(figures, moreFigures(t))
@@ -256,19 +256,19 @@ func TestFormats(t *testing.T) {
 }
 
 func TestDefaultKindDependsOnVaryingKeys(t *testing.T) {
-	one := slices.DeleteFunc(records(), func(r record) bool { return r.Threads != 10 })
+	one := slices.DeleteFunc(records(), func(r testRecord) bool { return r.Threads != 10 })
 	two := sweptRecords(10)
 	for i := range two {
 		two[i].Params = map[string]string{"reads": two[i].Params["reads"], "size": two[i].Params["reads"]}
 	}
-	var nightly []record
+	var nightly []testRecord
 	for i := range 8 {
 		r := one[0]
 		r.Run, r.Experiment = int64(i+1), int64(i+1)
 		nightly = append(nightly, r)
 	}
 	cases := map[string]struct {
-		records []record
+		records []testRecord
 		kind    string
 		over    string
 		page    []string

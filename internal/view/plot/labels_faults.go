@@ -7,41 +7,41 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	loadpkg "github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // actionPhrases precede the name of a fault's target, if it has one.
-var actionPhrases = map[loadpkg.Action]string{
-	loadpkg.Kill:          "killing",
-	loadpkg.Stop:          "stopping",
-	loadpkg.Pause:         "pausing",
-	loadpkg.Power:         "a power loss on",
-	loadpkg.SlowDisk:      "slowing the disk of",
-	loadpkg.HangDisk:      "a disk hang on",
-	loadpkg.FailDisk:      "a disk failure on",
-	loadpkg.FullDisk:      "filling the disk of",
-	loadpkg.Partition:     "partitioning",
-	loadpkg.Delay:         "adding delay to",
-	loadpkg.Loss:          "packet loss at",
-	loadpkg.Bandwidth:     "throttling the links of",
-	loadpkg.MoveLeader:    "a leader transfer",
-	loadpkg.Compact:       "a compaction",
-	loadpkg.Defragment:    "defragmenting",
-	loadpkg.Snapshot:      "a snapshot of",
-	loadpkg.ReplaceMember: "replacing",
+var actionPhrases = map[load.Action]string{
+	load.Kill:          "killing",
+	load.Stop:          "stopping",
+	load.Pause:         "pausing",
+	load.Power:         "a power loss on",
+	load.SlowDisk:      "slowing the disk of",
+	load.HangDisk:      "a disk hang on",
+	load.FailDisk:      "a disk failure on",
+	load.FullDisk:      "filling the disk of",
+	load.Partition:     "partitioning",
+	load.Delay:         "adding delay to",
+	load.Loss:          "packet loss at",
+	load.Bandwidth:     "throttling the links of",
+	load.MoveLeader:    "a leader transfer",
+	load.Compact:       "a compaction",
+	load.Defragment:    "defragmenting",
+	load.Snapshot:      "a snapshot of",
+	load.ReplaceMember: "replacing",
 }
 
-var targetPhrases = map[loadpkg.Target]string{
-	loadpkg.ToLeader:   "the leader",
-	loadpkg.ToFollower: "a follower",
-	loadpkg.ToAny:      "a node",
-	loadpkg.ToAll:      "all nodes",
-	loadpkg.ToMajority: "a majority",
-	loadpkg.ToMinority: "a minority",
-	loadpkg.ToEach:     "each node in turn",
+var targetPhrases = map[load.Target]string{
+	load.ToLeader:   "the leader",
+	load.ToFollower: "a follower",
+	load.ToAny:      "a node",
+	load.ToAll:      "all nodes",
+	load.ToMajority: "a majority",
+	load.ToMinority: "a minority",
+	load.ToEach:     "each node in turn",
 }
 
 // describeFault turns ACTION:TARGET into words such as "killing the leader".
@@ -50,11 +50,11 @@ func describeFault(name string) string {
 		return "the fault"
 	}
 	action, target, _ := strings.Cut(name, ":")
-	words, known := actionPhrases[loadpkg.Action(action)]
+	words, known := actionPhrases[load.Action(action)]
 	if !known {
 		return name
 	}
-	return strings.TrimSpace(words + " " + cmp.Or(targetPhrases[loadpkg.Target(target)], target))
+	return strings.TrimSpace(words + " " + cmp.Or(targetPhrases[load.Target(target)], target))
 }
 
 // headingWithoutOperation returns the heading of a metric that describes a fault or the state of the store, or else "".

@@ -10,9 +10,9 @@ import (
 )
 
 // variantsOfEtcd measures some runs once for each value, in separate experiments.
-func variantsOfEtcd(runs []record, set func(*record, string), values ...string) (all []record) {
+func variantsOfEtcd(runs []testRecord, set func(*testRecord, string), values ...string) (all []testRecord) {
 	for i, value := range values {
-		all = append(all, edited(only(runs, func(r record) bool { return r.Store == "etcd" }), func(r *record) {
+		all = append(all, edited(only(runs, func(r testRecord) bool { return r.Store == "etcd" }), func(r *testRecord) {
 			r.Run += int64(1000 * i)
 			r.Experiment = int64(i + 1)
 			r.Started = r.Started.Add(time.Duration(i) * time.Hour)
@@ -22,24 +22,24 @@ func variantsOfEtcd(runs []record, set func(*record, string), values ...string) 
 	return all
 }
 
-func withVersion(r *record, version string) { r.StoreVersion = version }
+func withVersion(r *testRecord, version string) { r.StoreVersion = version }
 
 func TestVariantsHaveShadesInTheOrderOfTheirMeasurement(t *testing.T) {
-	withOption := func(r *record, value string) { r.Options = map[string]string{"batch": value} }
-	withLabel := func(r *record, value string) {
+	withOption := func(r *testRecord, value string) { r.Options = map[string]string{"batch": value} }
+	withLabel := func(r *testRecord, value string) {
 		r.Labels = map[string]string{"config": value}
 		if value == "after" {
 			withOption(r, "1")
 		}
 	}
-	together := func(imported bool) []record {
-		return edited(variantsOfEtcd(at("10"), withVersion, "3.6.4", "3.5.17"), func(r *record) {
+	together := func(imported bool) []testRecord {
+		return edited(variantsOfEtcd(at("10"), withVersion, "3.6.4", "3.5.17"), func(r *testRecord) {
 			r.Experiment = 1
 			r.Imported = imported
 		})
 	}
 	for name, c := range map[string]struct {
-		records        []record
+		records        []testRecord
 		want, subtitle string
 	}{
 		"labels":         {variantsOfEtcd(at("10"), withLabel, "before", "after"), "before; after", "“after” has batch 1"},
@@ -65,7 +65,7 @@ func TestVariantsHaveShadesInTheOrderOfTheirMeasurement(t *testing.T) {
 }
 
 func TestAVerdictBeginsWithTheEarlierVariant(t *testing.T) {
-	withLabel := func(r *record, value string) { r.Labels = map[string]string{"config": value} }
+	withLabel := func(r *testRecord, value string) { r.Labels = map[string]string{"config": value} }
 	for _, c := range [][3]string{{"before", "after", ""}, {"after", "before", ""}, {"before", "after", "after"}} {
 		f := mustMake(t, "verdict", variantsOfEtcd(at("10"), withLabel, c[0], c[1]), Options{Versus: c[2]})
 		want := c[0]
@@ -79,12 +79,12 @@ func TestAVerdictBeginsWithTheEarlierVariant(t *testing.T) {
 }
 
 func TestGridComparesOnlyEqualLoads(t *testing.T) {
-	loads := slices.Concat(gridded(), edited(gridded(), func(r *record) {
+	loads := slices.Concat(gridded(), edited(gridded(), func(r *testRecord) {
 		r.Run += 500
 		r.Threads = 64
 	}))
 	for name, c := range map[string]struct {
-		records []record
+		records []testRecord
 		versus  string
 		want    int // panels of leads
 	}{

@@ -38,7 +38,7 @@ func TestMetricOptionReplacesPrimaryMetrics(t *testing.T) {
 func TestOtherKindsDrawARequestedMetric(t *testing.T) {
 	for name, c := range map[string]struct {
 		kind, metric, label string
-		records             []record
+		records             []testRecord
 	}{
 		"replication":            {"replication", "p90", "p90 latency", records()},
 		"replication of a cost":  {"replication", "cpu", "CPU time per operation", costed()},
@@ -84,7 +84,7 @@ func TestThroughputIsTheTotalUnlessTheWorkloadAsks(t *testing.T) {
 		"requested":           {"", "throughput-per-thread", []string{"etcd", "zookeeper"}, perThread},
 	} {
 		t.Run(name, func(t *testing.T) {
-			some := only(costed(), func(r record) bool { return r.Op == "set" && slices.Contains(c.stores, r.Store) })
+			some := only(costed(), func(r testRecord) bool { return r.Op == "set" && slices.Contains(c.stores, r.Store) })
 			for i := range some {
 				some[i].Workload = "mine"
 				some[i].Definition = `{name: mine, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10},` +

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -73,7 +73,7 @@ func costOf(of workload.Figure) faultCost {
 	}
 	m := metric.Of(of)
 	return faultCost{m.Label, of, func(f *comparison.Fault) (stats.Estimate, int) {
-		unended := slices.DeleteFunc(slices.Clone(f.All), func(one recordpkg.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
+		unended := slices.DeleteFunc(slices.Clone(f.All), func(one record.Fault) bool { return !one.Unended || !m.AppliesTo(one) })
 		return f.Period(m.Name), len(unended)
 	}}
 }

@@ -15,30 +15,30 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
 // faulted returns ten repeats of three stores, in which the leader and then a follower are
 // killed. In the last repeat, one store does not replace its leader.
-func faulted() []record {
+func faulted() []testRecord {
 	rng := rand.New(rand.NewPCG(1, 2))
-	var records []record
+	var records []testRecord
 	for i, store := range []string{"etcd", "raftembed", "zookeeper"} {
 		for repeat := range 10 {
-			r := record{
+			r := testRecord{
 				Run: int64(100*i + repeat + 1), Repeat: repeat, Started: time.Date(2026, 1, 1, repeat, i, 0, 0, time.UTC), Store: store, Nodes: 3, Threads: 10,
 				Phase: "mix", Op: "set", Ops: 10_000, Throughput: 1000, Reads: "linearizable", Durability: "fsync", Connections: 1,
 			}
 			for n, target := range []string{"leader", "follower"} {
 				out := time.Duration([]float64{1500, 25}[n] * float64(i+1) * math.Exp(0.3*rng.NormFloat64()) * float64(time.Millisecond))
 				back := out + time.Duration(rng.IntN(20)*int(10*time.Millisecond))
-				cost := &recordpkg.Recovery{Outage: out, ThreadOutage: out, FirstAck: &out, Recovered: &back, RateBefore: 1000, LostOps: 1000 * back.Seconds()}
+				cost := &record.Recovery{Outage: out, ThreadOutage: out, FirstAck: &out, Recovered: &back, RateBefore: 1000, LostOps: 1000 * back.Seconds()}
 				if store == "zookeeper" && repeat == 9 && n == 0 {
 					cost.FirstAck, cost.Recovered = nil, nil
 				}
-				r.Faults = append(r.Faults, recordpkg.Fault{Phase: "mix", Action: "kill", Target: target, Injected: time.Duration(10+20*n) * time.Second, Recovery: cost})
+				r.Faults = append(r.Faults, record.Fault{Phase: "mix", Action: "kill", Target: target, Injected: time.Duration(10+20*n) * time.Second, Recovery: cost})
 			}
 			records = append(records, r)
 		}
@@ -48,15 +48,15 @@ func faulted() []record {
 
 // heldApart is like faulted, but has a separate run for each kind of fault, and ZooKeeper never
 // recovers from losing its leader.
-func heldApart() []record {
-	var records []record
+func heldApart() []testRecord {
+	var records []testRecord
 	for _, r := range faulted() {
 		for i, f := range r.Faults {
 			one := r
-			one.Run, one.Faults = r.Run+int64(1000*i), []recordpkg.Fault{f}
+			one.Run, one.Faults = r.Run+int64(1000*i), []record.Fault{f}
 			one.Params = map[string]string{"faults": "kill:" + f.Target + "@10s"}
 			if r.Store == "zookeeper" && i == 0 {
-				one.Faults[0].Recovery = &recordpkg.Recovery{Outage: time.Minute, ThreadOutage: time.Minute, RateBefore: 1000, LostOps: 60_000}
+				one.Faults[0].Recovery = &record.Recovery{Outage: time.Minute, ThreadOutage: time.Minute, RateBefore: 1000, LostOps: 60_000}
 			}
 			records = append(records, one)
 		}
@@ -114,7 +114,7 @@ func TestUnendedOutagesAreReported(t *testing.T) {
 
 func TestATitleStatesOnlyOutagesThatEnded(t *testing.T) {
 	for omitted, want := range map[string]int{"zookeeper": 2, "raftembed": 0} {
-		all := only(faulted(), func(r record) bool { return r.Store != omitted })
+		all := only(faulted(), func(r testRecord) bool { return r.Store != omitted })
 		for i := range all {
 			all[i].Faults = all[i].Faults[:1]
 		}
@@ -132,7 +132,7 @@ func TestNoDrawnRecoveryPrecedesTheEndOfItsOutage(t *testing.T) {
 	for seed := range uint64(20) {
 		rng := rand.New(rand.NewPCG(seed, 3))
 		repeats := 1 + rng.IntN(4)
-		all := only(faulted(), func(r record) bool { return r.Repeat < repeats })
+		all := only(faulted(), func(r testRecord) bool { return r.Repeat < repeats })
 		for _, r := range all {
 			for _, f := range r.Faults {
 				f.Recovery.Recovered = new(time.Duration(2 * rng.Float64() * float64(f.Recovery.Outage)))
@@ -158,7 +158,7 @@ func TestRecoveryDrawsABarForEachOfFewFaults(t *testing.T) {
 		1: {"kill:leader", "kill:follower"},
 		2: {"kill:leader, fault 1", "kill:leader, fault 2", "kill:follower, fault 1", "kill:follower, fault 2"},
 	} {
-		all := only(faulted(), func(r record) bool { return r.Store == "etcd" && r.Repeat < repeats })
+		all := only(faulted(), func(r testRecord) bool { return r.Store == "etcd" && r.Repeat < repeats })
 		all[0].Faults[0].Recovery.Recovered = nil
 		all[0].Faults[1].Recovery.Recovered = nil
 		all[0].Faults[1].EndsPhase = true
@@ -180,7 +180,7 @@ func TestRecoveryDrawsABarForEachOfFewFaults(t *testing.T) {
 }
 
 func TestRecoveryDrawsADistributionOnlyOfManyFaults(t *testing.T) {
-	all := only(faulted(), func(r record) bool {
+	all := only(faulted(), func(r testRecord) bool {
 		return r.Store == "etcd" && r.Repeat < fewestDistributed || r.Store == "zookeeper" && r.Repeat == 0
 	})
 	var outages []float64

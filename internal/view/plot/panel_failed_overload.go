@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -51,14 +51,14 @@ func fellBehind(s *comparison.Series, o comparison.Operation) bool {
 		return false
 	}
 	return slices.ContainsFunc(o.Rows, func(r *comparison.Row) bool {
-		if slices.ContainsFunc(r.Faults, func(f recordpkg.Fault) bool { return f.Phase == o.Phase }) {
+		if slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == o.Phase }) {
 			return false
 		}
 		if len(r.Warnings) > len(r.WarningDetails) { // early releases archived only the texts, so the rates must tell
 			const clearlyBelow = 0.9
 			return o.Errors == 0 && load.Searches == 0 && load.Throughput.Value < clearlyBelow*load.Offered.Value
 		}
-		return slices.ContainsFunc(r.WarningDetails, func(w recordpkg.Warning) bool { return warning.FellBehind(w, o.Phase) })
+		return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return warning.FellBehind(w, o.Phase) })
 	})
 }
 

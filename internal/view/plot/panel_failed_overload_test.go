@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -20,15 +20,15 @@ import (
 )
 
 // missRate warns that a fraction of a record's requests never started.
-func missRate(r *record, fraction float64) {
+func missRate(r *testRecord, fraction float64) {
 	w := warning.RateNotReached.New(warning.Phase(r.Phase), warning.Int("unstarted", int64(1000*fraction)),
 		warning.Count("arrivals", 1000, "operation"), warning.Fraction(fraction))
 	r.Warnings = []string{w.Text}
-	r.WarningDetails = []recordpkg.Warning{w}
+	r.WarningDetails = []record.Warning{w}
 }
 
 // scatter moves a run up or down by a factor, so that the geometric mean of an even number of rounds stays the same.
-func scatter(r *record) float64 {
+func scatter(r *testRecord) float64 {
 	factor := math.Pow(1.4, float64(2*(r.Repeat%2)-1))
 	r.Throughput /= factor
 	r.Cost.CPUSeconds *= factor
@@ -54,13 +54,13 @@ func marksOf(t *testing.T, f chart.Figure) string {
 }
 
 // drawChanged draws a matrix of writes in which one setup's runs are changed. The change returns a factor for their samples.
-func drawChanged(t *testing.T, name string, o Options, chosen func(record) bool, change func(*record) float64) chart.Figure {
+func drawChanged(t *testing.T, name string, o Options, chosen func(testRecord) bool, change func(*testRecord) float64) chart.Figure {
 	t.Helper()
 	details, all := matrixOf(threeStores[:2])
 	if name == "hardware" {
 		all = onTwoDisks()
 	}
-	all = only(all, func(r record) bool { return r.Op == "set" })
+	all = only(all, func(r testRecord) bool { return r.Op == "set" })
 	for i := range all {
 		if !chosen(all[i]) {
 			continue
@@ -91,28 +91,28 @@ func TestLawAChartChangesIfOneSetupScattersFailsOrFallsBehind(t *testing.T) {
 	testenv.Slow(t)
 	changes := []struct {
 		name   string
-		change func(*record) float64
+		change func(*testRecord) float64
 		says   string
 	}{
 		{"scatter", scatter, ""},
-		{"fail", func(r *record) float64 { r.Errors = 2 * r.Ops / 3; return 1 }, "40 % failed"},
-		{"fall behind", func(r *record) float64 { missRate(r, 0.3); return 1 }, warning.DidNotKeepUp},
+		{"fail", func(r *testRecord) float64 { r.Errors = 2 * r.Ops / 3; return 1 }, "40 % failed"},
+		{"fall behind", func(r *testRecord) float64 { missRate(r, 0.3); return 1 }, warning.DidNotKeepUp},
 	}
 	// These kinds draw faults, a sizing, the course of one run, or several experiments.
 	others := []string{"failover", "headroom", "history", "outage", "recovery", "stability", "target", "timeline"}
 	for seed, name := range slices.DeleteFunc(Names(), func(name string) bool { return slices.Contains(others, name) }) {
 		for _, brief := range []bool{false, true} {
 			random := rand.New(rand.NewPCG(uint64(seed), 1))
-			setup := record{Store: threeStores[random.IntN(2)], Nodes: 3, Threads: 16}
+			setup := testRecord{Store: threeStores[random.IntN(2)], Nodes: 3, Threads: 16}
 			if !brief && name != "hardware" { // the others draw only the main setup
 				setup.Nodes = 1 + 2*random.IntN(2)
 				setup.Threads = 1 << (2 + 2*random.IntN(2))
 			}
-			chosen := func(r record) bool {
+			chosen := func(r testRecord) bool {
 				return r.Store == setup.Store && r.Nodes == setup.Nodes && r.Threads == setup.Threads
 			}
 			o := Options{Brief: brief}
-			before := marksOf(t, drawChanged(t, name, o, chosen, func(*record) float64 { return 1 }))
+			before := marksOf(t, drawChanged(t, name, o, chosen, func(*testRecord) float64 { return 1 }))
 			for _, c := range changes {
 				if name == "fairness" && c.name == "scatter" { // it draws each thread's share, which does not change
 					continue
@@ -133,7 +133,7 @@ func TestLawAChartChangesIfOneSetupScattersFailsOrFallsBehind(t *testing.T) {
 func TestWhiskersAreNamedOnlyIfDrawn(t *testing.T) {
 	for _, kind := range []string{"throughput", "threads", "latency", "replication", "tradeoff"} {
 		for _, runs := range []int{1, 2, 6} {
-			f := figureOf(t, kind, only(records(), func(r record) bool { return r.Repeat <= runs && r.Op == "set" }))
+			f := figureOf(t, kind, only(records(), func(r testRecord) bool { return r.Repeat <= runs && r.Op == "set" }))
 			named := slices.Contains(f.Notes, asSentence(whiskersAreRanges))
 			if named != (runs > 1) {
 				t.Errorf("%s of %d runs has the notes %q", kind, runs, f.Notes)
@@ -144,20 +144,20 @@ func TestWhiskersAreNamedOnlyIfDrawn(t *testing.T) {
 
 func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 	for name, c := range map[string]struct {
-		change func(*record)
+		change func(*testRecord)
 		want   string
 	}{
-		"kept up":          {func(*record) {}, ""},
-		"the last arrival": {func(r *record) { missRate(r, 0.009) }, ""},
-		"fell behind":      {func(r *record) { missRate(r, 0.01) }, "did not keep up"},
-		"a few failures":   {func(r *record) { r.Errors = 1 }, "6 failed"},
-		"many failures":    {func(r *record) { r.Errors = 500 }, "20 % failed"},
-		"nearly all":       {func(r *record) { r.Errors = 1e7 }, "over 99 % failed"},
-		"both":             {func(r *record) { r.Errors = 500; missRate(r, 0.5) }, "20 % failed, did not keep up"},
-		"an old archive":   {func(r *record) { r.Offered.Rate *= 2; r.Warnings = []string{"a text"} }, "did not keep up"},
-		"an old warning":   {func(r *record) { r.Warnings = []string{"a text"} }, ""},
+		"kept up":          {func(*testRecord) {}, ""},
+		"the last arrival": {func(r *testRecord) { missRate(r, 0.009) }, ""},
+		"fell behind":      {func(r *testRecord) { missRate(r, 0.01) }, "did not keep up"},
+		"a few failures":   {func(r *testRecord) { r.Errors = 1 }, "6 failed"},
+		"many failures":    {func(r *testRecord) { r.Errors = 500 }, "20 % failed"},
+		"nearly all":       {func(r *testRecord) { r.Errors = 1e7 }, "over 99 % failed"},
+		"both":             {func(r *testRecord) { r.Errors = 500; missRate(r, 0.5) }, "20 % failed, did not keep up"},
+		"an old archive":   {func(r *testRecord) { r.Offered.Rate *= 2; r.Warnings = []string{"a text"} }, "did not keep up"},
+		"an old warning":   {func(r *testRecord) { r.Warnings = []string{"a text"} }, ""},
 	} {
-		all := edited(recordsOf("open", 500, 2000, "set"), func(r *record) {
+		all := edited(recordsOf("open", 500, 2000, "set"), func(r *testRecord) {
 			if r.Store == "zookeeper" && r.Params["rate"] == "1500" {
 				c.change(r)
 			}
@@ -176,7 +176,7 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 		if explained != (c.want != "") {
 			t.Errorf("%s: the notes are %q", name, f.Notes)
 		}
-		bars := figureOf(t, "answers", only(all, func(r record) bool { return r.Params["rate"] == "1500" })).Panels[0].Marks[0].(chart.Bars)
+		bars := figureOf(t, "answers", only(all, func(r testRecord) bool { return r.Params["rate"] == "1500" })).Panels[0].Marks[0].(chart.Bars)
 		red := bars.Alerts[1][0] != ""
 		if bars.Alerts[0][0] != "" || bars.Remarks[1][0]+bars.Alerts[1][0] != c.want || red != (c.want != "" && name != "a few failures") {
 			t.Errorf("%s: the bars have %q and %q", name, bars.Remarks, bars.Alerts)
@@ -187,7 +187,7 @@ func TestOnlyTheTroubledPointIsMarked(t *testing.T) {
 // An archive without coded warnings leaves only the rates to tell.
 func TestOnlyAnOpenLoopCanFallBehind(t *testing.T) {
 	for kind, rate := range map[string]float64{"open": 500, "closed": 0, "search": 500} {
-		l := comparisontest.Workload(t, edited(recordsOf(kind, rate, 2000, "set"), func(r *record) {
+		l := comparisontest.Workload(t, edited(recordsOf(kind, rate, 2000, "set"), func(r *testRecord) {
 			r.Offered.Rate *= 2
 			r.Warnings = []string{"a text"}
 		}))
@@ -199,10 +199,10 @@ func TestOnlyAnOpenLoopCanFallBehind(t *testing.T) {
 }
 
 func TestAFaultIsNoOverload(t *testing.T) {
-	l := comparisontest.Workload(t, edited(recordsOf("open", 500, 2000, "set"), func(r *record) { r.Errors = 500; missRate(r, 0.5) }))
+	l := comparisontest.Workload(t, edited(recordsOf("open", 500, 2000, "set"), func(r *testRecord) { r.Errors = 500; missRate(r, 0.5) }))
 	s := l.Series[0]
 	for _, r := range s.Rows {
-		r.Faults = []recordpkg.Fault{{Phase: r.Phase}}
+		r.Faults = []record.Fault{{Phase: r.Phase}}
 	}
 	got := troubleOf(s, l.Parts...).text()
 	if got != "20 % failed" {
@@ -211,7 +211,7 @@ func TestAFaultIsNoOverload(t *testing.T) {
 }
 
 func TestLinesThroughPercentilesLabelP50AndP99(t *testing.T) {
-	all := only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 1 && r.Repeat == 4 && r.Op == "set" })
+	all := only(records(), func(r testRecord) bool { return r.Store == "etcd" && r.Nodes == 1 && r.Repeat == 4 && r.Op == "set" })
 	texts := strings.Join(textsOf(t, "latency", figureOf(t, "latency", all)), " ")
 	for _, r := range all {
 		for _, want := range []string{"p50 " + formatNanoseconds(float64(r.P50)), "p99 " + formatNanoseconds(float64(r.P99))} {
@@ -225,7 +225,7 @@ func TestLinesThroughPercentilesLabelP50AndP99(t *testing.T) {
 func TestAPairedLeadIsPrintedBesideOverlappingWhiskers(t *testing.T) {
 	for _, drifts := range []bool{false, true} {
 		_, all := matrixOf(threeStores[:2])
-		all = edited(only(all, func(r record) bool { return r.Op == "set" && r.Nodes == 3 && r.Threads == 16 }), func(r *record) {
+		all = edited(only(all, func(r testRecord) bool { return r.Op == "set" && r.Nodes == 3 && r.Threads == 16 }), func(r *testRecord) {
 			r.Throughput = float64(1000+r.Run) * (1 + 0.3*float64(slices.Index(threeStores, r.Store)))
 			if drifts {
 				scatter(r)
@@ -241,11 +241,11 @@ func TestAPairedLeadIsPrintedBesideOverlappingWhiskers(t *testing.T) {
 
 func TestASubtitleNamesTheFaultOfAllRuns(t *testing.T) {
 	healthy := recordsOf("open", 500, 2000, "set")
-	faulty := edited(healthy, func(r *record) {
-		r.Faults = []recordpkg.Fault{{Phase: "open", Action: "kill", Target: "leader"}}
+	faulty := edited(healthy, func(r *testRecord) {
+		r.Faults = []record.Fault{{Phase: "open", Action: "kill", Target: "leader"}}
 	})
-	for want, all := range map[bool][]record{false: healthy, true: faulty} {
-		subtitle := figureOf(t, "latency", only(all, func(r record) bool { return r.Params["rate"] == "1500" })).Subtitle
+	for want, all := range map[bool][]testRecord{false: healthy, true: faulty} {
+		subtitle := figureOf(t, "latency", only(all, func(r testRecord) bool { return r.Params["rate"] == "1500" })).Subtitle
 		if strings.Contains(subtitle, "kill:leader") != want {
 			t.Errorf("with a fault: %v, but the subtitle is %q", want, subtitle)
 		}
@@ -262,9 +262,9 @@ func TestALatencyAtTheTimeoutSaysSo(t *testing.T) {
 		"only slow": {4870 * time.Millisecond, 0, false},
 		"refused":   {time.Second, 16, false},
 	} {
-		r := record{Run: 1, Store: "etcd", Nodes: 3, Threads: 1, Op: "set", Ops: 9000, Errors: c.failed, Throughput: 10, P99: c.p99, Timeout: 5 * time.Second}
+		r := testRecord{Run: 1, Store: "etcd", Nodes: 3, Threads: 1, Op: "set", Ops: 9000, Errors: c.failed, Throughput: 10, P99: c.p99, Timeout: 5 * time.Second}
 		for _, kind := range []string{"latency", "throughput"} {
-			got := figureOf(t, kind, []record{r}).Subtitle
+			got := figureOf(t, kind, []testRecord{r}).Subtitle
 			if strings.Contains(got, "timeout") != (c.want && kind == "latency") {
 				t.Errorf("%s, %s: got %q", name, kind, got)
 			}
@@ -273,7 +273,7 @@ func TestALatencyAtTheTimeoutSaysSo(t *testing.T) {
 }
 
 func TestManyFailuresDuringAFaultAreCounted(t *testing.T) {
-	f := figureOf(t, "outage", edited(faulted(), func(r *record) {
+	f := figureOf(t, "outage", edited(faulted(), func(r *testRecord) {
 		r.Ops, r.Errors = 740, 260
 		for i := range r.Faults {
 			r.Faults[i].EndsPhase = true

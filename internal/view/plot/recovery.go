@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/archive/published"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -21,7 +21,7 @@ import (
 var spans = [...]struct {
 	name   string
 	figure workload.Figure
-	of     func(recordpkg.Fault) (float64, bool)
+	of     func(record.Fault) (float64, bool)
 }{
 	{"outage", workload.FigureOutage, comparison.OutageOf},
 	{"throughput recovery", workload.FigureRecovery, comparison.RecoveredOf},
@@ -48,7 +48,7 @@ func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 	rows := partRows{setupRowsOf(l), l.Suffered()}
 	f.Series = rows.stores
 	f.Notes = append(f.Notes, "each bar is one fault")
-	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []recordpkg.Fault {
+	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []record.Fault {
 		return cmp.Or(s.Fault(part), &comparison.Fault{}).All
 	})
 	timeouts := inPartRows(rows, func(s *comparison.Series, part comparison.Part) float64 {
@@ -91,7 +91,7 @@ func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
 }
 
 // nthDuration returns the bar of one fault. It is empty if there is no such fault, or if its recovery could not be observed.
-func nthDuration(faults []recordpkg.Fault, n int, figure workload.Figure, of func(recordpkg.Fault) (float64, bool)) stats.Estimate {
+func nthDuration(faults []record.Fault, n int, figure workload.Figure, of func(record.Fault) (float64, bool)) stats.Estimate {
 	if n >= len(faults) {
 		return stats.Estimate{}
 	}
@@ -163,7 +163,7 @@ func separatePoints(times []float64) (points []chart.Point) {
 }
 
 // durationsOf returns a duration of each fault in ascending order. One that never ended is infinite.
-func durationsOf(f *comparison.Fault, of func(recordpkg.Fault) (float64, bool)) (times []float64) {
+func durationsOf(f *comparison.Fault, of func(record.Fault) (float64, bool)) (times []float64) {
 	if f == nil {
 		return nil
 	}

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -142,7 +142,7 @@ func (b *briefing) warn(f *chart.Figure, k Kind) {
 		title.series = append(title.series, s.Name)
 	}
 	addCaveats(f, b.l, title, slices.DeleteFunc(slices.Clone(b.shown.Caveats), func(c comparison.Caveat) bool {
-		counted := c.Code == warning.FewRepeats.Code && c.Severity == recordpkg.SeverityNote || slices.Contains(b.l.FewRepeats, c.String())
+		counted := c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote || slices.Contains(b.l.FewRepeats, c.String())
 		return counted || k.isUnshown(*f, c) || b.labelled != "" && c.Code == b.labelled
 	}))
 	if !mayConclude(b.l) && b.l.Verdict.Headline != "" {

@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
@@ -39,11 +39,11 @@ func TestMatrixChartsStateTheFindings(t *testing.T) {
 
 func TestMatrixChartsQualifyTheFindings(t *testing.T) {
 	_, all := matrixOf(threeStores)
-	incomplete := only(slices.Clone(all), func(r record) bool { return r.Store != "etcd" || r.Nodes != 1 || r.Threads != 4 })
+	incomplete := only(slices.Clone(all), func(r testRecord) bool { return r.Store != "etcd" || r.Nodes != 1 || r.Threads != 4 })
 	w := warning.BackgroundLoad.New(warning.Phase("set"), warning.Float("used", 1.74), warning.Cores(2), warning.Fraction(0.87))
 	for i := range all {
 		if all[i].Paired = false; all[i].Run == 1 {
-			all[i].Warnings, all[i].WarningDetails = []string{w.Text}, []recordpkg.Warning{w}
+			all[i].Warnings, all[i].WarningDetails = []string{w.Text}, []record.Warning{w}
 		}
 	}
 	for _, kind := range []string{"threads", "replication", "verdict"} {

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -32,9 +32,9 @@ func matrixRate(store, nodes, threads int) float64 {
 }
 
 // matrixOf returns six paired rounds of the stores on 1 and 3 nodes with 1, 4 and 16 threads.
-func matrixOf(stores []string) (*comparisontest.Detailed, []record) {
+func matrixOf(stores []string) (*comparisontest.Detailed, []testRecord) {
 	var details comparisontest.Detailed
-	var all []record
+	var all []testRecord
 	rng := rand.New(rand.NewPCG(1, 2))
 	run := int64(0)
 	for repeat := range 6 {
@@ -46,14 +46,14 @@ func matrixOf(stores []string) (*comparisontest.Detailed, []record) {
 					for phase, op := range []sample.Op{sample.OpCreate, sample.OpSet, sample.OpDelete} {
 						rate := noise * matrixRate(s, nodes, threads) * []float64{1 / 1.1, 1, 1.1}[phase]
 						p50 := time.Duration(float64(threads) / rate * 1e9)
-						all = append(all, record{
+						all = append(all, testRecord{
 							Run: run, Experiment: 1, Repeat: repeat + 1, Paired: true, Started: time.Date(2026, 1, 2, 0, int(run), 0, 0, time.UTC),
 							Store: store, Nodes: nodes, Threads: threads, Workload: "create-set-delete", Connections: 1,
 							Phase: op.String(), Op: op.String(), Ops: 20000, Throughput: rate, P50: p50, P90: 2 * p50, P99: 4 * p50, P999: 9 * p50, Max: 20 * p50,
-							Cost: recordpkg.Cost{Ops: 20000, CPUSeconds: 2000 / rate},
+							Cost: record.Cost{Ops: 20000, CPUSeconds: 2000 / rate},
 						})
 						begin := time.Duration(phase) * time.Second
-						details.InPhases = append(details.InPhases, recordpkg.Phase{RunID: run, Index: phase, Name: op.String(), Begun: true, Started: begin, Ended: begin + time.Second})
+						details.InPhases = append(details.InPhases, record.Phase{RunID: run, Index: phase, Name: op.String(), Begun: true, Started: begin, Ended: begin + time.Second})
 						for thread := range threads {
 							chunk := comparisontest.Chunk{Run: run, Phase: phase, Thread: thread}
 							for range 64 / threads {
@@ -73,12 +73,12 @@ func matrixOf(stores []string) (*comparisontest.Detailed, []record) {
 func TestMatrixChartHasALinePerStoreAndNodeCount(t *testing.T) {
 	_, all := matrixOf(threeStores)
 	for name, c := range map[string]struct {
-		records []record
+		records []testRecord
 		metric  string
 		want    func(rate float64, threads int) float64
 	}{
 		"all operations": {all, "", func(rate float64, _ int) float64 { return rate }},
-		"one operation":  {only(slices.Clone(all), func(r record) bool { return r.Op == "delete" }), "", func(rate float64, _ int) float64 { return 1.1 * rate }},
+		"one operation":  {only(slices.Clone(all), func(r testRecord) bool { return r.Op == "delete" }), "", func(rate float64, _ int) float64 { return 1.1 * rate }},
 		"per thread":     {all, "throughput-per-thread", func(rate float64, threads int) float64 { return rate / 1.1 / float64(threads) }},
 		"latency":        {all, "p99", func(rate float64, threads int) float64 { return 1.1 * 4e9 * float64(threads) / rate }},
 	} {

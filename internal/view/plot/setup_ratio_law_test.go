@@ -44,12 +44,12 @@ func interactingSetups(random *rand.Rand, stores []string, byOperation bool) (se
 	return setups
 }
 
-func (setups plantedSetups) measure(random *rand.Rand) (all []record) {
+func (setups plantedSetups) measure(random *rand.Rand) (all []testRecord) {
 	for run := range 6 * len(setups) {
 		s := setups[run%len(setups)]
 		noise := 1 + 0.0005*random.Float64()
 		for i, op := range lawOperations {
-			r := record{Run: int64(run + 1), Experiment: 1, Repeat: run / len(setups), Paired: true, Store: s.store, Nodes: s.nodes, Threads: s.threads, Phase: op, Op: op, Ops: 10_000}
+			r := testRecord{Run: int64(run + 1), Experiment: 1, Repeat: run / len(setups), Paired: true, Store: s.store, Nodes: s.nodes, Threads: s.threads, Phase: op, Op: op, Ops: 10_000}
 			r.Throughput = s.rates[i] * noise
 			r.P50 = time.Duration(float64(s.threads) * float64(time.Second) / r.Throughput)
 			r.P99 = 3 * r.P50

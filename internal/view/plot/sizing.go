@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -69,7 +69,7 @@ func sizingSlide(l *conclusion.Workload, title, shows string) chart.Figure {
 
 // isUsable reports whether a title may state a sizing's results. They need not meet the targets.
 func isUsable(l *conclusion.Workload) bool {
-	return l.Verdict.Status != verdictpkg.Violated
+	return l.Verdict.Status != verdict.Violated
 }
 
 // useSizingFooter finishes a sizing's slide. The first two sentences of the method are never omitted.

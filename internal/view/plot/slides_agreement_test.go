@@ -81,7 +81,7 @@ func expectAgreement(t *testing.T, name string, l *conclusion.Workload) (topics 
 func TestLawAChartAgreesWithItsSlide(t *testing.T) {
 	testenv.Slow(t)
 	cases := slideCases(1)
-	cases["a lost run"] = only(slices.Clone(cases["many rounds"]), func(r record) bool { return r.Store != "etcd" || r.Threads != 4 || r.Repeat != 2 })
+	cases["a lost run"] = only(slices.Clone(cases["many rounds"]), func(r testRecord) bool { return r.Store != "etcd" || r.Threads != 4 || r.Repeat != 2 })
 	for name, records := range cases {
 		for _, cold := range []int{-1, 0, 1} {
 			l := comparisontest.Workload(t, records)
@@ -112,12 +112,12 @@ func TestOnSharedCoresCPUTimeLeadsReplication(t *testing.T) {
 
 func TestASweepOfOneStoreHasItsSlides(t *testing.T) {
 	for _, rounds := range []int{1, 8} {
-		etcd := func() []record { return writesAndReads(1, threeStores[:1], rounds) }
-		byThreads := only(etcd(), func(r record) bool { return r.Nodes == 3 })
-		for topic, records := range map[string][]record{
+		etcd := func() []testRecord { return writesAndReads(1, threeStores[:1], rounds) }
+		byThreads := only(etcd(), func(r testRecord) bool { return r.Nodes == 3 })
+		for topic, records := range map[string][]testRecord{
 			"threads":     byThreads,
-			"replication": only(etcd(), func(r record) bool { return r.Threads == 64 }),
-			"settings": edited(byThreads, func(r *record) {
+			"replication": only(etcd(), func(r testRecord) bool { return r.Threads == 64 }),
+			"settings": edited(byThreads, func(r *testRecord) {
 				r.Params = map[string]string{"size": strconv.Itoa(r.Threads)}
 				r.Threads = 8
 			}),

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -46,14 +46,14 @@ func topicsWith(figures map[string]chart.Figure, has func(chart.Figure) bool) st
 func TestASlideNeedsItsSettingToVary(t *testing.T) {
 	_, all := matrixOf(threeStores[:2])
 	for name, c := range map[string]struct {
-		keep func(record) bool
+		keep func(testRecord) bool
 		want string
 	}{
-		"a matrix":   {func(record) bool { return true }, "stores replication threads latency"},
-		"one store":  {func(r record) bool { return r.Store == "etcd" }, "replication threads latency"},
-		"one size":   {func(r record) bool { return r.Nodes == 3 }, "stores threads latency"},
-		"one setup":  {func(r record) bool { return r.Nodes == 3 && r.Threads == 16 }, "stores latency"},
-		"one series": {func(r record) bool { return r.Nodes == 3 && r.Threads == 16 && r.Store == "etcd" }, ""},
+		"a matrix":   {func(testRecord) bool { return true }, "stores replication threads latency"},
+		"one store":  {func(r testRecord) bool { return r.Store == "etcd" }, "replication threads latency"},
+		"one size":   {func(r testRecord) bool { return r.Nodes == 3 }, "stores threads latency"},
+		"one setup":  {func(r testRecord) bool { return r.Nodes == 3 && r.Threads == 16 }, "stores latency"},
+		"one series": {func(r testRecord) bool { return r.Nodes == 3 && r.Threads == 16 && r.Store == "etcd" }, ""},
 	} {
 		figures := slidesOf(t, comparisontest.Workload(t, only(slices.Clone(all), c.keep)))
 		if got := topicsWith(figures, hasValues); got != c.want {
@@ -72,11 +72,11 @@ func TestOnlyLocalRunsAreSaidToShareAMachine(t *testing.T) {
 		"an existing cluster": {func(r *comparison.Run) { r.Setup.External = true }, false},
 		"remote nodes":        {func(r *comparison.Run) { r.Setup.NodeHosts = []string{"ssh:a"} }, false},
 		"remote load":         {func(r *comparison.Run) { r.Setup.Hosts = []string{"ssh:a"} }, false},
-		"imported":            {func(r *comparison.Run) { r.Origin = &recordpkg.Origin{} }, false},
+		"imported":            {func(r *comparison.Run) { r.Origin = &record.Origin{} }, false},
 		"another machine":     {func(r *comparison.Run) { r.Environment = -1 }, false},
 	} {
 		l := comparisontest.Workload(t, all)
-		l.Details.Environments = []recordpkg.Environment{{ID: l.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}
+		l.Details.Environments = []record.Environment{{ID: l.Runs[1].Environment, CPU: "Acme", Cores: 8}, {ID: -1, CPU: "Acme", Cores: 2}}
 		c.change(l.Runs[0])
 		if got := condition.OnOneMachine(l); got != c.want {
 			t.Errorf("%s: got %v", name, got)
@@ -110,7 +110,7 @@ func TestRedIsForTheDrawnResultsThatCannotBeTrusted(t *testing.T) {
 	const main, fewThreads, neither = "etcd, 3 nodes, 16 threads", "etcd, 3 nodes, 1 thread", "etcd, 1 node, 1 thread"
 	const every = "stores replication threads latency"
 	for name, c := range map[string]struct {
-		warning recordpkg.Warning
+		warning record.Warning
 		series  string
 		red     string
 		shown   string

@@ -14,7 +14,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
@@ -24,12 +24,12 @@ import (
 )
 
 // writesAndReads returns noisy paired rounds of a ragged matrix: one node has only the most threads.
-func writesAndReads(seed uint64, stores []string, rounds int) (all []record) {
+func writesAndReads(seed uint64, stores []string, rounds int) (all []testRecord) {
 	random := rand.New(rand.NewPCG(seed, 3))
 	for round := range rounds {
 		for s, store := range stores {
 			for _, size := range [][2]int{{1, 64}, {3, 1}, {3, 4}, {3, 16}, {3, 64}} {
-				r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: size[0], Threads: size[1]}
+				r := testRecord{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: size[0], Threads: size[1]}
 				r.Workload = "put-then-get"
 				r.Reads = driver.Sequential
 				r.Ops = 20000
@@ -39,7 +39,7 @@ func writesAndReads(seed uint64, stores []string, rounds int) (all []record) {
 					r.P50 = time.Duration(float64(r.Threads) / r.Throughput * 1e9)
 					r.P90 = 2 * r.P50
 					r.P99 = 4 * r.P50
-					r.Cost = recordpkg.Cost{Ops: r.Ops, CPUSeconds: []float64{8, 1}[i]}
+					r.Cost = record.Cost{Ops: r.Ops, CPUSeconds: []float64{8, 1}[i]}
 					all = append(all, r)
 				}
 			}
@@ -48,7 +48,7 @@ func writesAndReads(seed uint64, stores []string, rounds int) (all []record) {
 	return all
 }
 
-func edited(records []record, change func(*record)) []record {
+func edited(records []testRecord, change func(*testRecord)) []testRecord {
 	records = slices.Clone(records)
 	for i := range records {
 		change(&records[i])
@@ -57,11 +57,11 @@ func edited(records []record, change func(*record)) []record {
 }
 
 // slideCases returns comparisons of many shapes, by name.
-func slideCases(seed uint64) map[string][]record {
+func slideCases(seed uint64) map[string][]testRecord {
 	two := writesAndReads(seed, threeStores[:2], 4)
-	without := func(drop func(record) bool) []record { return slices.DeleteFunc(slices.Clone(two), drop) }
-	ofEtcd := func(change func(*record)) []record {
-		return edited(two, func(r *record) {
+	without := func(drop func(testRecord) bool) []testRecord { return slices.DeleteFunc(slices.Clone(two), drop) }
+	ofEtcd := func(change func(*testRecord)) []testRecord {
+		return edited(two, func(r *testRecord) {
 			if r.Store == "etcd" {
 				change(r)
 			}
@@ -70,33 +70,33 @@ func slideCases(seed uint64) map[string][]record {
 	_, threeWrites := matrixOf(threeStores[:2])
 	const latency = "name: put-then-get\nversion: 1\nsummary: s\nsource: s\nanswers: {figures: [p99]}\nkeys: {space: shared, count: 10}\nvalues: {size: 1}\n" +
 		"phases: [{name: writes, mix: {put: 1}, for: 1s}, {name: reads, mix: {get: 1}, for: 1s}]"
-	return map[string][]record{
+	return map[string][]testRecord{
 		"one store":         writesAndReads(seed, threeStores[:1], 4),
 		"two stores":        two,
 		"three stores":      writesAndReads(seed, threeStores, 6),
 		"six stores":        writesAndReads(seed, sixStores, 6),
 		"many rounds":       writesAndReads(seed, threeStores[:2], 14),
-		"brief single node": only(writesAndReads(seed, threeStores[:2], 8), func(r record) bool { return r.Nodes > 1 || r.Repeat <= 4 }),
+		"brief single node": only(writesAndReads(seed, threeStores[:2], 8), func(r testRecord) bool { return r.Nodes > 1 || r.Repeat <= 4 }),
 		"long names":        writesAndReads(seed, []string{"etcd/" + strings.Repeat("production-", 5) + "a", "etcd/" + strings.Repeat("x", 58)}, 4),
 		"eighteen stores":   writesAndReads(seed, strings.Split("a b c d e f g h i j k l m n o p q r", " "), 3),
-		"inconclusive":      without(func(r record) bool { return r.Repeat > 2 }),
-		"one thread count":  without(func(r record) bool { return r.Threads < 64 }),
-		"only writes":       without(func(r record) bool { return r.Op == "get" }),
-		"missing setups":    without(func(r record) bool { return r.Store == "etcd" && (r.Nodes == 1 || r.Threads == 4) }),
-		"mixed":             edited(two, func(r *record) { r.Phase = "mix" }),
-		"latency":           edited(two, func(r *record) { r.Definition = latency }),
-		"unpaired":          edited(writesAndReads(seed, threeStores[:2], 6), func(r *record) { r.Paired = false }),
-		"few samples":       ofEtcd(func(r *record) { r.Ops = 50 * int64(r.Threads*r.Threads*r.Threads) }),
-		"failures":          ofEtcd(func(r *record) { r.Errors = 900 }),
-		"unequal reads":     ofEtcd(func(r *record) { r.Promised = driver.Linearizable }),
-		"reversal":          ofEtcd(func(r *record) { r.Throughput *= 1 + 3/float64(r.Threads*r.Threads) }),
+		"inconclusive":      without(func(r testRecord) bool { return r.Repeat > 2 }),
+		"one thread count":  without(func(r testRecord) bool { return r.Threads < 64 }),
+		"only writes":       without(func(r testRecord) bool { return r.Op == "get" }),
+		"missing setups":    without(func(r testRecord) bool { return r.Store == "etcd" && (r.Nodes == 1 || r.Threads == 4) }),
+		"mixed":             edited(two, func(r *testRecord) { r.Phase = "mix" }),
+		"latency":           edited(two, func(r *testRecord) { r.Definition = latency }),
+		"unpaired":          edited(writesAndReads(seed, threeStores[:2], 6), func(r *testRecord) { r.Paired = false }),
+		"few samples":       ofEtcd(func(r *testRecord) { r.Ops = 50 * int64(r.Threads*r.Threads*r.Threads) }),
+		"failures":          ofEtcd(func(r *testRecord) { r.Errors = 900 }),
+		"unequal reads":     ofEtcd(func(r *testRecord) { r.Promised = driver.Linearizable }),
+		"reversal":          ofEtcd(func(r *testRecord) { r.Throughput *= 1 + 3/float64(r.Threads*r.Threads) }),
 		"three writes":      threeWrites,
-		"one write differs": edited(threeWrites, func(r *record) {
+		"one write differs": edited(threeWrites, func(r *testRecord) {
 			if r.Store == "etcd" && r.Op == "set" && r.Threads == 1 {
 				r.Throughput *= 2
 			}
 		}),
-		"emulated": slices.Concat(edited(two, func(r *record) { r.Disk = "0s" }), edited(two, func(r *record) {
+		"emulated": slices.Concat(edited(two, func(r *testRecord) { r.Disk = "0s" }), edited(two, func(r *testRecord) {
 			r.Disk = "3ms"
 			r.Run += 1000
 			r.Throughput /= 2
@@ -118,15 +118,15 @@ func ratiosOf(f chart.Figure) string {
 func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 	all := writesAndReads(1, threeStores[:2], 8)
 	random := rand.New(rand.NewPCG(1, 5))
-	withTail := func(ofEtcd time.Duration) []record {
-		return edited(all, func(r *record) {
+	withTail := func(ofEtcd time.Duration) []testRecord {
+		return edited(all, func(r *testRecord) {
 			r.P99 = time.Second + time.Duration(random.Int64N(int64(300*time.Millisecond)))
 			if r.Store == "etcd" {
 				r.P99 += ofEtcd
 			}
 		})
 	}
-	for want, records := range map[string][]record{
+	for want, records := range map[string][]testRecord{
 		`^ZooKeeper has the lower p99 latency, by [\d.]+×`: withTail(2 * time.Second),
 		`^etcd has the lower p99 latency, by [\d.]+×`:      withTail(-800 * time.Millisecond),
 		`^What is`: withTail(0),
@@ -139,11 +139,11 @@ func TestTheLatencySlideNamesAWinnerOrNone(t *testing.T) {
 }
 
 func TestAWarningOnASlideNamesASetupOfThatSlide(t *testing.T) {
-	records := edited(slideCases(1)["two stores"], func(r *record) {
+	records := edited(slideCases(1)["two stores"], func(r *testRecord) {
 		fraction, warned := map[int]float64{16: 0.3, 64: 0.15}[r.Threads]
 		if warned && r.Store == "etcd" && r.Nodes == 3 && r.Repeat == 1 {
 			w := warning.PairingDeferredWork.New(warning.Fraction(fraction))
-			r.Warnings, r.WarningDetails = []string{w.Text}, []recordpkg.Warning{w}
+			r.Warnings, r.WarningDetails = []string{w.Text}, []record.Warning{w}
 		}
 	})
 	for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
@@ -181,17 +181,17 @@ func TestLawASlideCanBeShownAsItIs(t *testing.T) {
 	for _, name := range slices.Sorted(maps.Keys(cases)) {
 		all := cases[name]
 		victim := all[random.IntN(len(all))]
-		isVictim := func(r record) bool {
+		isVictim := func(r testRecord) bool {
 			return r.Store == victim.Store && r.Op == victim.Op && r.Threads >= victim.Threads
 		}
-		failing := edited(all, func(r *record) {
+		failing := edited(all, func(r *testRecord) {
 			if isVictim(*r) {
 				r.Errors = r.Ops
 				r.Ops = 0
 				r.Throughput = 0
 			}
 		})
-		for _, records := range [][]record{all, all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
+		for _, records := range [][]testRecord{all, all[:1+random.IntN(len(all)/2)], failing, slices.DeleteFunc(slices.Clone(all), isVictim)} {
 			for topic, f := range slidesOf(t, comparisontest.Workload(t, records)) {
 				expectEveryBarLabelled(t, name+", "+topic, f)
 			}
@@ -261,9 +261,9 @@ func TestSlidesKeepWritesAndReadsApart(t *testing.T) {
 func TestASlideStatesTheConditionsThatChangeItsMeaning(t *testing.T) {
 	cases := slideCases(1)
 	w := warning.DataInMemory.New(warning.String("filesystem", "tmpfs"), warning.String("directory", "/d"))
-	cases["in memory"] = edited(cases["two stores"], func(r *record) {
+	cases["in memory"] = edited(cases["two stores"], func(r *testRecord) {
 		r.Warnings = []string{w.Text}
-		r.WarningDetails = []recordpkg.Warning{w}
+		r.WarningDetails = []record.Warning{w}
 	})
 	for name, want := range map[string]string{
 		"two stores":     "Geometric means of 4 runs",
@@ -324,12 +324,12 @@ func drawnLead(bars chart.Bars, unit chart.Unit) float64 {
 
 func TestTheSlideOnStoresSaysIfTheLeaderHasTheWorseTail(t *testing.T) {
 	healthy := writesAndReads(1, threeStores[:2], 8)
-	slow := edited(healthy, func(r *record) {
+	slow := edited(healthy, func(r *testRecord) {
 		if r.Store == "zookeeper" {
 			r.P99 *= 20
 		}
 	})
-	for want, records := range map[bool][]record{false: healthy, true: slow} {
+	for want, records := range map[bool][]testRecord{false: healthy, true: slow} {
 		texts := textsOf(t, "stores", slidesOf(t, comparisontest.Workload(t, records))["stores"])
 		if slidetest.Contains(texts, "p99") != want {
 			t.Errorf("the tail is worse: %t, and the slide has %q", want, texts)
@@ -340,7 +340,7 @@ func TestTheSlideOnStoresSaysIfTheLeaderHasTheWorseTail(t *testing.T) {
 // The odd store is by far the fastest, but like for like only on one node. The others are level.
 func TestALeadThatOmitsAStoreSaysSoAtItsBar(t *testing.T) {
 	const odd = "etcd"
-	records := edited(writesAndReads(1, threeStores, 6), func(r *record) {
+	records := edited(writesAndReads(1, threeStores, 6), func(r *testRecord) {
 		r.Throughput = 1000 + math.Mod(r.Throughput, 300)
 		if r.Store == odd {
 			r.Throughput *= 7

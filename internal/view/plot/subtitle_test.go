@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -15,16 +15,16 @@ import (
 // plannedSource has one machine, and one plan whose run sets the option sync.
 type plannedSource struct{ sizing.Detailed }
 
-func (plannedSource) Experiments(context.Context, ...int64) ([]recordpkg.Experiment, error) {
-	return []recordpkg.Experiment{{Plan: []byte(`{"version":1,"runs":[{"store":"etcd","options":{"sync":"false"}}]}`)}}, nil
+func (plannedSource) Experiments(context.Context, ...int64) ([]record.Experiment, error) {
+	return []record.Experiment{{Plan: []byte(`{"version":1,"runs":[{"store":"etcd","options":{"sync":"false"}}]}`)}}, nil
 }
 
-func (plannedSource) Environments(context.Context, ...int64) ([]recordpkg.Environment, error) {
-	return []recordpkg.Environment{{ID: 7, CPU: "Acme", Cores: 8}}, nil
+func (plannedSource) Environments(context.Context, ...int64) ([]record.Environment, error) {
+	return []record.Environment{{ID: 7, CPU: "Acme", Cores: 8}}, nil
 }
 
 func TestConditionsNameVersionOptionsAndHardware(t *testing.T) {
-	l := comparisontest.Workload(t, []record{{
+	l := comparisontest.Workload(t, []testRecord{{
 		Run: 1, Store: "etcd", StoreVersion: "etcd 3.7.4", Nodes: 1, Threads: 1, Phase: "set", Op: "set", Ops: 10, Throughput: 10,
 		Options: map[string]string{"sync": "false", "quota": "8"}, Durability: "memory",
 	}})

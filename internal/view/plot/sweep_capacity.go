@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -108,7 +108,7 @@ func stateCapacities(searches []*sizing.Capacity) string {
 func unrelatedToSteps(l *conclusion.Workload) []string {
 	lines := slices.Clone(l.FewRepeats)
 	for _, c := range l.Caveats {
-		if c.Severity == recordpkg.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code {
+		if c.Severity == record.SeverityNote || c.Code == warning.OutageIsTimeout.Code || c.Code == warning.RateNotReached.Code {
 			lines = append(lines, c.String())
 		}
 	}

@@ -9,9 +9,9 @@ func TestSweepPlacesPresetsOnTheirScale(t *testing.T) {
 	const source = "name: w\nversion: 1\nsummary: s\nsource: s\nkeys: {space: shared, count: $cluster.nodes}\nvalues: {size: 8}\n" +
 		"params: {cluster: {default: small, help: h, scale: nodes, presets: {small: {nodes: 50}, large: {nodes: 1000}}}}\n" +
 		"phases: [{name: load, for: 1s, mix: {put: 1}}]"
-	var records []record
+	var records []testRecord
 	for i, cluster := range []string{"400", "large", "small"} {
-		records = append(records, record{
+		records = append(records, testRecord{
 			Run: int64(i + 1), Store: "s", Threads: 1, Definition: source, Params: map[string]string{"cluster": cluster},
 			Phase: "load", Op: "put", Ops: 1000, Throughput: 1000,
 		})

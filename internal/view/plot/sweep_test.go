@@ -19,8 +19,8 @@ import (
 
 // sweptRecords returns six runs for each of three stores, two node counts, the given thread
 // counts and six read fractions.
-func sweptRecords(threads ...int) []record {
-	var out []record
+func sweptRecords(threads ...int) []testRecord {
+	var out []testRecord
 	run := int64(0)
 	for s, store := range []string{"etcd", "raftembed", "zookeeper"} {
 		for n, nodes := range []int{1, 3} {
@@ -33,7 +33,7 @@ func sweptRecords(threads ...int) []record {
 						get := set / time.Duration(4+3*s)
 						share := float64(reads) / 100
 						total := float64(threads) / (share*get.Seconds() + (1-share)*set.Seconds())
-						r := record{
+						r := testRecord{
 							Run: run, Started: time.Date(2026, 1, 2+repeat, 0, 0, 0, 0, time.UTC),
 							Store: store, Nodes: nodes, Threads: threads, Workload: "read-write",
 							Params: map[string]string{"reads": fmt.Sprint(reads), "size": "1024"},
@@ -57,7 +57,7 @@ func sweptRecords(threads ...int) []record {
 
 var params = map[string]comparison.Param{"reads": {Help: "reads in every 100 operations; the others set"}, "size": {Help: "bytes of a value", Unit: workload.UnitBytes}}
 
-func sweepOf(t *testing.T, records []record, over string) (chart.Figure, error) {
+func sweepOf(t *testing.T, records []testRecord, over string) (chart.Figure, error) {
 	t.Helper()
 	l := comparisontest.Workload(t, records)
 	l.Params = params
@@ -87,7 +87,7 @@ func TestSweepSumsThroughputButNotPercentiles(t *testing.T) {
 	if want := []string{"Writes and linearizable reads per second", "Writes, p99 latency", "Linearizable reads, p99 latency"}; !slices.Equal(labels, want) {
 		t.Fatalf("panels %q", labels)
 	}
-	of := func(reads, op string, figure func(record) float64) stats.Estimate {
+	of := func(reads, op string, figure func(testRecord) float64) stats.Estimate {
 		var perRun []float64
 		for _, r := range records {
 			if r.Store == "etcd" && r.Nodes == 3 && r.Params["reads"] == reads && r.Op == op {
@@ -96,8 +96,8 @@ func TestSweepSumsThroughputButNotPercentiles(t *testing.T) {
 		}
 		return stats.Summarize(perRun)
 	}
-	throughput := func(r record) float64 { return r.Throughput }
-	p99 := func(r record) float64 { return float64(r.P99) }
+	throughput := func(r testRecord) float64 { return r.Throughput }
+	p99 := func(r testRecord) float64 { return float64(r.P99) }
 	const series, at40 = 0, 2
 	want := of("40", "set", throughput).Value + of("40", "get", throughput).Value // both scale with the same factor
 	if got := estimatesOf(f.Panels[0])[series][at40]; math.Abs(got.Value/want-1) > 1e-9 || got.N != 6 {
@@ -131,18 +131,18 @@ func TestSweepHasAPanelForEachPhase(t *testing.T) {
 }
 
 func TestSweepChoosesVaryingKey(t *testing.T) {
-	small := func(r record) bool { return r.Nodes == 1 && r.Params["reads"] == "20" }
-	only := func(records []record, keep func(record) bool) []record {
-		return slices.DeleteFunc(records, func(r record) bool { return !keep(r) })
+	small := func(r testRecord) bool { return r.Nodes == 1 && r.Params["reads"] == "20" }
+	only := func(records []testRecord, keep func(testRecord) bool) []testRecord {
+		return slices.DeleteFunc(records, func(r testRecord) bool { return !keep(r) })
 	}
-	noReads := func(r record) bool { return r.Params["reads"] == "20" }
+	noReads := func(r testRecord) bool { return r.Params["reads"] == "20" }
 	namesake := sweptRecords(10)
 	for i := range namesake {
 		namesake[i].Params = map[string]string{"threads": namesake[i].Params["reads"]}
 	}
 	cases := []struct {
 		name    string
-		records []record
+		records []testRecord
 		over    string
 		xLabel  string
 		err     string
@@ -203,7 +203,7 @@ func TestWideThroughputRangeUsesLogScale(t *testing.T) {
 			records[i].Throughput *= 1000
 		}
 	}
-	for log, records := range map[bool][]record{false: sweptRecords(10), true: records} {
+	for log, records := range map[bool][]testRecord{false: sweptRecords(10), true: records} {
 		f, err := sweepOf(t, records, "")
 		if err != nil {
 			t.Fatal(err)

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -74,7 +74,7 @@ func timeline(l *conclusion.Workload, o Options) (chart.Figure, error) {
 type timed struct {
 	runTimeline *comparison.Course
 	nodes       []string
-	faults      []recordpkg.Fault
+	faults      []record.Fault
 }
 
 func (t timed) end() time.Duration {
@@ -156,7 +156,7 @@ func (t timed) addLoad(to *strips, l *conclusion.Workload) {
 // readsDuringOutage reports whether the total throughput would hide an outage of the writes.
 func (t timed) readsDuringOutage() bool {
 	const visible = 0.25 // of the usual throughput
-	return slices.ContainsFunc(t.faults, func(f recordpkg.Fault) bool {
+	return slices.ContainsFunc(t.faults, func(f record.Fault) bool {
 		return metric.StoppedWrites(f) && float64(f.Recovery.Reads) > visible*f.Recovery.RateBefore*f.Recovery.Outage.Seconds()
 	})
 }
@@ -210,20 +210,20 @@ func (t timed) failures() curve {
 
 // addUsage adds the strips of the processes' resource usage.
 func (t timed) addUsage(to *strips) {
-	add := func(p chart.Panel, of func(recordpkg.NodeSecond) float64) {
+	add := func(p chart.Panel, of func(record.NodeSecond) float64) {
 		to.add(p, t.processCurves(t.nodes, t.used(of))...)
 	}
-	add(chart.Panel{YLabel: "CPU cores"}, func(n recordpkg.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
-	add(chart.Panel{YLabel: "Memory, MiB"}, func(n recordpkg.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
+	add(chart.Panel{YLabel: "CPU cores"}, func(n record.NodeSecond) float64 { return n.CPUSeconds / n.Seconds })
+	add(chart.Panel{YLabel: "Memory, MiB"}, func(n record.NodeSecond) float64 { return float64(n.RSSBytes) / mebi })
 	// A page has room for four strips.
-	add(chart.Panel{YLabel: "Disk writes, MiB/s", Alone: true}, func(n recordpkg.NodeSecond) float64 { return written(n) / n.Seconds })
+	add(chart.Panel{YLabel: "Disk writes, MiB/s", Alone: true}, func(n record.NodeSecond) float64 { return written(n) / n.Seconds })
 }
 
 // processCurves names the lines of some processes. A strip has room for few names, so in a larger
 // cluster only the nodes that a fault hit first keep theirs.
 func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves []curve) {
 	const mostNames = 3
-	named := slices.DeleteFunc(slices.Clone(processes), recordpkg.IsClient)
+	named := slices.DeleteFunc(slices.Clone(processes), record.IsClient)
 	if len(named) > mostNames {
 		named = nil
 		for _, f := range t.faults {
@@ -237,7 +237,7 @@ func (t timed) processCurves(processes []string, lines [][]chart.Point) (curves 
 	generators := curve{name: "load generator", hue: chart.Grey, thin: true}
 	for i, process := range processes {
 		switch {
-		case recordpkg.IsClient(process):
+		case record.IsClient(process):
 			generators.extend(lines[i])
 		case slices.Contains(named, process):
 			curves = append(curves, curve{name: process, hue: len(curves) + 1, points: lines[i], thin: true})
@@ -258,9 +258,9 @@ func nodesOf(c *comparison.Course) []string {
 	}
 	slices.SortStableFunc(nodes, func(a, b string) int {
 		switch {
-		case recordpkg.IsClient(a) == recordpkg.IsClient(b):
+		case record.IsClient(a) == record.IsClient(b):
 			return 0
-		case recordpkg.IsClient(a):
+		case record.IsClient(a):
 			return 1
 		}
 		return -1
@@ -314,7 +314,7 @@ func (t timed) load(of flow, value func(*comparison.Tally, float64) float64) []c
 }
 
 // used returns a curve for each process, with gaps where the process was not running.
-func (t timed) used(of func(recordpkg.NodeSecond) float64) [][]chart.Point {
+func (t timed) used(of func(record.NodeSecond) float64) [][]chart.Point {
 	curves := make([][]chart.Point, len(t.nodes))
 	last := map[string]int{} // the previous second seen for each node
 	for _, n := range t.runTimeline.Nodes {
@@ -338,7 +338,7 @@ func (t timed) used(of func(recordpkg.NodeSecond) float64) [][]chart.Point {
 const mebi = 1 << 20 // bytes
 
 // written returns the MiB that a process wrote, or NaN if that is unknown.
-func written(n recordpkg.NodeSecond) float64 {
+func written(n record.NodeSecond) float64 {
 	if n.WrittenBytes == nil {
 		return math.NaN()
 	}

@@ -7,7 +7,7 @@ import (
 	"strings"
 	"time"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -48,44 +48,44 @@ func (t timed) events() (rules chart.Rules, said []string, more int) {
 }
 
 // isCause reports whether an event is more than a step or a consequence of a fault.
-func (t timed) isCause(e recordpkg.Event) bool {
+func (t timed) isCause(e record.Event) bool {
 	subject, _, _ := strings.Cut(e.Kind, "-")
 	if !slices.Contains([]string{injected, "node", "session", "cluster"}, subject) || e.Kind == "node-log" {
 		return false // benchctl's own records
 	}
 	routine := subject == "session" || e.Kind == "node-started" || e.Kind == "node-ready"
-	return !routine || !slices.ContainsFunc(t.faults, func(f recordpkg.Fault) bool { return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone) })
+	return !routine || !slices.ContainsFunc(t.faults, func(f record.Fault) bool { return f.Injected <= e.At && (f.Undone == 0 || e.At <= f.Undone) })
 }
 
 // eventsOf returns the beginning of a fault and, if it was undone, its end.
-func eventsOf(f recordpkg.Fault) []recordpkg.Event {
+func eventsOf(f record.Fault) []record.Event {
 	begin, end := f.Action, f.Action+" over"
 	if done := participles[f.Action]; done != "" && len(f.Nodes) > 0 {
 		nodes := strings.Join(f.Nodes, ", ")
 		begin, end = nodes+" "+done, nodes+" back"
 	}
-	events := []recordpkg.Event{{At: f.Injected, Kind: injected, Detail: begin}}
+	events := []record.Event{{At: f.Injected, Kind: injected, Detail: begin}}
 	if f.Undone > 0 {
-		events = append(events, recordpkg.Event{At: f.Undone, Kind: injected, Detail: end})
+		events = append(events, record.Event{At: f.Undone, Kind: injected, Detail: end})
 	}
 	return events
 }
 
 // isAboutMetrics reports whether an event only says how a metric was obtained, or why it is missing, as "no-node-cpu" does.
-func isAboutMetrics(e recordpkg.Event) bool {
+func isAboutMetrics(e record.Event) bool {
 	return strings.HasPrefix(e.Kind, "no-") || e.Kind == "reads-checked" || e.Kind == "slices"
 }
 
 // loadEvents returns the events during the load, with nearly simultaneous ones grouped.
-func (t timed) loadEvents() [][]recordpkg.Event {
+func (t timed) loadEvents() [][]record.Event {
 	end := t.end()
 	during := slices.Clone(t.runTimeline.Events)
 	for _, f := range t.faults {
 		during = append(during, eventsOf(f)...)
 	}
-	during = slices.DeleteFunc(during, func(e recordpkg.Event) bool { return e.At < 0 || e.At > end || isAboutMetrics(e) })
-	slices.SortStableFunc(during, func(a, b recordpkg.Event) int { return cmp.Compare(a.At, b.At) })
-	var moments [][]recordpkg.Event
+	during = slices.DeleteFunc(during, func(e record.Event) bool { return e.At < 0 || e.At > end || isAboutMetrics(e) })
+	slices.SortStableFunc(during, func(a, b record.Event) int { return cmp.Compare(a.At, b.At) })
+	var moments [][]record.Event
 	for _, e := range during {
 		last := len(moments) - 1
 		if last < 0 || float64(e.At-moments[last][0].At) > nearlyOne*float64(end) {
@@ -102,7 +102,7 @@ const injected = "fault"
 
 // groupEvents merges simultaneous events of the same kind. Faults and node events come
 // first because they cause the other events. Session events come last.
-func groupEvents(events []recordpkg.Event) []eventGroup {
+func groupEvents(events []record.Event) []eventGroup {
 	var faults, nodes, others, sessions []eventGroup
 	names, met := map[string][]string{}, map[string]int{} // node names and event counts, by kind
 	for _, e := range events {

@@ -6,16 +6,16 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 // TestSimultaneousEventsAreMerged simulates a leader's death. Session events are
 // consequences of the death and are listed after it, even though they were recorded first.
 func TestSimultaneousEventsAreMerged(t *testing.T) {
-	event := func(ms int, kind, node string) recordpkg.Event {
-		return recordpkg.Event{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}
+	event := func(ms int, kind, node string) record.Event {
+		return record.Event{At: time.Duration(ms) * time.Millisecond, Kind: kind, Node: node}
 	}
-	runTimeline := &comparison.Course{Width: time.Second, Columns: 10, Events: []recordpkg.Event{
+	runTimeline := &comparison.Course{Width: time.Second, Columns: 10, Events: []record.Event{
 		event(-5, "node-ready", "node-3"),
 		event(2905, "session-lost", "127.0.0.1:30996"), event(2906, "session-lost", "127.0.0.1:30996"),
 		event(2909, "node-exited", "node-3"), event(2910, "session-resumed", "127.0.0.1:23427"),

@@ -9,7 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/view/chart"
@@ -17,9 +17,9 @@ import (
 
 // ServerMetricsReader gives access to the archive's server metrics.
 type ServerMetricsReader interface {
-	ServerMetrics(ctx context.Context, ids ...int64) ([]recordpkg.ServerMetric, error)
-	ServerPhases(ctx context.Context, ids ...int64) ([]recordpkg.ServerPhase, error)
-	ServerSeconds(ctx context.Context, ids ...int64) ([]recordpkg.ServerSecond, error)
+	ServerMetrics(ctx context.Context, ids ...int64) ([]record.ServerMetric, error)
+	ServerPhases(ctx context.Context, ids ...int64) ([]record.ServerPhase, error)
+	ServerSeconds(ctx context.Context, ids ...int64) ([]record.ServerSecond, error)
 }
 
 // Read reads the data that the options add to a chart of the workload. Call it before
@@ -43,9 +43,9 @@ func (o *Options) Read(ctx context.Context, from ServerMetricsReader, l *conclus
 
 // servers holds the curated server metrics of one run.
 type servers struct {
-	metrics []recordpkg.ServerMetric
-	phases  []recordpkg.ServerPhase
-	seconds []recordpkg.ServerSecond // in time order
+	metrics []record.ServerMetric
+	phases  []record.ServerPhase
+	seconds []record.ServerSecond // in time order
 }
 
 // nodes returns the nodes that were scraped.
@@ -63,17 +63,17 @@ func (s *servers) nodes() []string {
 // published reports whether a node has a metric. A counter that never changed has
 // per-phase rows but no per-second rows.
 func (s *servers) published(node, metric string) bool {
-	return slices.ContainsFunc(s.phases, func(p recordpkg.ServerPhase) bool { return p.Node == node && p.Metric == metric }) ||
-		slices.ContainsFunc(s.seconds, func(p recordpkg.ServerSecond) bool { return p.Node == node && p.Metric == metric })
+	return slices.ContainsFunc(s.phases, func(p record.ServerPhase) bool { return p.Node == node && p.Metric == metric }) ||
+		slices.ContainsFunc(s.seconds, func(p record.ServerSecond) bool { return p.Node == node && p.Metric == metric })
 }
 
 // named returns the metrics in a comma-separated list, among those that a node published.
-func (s *servers) named(list string, run int64) ([]recordpkg.ServerMetric, error) {
+func (s *servers) named(list string, run int64) ([]record.ServerMetric, error) {
 	if s == nil || len(s.seconds) == 0 {
 		return nil, fmt.Errorf("run %d has no server metrics: collection was off, the driver has none, or `benchctl show %d` gives the reason", run, run)
 	}
 	nodes := s.nodes()
-	var known, chosen []recordpkg.ServerMetric
+	var known, chosen []record.ServerMetric
 	var names []string
 	for _, m := range s.metrics {
 		if slices.ContainsFunc(nodes, func(node string) bool { return s.published(node, m.Name) }) {
@@ -93,14 +93,14 @@ func (s *servers) named(list string, run int64) ([]recordpkg.ServerMetric, error
 }
 
 // panel returns a metric's empty panel, and a line for each node up to the time `end`.
-func (s *servers) panel(m recordpkg.ServerMetric, end float64) (_ chart.Panel, lines [][]chart.Point) {
+func (s *servers) panel(m record.ServerMetric, end float64) (_ chart.Panel, lines [][]chart.Point) {
 	p, scale := chart.Panel{YLabel: m.Label}, 1.0
 	switch m.Kind {
-	case recordpkg.Counter:
+	case record.Counter:
 		p.YLabel += " per second"
-	case recordpkg.Histogram:
+	case record.Histogram:
 		p.YLabel = "mean " + p.YLabel
-	case recordpkg.Gauge:
+	case record.Gauge:
 	}
 	switch m.Unit {
 	case "seconds":
@@ -116,12 +116,12 @@ func (s *servers) panel(m recordpkg.ServerMetric, end float64) (_ chart.Panel, l
 }
 
 // line returns a point for each interval between two scrapes of a node.
-func (s *servers) line(node string, m recordpkg.ServerMetric, scale, end float64) []chart.Point {
+func (s *servers) line(node string, m record.ServerMetric, scale, end float64) []chart.Point {
 	if !s.published(node, m.Name) {
 		return nil
 	}
 	unchanged := math.NaN() // the value of an interval that has rows only for other metrics
-	if m.Kind == recordpkg.Counter {
+	if m.Kind == record.Counter {
 		unchanged = 0
 	}
 	var line []chart.Point
@@ -135,7 +135,7 @@ func (s *servers) line(node string, m recordpkg.ServerMetric, scale, end float64
 		}
 		if second.At != last {
 			x := min(to, end) // a gauge is read at the end of the interval
-			if m.Kind != recordpkg.Gauge {
+			if m.Kind != record.Gauge {
 				x = (from + x) / 2
 			}
 			line = append(line, chart.Point{X: x, Y: unchanged})
@@ -162,11 +162,11 @@ func (s *servers) longestRegularInterval() float64 {
 }
 
 // serverValue returns a counter's rate, a histogram's mean or a gauge's value.
-func serverValue(kind recordpkg.MetricKind, s recordpkg.ServerSecond) float64 {
+func serverValue(kind record.MetricKind, s record.ServerSecond) float64 {
 	switch {
-	case kind == recordpkg.Counter:
+	case kind == record.Counter:
 		return s.Value / s.Seconds
-	case kind == recordpkg.Gauge:
+	case kind == record.Gauge:
 		return s.Value
 	case s.Count == 0:
 		return math.NaN()

@@ -7,23 +7,23 @@ import (
 	"testing"
 	"time"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 func TestServerMetricPanels(t *testing.T) {
-	at := func(seconds int, node, metric string, value, count float64) recordpkg.ServerSecond {
-		return recordpkg.ServerSecond{Node: node, Metric: metric, At: time.Duration(seconds) * time.Second, Seconds: 2, Reading: recordpkg.Reading{Value: value, Count: count}}
+	at := func(seconds int, node, metric string, value, count float64) record.ServerSecond {
+		return record.ServerSecond{Node: node, Metric: metric, At: time.Duration(seconds) * time.Second, Seconds: 2, Reading: record.Reading{Value: value, Count: count}}
 	}
 	s := &servers{
-		metrics: []recordpkg.ServerMetric{
-			{Name: "commits", Kind: recordpkg.Counter, Label: "commits"},
-			{Name: "fsync", Kind: recordpkg.Histogram, Unit: "seconds", Label: "fsync time"},
-			{Name: "heap", Kind: recordpkg.Gauge, Unit: "bytes", Label: "heap"},
-			{Name: "idle", Kind: recordpkg.Counter, Label: "elections"},
-			{Name: "lacking", Kind: recordpkg.Counter},
+		metrics: []record.ServerMetric{
+			{Name: "commits", Kind: record.Counter, Label: "commits"},
+			{Name: "fsync", Kind: record.Histogram, Unit: "seconds", Label: "fsync time"},
+			{Name: "heap", Kind: record.Gauge, Unit: "bytes", Label: "heap"},
+			{Name: "idle", Kind: record.Counter, Label: "elections"},
+			{Name: "lacking", Kind: record.Counter},
 		},
-		phases: []recordpkg.ServerPhase{{Node: "a", Metric: "idle"}},
-		seconds: []recordpkg.ServerSecond{
+		phases: []record.ServerPhase{{Node: "a", Metric: "idle"}},
+		seconds: []record.ServerSecond{
 			at(2, "a", "commits", 10, 0), at(2, "a", "fsync", 1, 4), at(2, "a", "heap", mebi, 0), at(2, "b", "heap", 3*mebi, 0),
 			at(4, "a", "heap", 2*mebi, 0), at(6, "a", "commits", 8, 0),
 		},
@@ -60,9 +60,9 @@ func TestServerMetricHasAGapWhileItsNodeIsDown(t *testing.T) {
 	var at time.Duration
 	for _, length := range []time.Duration{time.Second, 12 * time.Second, time.Second} {
 		at += length
-		s.seconds = append(s.seconds, recordpkg.ServerSecond{Node: "a", Metric: "m", At: at, Seconds: length.Seconds(), Reading: recordpkg.Reading{Value: 5}})
+		s.seconds = append(s.seconds, record.ServerSecond{Node: "a", Metric: "m", At: at, Seconds: length.Seconds(), Reading: record.Reading{Value: 5}})
 	}
-	line := s.line("a", recordpkg.ServerMetric{Name: "m", Kind: recordpkg.Counter}, 1, float64(at))
+	line := s.line("a", record.ServerMetric{Name: "m", Kind: record.Counter}, 1, float64(at))
 	if line[0].Y != 5 || !math.IsNaN(line[1].Y) || line[2].Y != 5 {
 		t.Errorf("got %v", line)
 	}

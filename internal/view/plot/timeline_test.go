@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -28,15 +28,15 @@ func checkFrame(t *testing.T, f chart.Figure) {
 
 func TestTimelineStatesOnlyAMeasuredOutage(t *testing.T) {
 	for name, c := range map[string]struct {
-		recovery *recordpkg.Recovery
+		recovery *record.Recovery
 		title    string
 		bands    int
 	}{
 		"unknown":     {nil, "?", 0},
-		"ended":       {&recordpkg.Recovery{Outage: time.Second, FirstAck: new(time.Second)}, "no writes for 1.00 s", 1},
-		"began later": {&recordpkg.Recovery{Outage: time.Second, FirstAck: new(time.Millisecond)}, "no writes for 1.00 s", 0},
-		"unended":     {&recordpkg.Recovery{Outage: time.Second}, "at least 1.00 s", 0},
-		"as before":   {&recordpkg.Recovery{Outage: time.Second, OutageBefore: time.Second, FirstAck: new(time.Second)}, "at most 1.00 s", 0},
+		"ended":       {&record.Recovery{Outage: time.Second, FirstAck: new(time.Second)}, "no writes for 1.00 s", 1},
+		"began later": {&record.Recovery{Outage: time.Second, FirstAck: new(time.Millisecond)}, "no writes for 1.00 s", 0},
+		"unended":     {&record.Recovery{Outage: time.Second}, "at least 1.00 s", 0},
+		"as before":   {&record.Recovery{Outage: time.Second, OutageBefore: time.Second, FirstAck: new(time.Second)}, "at most 1.00 s", 0},
 	} {
 		t.Run(name, func(t *testing.T) {
 			d := faultyRun()
@@ -54,7 +54,7 @@ func TestTimelineStatesOnlyAMeasuredOutage(t *testing.T) {
 }
 
 func TestTimelineClipsOnlyAPeak(t *testing.T) {
-	faulty := timed{faults: []recordpkg.Fault{{Recovery: &recordpkg.Recovery{RateBefore: 100}}}}
+	faulty := timed{faults: []record.Fault{{Recovery: &record.Recovery{RateBefore: 100}}}}
 	for name, c := range map[string]struct {
 		run   timed
 		rates []float64
@@ -75,8 +75,8 @@ func TestTimelineClipsOnlyAPeak(t *testing.T) {
 }
 
 func TestTimelineOfALargeClusterKeepsEveryProcess(t *testing.T) {
-	processes := []string{"a", "b", "c", "d", "e", recordpkg.ClientNode}
-	run := timed{faults: []recordpkg.Fault{{Nodes: []string{"d"}}}}
+	processes := []string{"a", "b", "c", "d", "e", record.ClientNode}
+	run := timed{faults: []record.Fault{{Nodes: []string{"d"}}}}
 	curves := run.processCurves(processes, slices.Repeat([][]chart.Point{{{Y: 1}}}, len(processes)))
 	if len(curves) != 3 || curves[0].name != "d" || len(heights(curves)) != len(processes) {
 		t.Errorf("got %+v", curves)

@@ -9,9 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
-	loadpkg "github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -36,10 +36,10 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 	if len(t.faults) == 0 {
 		claims = []string{fmt.Sprintf("%s completed %s, and %s failed", store, format.Count(int(completed), "operation"), failed)}
 	}
-	if run.State != recordpkg.Complete {
+	if run.State != record.Complete {
 		f.Warnings = append(f.Warnings, fmt.Sprintf("run %d is not complete (%s)", run.ID, run.State))
 	}
-	if run.State == recordpkg.Complete && mayStateValues(l) {
+	if run.State == record.Complete && mayStateValues(l) {
 		f.Title = slideTitle(l, append(claims, "")...)
 	}
 	f.Title = cmp.Or(f.Title, "What happened to "+store+" during the run?")
@@ -61,8 +61,8 @@ func (t timed) describe(f *chart.Figure, l *conclusion.Workload) {
 }
 
 // waitedFor returns the timeout that explains a fault's outages.
-func waitedFor(run *comparison.Run, f recordpkg.Fault) time.Duration {
-	ofRecipe := loadpkg.RecipeTimeoutMultiple * run.Setup.Timeout
+func waitedFor(run *comparison.Run, f record.Fault) time.Duration {
+	ofRecipe := load.RecipeTimeoutMultiple * run.Setup.Timeout
 	if f.Recovery.ThreadOutage > ofRecipe/2 {
 		return ofRecipe
 	}
@@ -79,15 +79,15 @@ func (t timed) recoveryTime() (ns float64, recovered bool) {
 
 // stateOutage returns some wordings of the longest outage, or none if one is unknown or only reflects the timeout.
 func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
-	unknown := func(f recordpkg.Fault) bool { return f.Recovery == nil }
+	unknown := func(f record.Fault) bool { return f.Recovery == nil }
 	if len(t.faults) == 0 || slices.ContainsFunc(t.faults, unknown) || outageIsTimeout(l) || !slices.ContainsFunc(l.Parts, allWrites.includes) {
 		return nil
 	}
-	worst := slices.MaxFunc(t.faults, func(a, b recordpkg.Fault) int { return cmp.Compare(a.Recovery.Outage, b.Recovery.Outage) })
+	worst := slices.MaxFunc(t.faults, func(a, b record.Fault) int { return cmp.Compare(a.Recovery.Outage, b.Recovery.Outage) })
 	length := format.Duration(worst.Recovery.Outage)
 	effect := store + " accepted no writes for " + format.If(len(t.faults) > 1, "up to ") + length
 	switch {
-	case slices.ContainsFunc(t.faults, func(f recordpkg.Fault) bool { return f.Recovery.FirstAck == nil }):
+	case slices.ContainsFunc(t.faults, func(f record.Fault) bool { return f.Recovery.FirstAck == nil }):
 		effect = store + " accepted no writes for at least " + length
 	case !metric.StoppedWrites(worst):
 		effect = store + " paused writes for at most " + length

@@ -6,7 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/slide"
 )
@@ -14,7 +14,7 @@ import (
 // mayConclude reports whether a chart may state a finding of its own. It may not if the workload has a
 // verdict that is not a pass, because a finding about one metric would hide the reason.
 func mayConclude(l *conclusion.Workload) bool {
-	return l.Verdict == nil || l.Verdict.Status == verdictpkg.Pass
+	return l.Verdict == nil || l.Verdict.Status == verdict.Pass
 }
 
 // mayClaim reports whether the results allow a claim or a lead.

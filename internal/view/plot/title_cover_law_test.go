@@ -60,7 +60,7 @@ func checkOtherLeaders(f chart.Figure) error {
 }
 
 // withWinners returns a sweep over threads in which one store is 30 % ahead in each row.
-func withWinners(random *rand.Rand, stores []string, winner func(op string) string) (all []record) {
+func withWinners(random *rand.Rand, stores []string, winner func(op string) string) (all []testRecord) {
 	for i, op := range []string{"put", "get"} {
 		var run int64
 		for _, threads := range []int{1, 16, 64} {
@@ -68,7 +68,7 @@ func withWinners(random *rand.Rand, stores []string, winner func(op string) stri
 			for _, store := range stores {
 				for round := range 6 {
 					run++
-					r := record{Run: run, Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: 3, Threads: threads, Op: op, Ops: 20000}
+					r := testRecord{Run: run, Experiment: 1, Repeat: round + 1, Paired: true, Store: store, Nodes: 3, Threads: threads, Op: op, Ops: 20000}
 					r.Workload = "put-then-get"
 					r.Phase = []string{"writes", "reads"}[i]
 					r.Throughput = float64(100*threads) * math.Exp(0.01*random.NormFloat64())
@@ -80,13 +80,13 @@ func withWinners(random *rand.Rand, stores []string, winner func(op string) stri
 			}
 		}
 	}
-	slices.SortStableFunc(all, func(a, b record) int { return cmp.Compare(a.Run, b.Run) })
+	slices.SortStableFunc(all, func(a, b testRecord) int { return cmp.Compare(a.Run, b.Run) })
 	return all
 }
 
 // disturbed adds background load to the runs with one thread.
-func disturbed(all []record, fraction float64) []record {
-	return edited(all, func(r *record) {
+func disturbed(all []testRecord, fraction float64) []testRecord {
+	return edited(all, func(r *testRecord) {
 		if r.Threads == 1 {
 			w := warning.BackgroundLoad.New(warning.Fraction(fraction))
 			r.Warnings = append(r.Warnings, w.Text)

@@ -19,7 +19,7 @@ import (
 )
 
 // crossingSweeps returns stores, or builds of one store, whose order may depend on the threads, the nodes and the operation.
-func crossingSweeps(seed uint64) (all []record) {
+func crossingSweeps(seed uint64) (all []testRecord) {
 	random := rand.New(rand.NewPCG(seed, 9))
 	sides := sixStores[:2+seed%4]
 	sizes := [][]int{{3}, {1, 3}, {1, 3, 5}}[random.IntN(3)]
@@ -44,7 +44,7 @@ func crossingSweeps(seed uint64) (all []record) {
 		for _, nodes := range sizes {
 			for _, threads := range counts {
 				for round := range 6 {
-					r := record{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: side, Nodes: nodes, Threads: threads}
+					r := testRecord{Run: int64(len(all) + 1), Experiment: 1, Repeat: round + 1, Paired: true, Store: side, Nodes: nodes, Threads: threads}
 					if builds {
 						r.Store = "etcd"
 						r.Labels = map[string]string{"config": side}
@@ -290,8 +290,8 @@ func TestLawNoDrawnRowContradictsTheTitle(t *testing.T) {
 }
 
 func TestATitleSaysWhereTheLeaderChanges(t *testing.T) {
-	sweep := only(writesAndReads(1, threeStores[:2], 6), func(r record) bool { return r.Nodes == 3 })
-	crossing := edited(sweep, func(r *record) {
+	sweep := only(writesAndReads(1, threeStores[:2], 6), func(r testRecord) bool { return r.Nodes == 3 })
+	crossing := edited(sweep, func(r *testRecord) {
 		if r.Store == "etcd" && r.Threads == 64 {
 			r.Throughput *= 6
 		}

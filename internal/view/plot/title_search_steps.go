@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	verdictpkg "github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -22,7 +22,7 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 		return build(part)
 	}
 	steps := part.Copy()
-	steps.Verdict = &verdictpkg.Verdict{Status: verdictpkg.NotJudged} // see mayConclude
+	steps.Verdict = &verdict.Verdict{Status: verdict.NotJudged} // see mayConclude
 	f, err := build(steps)
 	name := "the capacity search in experiment"
 	if search.Sizing != nil {
@@ -34,8 +34,8 @@ func buildOrdinary(whole, part *conclusion.Workload, build func(*conclusion.Work
 
 // searchBehind returns the verdict of the search whose steps are in the charted part of a workload. It
 // returns nil if there is none, or if the user has selected steps in order to compare them.
-func searchBehind(whole, part *conclusion.Workload) *verdictpkg.Verdict {
-	hasSteps := func(l *conclusion.Workload, v *verdictpkg.Verdict) bool {
+func searchBehind(whole, part *conclusion.Workload) *verdict.Verdict {
+	hasSteps := func(l *conclusion.Workload, v *verdict.Verdict) bool {
 		return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Experiment == v.Experiment })
 	}
 	conclusion := whole.SearchVerdict()

@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
 // at returns the runs of gridded with the given shares of reads.
-func at(reads ...string) []record {
-	return only(gridded(), func(r record) bool { return r.Params["size"] == "256" && slices.Contains(reads, r.Params["reads"]) })
+func at(reads ...string) []testRecord {
+	return only(gridded(), func(r testRecord) bool { return r.Params["size"] == "256" && slices.Contains(reads, r.Params["reads"]) })
 }
 
 func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
@@ -24,14 +24,14 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 		}
 	}
 	for name, c := range map[string]struct {
-		records []record
+		records []testRecord
 		want    string
 	}{
 		"different":   {at("90"), "ZooKeeper leads by 2.00×"},
 		"unequal":     {unequal, "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"equivalent":  {at("10"), "No store has a clear lead"},
 		"noisy":       {at("50"), "No store has a clear lead"},
-		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
+		"one repeat":  {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), "How do etcd and ZooKeeper compare in the read-write workload?"},
 		"partly sure": {at("50", "90"), "ZooKeeper leads with reads 90"},
 	} {
 		for _, kind := range []string{"throughput", "answers"} {
@@ -44,10 +44,10 @@ func TestTitleStatesOnlyWhatTheVerdictsShow(t *testing.T) {
 }
 
 func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
-	l := comparisontest.Workload(t, only(at("90"), func(r record) bool { return r.Repeat < 5 }))
+	l := comparisontest.Workload(t, only(at("90"), func(r testRecord) bool { return r.Repeat < 5 }))
 	busy := comparison.Caveat{
-		Warning: recordpkg.Warning{Code: "background-load", Severity: recordpkg.SeverityInvalid, Text: "other processes were busy"}, Runs: 1,
-		Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: recordpkg.SeverityInvalid}},
+		Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 1,
+		Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: record.SeverityInvalid}},
 	}
 	l.Caveats = append(l.Caveats, busy)
 	for _, name := range []string{"verdict", "throughput", "latency"} {
@@ -70,7 +70,7 @@ func TestCostNamesUnmeasuredSeries(t *testing.T) {
 	all := costed()
 	for i, r := range all {
 		if r.Store == "etcd" && r.Nodes == 1 && r.Op == "set" {
-			all[i].Cost = recordpkg.Cost{}
+			all[i].Cost = record.Cost{}
 		}
 	}
 	p := figureOf(t, "cost", all).Panels[0]
@@ -109,7 +109,7 @@ func TestASubtitleStatesAParameterOnce(t *testing.T) {
 		"keys":          "1 thread, with keys 2, 2 watchers, values of 2 B.",
 		"audience keys": "1 thread, with keys 2, 2 watchers, values of 2 B.",
 	} {
-		all := pairedMatrix(func(r *record) {
+		all := pairedMatrix(func(r *testRecord) {
 			r.Definition = definition
 			r.Params = map[string]string{"audience": "2", "keys": "2", "size": "2"}
 			for _, name := range strings.Fields(varied) {
@@ -120,7 +120,7 @@ func TestASubtitleStatesAParameterOnce(t *testing.T) {
 			r.Threads = 1
 		})
 		kind, _ := Find("answers")
-		f, err := kind.Make(comparisontest.Workload(t, only(all, func(r record) bool { return r.Nodes == 1 })), Options{Brief: true})
+		f, err := kind.Make(comparisontest.Workload(t, only(all, func(r testRecord) bool { return r.Nodes == 1 })), Options{Brief: true})
 		if err != nil || !strings.Contains(f.Subtitle, want) {
 			t.Errorf("%s: got %q, %v", varied, f.Subtitle, err)
 		}
@@ -142,10 +142,10 @@ func TestATitleNamesWhatIsMeasured(t *testing.T) {
 		{"put", "latency", 6, "ZooKeeper has the lower p99 latency, by 2.00×"},
 		{"put", "latency", 1, "What is the latency of writes?"},
 	} {
-		var records []record
+		var records []testRecord
 		for round := range c.repeats {
 			for i, store := range []string{"etcd", "zookeeper"} {
-				r := record{Run: int64(len(records) + 1), Experiment: 1, Repeat: round, Paired: true, Store: store, Nodes: 3, Threads: 8}
+				r := testRecord{Run: int64(len(records) + 1), Experiment: 1, Repeat: round, Paired: true, Store: store, Nodes: 3, Threads: 8}
 				r.Phase = "load"
 				r.Op = c.op
 				r.Ops = 20000

@@ -26,10 +26,10 @@ import (
 // ErrBy marks errors for keys that runs cannot be compared by.
 var ErrBy = errors.New("compared by")
 
-// verdict draws the sides of a comparison as bars of the primary metric, with their leads.
+// verdictFigure draws the sides of a comparison as bars of the primary metric, with their leads.
 // [Options.Metric] adds a panel for each further metric. By default, a matrix shows its findings
 // instead of its many cells.
-func verdict(l *conclusion.Workload, o Options) (chart.Figure, error) {
+func verdictFigure(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	keys := strings.Split(o.By, ",")
 	if o.By == "" {
 		keys = []string{difference.Contrast(l.Workload)}

@@ -20,14 +20,14 @@ func TestAVerdictClaimsOnlyWhatAllRowsShow(t *testing.T) {
 		}
 	}
 	for name, c := range map[string]struct {
-		records     []record
+		records     []testRecord
 		title, lead string
 	}{
 		"different":   {at("90"), "ZooKeeper leads in throughput, by 2.00×", "is 2.00× as fast"},
 		"unequal":     {unequal, verdictQuestion, "unequal guarantees"},
 		"equivalent":  {at("10"), "Throughput is the same within 5 %", "equivalent"},
 		"noisy":       {at("50"), verdictQuestion, "inconclusive"},
-		"one repeat":  {only(at("90"), func(r record) bool { return r.Repeat == 0 }), verdictQuestion, "too few"},
+		"one repeat":  {only(at("90"), func(r testRecord) bool { return r.Repeat == 0 }), verdictQuestion, "too few"},
 		"partly sure": {at("50", "90"), verdictQuestion, "inconclusive"},
 	} {
 		f := mustMake(t, "verdict", c.records, Options{By: "store"})
@@ -45,14 +45,14 @@ func TestLawRowsOfHardRunsAreLegible(t *testing.T) {
 	hard := hardRecords()
 	for _, c := range []struct {
 		kind    string
-		records [][]record
+		records [][]testRecord
 	}{
-		{"verdict", [][]record{costed(), hard["eighteen"], hard["million"], hard["some-errors"]}},
-		{"boxplot", [][]record{hard["one-point"], hard["long-names"], hard["million"]}},
-		{"cost", [][]record{costed()}},
-		{"grid", [][]record{gridded(), hard["million"]}},
-		{"outage", [][]record{faulted(), heldApart()}},
-		{"recovery", [][]record{faulted(), heldApart()}},
+		{"verdict", [][]testRecord{costed(), hard["eighteen"], hard["million"], hard["some-errors"]}},
+		{"boxplot", [][]testRecord{hard["one-point"], hard["long-names"], hard["million"]}},
+		{"cost", [][]testRecord{costed()}},
+		{"grid", [][]testRecord{gridded(), hard["million"]}},
+		{"outage", [][]testRecord{faulted(), heldApart()}},
+		{"recovery", [][]testRecord{faulted(), heldApart()}},
 	} {
 		for i, records := range c.records {
 			f := figureOf(t, c.kind, records)

@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/dimension"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -26,7 +26,7 @@ func withCaveatsOf(l *conclusion.Workload, shown []*comparison.Series) *conclusi
 	narrowed := l.Copy()
 	narrowed.Caveats = nil
 	for _, c := range l.Caveats {
-		if c.Code == warning.FewRepeats.Code && c.Severity == recordpkg.SeverityNote { // the ratios have their intervals
+		if c.Code == warning.FewRepeats.Code && c.Severity == record.SeverityNote { // the ratios have their intervals
 			continue
 		}
 		if !invalidates(c, l) && len(rows) < len(l.Rows) && !concerns(c, rows, l.Rows) {
@@ -63,7 +63,7 @@ func concerns(c comparison.Caveat, shown, all []*comparison.Row) bool {
 		return selection.Varies(shown, "promise") || slices.ContainsFunc(shown, func(r *comparison.Row) bool { return !r.Guarantees.Known() })
 	}
 	warned := func(r *comparison.Row) bool {
-		return slices.ContainsFunc(warning.Join(r.Warnings, r.WarningDetails), func(w recordpkg.Warning) bool {
+		return slices.ContainsFunc(warning.Join(r.Warnings, r.WarningDetails), func(w record.Warning) bool {
 			return warning.Group(w) == warning.Group(c.Warning)
 		})
 	}
@@ -72,7 +72,7 @@ func concerns(c comparison.Caveat, shown, all []*comparison.Row) bool {
 
 // restate describes a group of run warnings by the worst among some series. It leaves other caveats as they are.
 func restate(c comparison.Caveat, shown []*comparison.Series) comparison.Caveat {
-	var worst recordpkg.Warning
+	var worst record.Warning
 	warned := map[*comparison.Run]bool{}
 	runs := 0
 	for _, s := range shown {

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
@@ -84,8 +84,8 @@ const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
 func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
-	return c.Severity == recordpkg.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == recordpkg.SeverityInvalid })
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
+		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == record.SeverityInvalid })
 	})
 }
 
@@ -139,7 +139,7 @@ type claim struct {
 var describesValues = claim{lead: math.Inf(1)}
 
 // severityOf returns the severity of a caveat for the claim's series, or "" if it affects none of them.
-func (cl claim) severityOf(c comparison.Caveat) (worst recordpkg.Severity) {
+func (cl claim) severityOf(c comparison.Caveat) (worst record.Severity) {
 	if cl.series == nil || len(c.Affects) == 0 {
 		return c.Severity
 	}
@@ -232,7 +232,7 @@ func (cl claim) concernOf(c comparison.Caveat, l *conclusion.Workload) concern {
 	switch {
 	case invalidates(c, l):
 		return ofInvalid
-	case c.Severity == recordpkg.SeverityInvalid && len(c.Affects) == 0:
+	case c.Severity == record.SeverityInvalid && len(c.Affects) == 0:
 		return ofLostRuns
 	case len(condition.Voided(cmp.Or(cl.drawn, l).Runs, c)) > 0:
 		return ofVoided

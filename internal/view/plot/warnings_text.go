@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -52,11 +52,11 @@ func (cl claim) topicOf(c comparison.Caveat, l *conclusion.Workload) topic {
 func affectedSeries(l *conclusion.Workload, caveats ...comparison.Caveat) (affected []*comparison.Series) {
 	names := map[string]bool{} // "" stands for all
 	for _, c := range caveats {
-		if len(c.Affects) == 0 && c.Severity != recordpkg.SeverityNote {
+		if len(c.Affects) == 0 && c.Severity != record.SeverityNote {
 			names[""] = true
 		}
 		for _, a := range c.Affects {
-			names[a.Series] = names[a.Series] || a.Severity != recordpkg.SeverityNote
+			names[a.Series] = names[a.Series] || a.Severity != record.SeverityNote
 		}
 	}
 	for _, s := range l.Series {

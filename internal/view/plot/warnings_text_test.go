@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
-	recordpkg "github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
@@ -64,11 +64,11 @@ func workloadFor(t *testing.T, k Kind) (*conclusion.Workload, sizing.Detailed) {
 		from, all := synthetic.made()
 		return comparisontest.Workload(t, all), from
 	}
-	special := map[string]func() []record{
+	special := map[string]func() []testRecord{
 		"boxplot": costed, "cost": costed, "verdict": costed, "grid": gridded, "hardware": onTwoDisks, "outage": faulted, "recovery": faulted,
-		"history": func() []record { return nightly(30, 20, 12) },
+		"history": func() []testRecord { return nightly(30, 20, 12) },
 	}
-	all := only(records(), func(r record) bool { return r.Nodes == 3 || k.Name == "replication" })
+	all := only(records(), func(r testRecord) bool { return r.Nodes == 3 || k.Name == "replication" })
 	if special[k.Name] != nil {
 		all = special[k.Name]()
 	}
@@ -86,10 +86,10 @@ func TestLawEveryPictureShowsItsOrigin(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				origin := &recordpkg.Origin{Kind: recordpkg.External, Source: fmt.Sprint("source ", random.Int(), strings.Repeat(" of old", random.IntN(30)))}
+				origin := &record.Origin{Kind: record.External, Source: fmt.Sprint("source ", random.Int(), strings.Repeat(" of old", random.IntN(30)))}
 				want := "Imported from " + origin.Source
 				if seed%2 == 0 {
-					origin.Kind = recordpkg.Published
+					origin.Kind = record.Published
 					want = "Published in " + origin.Source
 				}
 				store := l.Runs[random.IntN(len(l.Runs))].Store
@@ -120,24 +120,24 @@ type importedAt struct {
 	created time.Time
 }
 
-func (s importedAt) Experiments(_ context.Context, ids ...int64) ([]recordpkg.Experiment, error) {
-	return []recordpkg.Experiment{{ID: ids[0], CreatedAt: s.created}}, nil
+func (s importedAt) Experiments(_ context.Context, ids ...int64) ([]record.Experiment, error) {
+	return []record.Experiment{{ID: ids[0], CreatedAt: s.created}}, nil
 }
 
 func TestOnlyAKnownDateIsShown(t *testing.T) {
 	now := time.Date(2026, 9, 7, 12, 0, 0, 0, time.UTC)
 	for name, c := range map[string]struct {
-		origin  *recordpkg.Origin
+		origin  *record.Origin
 		started time.Time
 		shown   bool
 	}{
 		"measured":              {nil, now, true},
-		"a dated import":        {&recordpkg.Origin{Kind: recordpkg.External}, now.Add(-time.Hour), true},
-		"an undated import":     {&recordpkg.Origin{Kind: recordpkg.External}, now.Add(-time.Second), false},
-		"a dated publication":   {&recordpkg.Origin{Kind: recordpkg.Published}, time.Date(2018, 2, 3, 0, 0, 0, 0, time.UTC), true},
-		"a year of publication": {&recordpkg.Origin{Kind: recordpkg.Published}, time.Date(2014, 1, 1, 0, 0, 0, 0, time.UTC), false},
+		"a dated import":        {&record.Origin{Kind: record.External}, now.Add(-time.Hour), true},
+		"an undated import":     {&record.Origin{Kind: record.External}, now.Add(-time.Second), false},
+		"a dated publication":   {&record.Origin{Kind: record.Published}, time.Date(2018, 2, 3, 0, 0, 0, 0, time.UTC), true},
+		"a year of publication": {&record.Origin{Kind: record.Published}, time.Date(2014, 1, 1, 0, 0, 0, 0, time.UTC), false},
 	} {
-		l := comparisontest.Workload(t, []record{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Op: "set", Ops: 10, Throughput: 10, Started: c.started}})
+		l := comparisontest.Workload(t, []testRecord{{Run: 1, Store: "etcd", Nodes: 1, Threads: 1, Op: "set", Ops: 10, Throughput: 10, Started: c.started}})
 		l.Runs[0].Origin = c.origin
 		err := condition.Read(t.Context(), importedAt{created: now}, l)
 		if err != nil {
@@ -154,16 +154,16 @@ func TestOnlyAKnownDateIsShown(t *testing.T) {
 }
 
 func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
-	warn := func(r *record, w recordpkg.Warning) {
+	warn := func(r *testRecord, w record.Warning) {
 		r.Warnings = append(r.Warnings, w.Text)
 		r.WarningDetails = append(r.WarningDetails, w)
 	}
-	fail := func(r *record) {
+	fail := func(r *testRecord) {
 		if r.Store == "etcd" && r.Threads == 100 {
 			r.Ops, r.Errors = 600, 400
 		}
 	}
-	weaken := func(r *record) {
+	weaken := func(r *testRecord) {
 		if r.Store == "zookeeper" {
 			r.Durability = driver.DurableMemory
 		}
@@ -171,38 +171,38 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 	const failed = "Of the requests to etcd with 100 threads, 40 % failed."
 	const unequal = "Not like for like: writes acknowledged after fsync on a majority for etcd; writes acknowledged in memory of a majority for ZooKeeper."
 	for name, c := range map[string]struct {
-		edit      func(*record)
+		edit      func(*testRecord)
 		red, grey string
 	}{
-		"nothing":  {func(*record) {}, "", ""},
+		"nothing":  {func(*testRecord) {}, "", ""},
 		"failures": {fail, failed, ""},
-		"fewer failures elsewhere": {func(r *record) {
+		"fewer failures elsewhere": {func(r *testRecord) {
 			fail(r)
 			if r.Store == "zookeeper" {
 				r.Ops = 980
 				r.Errors = 20
 			}
 		}, "Of the requests to etcd with 100 threads, 40 % failed, and a smaller share of those to ZooKeeper.", ""},
-		"one failure": {func(r *record) {
+		"one failure": {func(r *testRecord) {
 			r.Ops, r.Errors = 10000, 1
 		}, "", "Some requests failed."},
 		"unequal": {weaken, unequal, ""},
-		"both": {func(r *record) {
+		"both": {func(r *testRecord) {
 			fail(r)
 			weaken(r)
 		}, unequal + " " + failed, ""},
-		"overload": {func(r *record) {
+		"overload": {func(r *testRecord) {
 			if r.Store == "zookeeper" && r.Threads < 100 {
 				warn(r, warning.RateNotReached.New(warning.Fraction(0.5)))
 			}
 		}, "ZooKeeper with 1 thread or 10 threads did not keep up with the rate.", ""},
-		"cold": {func(r *record) {
+		"cold": {func(r *testRecord) {
 			if r.Store == "zookeeper" {
 				warn(r, warning.ColdStore.New())
 			}
 		}, "Measured cold, or while still warming up: ZooKeeper.", ""},
 	} {
-		all := edited(only(records(), func(r record) bool { return r.Nodes == 3 }), func(r *record) {
+		all := edited(only(records(), func(r testRecord) bool { return r.Nodes == 3 }), func(r *testRecord) {
 			r.Durability = driver.DurableFsync
 			c.edit(r)
 		})
@@ -222,9 +222,9 @@ func TestTheRedLineNamesEveryAffectedSetup(t *testing.T) {
 }
 
 func TestAHeadingCountsManyVersionsAndOmitsUnknownReads(t *testing.T) {
-	var all []record
+	var all []testRecord
 	for i := range 4 {
-		all = append(all, record{
+		all = append(all, testRecord{
 			Run: int64(i + 1), Store: "alpha", StoreVersion: fmt.Sprint("1.", i), Nodes: 3, Threads: 1, Op: "get", Ops: 10, Throughput: 10,
 		})
 	}
@@ -243,7 +243,7 @@ func TestAHeadingCountsManyVersionsAndOmitsUnknownReads(t *testing.T) {
 }
 
 func TestSeveralReadModesAreNamedInFull(t *testing.T) {
-	all := edited(only(records(), func(r record) bool { return r.Store == "etcd" && r.Nodes == 3 && r.Op == "set" }), func(r *record) {
+	all := edited(only(records(), func(r testRecord) bool { return r.Store == "etcd" && r.Nodes == 3 && r.Op == "set" }), func(r *testRecord) {
 		r.Op = "get"
 		if r.Threads == 1 {
 			r.Reads = driver.Sequential
@@ -256,9 +256,9 @@ func TestSeveralReadModesAreNamedInFull(t *testing.T) {
 }
 
 func TestOnlyTheBarOfASubstituteHasARemark(t *testing.T) {
-	var all []record
+	var all []testRecord
 	for i, store := range []string{"etcd", "zookeeper"} {
-		all = append(all, record{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 10, Connections: 1,
+		all = append(all, testRecord{Run: int64(i + 1), Store: store, Nodes: 3, Threads: 10, Connections: 1,
 			Phase: "load", Op: "create-sequential", Ops: 1000, Throughput: float64(100 * (i + 1))})
 	}
 	remarks := figureOf(t, "answers", all).Panels[0].Marks[0].(chart.Bars).Remarks

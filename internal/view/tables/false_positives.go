@@ -20,9 +20,9 @@ func falsePositives(all []difference.Alarms) Table {
 		{"metric", false},
 		{"runs", true},
 		{"in blocks", true},
-		IntervalColumn,
+		intervalColumn,
 		{"apart in time", true},
-		IntervalColumn,
+		intervalColumn,
 	}}
 	for _, a := range all {
 		row := []string{a.Series, a.Name, a.Metric, format.Integer(a.Runs)}

@@ -50,15 +50,15 @@ type Column struct {
 	Right bool // right-aligned, for numbers
 }
 
-// IntervalColumn holds the confidence intervals of the values in the column before it, and their marks.
+// intervalColumn holds the confidence intervals of the values in the column before it, and their marks.
 // Its name is not shown.
-var IntervalColumn = Column{Name: "(interval)"}
+var intervalColumn = Column{Name: "(interval)"}
 
 // ShownColumns returns the columns with the headings that are shown.
 func (t Table) ShownColumns() []Column {
 	columns := slices.Clone(t.Columns)
 	for i, c := range columns {
-		if c == IntervalColumn {
+		if c == intervalColumn {
 			columns[i].Name = ""
 		}
 	}
@@ -97,10 +97,10 @@ func (t Table) withoutColumn(name string) Table {
 	return Table{slices.Concat(t.Columns[:i], t.Columns[i+1:]), rows}
 }
 
-// IsInterval reports whether a column is an [IntervalColumn] whose cells are shown as part of the
+// IsInterval reports whether a column is an [intervalColumn] whose cells are shown as part of the
 // right-aligned values before it.
 func (t Table) IsInterval(column int) bool {
-	if column == 0 || t.Columns[column] != IntervalColumn || !t.Columns[column-1].Right {
+	if column == 0 || t.Columns[column] != intervalColumn || !t.Columns[column-1].Right {
 		return false
 	}
 	return slices.ContainsFunc(t.Rows, func(row []string) bool { return column < len(row) && row[column] != "" })

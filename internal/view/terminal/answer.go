@@ -38,7 +38,7 @@ func (t Terminal) NewBuilder(c *conclusion.Comparison, asked []*difference.Diffe
 	if b.detailed() {
 		b.scope.Hidden = nil
 	}
-	shown := Without(c.Workloads, func(l *conclusion.Workload) bool {
+	shown := without(c.Workloads, func(l *conclusion.Workload) bool {
 		return slices.Contains(b.scope.Hidden, l.Ref()) || asked != nil && b.askedOf(l) == nil && l.SearchVerdict() == nil
 	})
 	b.Comparison = c.With(shown)
@@ -57,8 +57,8 @@ func (b *Builder) askedOf(l *conclusion.Workload) *difference.Differences {
 	return nil
 }
 
-// Build returns the answer. Searches are other questions, so their own answers precede the verdict.
-func (b *Builder) Build() (a answer.Answer) {
+// build returns the answer. Searches are other questions, so their own answers precede the verdict.
+func (b *Builder) build() (a answer.Answer) {
 	searches := b.setSearchesAside()
 	var grids []*Grid
 	for _, l := range b.Workloads {
@@ -76,8 +76,8 @@ func (b *Builder) Build() (a answer.Answer) {
 
 // GridOf arranges the results of a subject, with as much detail as the answer has.
 func (b *Builder) GridOf(s Subject) *Grid {
-	g := NewGrid(s, b.asked == nil || b.detailed())
-	g.Detailed = b.detailed()
+	g := newGrid(s, b.asked == nil || b.detailed())
+	g.detailed = b.detailed()
 	return g
 }
 
@@ -104,7 +104,7 @@ func (b *Builder) verdict(grids []*Grid) document.Block {
 func (b *Builder) Alerts(grids []*Grid) []answer.Note {
 	violated := b.scope.Violated
 	if len(grids) > 0 {
-		violated = Without(violated, func(id int64) bool {
+		violated = without(violated, func(id int64) bool {
 			return !slices.ContainsFunc(grids, func(g *Grid) bool { return slices.Contains(experimentsOf(g.Runs), id) })
 		})
 	}
@@ -129,14 +129,14 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	unlike := g.addWarnings(&s, shown, b.More)
 	s.Tables = g.tables(b.namedMetrics())
 	s.Alerts = append(s.Alerts, g.stateUnlike(unlike)...)
-	s.Warnings = Without(s.Warnings, g.explainsNoCell)
+	s.Warnings = without(s.Warnings, g.explainsNoCell)
 	s.Finding = b.finding(g)
 	var facts []string
 	if !g.statesFinding() { // which has the anomalies
 		facts = StateAnomalies(g.Concluded)
 	}
 	facts = append(facts, format.If(g.Sides != nil && !g.compares, "The sides have no setup in common, so nothing is compared."))
-	for _, text := range Without(append(facts, condition.StateFailover(shown.Runs)), Is("")) {
+	for _, text := range without(append(facts, condition.StateFailover(shown.Runs)), equalTo("")) {
 		s.Alerts = append(s.Alerts, answer.Note{Text: text})
 	}
 	for i := range s.Tables {
@@ -177,7 +177,7 @@ func StateAnomalies(s *summary.Summary) (sentences []string) {
 }
 
 func (t Terminal) namedMetrics() (figures []workload.Figure) {
-	for _, name := range Without(strings.Split(t.Metrics, ","), Is("")) {
+	for _, name := range without(strings.Split(t.Metrics, ","), equalTo("")) {
 		figures = append(figures, workload.Figure(name))
 	}
 	return figures
@@ -211,7 +211,7 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 		sentences = append(sentences, g.Concluded.Targets)
 	}
 	shown := experimentsOf(g.Runs)
-	judged := Without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
+	judged := without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
 		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
 	})
 	for _, st := range g.Concluded.Findings.Statements() {
@@ -233,12 +233,12 @@ func (b *Builder) tablesOverTime(l *conclusion.Workload) []*overtime.Table {
 	if !b.scope.Listed || b.detailed() || b.Metrics != "" {
 		return nil
 	}
-	return Without(tables.OpeningOverTime(b.Comparison), func(t *overtime.Table) bool {
+	return without(tables.OpeningOverTime(b.Comparison), func(t *overtime.Table) bool {
 		var covered []int64
 		for _, row := range t.Rows {
 			covered = append(covered, row.Experiment)
 		}
-		lacksSome := len(Without(experimentsOf(l.Selected().Runs), among(covered))) > 0
+		lacksSome := len(without(experimentsOf(l.Selected().Runs), among(covered))) > 0
 		return t.Workload != l.Ref() || lacksSome || t.Reference == "" && len(experimentsOf(l.Selected().Runs)) <= 2
 	})
 }
@@ -284,7 +284,7 @@ func (g *Grid) isWorthDrawing() bool {
 
 // changesDocument returns the list of changes for some tables of a comparison.
 func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc document.Document) {
-	measured := Without(tables, (*overtime.Table).OfSizings)
+	measured := without(tables, (*overtime.Table).OfSizings)
 	if len(measured) > 0 {
 		list := ChangesIn(c.OverTimeHistory, measured...)
 		doc.Add(document.Paragraph(list.Headline+"."), list.document())
@@ -295,7 +295,7 @@ func changesDocument(c *conclusion.Comparison, tables []*overtime.Table) (doc do
 
 // sizingsDocument returns the sentences and the verdicts of those tables that have sizings.
 func sizingsDocument(all []*overtime.Table) (doc document.Document) {
-	for _, t := range Without(all, func(t *overtime.Table) bool { return !t.OfSizings() }) {
+	for _, t := range without(all, func(t *overtime.Table) bool { return !t.OfSizings() }) {
 		sentences := document.Sentences(slices.Clone(t.Sentences))
 		sentences[0] = format.If(len(all) > 1, t.Title()+": ") + sentences[0]
 		table := document.Compact{tables.SizingsOverTime(t).KeyedBlock(2), document.Paragraph(tables.OverTimeCaption(t) + ".")}
@@ -318,7 +318,7 @@ func WithoutContest(l *conclusion.Workload, s *summary.Summary) *summary.Summary
 	found := *s.Findings
 	found.Concerns.Regressions = nil
 	stated := *s
-	stated.Sentences = Without([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, Is(""))
+	stated.Sentences = without([]string{"A sweep over " + SideKeys(s.Differences) + ", whose steps are not ranked.", found.StateConcerns()}, equalTo(""))
 	stated.Brief = strings.Join(stated.Sentences, " ")
 	stated.Ranking = nil
 	if l.Part(s.Differences.Workload).Unfinished == nil && s.LikeForLike() {

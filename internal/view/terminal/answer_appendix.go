@@ -19,7 +19,7 @@ import (
 // otherTables returns what follows the results of a workload: its targets, and the changes in its servers.
 func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 	if b.targets {
-		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return r.Workload != g.Whole.Ref() })))
+		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return r.Workload != g.Whole.Ref() })))
 	}
 	if g.Asked != nil {
 		doc.Add(tables.Explanations(g.Asked))
@@ -39,13 +39,13 @@ func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 		}
 		doc.Add(document.Warnings(further...))
 	}
-	return append(doc, document.Sentences(Without(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), Is(""))))
+	return append(doc, document.Sentences(without(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), equalTo(""))))
 }
 
 // appendix returns the scorecard, and the targets and warnings that no section has.
 func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	if b.targets {
-		doc.Add(tables.TargetsBlock(Without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
+		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
 	}
 	if b.asked == nil && len(grids) > 1 {
 		card := b.Scorecard()
@@ -65,8 +65,8 @@ func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 		}
 	}
 	facts := slices.Concat([]string{format.If(compared != nil, tables.DescribeTests(compared))}, GuaranteesOf(b.Comparison), b.Verified, b.Machines)
-	overTime := Without(tables.OpeningOverTime(b.Comparison), (*overtime.Table).OfSizings)
-	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(Without(facts, Is("")), warnings))
+	overTime := without(tables.OpeningOverTime(b.Comparison), (*overtime.Table).OfSizings)
+	return append(doc, changesDocument(b.Comparison, overTime), document.Notes(without(facts, equalTo("")), warnings))
 }
 
 // WarningsOfNoSection returns the warnings that belong to no section of the answer.

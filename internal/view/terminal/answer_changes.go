@@ -22,11 +22,11 @@ import (
 
 // The verdicts on an inconclusive change.
 const (
-	Unclear     = "unclear"       // its interval includes zero
-	MayBeChance = "may be chance" // only the correction for many tests withholds a verdict
+	unclear     = "unclear"       // its interval includes zero
+	mayBeChance = "may be chance" // only the correction for many tests withholds a verdict
 )
 
-const NoLead = "none"
+const noLead = "none"
 
 // change returns a side's change from the baseline. It is that of the gate, or else that of the summary's pair of
 // stores, or else that of the cell. Their intervals differ, because they allow for different tests.
@@ -37,7 +37,7 @@ func (g *Grid) change(at position, side int, m metric.Metric) (change answer.Cha
 		return change
 	}
 	c := at.setup.judged[keyOf(m, at.Part)]
-	gated := Without(g.gated[c.Row], func(r gate.Result) bool { return r.Side != side })
+	gated := without(g.gated[c.Row], func(r gate.Result) bool { return r.Side != side })
 	pair, isRanked := g.pair(at, base, side, m)
 	switch {
 	case isRanked:
@@ -130,7 +130,7 @@ func (g *Grid) changeOfCell(c difference.Compared, m metric.Metric, side int) (c
 		change.Verdict = ""
 		change.Interval = ""
 	}
-	if g.Detailed && change.Tested && !math.IsNaN(c.Adjusted) {
+	if g.detailed && change.Tested && !math.IsNaN(c.Adjusted) {
 		change.P = format.Probability(c.Adjusted)
 	}
 	return change
@@ -144,9 +144,9 @@ func verdictOnChange(c difference.Cell) string {
 	case c.Outcome != finding.Inconclusive:
 		return string(c.Verdict)
 	case d.Low > 0 || d.High < 0:
-		return MayBeChance
+		return mayBeChance
 	}
-	return Unclear
+	return unclear
 }
 
 // lead names the side that is ahead. The ratio says how many times worse `side` is than `base`. A clear
@@ -165,7 +165,7 @@ func (g *Grid) lead(r finding.Ratio, m metric.Metric, base, side int) answer.Cha
 	if !r.Known() {
 		change.Effect, _ = finding.StateRatio(m, r, behind, ahead)
 	} else if r.IsEven() {
-		change.Effect = NoLead
+		change.Effect = noLead
 	}
 	switch {
 	case r.Outcome == finding.Equivalent:
@@ -173,9 +173,9 @@ func (g *Grid) lead(r finding.Ratio, m metric.Metric, base, side int) answer.Cha
 	case r.Outcome == finding.Differs:
 		change.Verdict = format.If(change.Interval == "", "significant")
 	case r.Low > 1:
-		change.Verdict = MayBeChance
+		change.Verdict = mayBeChance
 	case r.Bounded() || r.Low > 0 || !math.IsInf(r.High, 0):
-		change.Verdict = Unclear
+		change.Verdict = unclear
 		change.Tested = true
 	}
 	return change
@@ -193,7 +193,7 @@ func (g *Grid) leadInPoints(d stats.Difference, m metric.Metric, side int) answe
 	}
 	size, interval := finding.SignedChange(nil, &d)
 	if d.Effect == 0 {
-		return answer.Change{Effect: NoLead, Interval: interval}
+		return answer.Change{Effect: noLead, Interval: interval}
 	}
 	return answer.Change{Effect: ahead + " by " + strings.TrimPrefix(size, "+"), Interval: interval}
 }
@@ -202,7 +202,7 @@ func (g *Grid) leadInPoints(d stats.Difference, m metric.Metric, side int) answe
 func (g *Grid) withoutLead(flaw finding.Flaw) answer.Change {
 	word := "not compared"
 	if g.asLeads {
-		word = NoLead
+		word = noLead
 	}
 	return answer.Change{Verdict: word + " (" + string(flaw) + ")"}
 }
@@ -258,7 +258,7 @@ func (g *Grid) ranked(at position, m metric.Metric) *finding.SetupResult {
 		for i, r := range setup.Results {
 			first := r.Operations[0]
 			covers := first.Phase == at.Phase && at.Op == format.If(len(r.Operations) == 1, first.Op)
-			if r.Combined && at.Part == MeanLine || !r.Combined && covers {
+			if r.Combined && at.Part == meanLine || !r.Combined && covers {
 				return &setup.Results[i]
 			}
 		}

@@ -127,7 +127,7 @@ func TestSignedChange(t *testing.T) {
 
 func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
 	for _, key := range []string{"store", "label.build"} {
-		for want, speed := range map[string]float64{MayBeChance: 1.35, Unclear: 1} {
+		for want, speed := range map[string]float64{mayBeChance: 1.35, unclear: 1} {
 			records := viewtest.Measured(6, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: []int{1}}, viewtest.Side{Store: "b", Factor: speed, Durability: driver.DurableFsync, Nodes: []int{1}})
 			c := comparisontest.Compare(t, comparisontest.Changed(records, func(r *comparisontest.Record) {
 				r.P50 = time.Duration(1e9 / r.Throughput)
@@ -145,9 +145,9 @@ func TestAnUndecidedChangeMayBeChanceIfItsIntervalExcludesZero(t *testing.T) {
 					cell.Verdict = difference.Same
 				}
 			}
-			a := Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).Build()
-			got := Without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
-			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (want == MayBeChance) {
+			a := Terminal{More: "--notes", Metrics: "p50"}.NewBuilder(c, all).build()
+			got := without(rowsOfAnswer(a), func(r answer.Row) bool { return r.Metric.Name != "p50" })[0].Cells[1].Change
+			if got.Verdict != want || strings.Contains(a.Sections[0].Footer, "number of tests") != (want == mayBeChance) {
 				t.Errorf("by %s: %+v with the footer %q, want %s", key, got, a.Sections[0].Footer, want)
 			}
 		}

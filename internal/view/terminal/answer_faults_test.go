@@ -75,7 +75,7 @@ func TestFaultsOfARun(t *testing.T) {
 		{Phase: "load", Action: "stop", Target: "3", Nodes: []string{"node-3"}, Injected: 30 * time.Second},
 	}}
 	var b bytes.Buffer
-	if err := FaultsTable(account).Write(&b); err != nil {
+	if err := faultsTable(account).Write(&b); err != nil {
 		t.Fatal(err)
 	}
 	want := `
@@ -108,7 +108,7 @@ func TestOutagesAreShownWithTheirSettings(t *testing.T) {
 	l := comparisontest.Workload(t, records)
 	m := comparisontest.Measured(t, records[1:2])
 	var b strings.Builder
-	for _, table := range []tables.Table{faultImpactTable(l), FaultsTable(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
+	for _, table := range []tables.Table{faultImpactTable(l), faultsTable(record.Account{Run: m.Runs[0], Faults: m.Faults, Failures: m.Failures})} {
 		if err := table.Write(&b); err != nil {
 			t.Fatal(err)
 		}
@@ -175,7 +175,7 @@ func TestTablesShowNoRecoveryBeforeTheEndOfItsOutage(t *testing.T) {
 		}
 		all := map[string]tables.Table{
 			"series": faultImpactTable(comparisontest.Workload(t, []comparisontest.Record{one})),
-			"run":    FaultsTable(record.Account{Faults: one.Faults}),
+			"run":    faultsTable(record.Account{Faults: one.Faults}),
 		}
 		for name, want := range map[string]string{"series": c.ofSeries, "run": c.ofRun} {
 			got := all[name].Rows[0][slices.Index(all[name].Columns, tables.Column{Name: "recovery time", Right: true})]

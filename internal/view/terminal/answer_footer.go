@@ -44,7 +44,7 @@ func (s *shownValues) addChange(c answer.Change, level float64) {
 	}
 	s.tested = s.tested || c.Tested
 	s.untested = s.untested || !c.Tested && (c.Verdict == "" || c.Verdict == "not judged")
-	s.mayBeChance = s.mayBeChance || c.Verdict == MayBeChance
+	s.mayBeChance = s.mayBeChance || c.Verdict == mayBeChance
 	s.equivalent = s.equivalent || c.Verdict == string(finding.Equivalent)
 	s.unlike = s.unlike || c.Unlike
 }
@@ -79,7 +79,8 @@ func (g *Grid) footer(all []answer.Table, shown *conclusion.Workload) string {
 
 // Paragraph makes a sentence of each text that is not empty.
 func Paragraph(texts ...string) string {
-	return strings.Join(document.Map(Without(texts, Is("")), func(text string) string { return strings.TrimSuffix(tables.Sentence(text), ".") + "." }), " ")
+	sentence := func(text string) string { return strings.TrimSuffix(tables.Sentence(text), ".") + "." }
+	return strings.Join(document.Map(without(texts, equalTo("")), sentence), " ")
 }
 
 // describeValues says how the values of some tables summarize their runs.
@@ -143,7 +144,7 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			}
 		}
 		for _, row := range t.Rows {
-			hasMean = hasMean || row.Op == MeanLine.Name
+			hasMean = hasMean || row.Op == meanLine.Name
 			if len(metrics) == 0 || metrics[len(metrics)-1].Name != row.Metric.Name {
 				metrics = append(metrics, row.Metric)
 			}
@@ -157,7 +158,7 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			legend = "the sustained rate is the highest that met " + cmp.Or(g.Bound, "the latency target")
 		case f == workload.FigureOutage:
 			legend = Paragraph(append([]string{"an outage is the longest time without an acknowledged write"}, g.FailureDetection()...)...)
-		case f == workload.FigureRecovery && g.Detailed:
+		case f == workload.FigureRecovery && g.detailed:
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"

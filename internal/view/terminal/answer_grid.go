@@ -20,7 +20,7 @@ import (
 // Grid arranges the results of a subject by setup, line and side. Every table of results is read from it.
 type Grid struct {
 	Subject
-	Detailed bool       // adds the intervals of the values, and the tests
+	detailed bool       // adds the intervals of the values, and the tests
 	notes    []footnote // those that may mark a cell
 
 	keys     []string // tell the setups apart
@@ -59,8 +59,8 @@ func keyOf(m metric.Metric, line comparison.Part) resultKey {
 	return resultKey{m.Name, line.Phase, line.Group, line.Op}
 }
 
-// NewGrid arranges a subject. Unless `all` is set, it omits a setup that only one side has, if that side has another.
-func NewGrid(s Subject, all bool) *Grid {
+// newGrid arranges a subject. Unless `all` is set, it omits a setup that only one side has, if that side has another.
+func newGrid(s Subject, all bool) *Grid {
 	g := &Grid{Subject: s, stores: storename.Of(s.Runs), lines: linesOf(s.Workload, s.gate != nil), faults: s.Faults, hasCells: map[*comparison.Series]int{}}
 	d := s.Sides
 	if d == nil {
@@ -177,7 +177,7 @@ func (g *Grid) addLine(line comparison.Part, c difference.Compared) {
 	samePhase := func(p comparison.Part) bool { return p.Phase == line.Phase }
 	switch {
 	case c.Table.OfFaults():
-		g.faults = append(Without(g.faults, samePhase), line)
+		g.faults = append(without(g.faults, samePhase), line)
 	case line.Op != "" || !slices.ContainsFunc(g.lines, samePhase):
 		g.lines = append(g.lines, line)
 	}
@@ -193,7 +193,7 @@ func (g *Grid) unsharedSetups() (setups []*gridSetup) {
 	}
 	known := map[string]*gridSetup{}
 	for side, of := range g.Sides.Sides {
-		runs := Without(of.Members(), func(r *comparison.Run) bool { return missing[r] == nil })
+		runs := without(of.Members(), func(r *comparison.Run) bool { return missing[r] == nil })
 		for _, group := range selection.GroupBy(runs, g.keys...) {
 			id := strings.Join(group.Values, "\x00")
 			if known[id] == nil {
@@ -259,7 +259,7 @@ func (g *Grid) shownRuns() *conclusion.Workload {
 			}
 		}
 	}
-	shown.Runs = Without(shown.Runs, func(r *comparison.Run) bool { return !hasRow[r] })
-	shown.Series = Without(shown.Series, func(s *comparison.Series) bool { return !hasRow[s.Rows[0].Run] })
+	shown.Runs = without(shown.Runs, func(r *comparison.Run) bool { return !hasRow[r] })
+	shown.Series = without(shown.Series, func(s *comparison.Series) bool { return !hasRow[s.Rows[0].Run] })
 	return shown
 }

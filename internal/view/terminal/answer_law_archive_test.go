@@ -196,7 +196,7 @@ func (a plantedArchive) ask(t *testing.T, q results.Query) reply {
 	check(t, err)
 	build := func(terminal Terminal) answer.Answer {
 		terminal.Scope = scope
-		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).Build()
+		return terminal.NewBuilder(tables.WithOneVerdict(r.Comparison), r.Differences).build()
 	}
 	short := build(Terminal{More: "--notes"})
 	return reply{short, build(Terminal{}), r, encoded, viewsOfAnswer(t, short)}

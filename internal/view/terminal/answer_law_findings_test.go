@@ -108,7 +108,7 @@ func printScreen(t *testing.T, records []comparisontest.Record, columns int) (*s
 func answerTo(t *testing.T, records []comparisontest.Record) answer.Answer {
 	c := comparisontest.Compare(t, records)
 	c.Summarize(nil, nil)
-	return Terminal{More: "--notes"}.NewBuilder(c, nil).Build()
+	return Terminal{More: "--notes"}.NewBuilder(c, nil).build()
 }
 
 func forSeeds(n uint64, law func(random *rand.Rand)) {
@@ -197,7 +197,7 @@ func TestLawNarrowingKeepsTheEstimate(t *testing.T) {
 			setup := []string{strconv.Itoa(at.nodes), strconv.Itoa(at.threads)}
 			var got string
 			for _, row := range whole {
-				if row.Op == MeanLine.Name && slices.Equal(row.Setup, setup) && row.Cells[1].Change.Verdict == "" {
+				if row.Op == meanLine.Name && slices.Equal(row.Setup, setup) && row.Cells[1].Change.Verdict == "" {
 					got = statedFactor.FindString(row.Cells[1].Change.Effect)
 				}
 			}
@@ -217,7 +217,7 @@ func TestLawEveryOperationHasARow(t *testing.T) {
 	forSeeds(lawSeeds/2, func(random *rand.Rand) {
 		all := rowsOfAnswer(answerTo(t, interacting(random, 2, random.IntN(2) == 0).records(random)))
 		for _, op := range plantedOps {
-			rows := Without(all, func(r answer.Row) bool { return r.Op != op })
+			rows := without(all, func(r answer.Row) bool { return r.Op != op })
 			if len(rows) != len(plantedSizes) {
 				t.Fatalf("%s has %d rows", op, len(rows))
 			}

@@ -167,7 +167,7 @@ func leadAgrees(c answer.Change, side int, r finding.Ratio) bool {
 	}
 	isClear := c.Tested && (c.Verdict == "" || c.Verdict == "significant")
 	sameVerdict := isClear == (r.Outcome == finding.Differs) && (c.Verdict == "equivalent") == (r.Outcome == finding.Equivalent)
-	if c.Effect == NoLead {
+	if c.Effect == noLead {
 		return sameVerdict && roundsTo(r.Value, "1.00")
 	}
 	return sameVerdict && roundsTo(r.Value, strings.TrimSuffix(strings.TrimPrefix(c.Effect, ahead+" "), "×"))
@@ -188,7 +188,7 @@ func changeAgrees(c answer.Change, cell difference.Cell) bool {
 	case cell.Outcome == finding.Differs:
 		return verdict == string(cell.Verdict)
 	case cell.Outcome == finding.Inconclusive:
-		return verdict == Unclear || verdict == MayBeChance
+		return verdict == unclear || verdict == mayBeChance
 	}
 	return verdict == string(cell.Outcome)
 }

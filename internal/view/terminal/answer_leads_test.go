@@ -78,7 +78,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			compared := twoStores(t, shipped(t, c.workload), c.change)
-			section := Terminal{More: "--notes"}.NewBuilder(compared, nil).Build().Sections[0]
+			section := Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0]
 			leads := leadsOf(section)
 			if !strings.HasPrefix(leads[c.row], c.want) {
 				t.Errorf("got %q, want %q in %q", leads, c.want, c.row)
@@ -116,7 +116,7 @@ func TestAGateStillJudgesAnOutageThatIsATimeout(t *testing.T) {
 func TestOnlyTheTotalOfAMixGetsALeadInThroughput(t *testing.T) {
 	t.Parallel()
 	compared := twoStores(t, shipped(t, "service-discovery"), func(*comparisontest.Record) {})
-	leads := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).Build().Sections[0])
+	leads := leadsOf(Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0])
 	for row, lead := range leads {
 		if (lead != "") != (row == "all throughput") {
 			t.Errorf("%s has the lead %q", row, lead)
@@ -164,8 +164,8 @@ func TestAMedianThatIncludesATimeoutIsMarked(t *testing.T) {
 				r.Failures = []record.Failure{{Status: "timeout", Count: 1}}
 			}
 		})
-		cell := Terminal{More: "--notes"}.NewBuilder(compared, nil).Build().Sections[0].Tables[0].Rows[0].Cells[0]
-		marked := Without(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark == "" || v.Value < float64(30*time.Second) })
+		cell := Terminal{More: "--notes"}.NewBuilder(compared, nil).build().Sections[0].Tables[0].Rows[0].Cells[0]
+		marked := without(append(cell.Beside, cell.Value), func(v answer.Value) bool { return v.Remark == "" || v.Value < float64(30*time.Second) })
 		if len(marked) != want || (cell.Value.Remark == "") != (want == 0) {
 			t.Errorf("%d timeouts: got %+v", timeouts, cell)
 		}

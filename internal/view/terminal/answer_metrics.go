@@ -54,12 +54,12 @@ func (g *Grid) choose(all []answer.Column, compared []string) (choice MetricChoi
 	seen := map[string]bool{}
 	for _, c := range all {
 		isJudged := slices.ContainsFunc(g.metrics, func(m comparison.Metric) bool { return m.Name == c.Name })
-		if g.Detailed || slices.Contains(compared, c.Name) {
+		if g.detailed || slices.Contains(compared, c.Name) {
 			c.Need = answer.Kept
 		}
 		switch {
 		case seen[c.Name]:
-		case c.Name == compared[0], isJudged && (g.Detailed || slices.Contains(compared, c.Name)):
+		case c.Name == compared[0], isJudged && (g.detailed || slices.Contains(compared, c.Name)):
 			if len(choice.rows) == 0 {
 				choice.valueAt = len(choice.beside)
 			}
@@ -88,8 +88,8 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 	if g.compares && !g.comparesProducts() {
 		compared = append(compared, string(workload.FigureThroughput), string(workload.FigureP99))
 	}
-	declared := Without(g.Answers.Figures, func(f workload.Figure) bool { return metric.Of(f).AnswerOnly })
-	for _, f := range slices.Concat(named, Without(declared, func(f workload.Figure) bool { return f.OfLatency() || metric.Of(f).Additive })) {
+	declared := without(g.Answers.Figures, func(f workload.Figure) bool { return metric.Of(f).AnswerOnly })
+	for _, f := range slices.Concat(named, without(declared, func(f workload.Figure) bool { return f.OfLatency() || metric.Of(f).Additive })) {
 		compared = append(compared, string(f))
 	}
 	var all []answer.Column
@@ -133,7 +133,7 @@ func (g *Grid) operationMetrics(named []workload.Figure) MetricChoice {
 func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
 	const mostAsked = 2
 	needs := map[workload.Figure]answer.Need{}
-	figures := Without(g.Answers.Figures, func(f workload.Figure) bool {
+	figures := without(g.Answers.Figures, func(f workload.Figure) bool {
 		return f == workload.FigureOffered || f == workload.FigureThroughput && g.shown.keptRate
 	})
 	for i, f := range figures[:min(mostAsked, len(figures))] {
@@ -152,7 +152,7 @@ func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
 
 // omitsKeptRates reports whether the table may omit a throughput that reached the offered rate.
 func (g *Grid) omitsKeptRates(named []workload.Figure) bool {
-	return !g.Detailed && g.gate == nil && !slices.Contains(named, workload.FigureThroughput)
+	return !g.detailed && g.gate == nil && !slices.Contains(named, workload.FigureThroughput)
 }
 
 // keptEveryRate reports whether every line of every setup ran at a fixed rate, and reached it.
@@ -203,7 +203,7 @@ func (c MetricChoice) withoutBeside(wantsOffered bool) MetricChoice {
 			}
 		case column.Need == answer.Kept:
 			own.rows = append(own.rows, column.Metric)
-			own.further = Without(own.further, func(m metric.Metric) bool { return m.Name == column.Name })
+			own.further = without(own.further, func(m metric.Metric) bool { return m.Name == column.Name })
 		}
 	}
 	return own
@@ -230,7 +230,7 @@ func (g *Grid) FaultMetrics() MetricChoice {
 		all = append(all, answer.Column{Metric: doneAfter, Need: answer.Kept})
 	}
 	for _, m := range []metric.Metric{usualGap, timeLost, leaderChanges, faultCount} {
-		if g.Detailed {
+		if g.detailed {
 			all = append(all, answer.Column{Metric: m})
 		}
 	}

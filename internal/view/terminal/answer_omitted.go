@@ -52,7 +52,7 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 		}
 	}
 	if len(left) > 0 {
-		stores := Without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
+		stores := without(selection.ValuesOf(left, "store"), among(selection.ValuesOf(used, "store")))
 		runs := finding.ExperimentRuns{Experiments: inOwnArchive(experimentsOf(left)), Runs: len(left)}.Besides(inOwnArchive(experimentsOf(used)))
 		parts = append(parts, runs+format.If(len(stores) > 0, ", including all of "+finding.List(NamesIn(b.selected).Each(stores))))
 	}
@@ -63,9 +63,9 @@ func (b *Builder) omitted(grids []*Grid) (sentences []string) {
 	if len(workloads) > mostNamed {
 		workloads = []string{format.Count(len(workloads), "other workload")}
 	}
-	parts = Without(append(parts, finding.List(workloads)), Is(""))
+	parts = without(append(parts, finding.List(workloads)), equalTo(""))
 	if len(grids) > 0 {
-		found[ViolatedGuarantee] = Without(b.scope.Violated, among(experimentsOf(used)))
+		found[violatedGuarantee] = without(b.scope.Violated, among(experimentsOf(used)))
 	}
 	if len(parts) > 0 {
 		sentences = append(sentences, "Not shown: "+strings.Join(parts, "; ")+format.If(!b.detailed(), " ("+b.More+")")+".")
@@ -96,7 +96,7 @@ func (g *Grid) omittedRuns() []*comparison.Run {
 	for _, r := range g.Runs {
 		used[r.ID] = true
 	}
-	return Without(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })
+	return without(g.Whole.Selected().Runs, func(r *comparison.Run) bool { return used[r.ID] })
 }
 
 // doubts holds the omitted experiments by what is wrong with them.
@@ -104,18 +104,18 @@ type doubts map[string][]int64
 
 // The doubts, the most serious first.
 const (
-	ViolatedGuarantee = "violated a guarantee"
+	violatedGuarantee = "violated a guarantee"
 	regressed         = "regressed"
-	HadInvalid        = "had invalid results"
+	hadInvalid        = "had invalid results"
 	missedTarget      = "missed a target"
 	wasNotJudged      = "got no clear verdict"
-	HadOtherLeader    = "ran later and had another leader"
-	HadFailures       = "had failed requests"
+	hadOtherLeader    = "ran later and had another leader"
+	hadFailures       = "had failed requests"
 )
 
 func (d doubts) String() string {
 	var clauses []string
-	for _, doubt := range []string{ViolatedGuarantee, regressed, HadInvalid, missedTarget, wasNotJudged, HadOtherLeader, HadFailures} {
+	for _, doubt := range []string{violatedGuarantee, regressed, hadInvalid, missedTarget, wasNotJudged, hadOtherLeader, hadFailures} {
 		if len(d[doubt]) > 0 {
 			clauses = append(clauses, finding.NameExperiments(inOwnArchive(d[doubt]))+" "+doubt)
 		}
@@ -136,13 +136,13 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 		switch {
 		case r.Errors == 0 && len(r.Warnings) == 0, !isOmitted()[r.Run]:
 		case r.IsInvalid():
-			d[HadInvalid] = append(d[HadInvalid], r.Experiment)
+			d[hadInvalid] = append(d[hadInvalid], r.Experiment)
 		case r.Errors > 0 && len(r.Faults) == 0:
-			d[HadFailures] = append(d[HadFailures], r.Experiment)
+			d[hadFailures] = append(d[hadFailures], r.Experiment)
 		}
 	}
 	byStatus := map[verdict.Status]string{
-		verdict.Violated:     ViolatedGuarantee,
+		verdict.Violated:     violatedGuarantee,
 		verdict.Regression:   regressed,
 		verdict.TargetMissed: missedTarget,
 	}
@@ -154,7 +154,7 @@ func (d doubts) add(l *conclusion.Workload, omitted []*comparison.Run, shown []i
 			doubt := cmp.Or(byStatus[e.Verdict.Status], wasNotJudged)
 			d[doubt] = append(d[doubt], e.Experiment)
 		case len(shown) > 0 && e.Experiment > slices.Max(shown) && e.Findings.Reverses(s.Findings):
-			d[HadOtherLeader] = append(d[HadOtherLeader], e.Experiment)
+			d[hadOtherLeader] = append(d[hadOtherLeader], e.Experiment)
 		}
 	}
 }

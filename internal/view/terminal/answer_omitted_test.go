@@ -31,7 +31,7 @@ func TestAnAnswerShowsWhatWasAskedAndNamesTheRest(t *testing.T) {
 		"listed experiments":      {"experiment:1,2,3", []plantedExperiment{alpha, beta, other}, 2, `^$`},
 		"named workloads":         {stores + " workload:a,b", []plantedExperiment{alpha, beta, other}, 2, `^$`},
 		"a try-out that agrees":   {stores, []plantedExperiment{repeated, agreeing}, 1, `2 runs of experiment 2 \S+$`},
-		"a try-out that reverses": {stores, []plantedExperiment{repeated, reversing}, 1, `experiment 2 ` + HadOtherLeader},
+		"a try-out that reverses": {stores, []plantedExperiment{repeated, reversing}, 1, `experiment 2 ` + hadOtherLeader},
 		"an older reversal":       {stores, []plantedExperiment{reversing, repeated}, 1, `2 runs of experiment 1 \S+$`},
 	} {
 		t.Run(name, func(t *testing.T) {

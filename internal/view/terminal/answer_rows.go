@@ -32,14 +32,14 @@ func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
 	if !g.Primary().OfFaults() && g.Answers.Declared {
 		slices.Reverse(tables)
 	}
-	return Without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+	return without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
 }
 
 // operationsTable has metrics beside the value only if all rows have the same metric, which then heads its column.
 func (g *Grid) operationsTable(choice MetricChoice) answer.Table {
 	before := g.shown
 	t := g.table(choice)
-	if g.Detailed || t.HasOneMetric() {
+	if g.detailed || t.HasOneMetric() {
 		return t
 	}
 	g.shown = before
@@ -53,7 +53,7 @@ func withoutEmptyRows(rows []answer.Row) []answer.Row {
 	for _, r := range rows {
 		hasRow[lineOf(r)] = hasRow[lineOf(r)] || !isEmpty(r)
 	}
-	return Without(rows, func(r answer.Row) bool {
+	return without(rows, func(r answer.Row) bool {
 		omitted := isEmpty(r) && hasRow[lineOf(r)]
 		hasRow[lineOf(r)] = true
 		return omitted
@@ -68,7 +68,7 @@ func isEmpty(r answer.Row) bool {
 
 // table returns rows by title, metric and line, and then by the key with the most values.
 func (g *Grid) table(choice MetricChoice) answer.Table {
-	t := answer.Table{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.Detailed}
+	t := answer.Table{Subject: "op", Sides: g.Names, Beside: choice.beside, ValueAt: choice.valueAt, Leads: g.asLeads, Intervals: g.detailed}
 	needsKey := func(name string) bool { return name == "none" || strings.IndexAny(name, "0123456789") == 0 }
 	if len(g.NamedBy) > 0 && g.NamedBy[0] != "store" && (!strings.HasPrefix(g.NamedBy[0], selection.LabelPrefix) || slices.ContainsFunc(g.Names, needsKey)) {
 		t.By = strings.Join(document.Map(g.NamedBy, selection.Short), ", ")
@@ -106,7 +106,7 @@ func (g *Grid) table(choice MetricChoice) answer.Table {
 			}
 		}
 	}
-	if !g.Detailed && g.gate == nil {
+	if !g.detailed && g.gate == nil {
 		t.Rows = withoutEmptyRows(t.Rows)
 	}
 	return t
@@ -119,8 +119,8 @@ type position struct {
 	opensPhase, opensGroup bool // it has the metrics of the whole phase or client group
 }
 
-// MeanLine has the one result that stands for operations that agree, which the finding quotes.
-var MeanLine = comparison.Part{Name: "mean"}
+// meanLine has the one result that stands for operations that agree, which the finding quotes.
+var meanLine = comparison.Part{Name: "mean"}
 
 func positionsOf(lines []comparison.Part) (all []position) {
 	for i, line := range lines {
@@ -129,7 +129,7 @@ func positionsOf(lines []comparison.Part) (all []position) {
 		at.opensGroup = i == 0 || totalOf(lines[i-1]) != totalOf(line)
 		all = append(all, at)
 	}
-	return append(all, position{Part: MeanLine})
+	return append(all, position{Part: meanLine})
 }
 
 func headingOfKey(key string) string {
@@ -160,7 +160,7 @@ func (g *Grid) shownKeys() (keys []string) {
 			last = key
 		}
 	}
-	return append(Without(keys, Is(last)), last)
+	return append(without(keys, equalTo(last)), last)
 }
 
 func (g *Grid) valuesOf(setup *gridSetup, keys []string) []string {
@@ -184,13 +184,13 @@ func (g *Grid) byTitle(keys []string) (groups [][]*gridSetup) {
 func (g *Grid) hasRow(at position, m metric.Metric, isMain bool, main []metric.Metric) bool {
 	row := at.setup.judged[keyOf(m, at.Part)].Row
 	switch {
-	case at.Part == MeanLine:
+	case at.Part == meanLine:
 		return g.statesFinding() && g.ranked(at, m) != nil
-	case isMain && (g.Detailed || m.Scope == metric.Fault || g.isAskedAbout(at)):
+	case isMain && (g.detailed || m.Scope == metric.Fault || g.isAskedAbout(at)):
 		return true
 	case row == nil || m.Scope == metric.Phase && !at.opensPhase:
 		return false
-	case g.Detailed || len(g.gated[row]) > 0:
+	case g.detailed || len(g.gated[row]) > 0:
 		return true
 	case len(main) == 0:
 		return false

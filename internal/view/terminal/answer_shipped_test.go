@@ -36,7 +36,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 // tablesAt80 returns the tables of the first section, as a terminal of 80 columns prints them.
 func tablesAt80(t *testing.T, terminal Terminal, c *conclusion.Comparison) string {
 	out := &fixedWidth{columns: 80}
-	for _, table := range terminal.NewBuilder(c, nil).Build().Sections[0].Tables {
+	for _, table := range terminal.NewBuilder(c, nil).build().Sections[0].Tables {
 		check(t, document.Document{table.Block()}.Write(out, document.Text))
 	}
 	return out.String()
@@ -47,7 +47,7 @@ var perSecond = regexp.MustCompile(`/s\s`)
 func checkAskedFigures(t *testing.T, l *conclusion.Workload, shape comparisontest.Shape, tables string) {
 	t.Helper()
 	keptRates := !shape.Behind && !slices.ContainsFunc(l.Answering(), func(p comparison.Part) bool { return !l.Series[0].KeptRate(p) })
-	figures := Without(l.Answers.Figures, func(f workload.Figure) bool {
+	figures := without(l.Answers.Figures, func(f workload.Figure) bool {
 		return f == workload.FigureOffered || f == workload.FigureThroughput && keptRates
 	})
 	asked := []workload.Figure{workload.FigureP99}

@@ -116,15 +116,15 @@ func defaultSides(l *conclusion.Workload) []string {
 	if stores > 1 {
 		return []string{"store"}
 	}
-	axes := Without(l.Keys, func(key string) bool { return !condition.IsAxis(key) })
+	axes := without(l.Keys, func(key string) bool { return !condition.IsAxis(key) })
 	points := selection.GroupBy(runs, axes...)
-	varied := Without(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) == 1 })
+	varied := without(points, func(g selection.Group[*comparison.Run]) bool { return len(g.Rows) == 1 })
 	if 2*len(varied) <= len(points) {
 		return nil
 	}
-	settings := Without(l.Keys, condition.IsAxis)
-	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, Without(settings, Is(setupKey)))) {
-		fewer := Without(settings, Is(key))
+	settings := without(l.Keys, condition.IsAxis)
+	for _, key := range slices.Backward(slices.Concat([]string{setupKey}, without(settings, equalTo(setupKey)))) {
+		fewer := without(settings, equalTo(key))
 		if len(selection.GroupBy(runs, slices.Concat(axes, fewer)...)) == len(runs) { // the others imply it
 			settings = fewer
 		}
@@ -142,7 +142,7 @@ func splitBy(l *conclusion.Workload, keys []string, margin float64) *difference.
 		return nil
 	}
 	// Resource usage was not asked for, and may not have been read.
-	all[0].Caveats = Without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
+	all[0].Caveats = without(all[0].Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UsageUnknown.Code })
 	return all[0]
 }
 
@@ -226,11 +226,11 @@ func selectionsOf(d *difference.Differences) (names []string) {
 	return names
 }
 
-func Without[T any](all []T, omitted func(T) bool) []T {
+func without[T any](all []T, omitted func(T) bool) []T {
 	return slices.DeleteFunc(slices.Clone(all), omitted)
 }
 
-func Is(text string) func(string) bool { return func(other string) bool { return other == text } }
+func equalTo(text string) func(string) bool { return func(other string) bool { return other == text } }
 
 // inUserOrder returns a table whose sides after the baseline are in the order in which the user named them.
 func (g *Grid) inUserOrder(t answer.Table) answer.Table {

@@ -116,7 +116,7 @@ func TestAMissingValueIsNoConfidenceInterval(t *testing.T) {
 	for repeats, want := range map[int]bool{3: false, 6: true} {
 		isMissing := func(r comparisontest.Record) bool { return r.Threads == 2 && r.Op == plantedOps[1] }
 		plan := plainPlan{stores: 1, nodes: 1, threads: 2, ops: 2, repeats: repeats}
-		screen := printPlain(t, Without(plan.records(), isMissing))
+		screen := printPlain(t, without(plan.records(), isMissing))
 		if strings.Contains(screen, "runs each with the") != want {
 			t.Errorf("with %d repeats:\n%s", repeats, screen)
 		}

@@ -56,7 +56,7 @@ func (g *Grid) value(at position, side int, m metric.Metric) answer.Value {
 // appliesAt reports whether a line can have a metric. The total of a mix has no latency.
 func appliesAt(at position, m metric.Metric) bool {
 	switch f := workload.Figure(m.Name); {
-	case at.Part == MeanLine:
+	case at.Part == meanLine:
 		return false
 	case f == workload.FigureOffered:
 		return at.opensGroup

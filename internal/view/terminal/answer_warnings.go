@@ -57,7 +57,7 @@ func (g *Grid) marks(at position, side int) (marks string) {
 
 // explainsNoCell reports whether a note only explains the mark of an operation that the finished tables omit.
 func (g *Grid) explainsNoCell(n answer.Note) bool {
-	return !g.Detailed && slices.ContainsFunc(g.notes, func(f footnote) bool {
+	return !g.detailed && slices.ContainsFunc(g.notes, func(f footnote) bool {
 		return f.mark == n.Mark && !f.used && warning.KindOf(f.worst.Warning).Prominence == warning.Marked
 	})
 }
@@ -100,11 +100,11 @@ func (g *Grid) caveats(shown []*comparison.Series) []comparison.Caveat {
 		isShown[s.Name] = true
 	}
 	onlyFaults := len(g.Faults) > 0 && g.Concluded.Findings.Concerns.Failures == nil
-	return Without(all, func(c comparison.Caveat) bool {
+	return without(all, func(c comparison.Caveat) bool {
 		kind := warning.KindOf(c.Warning)
 		elsewhere := len(c.Affects) > 0 && !slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool { return isShown[a.Series] })
 		needless := elsewhere || kind.Prominence == warning.Stated || kind.FollowsFaults && onlyFaults
-		return needless && c.Severity != record.SeverityInvalid && !g.Detailed
+		return needless && c.Severity != record.SeverityInvalid && !g.detailed
 	})
 }
 
@@ -117,7 +117,7 @@ func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 		alert, _ := stateAlert(n, shown.Runs)
 		return alert != ""
 	}
-	notes = append(Without(notes, func(n tables.Note) bool { return !isAlert(n) }), Without(notes, isAlert)...) // in the order of their marks
+	notes = append(without(notes, func(n tables.Note) bool { return !isAlert(n) }), without(notes, isAlert)...) // in the order of their marks
 	var further []string
 	for _, n := range notes {
 		worst := n.Caveats[0]
@@ -131,14 +131,14 @@ func (g *Grid) addWarnings(s *answer.Section, shown *conclusion.Workload, more s
 		case prominence == warning.Marked:
 			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: worst.String()})
 			continue
-		case g.Detailed:
+		case g.detailed:
 		case prominence == warning.Essential || worst.Code == main:
 			s.Warnings = append(s.Warnings, answer.Note{Mark: g.mark(n, shown.Series, false), Text: n.Line()})
 			main = format.If(worst.Code != main, main) // unrelated warnings can share a code
 		case worst.Severity != record.SeverityNote:
 			further = append(further, worst.Code)
 		}
-		for i := 0; g.Detailed && i < len(n.Caveats); i++ {
+		for i := 0; g.detailed && i < len(n.Caveats); i++ {
 			s.Warnings = append(s.Warnings, answer.Note{Text: n.Caveats[i].String()})
 		}
 	}

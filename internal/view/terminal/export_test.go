@@ -23,7 +23,7 @@ func PlainRecords(stores, nodes, threads int) []comparisontest.Record {
 func differenceTable(d *difference.Differences, t difference.Table) tables.Table {
 	own := *d
 	own.Tables = []difference.Table{t}
-	g := NewGrid(Subject{Workload: conclusion.OfWorkload(d.Workload), Sides: &own}, false)
-	g.Detailed = true
+	g := newGrid(Subject{Workload: conclusion.OfWorkload(d.Workload), Sides: &own}, false)
+	g.detailed = true
 	return g.Named(g.Only(workload.Figure(t.Name))).Table
 }

@@ -76,14 +76,14 @@ func (h History) document(limit func([]string) []string, t Terminal) (doc docume
 	} else if t.detailed() || len(list.Entries)+len(list.Ends) == 0 {
 		doc.Add(optionalList(answer.RankTable, "Results so far:", limit(h.Values)))
 	}
-	measured := Without(all, (*overtime.Table).OfSizings)
+	measured := without(all, (*overtime.Table).OfSizings)
 	for i := 0; t.detailed() && i < len(measured); i++ {
 		doc.Add(columnsBlock(tables.Timeline(measured[i], storename.Sides{})), document.Paragraph(tables.OverTimeCaption(measured[i])+"."))
 	}
 	doc.Add(
 		optionalList(answer.RankFindings, "Bad results that recur:", limit(h.Recurring)),
 		optionalList(answer.RankFindings, "Too recent to tell from an outlier:", limit(h.Unconfirmed)),
-		optionalList(answer.RankFindings, "", append(list.Notes(measured...), Without(h.Notes, among(h.Alerts()))...)),
+		optionalList(answer.RankFindings, "", append(list.Notes(measured...), without(h.Notes, among(h.Alerts()))...)),
 		document.Paragraph(list.Footer()),
 		sizingsDocument(all),
 	)
@@ -112,5 +112,5 @@ func (y ChangeList) Named() (named []tables.Named) {
 
 // OnlySizings reports whether the history has no change, and all its tables are about sizings. They then replace its list of changes.
 func (h History) OnlySizings() bool {
-	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(Without(h.OverTime, (*overtime.Table).OfSizings)) == 0
+	return len(h.Changes) == 0 && len(h.OverTime) > 0 && len(without(h.OverTime, (*overtime.Table).OfSizings)) == 0
 }

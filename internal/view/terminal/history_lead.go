@@ -59,7 +59,7 @@ func (r levelsRow) leads() (before, after levelLead) {
 			rivals = append(rivals, s.In(s.Line))
 		}
 	}
-	rivals = append(rivals, Without(r.sorted(r.controls), func(s *history.Shift) bool { return r.shifts[s.Line.Series.Side] != nil })...)
+	rivals = append(rivals, without(r.sorted(r.controls), func(s *history.Shift) bool { return r.shifts[s.Line.Series.Side] != nil })...)
 	if len(rivals) == 0 {
 		return before, after
 	}

@@ -133,11 +133,11 @@ func (y ChangeList) tables() (tables []*document.Columns[levelsRow]) {
 	}
 	for rest := y.Ends; len(rest) > 0; {
 		l := rest[0].Line
-		own := Without(rest, func(s *history.Shift) bool {
+		own := without(rest, func(s *history.Shift) bool {
 			return s.Line.Series.Workload != l.Series.Workload || s.Line.Metric != l.Metric
 		})
 		tables = append(tables, y.levels(own, format.If(len(own) < len(y.Ends), l.Series.Workload), "first", "newest"))
-		rest = Without(rest, among(own))
+		rest = without(rest, among(own))
 	}
 	return tables
 }
@@ -195,7 +195,7 @@ func (y ChangeList) levels(shifts []*history.Shift, title, before, after string)
 			return format.If(withP99 && p99 != nil && !math.IsNaN(p99.Before), p99.Signed())
 		})
 	}
-	for _, side := range Without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
+	for _, side := range without(history.SidesOf(controls), among(history.SidesOf(shifts))) {
 		t.AddNumbers(side+"\n"+heading, func(r levelsRow) string { return r.controls[side].Signed() })
 	}
 	namesRival := len(history.SidesOf(slices.Concat(shifts, controls))) > 2 // two such leads would not fit
@@ -219,7 +219,7 @@ type levelsRow struct {
 // Notes returns the doubts about the changes, the outliers, and the limits of some tables.
 func (y ChangeList) Notes(tables ...*overtime.Table) (notes []string) {
 	for i, e := range y.Entries {
-		own := Without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), Is(""))
+		own := without(append([]string{format.If(i > 0, e.Claims[0].Typical.Doubt())}, e.Notes...), equalTo(""))
 		notes = append(notes, format.If(len(own) > 0, fmt.Sprintf("Change %d: %s.", e.Number, strings.Join(own, "; "))))
 	}
 	notes = append(notes, format.If(y.Unusual != "", y.Unusual+"."))
@@ -231,7 +231,7 @@ func (y ChangeList) Notes(tables ...*overtime.Table) (notes []string) {
 			notes = append(notes, format.If(len(tables) > 1, t.Title()+": ")+limit)
 		}
 	}
-	return Without(notes, Is(""))
+	return without(notes, equalTo(""))
 }
 
 // Footer states the period of the list, and how to read it.

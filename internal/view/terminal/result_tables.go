@@ -29,8 +29,8 @@ func FlatTable(t document.Table) (flat tables.Table) {
 
 // DetailedGrid returns a grid that stands alone: it names all its keys, and every value has its interval.
 func DetailedGrid(s Subject) *Grid {
-	g := NewGrid(s, true)
-	g.Detailed = true
+	g := newGrid(s, true)
+	g.detailed = true
 	return g
 }
 
@@ -91,19 +91,19 @@ func GatedResults(v *verdict.Verdict) (sections []answer.Section) {
 			continue
 		}
 		seen[r.Of.Workload] = true
-		g = NewGrid(Subject{Workload: conclusion.OfWorkload(r.Of.Workload), Sides: r.Of, gate: v}, false)
+		g = newGrid(Subject{Workload: conclusion.OfWorkload(r.Of.Workload), Sides: r.Of, gate: v}, false)
 		g.shown = shown
 		s := answer.Section{Heading: cmp.Or(r.Of.Ref, r.Of.Workload.Name)}
 		for _, ofFaults := range []bool{true, false} {
 			var choice MetricChoice
-			for _, m := range Without(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() != ofFaults }) {
+			for _, m := range without(g.metrics, func(m comparison.Metric) bool { return m.OfFaults() != ofFaults }) {
 				choice.further = append(choice.further, g.metricOf(workload.Figure(m.Name)))
 			}
 			if len(choice.further) > 0 {
 				s.Tables = append(s.Tables, g.table(choice))
 			}
 		}
-		s.Tables = Without(s.Tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+		s.Tables = without(s.Tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
 		all = append(all, s.Tables...)
 		shown = g.shown
 		sections = append(sections, s)

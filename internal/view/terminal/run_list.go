@@ -28,7 +28,7 @@ func RunsTable(lines []record.Line) tables.Table {
 	return t
 }
 
-// WriteRuns prints the table that [Runs] returns, without holding its rows in memory. It reads the
+// WriteRuns prints the table that [RunsTable] returns, without holding its rows in memory. It reads the
 // sequence several times.
 func WriteRuns(w io.Writer, lines iter.Seq[record.Line]) error {
 	list, fill := runList(lines)

@@ -12,9 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// A division separates a comparison's searches, which have their own verdicts, from the workloads whose
+// A Division separates a comparison's searches, which have their own verdicts, from the workloads whose
 // series are ranked.
-// A Division separates the workloads that a search or a sizing concludes from the others.
 type Division struct {
 	searched []*conclusion.Workload // their conclusion is the verdict of a search
 	Ranked   *conclusion.Comparison // all other workloads
@@ -45,7 +44,7 @@ func DivideWorkloads(c *conclusion.Comparison) (d Division) {
 // the builder. A sizing whose sides the user compares has no answer of its own.
 func (b *Builder) setSearchesAside() (doc document.Document) {
 	ofOthers := func(t *overtime.Table) bool { return !t.OfSizings() || slices.Contains(b.scope.Hidden, t.Workload) }
-	doc.Add(sizingsDocument(Without(tables.OpeningOverTime(b.Comparison), ofOthers)))
+	doc.Add(sizingsDocument(without(tables.OpeningOverTime(b.Comparison), ofOthers)))
 	d := DivideWorkloads(b.Comparison)
 	if b.asked == nil && len(d.Sized) > 0 {
 		doc.Add(b.sizings(b.Comparison, d.Sized, d.Unsized))
@@ -60,7 +59,7 @@ func (b *Builder) setSearchesAside() (doc document.Document) {
 	}
 	doc.Add(b.searches(b.Comparison, d.searched))
 	if b.targets {
-		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(Without(b.Targets, among(d.Ranked.Targets)))))
+		doc.Add(optionalTable(answer.RankNextStep, tables.TargetsBlock(without(b.Targets, among(d.Ranked.Targets)))))
 	}
 	b.Comparison = d.Ranked
 	return doc

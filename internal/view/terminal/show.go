@@ -109,11 +109,11 @@ func RunParts(r record.Account) []AccountPart {
 	return slices.DeleteFunc([]AccountPart{
 		{"operations", "Operations", "", summaries(r)},
 		{"failures", "Failures", "Failed operations by cause. They are excluded from throughput and latency.", failures(r)},
-		{"faults", "Faults", "Injected faults and their impact.", FaultsTable(r)},
+		{"faults", "Faults", "Injected faults and their impact.", faultsTable(r)},
 		{"verified", "Verified", "Checks of the store's guarantees.", verdicts(r)},
 		{"machine", "Host interference", "Background load on the machine during each phase.", interferenceTable(r)},
 		{"hosts", "Hosts", "", hosts(r)},
-		{"values", "Phase results", "Metrics that are measured once per phase.", PhaseValues(r)},
+		{"values", "Phase results", "Metrics that are measured once per phase.", phaseValuesTable(r)},
 		{"processes", "Processes", "", processes(r)},
 		{"events", "Events", "Times are relative to the start of the load.", events(r)},
 	}, func(p AccountPart) bool { return len(p.Table.Rows) == 0 })
@@ -325,8 +325,8 @@ func verdicts(r record.Account) tables.Table {
 	return t
 }
 
-// PhaseValues returns the table of the values that were measured once per phase, in the order of the phases.
-func PhaseValues(r record.Account) tables.Table {
+// phaseValuesTable returns the table of the values that were measured once per phase, in the order of the phases.
+func phaseValuesTable(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{{Name: "phase"}, {Name: "metric"}, {Name: "value", Right: true}}}
 	position := func(v record.PhaseValue) int {
 		return slices.IndexFunc(r.Phases, func(p record.Phase) bool { return p.Name == v.Phase })

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// FaultsTable returns the table of one run's faults. JSON output and the archive have more fields.
-func FaultsTable(r record.Account) tables.Table {
+// faultsTable returns the table of one run's faults. JSON output and the archive have more fields.
+func faultsTable(r record.Account) tables.Table {
 	t := tables.Table{Columns: []tables.Column{
 		{Name: "fault"},
 		{Name: "nodes"},

@@ -69,7 +69,7 @@ func processes(r record.Account) tables.Table {
 	}}
 	for _, p := range r.Processes {
 		t.Rows = append(t.Rows, []string{
-			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), Cores(p),
+			p.Name, format.Duration(time.Duration(p.CPUSeconds * float64(time.Second))), formatCores(p),
 			format.Size(p.MaxRSSBytes), format.Size(p.ReadBytes), size(p.WrittenBytes), size(p.HandedBytes),
 		})
 	}
@@ -90,8 +90,8 @@ func size(bytes *int64) string {
 	return format.Size(*bytes)
 }
 
-// Cores formats the average number of CPU cores that a process used.
-func Cores(p record.Process) string {
+// formatCores formats the average number of CPU cores that a process used.
+func formatCores(p record.Process) string {
 	if p.Seconds == 0 {
 		return "–"
 	}

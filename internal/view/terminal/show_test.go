@@ -37,14 +37,14 @@ set                set  other    1,234   2.000 s  größer als erlaubt
 
 func TestUnsampledProcessShowsNoCores(t *testing.T) {
 	for want, p := range map[string]record.Process{"0.500": {CPUSeconds: 2, Seconds: 4}, "1.60": {CPUSeconds: 0.4, Seconds: 0.25}, "–": {CPUSeconds: 1}} {
-		if got := Cores(p); got != want {
+		if got := formatCores(p); got != want {
 			t.Errorf("%+v: %s, want %s", p, got, want)
 		}
 	}
 }
 
 func TestShowSaysThatTheNodesWereThrottled(t *testing.T) {
-	rows := PhaseValues(record.Account{PhaseValues: []record.PhaseValue{{Name: metric.CPUThrottled}, {Name: metric.CPUBusy}}}).Rows
+	rows := phaseValuesTable(record.Account{PhaseValues: []record.PhaseValue{{Name: metric.CPUThrottled}, {Name: metric.CPUBusy}}}).Rows
 	if rows[0][1] != "cpu-throttled (worst node)" || rows[1][1] != "cpu-busy" {
 		t.Errorf("got %q", rows)
 	}

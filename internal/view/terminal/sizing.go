@@ -98,7 +98,7 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 	s := v.Sizing
 	brief := *v
 	belowTable := finding.FailuresOf(s.FailoverExamples()).Warnings()
-	brief.Findings = Without(v.Findings, func(text string) bool { return slices.Contains(belowTable, text) })
+	brief.Findings = without(v.Findings, func(text string) bool { return slices.Contains(belowTable, text) })
 	lines := brief.Lines()
 	if v.Status == verdict.Pass && len(v.Obstacles) == 0 && len(brief.Findings) > 0 { // the headline would repeat them
 		lines = brief.Findings

@@ -222,7 +222,7 @@ func distinct(names []string) []string {
 
 // The limits on one page of a table, whose rows are laid out together.
 const (
-	PageRows  = 1000
+	pageRows  = 1000
 	pageBytes = 1 << 20
 )
 
@@ -254,7 +254,7 @@ func writeTable(w io.Writer, rows Rows, names []string) error {
 			t.Columns[i].Right = t.Columns[i].Right && (v == nil || numeral(v))
 		}
 		t.Rows = append(t.Rows, cells)
-		if len(t.Rows) == PageRows || size >= pageBytes {
+		if len(t.Rows) == pageRows || size >= pageBytes {
 			write()
 			return out.Flush() // a closed pipe ends the query
 		}

@@ -177,9 +177,9 @@ func TestRowsAreStreamed(t *testing.T) {
 }
 
 func TestColumnsOnlyGetWider(t *testing.T) {
-	wide := map[int]string{0: "a", PageRows: "abcdef", 2 * PageRows: strings.Repeat("l", 1000)}
+	wide := map[int]string{0: "a", pageRows: "abcdef", 2 * pageRows: strings.Repeat("l", 1000)}
 	rows := &queryResult{names: []string{"s", "n"}, row: func(i int) []any {
-		if i > 3*PageRows {
+		if i > 3*pageRows {
 			return nil
 		}
 		return []any{wide[i], int64(i)}
@@ -192,11 +192,11 @@ func TestColumnsOnlyGetWider(t *testing.T) {
 	for at, want := range map[int]string{
 		0:              "a    0",
 		1:              "     1",
-		PageRows:       "abcdef  1000",
-		PageRows + 1:   "        1001",
-		2 * PageRows:   strings.Repeat("l", 1000) + "  2000",
-		2*PageRows + 1: strings.Repeat(" ", document.MaxColumnWidth) + "  2001",
-		3 * PageRows:   strings.Repeat(" ", document.MaxColumnWidth) + "  3000",
+		pageRows:       "abcdef  1000",
+		pageRows + 1:   "        1001",
+		2 * pageRows:   strings.Repeat("l", 1000) + "  2000",
+		2*pageRows + 1: strings.Repeat(" ", document.MaxColumnWidth) + "  2001",
+		3 * pageRows:   strings.Repeat(" ", document.MaxColumnWidth) + "  3000",
 	} {
 		if lines[at] != want {
 			t.Errorf("row %d: %q, want %q", at, lines[at], want)

@@ -80,7 +80,7 @@ func (t Terminal) document(c *conclusion.Comparison, asked []*difference.Differe
 	if !reviewed || t.detailed() || t.Metrics != "" {
 		b := t.NewBuilder(c, asked)
 		b.targets = withTargets
-		doc.Add(b.Build().Document(), b.Rename.Document(tables.SincePrevious(c)))
+		doc.Add(b.build().Document(), b.Rename.Document(tables.SincePrevious(c)))
 	}
 	return append(doc, t.shortenedNotice(), t.experimentNotes(c))
 }
