@@ -23,7 +23,7 @@ type History struct {
 // NewHistory returns the document of a history.
 func NewHistory(h *historygate.History) History { return History{DocumentVersion, h} }
 
-// PrintHistory is like [History.WriteText], and says how to see what did not fit the screen. A page
+// PrintHistory prints a history, and says how to see what did not fit the screen. A page
 // without a height gets every item of each list. If More is set, only the first change gets a table.
 func (t Terminal) PrintHistory(w io.Writer, h History) error {
 	limit := tables.ShortList
