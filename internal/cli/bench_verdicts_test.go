@@ -193,7 +193,7 @@ func changesIn(b *testing.B, file string) (listed []*history.Shift) {
 	if err != nil {
 		b.Fatal(err)
 	}
-	h, _, err := reader.History(difference.Criteria{Metrics: []string{"p50"}}, b.Context(), from, all)
+	h, _, err := reader.History(b.Context(), difference.Criteria{Metrics: []string{"p50"}}, from, all)
 	if err != nil {
 		b.Fatal(err)
 	}

@@ -39,7 +39,7 @@ type Measured struct {
 	Metrics      []string                         // compared in addition to the default ones
 	Keep         func(*Row) bool                  // a filter for operations; nil keeps all
 	Lost         bool                             // also compare runs that lost nodes
-	Whatever     bool                             // compare runs in any state
+	Incomplete   bool                             // compare runs in any state
 	Alike        bool                             // merge workloads that differ only in their faults
 	Damaged      []string                         // further warnings, about selected runs that are missing from the Runs field
 
@@ -196,7 +196,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		NarrowGuarantees(g.Rows, used[i])
 	}
 	lost := slices.Concat(WarnMemoryKills(runs), m.warnLostNodes(runs))
-	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(Messages(lost), "; "), SelectedRuns: runs, Definitions: m.Definitions}
+	c := &Comparison{Selected: len(runs), LeftOut: strings.Join(CaveatMessages(lost), "; "), SelectedRuns: runs, Definitions: m.Definitions}
 	c.Required = m.Required
 	if m.Gated {
 		c.GateInput = &m
@@ -209,7 +209,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		left := slices.Concat(WarnMemoryKills(g.Rows), m.incomplete(g.Rows), m.warnLostNodes(g.Rows))
 		if len(rows[i]) == 0 {
 			if !slices.ContainsFunc(g.Rows, m.compares) {
-				c.NoteExcluded(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), Messages(left))
+				c.NoteExcluded(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), CaveatMessages(left))
 			}
 			if !slices.ContainsFunc(g.Rows, func(r *Run) bool { return r.State != record.Failed }) {
 				c.Failed = append(c.Failed, g.Rows)
@@ -223,8 +223,8 @@ func Aggregate(m Measured) (*Comparison, error) {
 		if load.united == "" && load.mixesExperiments() {
 			load.Experiments = newMixture(&m, load)
 		}
-		load.LeftOut = Messages(left)
-		load.computed = Ranked(unsettled(load), warnClimbing(load), warnCold(load), load.computed, left)
+		load.LeftOut = CaveatMessages(left)
+		load.computed = RankCaveats(unsettled(load), warnClimbing(load), warnCold(load), load.computed, left)
 		intervals = intervals.and(counted[i])
 		if n := len(c.Workloads); n > 0 && c.Workloads[n-1].Name == load.Name && c.Workloads[n-1].Version == load.Version {
 			c.Workloads[n-1].namesake, load.namesake = true, true
@@ -246,7 +246,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 	if len(c.Workloads) == 1 {
 		c.Guarantees, c.Verified = c.Workloads[0].Guarantees, c.Workloads[0].Verified
 	} else {
-		c.Guarantees, c.Verified = Guarantees(compared), verified(compared)
+		c.Guarantees, c.Verified = DescribeGuarantees(compared), verified(compared)
 	}
 	return c, nil
 }
@@ -254,7 +254,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 // workloads groups runs by workload.
 func (m Measured) workloads(runs []*Run) []selection.Group[*Run] {
 	if !m.Alike {
-		return selection.GroupBy(runs, "workload", "workload-version", WorkloadHash)
+		return selection.GroupBy(runs, "workload", "workload-version", WorkloadHashKey)
 	}
 	loads := map[string]string{} // by SHA-256 of the definition
 	for _, run := range runs {
@@ -326,7 +326,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 		return l, repeats{}
 	}
 	l.leadWith(m.Required)
-	l.Keys, l.Guarantees, l.Verified = SeriesKeysOf(runs), Guarantees(runs), verified(runs)
+	l.Keys, l.Guarantees, l.Verified = SeriesKeysOf(runs), DescribeGuarantees(runs), verified(runs)
 	if d := m.Definitions[l.SHA256]; d != nil {
 		l.Question = d.Summary
 		l.Definition = d
@@ -375,7 +375,7 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	counted := repeatsOf(l)
 	fewRepeats := counted.warnings(l)
 	mixture := warnPooledExperiments(l)
-	l.Interval, l.FewRepeats, l.Mixture = counted.name(), Lines(fewRepeats), Lines(mixture)
+	l.Interval, l.FewRepeats, l.Mixture = counted.name(), CaveatLines(fewRepeats), CaveatLines(mixture)
 	l.computed = slices.Concat(
 		fewRepeats,
 		warnNoRateFound(l),

@@ -14,9 +14,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// GroupSource is a [Source] that has the results of client groups. With any other source,
+// groupSource is a [Source] that has the results of client groups. With any other source,
 // the groups of a run are pooled.
-type GroupSource interface {
+type groupSource interface {
 	// Groups returns the client groups by run and phase.
 	Groups(ctx context.Context, ids ...int64) (map[int64]map[string][]record.Group, error)
 	GroupSummaries(ctx context.Context, ids ...int64) ([]record.Summary, error)
@@ -25,7 +25,7 @@ type GroupSource interface {
 // ReadGroups replaces the summaries of each run that has client groups with per-group
 // summaries.
 func (m *Measured) ReadGroups(ctx context.Context, from Source, ids []int64) (err error) {
-	source, ok := from.(GroupSource)
+	source, ok := from.(groupSource)
 	if !ok {
 		return nil
 	}
@@ -150,9 +150,9 @@ func (s *Series) Load(of Part) Phase {
 	return Phase{Name: of.Phase, Group: of.Group}
 }
 
-// OfGroups reports whether a metric that covers several operations has a value for each
+// isPerGroup reports whether a metric that covers several operations has a value for each
 // client group, rather than one for the phase.
-func OfGroups(f workload.Figure) bool {
+func isPerGroup(f workload.Figure) bool {
 	return f == workload.FigureThroughput || f == workload.FigureOffered
 }
 
@@ -165,7 +165,7 @@ func (l *Workload) ResultsOf(f workload.Figure) []Part {
 	}
 	for i, p := range parts {
 		switch {
-		case p.Group == "" || !OfGroups(f):
+		case p.Group == "" || !isPerGroup(f):
 			parts[i].Group, parts[i].Name = "", p.Phase
 		case len(l.Phases) > 1:
 			parts[i].Name = p.Phase + " " + p.Group
@@ -224,7 +224,7 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 		return nil, nil
 	}
 	first := l.Answers.Figures[0]
-	if !first.OfLatency() && !OfGroups(first) && first != workload.FigurePerThread {
+	if !first.OfLatency() && !isPerGroup(first) && first != workload.FigurePerThread {
 		return nil, nil
 	}
 	latencies := slices.DeleteFunc(slices.Clone(l.Answers.Figures), func(f workload.Figure) bool { return !f.OfLatency() })
@@ -243,7 +243,7 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 	for part, own := range rows {
 		open := slices.ContainsFunc(own, func(r *Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 })
 		of[part] = workload.FigureThroughput
-		if !open && !first.OfLatency() && !Watched(part.Op) {
+		if !open && !first.OfLatency() && !IsWatchDelivery(part.Op) {
 			continue
 		}
 		i := slices.IndexFunc(latencies, func(f workload.Figure) bool {
@@ -252,7 +252,7 @@ func (l *Workload) GroupPrimaries() (of map[Part]workload.Figure, used []workloa
 		})
 		of[part] = latencies[max(0, i)]
 		switch {
-		case i >= 0 && !Watched(part.Op):
+		case i >= 0 && !IsWatchDelivery(part.Op):
 			measured[Part{Phase: part.Phase, Group: part.Group}] = true
 		case i < 0 && !slices.ContainsFunc(own, func(r *Row) bool { return r.Errors > 0 }):
 			rare = append(rare, part)

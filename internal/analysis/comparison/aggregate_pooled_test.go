@@ -16,25 +16,25 @@ import (
 // different values of that setting.
 func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 	cases := map[string]struct {
-		change func(*comparisontest.Made)
+		change func(*comparisontest.Record)
 		names  []string
 	}{
-		"nothing":             {func(*comparisontest.Made) {}, []string{"etcd, 1 node, 10 threads"}},
-		"the data's folder":   {func(r *comparisontest.Made) { r.Folder = "tmpfs" }, []string{"etcd, 1 node, 10 threads, filesystem ext4", "etcd, 1 node, 10 threads, filesystem tmpfs"}},
-		"the binary":          {func(r *comparisontest.Made) { r.Plugin = "fedcba98765432" }, []string{"etcd, 1 node, 10 threads"}},
-		"the machine":         {func(r *comparisontest.Made) { r.Machine = "Baker" }, []string{"etcd, 1 node, 10 threads, machine 1", "etcd, 1 node, 10 threads, machine 2"}},
-		"the store's version": {func(r *comparisontest.Made) { r.StoreVersion = "3.4" }, []string{"etcd, 1 node, 10 threads, store-version 3.6", "etcd, 1 node, 10 threads, store-version 3.4"}},
-		"an option":           {func(r *comparisontest.Made) { r.Options = map[string]string{"sync": "no"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, sync no"}},
-		"durability":          {func(r *comparisontest.Made) { r.Durability = "memory" }, []string{"etcd, 1 node, 10 threads, durability fsync", "etcd, 1 node, 10 threads, durability memory"}},
-		"what reads promise":  {func(r *comparisontest.Made) { r.Promised = "sequential" }, []string{"etcd, 1 node, 10 threads, promised linearizable", "etcd, 1 node, 10 threads, promised sequential"}},
-		"the load's host":     {func(r *comparisontest.Made) { r.Hosts = []string{"ssh:far"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, hosts ssh:far"}},
-		"another cluster":     {func(r *comparisontest.Made) { r.Endpoints = []string{"b:1", "a:1"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, endpoints a:1,b:1"}},
-		"an external store":   {func(r *comparisontest.Made) { r.Folder = "" }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, filesystem ext4"}},
+		"nothing":             {func(*comparisontest.Record) {}, []string{"etcd, 1 node, 10 threads"}},
+		"the data's folder":   {func(r *comparisontest.Record) { r.Folder = "tmpfs" }, []string{"etcd, 1 node, 10 threads, filesystem ext4", "etcd, 1 node, 10 threads, filesystem tmpfs"}},
+		"the binary":          {func(r *comparisontest.Record) { r.Plugin = "fedcba98765432" }, []string{"etcd, 1 node, 10 threads"}},
+		"the machine":         {func(r *comparisontest.Record) { r.Machine = "Baker" }, []string{"etcd, 1 node, 10 threads, machine 1", "etcd, 1 node, 10 threads, machine 2"}},
+		"the store's version": {func(r *comparisontest.Record) { r.StoreVersion = "3.4" }, []string{"etcd, 1 node, 10 threads, store-version 3.6", "etcd, 1 node, 10 threads, store-version 3.4"}},
+		"an option":           {func(r *comparisontest.Record) { r.Options = map[string]string{"sync": "no"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, sync no"}},
+		"durability":          {func(r *comparisontest.Record) { r.Durability = "memory" }, []string{"etcd, 1 node, 10 threads, durability fsync", "etcd, 1 node, 10 threads, durability memory"}},
+		"what reads promise":  {func(r *comparisontest.Record) { r.Promised = "sequential" }, []string{"etcd, 1 node, 10 threads, promised linearizable", "etcd, 1 node, 10 threads, promised sequential"}},
+		"the load's host":     {func(r *comparisontest.Record) { r.Hosts = []string{"ssh:far"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, hosts ssh:far"}},
+		"another cluster":     {func(r *comparisontest.Record) { r.Endpoints = []string{"b:1", "a:1"} }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, endpoints a:1,b:1"}},
+		"an external store":   {func(r *comparisontest.Record) { r.Folder = "" }, []string{"etcd, 1 node, 10 threads", "etcd, 1 node, 10 threads, filesystem ext4"}},
 	}
 	for name, c := range cases {
-		var records []comparisontest.Made
+		var records []comparisontest.Record
 		for i := range 12 {
-			r := comparisontest.Of("etcd", 1, 10, "set", 100)
+			r := comparisontest.NewRecord("etcd", 1, 10, "set", 100)
 			r.Machine, r.Folder, r.Plugin, r.StoreVersion = "Able", "ext4", "0123456789abcdef", "3.6"
 			if i%2 == 1 {
 				r.Throughput = 1
@@ -56,9 +56,9 @@ func TestDifferentSetupsGetSeparateRows(t *testing.T) {
 }
 
 func TestWarnsOfMixedExperiments(t *testing.T) {
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for i := range 6 {
-		r := comparisontest.Of("etcd", 1, 10, "set", 100)
+		r := comparisontest.NewRecord("etcd", 1, 10, "set", 100)
 		r.Experiment, r.Started = int64(i/3), time.Date(2026, 3, 1+20*(i/3), 12, 0, 0, 0, time.UTC)
 		records = append(records, r)
 	}
@@ -73,9 +73,9 @@ func TestWarnsOfMixedExperiments(t *testing.T) {
 
 // An operation that occurs in two phases has a separate result for each.
 func TestPhasesAreNotPooled(t *testing.T) {
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for range 6 {
-		quiet, busy := comparisontest.Of("etcd", 1, 10, "set", 10), comparisontest.Of("etcd", 1, 10, "set", 1000)
+		quiet, busy := comparisontest.NewRecord("etcd", 1, 10, "set", 10), comparisontest.NewRecord("etcd", 1, 10, "set", 1000)
 		quiet.Phase, busy.Phase, busy.Run = "quiet", "busy", quiet.Run
 		records = append(records, quiet, busy)
 	}
@@ -95,9 +95,9 @@ func TestPhasesAreNotPooled(t *testing.T) {
 
 func TestOmitsPercentilesWithTooFewSamples(t *testing.T) {
 	for ops, want := range map[int64][]bool{1: {}, 3: {true}, 10: {true, true}, 99: {true, true}, 100: {true, true, true}, 999: {true, true, true}, 1000: {true, true, true, true}} {
-		r := comparisontest.Of("etcd", 1, 1, "set", 1)
+		r := comparisontest.NewRecord("etcd", 1, 1, "set", 1)
 		r.Ops, r.P50, r.P90, r.P99, r.P999, r.Max = ops, 1, 2, 3, 4, 5
-		l := comparisontest.Workload(t, []comparisontest.Made{r})
+		l := comparisontest.Workload(t, []comparisontest.Record{r})
 		for i, f := range []workload.Figure{workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999} {
 			carried := i < len(want)
 			if e := l.Series[0].Answer(f, l.Parts[0]); (e.N == 1) != carried {
@@ -113,10 +113,10 @@ func TestOmitsPercentilesWithTooFewSamples(t *testing.T) {
 func TestRateIsMedianOfSearchResults(t *testing.T) {
 	definition := `{name: w, version: 1, summary: s, source: t, keys: {space: shared, count: 10, choose: uniform}, values: {size: 10},
 		phases: [{name: search, mix: {set: 1}, rate: 100, rate-to: 900, for: 1s, until: p99 < 5ms}]}`
-	search := func(rates ...float64) []comparisontest.Made {
-		var records []comparisontest.Made
+	search := func(rates ...float64) []comparisontest.Record {
+		var records []comparisontest.Record
 		for _, rate := range rates {
-			r := comparisontest.Of("etcd", 1, 10, "set", rate)
+			r := comparisontest.NewRecord("etcd", 1, 10, "set", rate)
 			r.Params, r.Workload, r.Definition, r.Phase, r.Offered = nil, "w", definition, "search", record.Offered{Rate: rate, Bound: record.BoundKept}
 			if rate == 100 { // the lowest rate of the search
 				r.Offered.Bound = record.BoundBroken

@@ -77,7 +77,7 @@ func LimitsOf(rows []*Row) (limits []hardware.Limit, measured bool) {
 	for _, r := range rows {
 		at := phase{r.Run, r.Phase}
 		switch {
-		case Watched(r.Op) || r.HasFaultsIn(r.Phase):
+		case IsWatchDelivery(r.Op) || r.HasFaultsIn(r.Phase):
 		case r.FixedRate(r.Phase, r.Group) == 0 || r.overloadedIn(r.Phase):
 			throughput[at] += r.Throughput
 		case hardware.DelaysRequests(r.evidenceOf(r.Phase, metric.CPUThrottled)): // the latency is the result

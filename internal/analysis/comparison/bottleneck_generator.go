@@ -28,8 +28,8 @@ func GeneratorLimitOf(runs []*Run, m Metric, part Part) judge.Obstacle {
 	return judge.GeneratorLimit(limits[0])
 }
 
-// CpuUsageOf returns the CPU usage in one phase of a series, from one row for each run.
-func CpuUsageOf(rows []*Row) hardware.Usage {
+// CPUUsageOf returns the CPU usage in one phase of a series, from one row for each run.
+func CPUUsageOf(rows []*Row) hardware.Usage {
 	evidence := func(name string) float64 {
 		return meanOf(rows, func(r *Row) float64 { return r.evidenceOf(r.Phase, name) })
 	}

@@ -17,15 +17,15 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 )
 
-func warnings(t *testing.T, records []comparisontest.Made) []string {
+func warnings(t *testing.T, records []comparisontest.Record) []string {
 	t.Helper()
 	return comparisontest.Workload(t, records).Warnings
 }
 
 func TestWarnings(t *testing.T) {
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for range 6 {
-		records = append(records, comparisontest.Of("etcd", 1, 1, "set", 1))
+		records = append(records, comparisontest.NewRecord("etcd", 1, 1, "set", 1))
 	}
 	if got := warnings(t, records); len(got) != 0 {
 		t.Errorf("%q", got)
@@ -33,7 +33,7 @@ func TestWarnings(t *testing.T) {
 	if got, want := warnings(t, records[:5]), "too few repeats for a confidence interval of each median: 5 of the 6 needed; the range of the runs is shown instead, with 93.75 % confidence [caution: few-repeats]"; !slices.Equal(got, []string{want}) {
 		t.Errorf("%q", got)
 	}
-	weaker := comparisontest.Of("memory", 1, 1, "set", 1)
+	weaker := comparisontest.NewRecord("memory", 1, 1, "set", 1)
 	weaker.Durability, weaker.Errors = "memory", 5
 	want := []string{
 		"too few repeats for a confidence interval of each median: 1 of the 6 needed in 1 of 2 results [caution: few-repeats]",
@@ -46,9 +46,9 @@ func TestWarnings(t *testing.T) {
 }
 
 func TestFailuresOfManySetupsAreOneWarning(t *testing.T) {
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for size := range 8 {
-		r := comparisontest.Of("etcd", 1, 1, "set", 1)
+		r := comparisontest.NewRecord("etcd", 1, 1, "set", 1)
 		r.Params, r.Errors = map[string]string{"size": strconv.Itoa(size)}, int64(size)
 		records = append(records, r)
 	}
@@ -79,11 +79,11 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
-			first, second, better := comparisontest.Of("etcd", 1, 1, "set", 1), comparisontest.Of("etcd", 1, 1, "set", 1), comparisontest.Of("memory", 1, 1, "set", 1)
+			first, second, better := comparisontest.NewRecord("etcd", 1, 1, "set", 1), comparisontest.NewRecord("etcd", 1, 1, "set", 1), comparisontest.NewRecord("memory", 1, 1, "set", 1)
 			first.Errors, second.Errors, better.Errors = 5, 5, 1
 			first.Failures, second.Failures = c.failures[0], c.failures[1]
 			better.Failures = []record.Failure{reason("other", 1, "of the better one")}
-			got := warnings(t, []comparisontest.Made{better, first, second})
+			got := warnings(t, []comparisontest.Record{better, first, second})
 			want := []string{
 				"etcd, 1 node, 1 thread: 10 of 210 set operations failed and are excluded from throughput and latency" + c.want + " [caution: operations-failed]",
 				"memory, 1 node, 1 thread: 1 of 101 set operations failed and are excluded from throughput and latency [caution: operations-failed]",
@@ -96,21 +96,21 @@ func TestTheWorstFailureHasItsMostFrequentReason(t *testing.T) {
 }
 
 func TestExcludesRunsThatLostANode(t *testing.T) {
-	whole, lost, more, failed := comparisontest.Of("a", 3, 1, "set", 7), comparisontest.Of("a", 3, 1, "set", 1), comparisontest.Of("a", 3, 1, "set", 2), comparisontest.Of("a", 3, 1, "set", 3)
+	whole, lost, more, failed := comparisontest.NewRecord("a", 3, 1, "set", 7), comparisontest.NewRecord("a", 3, 1, "set", 1), comparisontest.NewRecord("a", 3, 1, "set", 2), comparisontest.NewRecord("a", 3, 1, "set", 3)
 	lost.LostNodes, lost.Warnings, more.LostNodes = 1, []string{"node-2 ended by itself"}, 2
 	failed.State, failed.LostNodes = record.Failed, 1
 	one := "skipped 1 run that lost a node: see `benchctl report lost:1..`"
 	cases := map[string]struct {
-		records  []comparisontest.Made
+		records  []comparisontest.Record
 		compared int
 		leftOut  string
 	}{
-		"none":             {[]comparisontest.Made{whole}, 1, ""},
-		"one of two":       {[]comparisontest.Made{whole, lost}, 1, one},
-		"all":              {[]comparisontest.Made{lost}, 0, one},
-		"one that failed":  {[]comparisontest.Made{whole, failed}, 1, ""},
-		"several":          {[]comparisontest.Made{lost, whole, more, failed}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
-		"the same of more": {[]comparisontest.Made{whole, lost, lostAgain(lost)}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
+		"none":             {[]comparisontest.Record{whole}, 1, ""},
+		"one of two":       {[]comparisontest.Record{whole, lost}, 1, one},
+		"all":              {[]comparisontest.Record{lost}, 0, one},
+		"one that failed":  {[]comparisontest.Record{whole, failed}, 1, ""},
+		"several":          {[]comparisontest.Record{lost, whole, more, failed}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
+		"the same of more": {[]comparisontest.Record{whole, lost, lostAgain(lost)}, 1, "skipped 2 runs that lost a node: see `benchctl report lost:1..`"},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -119,8 +119,8 @@ func TestExcludesRunsThatLostANode(t *testing.T) {
 				t.Errorf("%d compared; %q", got.Compared, got.LeftOut)
 			}
 			if c.compared == 0 {
-				if got.Nothing() != c.leftOut || !slices.Equal(got.RunWarnings, []string{lost.Warnings[0] + " [caution: unclassified]"}) {
-					t.Errorf("%q, %q", got.Nothing(), got.RunWarnings)
+				if got.WhyEmpty() != c.leftOut || !slices.Equal(got.RunWarnings, []string{lost.Warnings[0] + " [caution: unclassified]"}) {
+					t.Errorf("%q, %q", got.WhyEmpty(), got.RunWarnings)
 				}
 			} else if l := got.Workloads[0]; slices.Contains(l.Warnings, c.leftOut+" [caution: runs-lost-nodes]") != (c.leftOut != "") || l.Series[0].Operations[0].Throughput.Value != 7 {
 				t.Errorf("%q, %+v", l.Warnings, l.Series[0].Operations[0])
@@ -135,16 +135,16 @@ func TestExcludesRunsThatLostANode(t *testing.T) {
 }
 
 func TestReportsWorkloadWithoutComparedRuns(t *testing.T) {
-	whole, other, lost, failed := comparisontest.Of("a", 3, 1, "set", 7), comparisontest.Of("b", 3, 1, "set", 7), comparisontest.Of("a", 3, 1, "set", 1), comparisontest.Of("b", 3, 1, "set", 1)
+	whole, other, lost, failed := comparisontest.NewRecord("a", 3, 1, "set", 7), comparisontest.NewRecord("b", 3, 1, "set", 7), comparisontest.NewRecord("a", 3, 1, "set", 1), comparisontest.NewRecord("b", 3, 1, "set", 1)
 	lost.Workload, lost.LostNodes, failed.Workload, failed.State = "x", 1, "x", record.Failed
-	c := comparisontest.Compare(t, []comparisontest.Made{whole, other, lost})
+	c := comparisontest.Compare(t, []comparisontest.Record{whole, other, lost})
 	want := []string{"x@1 is not compared: skipped 1 run that lost a node: see `benchctl report lost:1..` [caution: workload-not-compared]"}
 	if diff := cmp.Diff(want, c.Absent); diff != "" {
 		t.Error(diff)
 	}
-	more := comparisontest.Of("a", 3, 1, "set", 2)
+	more := comparisontest.NewRecord("a", 3, 1, "set", 2)
 	more.Workload = "x" // only this workload's other side is excluded
-	c = comparisontest.Compare(t, []comparisontest.Made{whole, other, more, failed})
+	c = comparisontest.Compare(t, []comparisontest.Record{whole, other, more, failed})
 	if len(c.Absent) > 0 {
 		t.Errorf("%q", c.Absent)
 	}
@@ -157,17 +157,16 @@ func TestReportsWorkloadWithoutComparedRuns(t *testing.T) {
 	}
 }
 
-func lostAgain(r comparisontest.Made) comparisontest.Made {
-	comparisontest.LastRun++
-	r.Run = comparisontest.LastRun
+func lostAgain(r comparisontest.Record) comparisontest.Record {
+	r.Run = comparisontest.NextRunID()
 	return r
 }
 
 func TestTotalsAddUpWithinAPhaseOfARun(t *testing.T) {
-	set, get, later, other := comparisontest.Of("a", 1, 1, "set", 30), comparisontest.Of("a", 1, 1, "get", 12), comparisontest.Of("a", 1, 1, "set", 5), comparisontest.Of("a", 1, 1, "set", 7)
+	set, get, later, other := comparisontest.NewRecord("a", 1, 1, "set", 30), comparisontest.NewRecord("a", 1, 1, "get", 12), comparisontest.NewRecord("a", 1, 1, "set", 5), comparisontest.NewRecord("a", 1, 1, "set", 7)
 	get.Run, later.Run = set.Run, set.Run
 	set.Errors, get.P99, later.Phase = 3, time.Second, "later"
-	got := comparison.Totals(comparisontest.Workload(t, []comparisontest.Made{set, get, later, other}).Rows)
+	got := comparison.Totals(comparisontest.Workload(t, []comparisontest.Record{set, get, later, other}).Rows)
 	if len(got) != 3 || comparison.Throughput(got[0]) != 42 || got[0].Ops != 200 || got[0].Errors != 3 || got[0].Op != "" || got[0].P99NS != 0 {
 		t.Errorf("%+v", got)
 	}
@@ -177,9 +176,9 @@ func TestTotalsAddUpWithinAPhaseOfARun(t *testing.T) {
 }
 
 func TestOnlyCompleteRunsAndMeasuredPhasesAreCompared(t *testing.T) {
-	failed, warmup, kept := comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 7)
+	failed, warmup, kept := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 7)
 	failed.State, warmup.Warmup, failed.Warnings, kept.Warnings = record.Failed, true, []string{"of the failed one"}, []string{"a warning"}
-	c := comparisontest.Compare(t, []comparisontest.Made{failed, warmup, kept})
+	c := comparisontest.Compare(t, []comparisontest.Record{failed, warmup, kept})
 	if c.Selected != 3 || c.Compared != 1 || len(c.Workloads) != 1 || len(c.Workloads[0].Rows) != 1 || comparison.Throughput(c.Workloads[0].Rows[0]) != 7 {
 		t.Errorf("%+v", c)
 	}
@@ -189,7 +188,7 @@ func TestOnlyCompleteRunsAndMeasuredPhasesAreCompared(t *testing.T) {
 	if got, want := strings.Join(c.Workloads[0].Warnings, "\n"), "only complete runs are compared: of 3 selected runs, skipped 1 failed"; !strings.Contains(got, want) {
 		t.Errorf("%q", got)
 	}
-	if c := comparisontest.Compare(t, []comparisontest.Made{failed}); c.Selected != 1 || len(c.Workloads) != 0 || !slices.Equal(c.RunWarnings, []string{"of the failed one [caution: unclassified]"}) {
+	if c := comparisontest.Compare(t, []comparisontest.Record{failed}); c.Selected != 1 || len(c.Workloads) != 0 || !slices.Equal(c.RunWarnings, []string{"of the failed one [caution: unclassified]"}) {
 		t.Errorf("%+v", c)
 	}
 }
@@ -204,7 +203,7 @@ func TestMachineNoteIncludesResourceLimits(t *testing.T) {
 		" (of which 1.5 cores and 1.00 GiB of memory may be used)": {CPULimit: 1.5, MemoryLimitBytes: 1 << 30},
 	} {
 		e.CPU, e.Cores, e.MemoryBytes, e.Kernel = "Able", 2, 4<<30, "6.1"
-		measured := comparisontest.Measured(t, []comparisontest.Made{comparisontest.Of("a", 1, 1, "set", 1)})
+		measured := comparisontest.Measured(t, []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1)})
 		measured.Environments = map[int64]record.Environment{1: e}
 		c, err := reader.Of(measured)
 		if err != nil {
@@ -217,10 +216,10 @@ func TestMachineNoteIncludesResourceLimits(t *testing.T) {
 }
 
 func TestWorkloadsAreKeptApart(t *testing.T) {
-	a, b, changed := comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 2), comparisontest.Of("a", 1, 1, "set", 3)
+	a, b, changed := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 2), comparisontest.NewRecord("a", 1, 1, "set", 3)
 	a.Workload, b.Workload, changed.Workload = "x", "y", "y"
 	changed.WorkloadSHA256 = "0123456789abcdef"
-	c := comparisontest.Compare(t, []comparisontest.Made{a, b, changed})
+	c := comparisontest.Compare(t, []comparisontest.Record{a, b, changed})
 	if got, want := c.Refs(), "x@1, y@1 (sha256 01234567…), y@1 (sha256 y…)"; got != want {
 		t.Errorf("%s, want %s", got, want)
 	}
@@ -230,9 +229,9 @@ func TestWorkloadsAreKeptApart(t *testing.T) {
 }
 
 func TestReportsViolationsInExcludedRuns(t *testing.T) {
-	failed, kept := comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 7)
+	failed, kept := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 7)
 	failed.State = record.Failed
-	m := comparisontest.Measured(t, []comparisontest.Made{failed, kept})
+	m := comparisontest.Measured(t, []comparisontest.Record{failed, kept})
 	m.Verified = map[int64]record.Result{failed.Run: record.Violated, kept.Run: record.Held}
 	c, err := reader.Of(m)
 	if err != nil {
@@ -245,7 +244,7 @@ func TestReportsViolationsInExcludedRuns(t *testing.T) {
 }
 
 func TestVerifiedCountsRuns(t *testing.T) {
-	records := []comparisontest.Made{comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 1)}
+	records := []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 1)}
 	if got := comparisontest.Compare(t, records).Verified; got != nil {
 		t.Errorf("%q", got)
 	}
@@ -257,7 +256,7 @@ func TestVerifiedCountsRuns(t *testing.T) {
 }
 
 func TestComparisonAsJSON(t *testing.T) {
-	text, err := json.Marshal(comparisontest.Compare(t, []comparisontest.Made{comparisontest.Of("a", 1, 1, "set", 1)}))
+	text, err := json.Marshal(comparisontest.Compare(t, []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1)}))
 	if err != nil {
 		t.Fatal(err)
 	}

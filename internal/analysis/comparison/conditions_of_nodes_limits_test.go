@@ -43,7 +43,7 @@ func compareLimited(t *testing.T, records []comparisontest.Record, limit func(*r
 }
 
 func onTheRealDisk(nodes ...int) []comparisontest.Record {
-	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, nodes, comparisontest.Waiting{Base: 0.3, Syncs: 5})
+	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, nodes, comparisontest.WaitingStore{Base: 0.3, Syncs: 5})
 	return slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Fsync != "0s" })
 }
 
@@ -78,7 +78,7 @@ func TestAMemoryKillIsStatedWithItsLimit(t *testing.T) {
 				warning.Add(r, warning.NodeOutOfMemory.New(warning.String("limit", s.NodeMemory)))
 			}
 		})
-		said := []string{c.Nothing()}
+		said := []string{c.WhyEmpty()}
 		if len(c.Workloads) > 0 {
 			said = c.Workloads[0].LeftOut
 		}

@@ -40,9 +40,9 @@ func labelledTime(label string, d time.Duration) string {
 
 // RemoteMachines briefly describes the machines of the nodes and of the load, with their disks and
 // round-trip times. It returns "" if no run is known to have used a remote host.
-func (l *Workload) RemoteMachines() string { return SummarizeRemote(l.Runs) }
+func (l *Workload) RemoteMachines() string { return DescribeRemoteMachines(l.Runs) }
 
-func SummarizeRemote(runs []*Run) string {
+func DescribeRemoteMachines(runs []*Run) string {
 	remote := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.Bed == nil })
 	m := remoteMachinesOf(remote)
 	var parts []string

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// SampleSource is a Source that knows in which runs verification read only a sample of the values.
-type SampleSource interface {
+// sampleSource is a Source that knows in which runs verification read only a sample of the values.
+type sampleSource interface {
 	Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error)
 }
 
@@ -22,7 +22,7 @@ func (m *Measured) ReadVerified(ctx context.Context, from Source, ids []int64) (
 	if m.Verified, err = from.Verified(ctx, ids...); err != nil {
 		return err
 	}
-	if s, ok := from.(SampleSource); ok {
+	if s, ok := from.(sampleSource); ok {
 		m.Sampled, err = s.Sampled(ctx, ids...)
 	}
 	return err

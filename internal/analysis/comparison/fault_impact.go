@@ -131,8 +131,8 @@ func faultsOf(runs []*Run, phases []string) []Part {
 	return withPhases(parts)
 }
 
-// Suffered returns the fault parts by which the series are compared.
-func (l *Workload) Suffered() []Part {
+// ComparedFaults returns the fault parts by which the series are compared.
+func (l *Workload) ComparedFaults() []Part {
 	series := make([][]*Run, len(l.Series))
 	for i, s := range l.Series {
 		series[i] = RunsOf(s.Rows)
@@ -180,7 +180,7 @@ func FaultOf(of Part, runs []*Run) Fault {
 		}
 	}
 	for i, figure := range figures {
-		*figure.into = estimated(Independent(costs[i], faulted))
+		*figure.into = estimated(IndependentValues(costs[i], faulted))
 	}
 	f.addPeriods(of, faulted)
 	f.addSettings(runs)
@@ -240,9 +240,9 @@ func median(faults []record.Fault, figure func(record.Fault) (float64, bool)) fl
 	return (values[(len(values)-1)/2] + values[len(values)/2]) / 2
 }
 
-// OfFault returns one synthetic row for each run in rows that had the given kind of fault. Fault
+// FaultRowsOf returns one synthetic row for each run in rows that had the given kind of fault. Fault
 // metrics are computed from such rows.
-func OfFault(rows []*Row, of Part) []*Row { return FaultRows(RunsOf(rows), of) }
+func FaultRowsOf(rows []*Row, of Part) []*Row { return FaultRows(RunsOf(rows), of) }
 
 func FaultRows(runs []*Run, of Part) []*Row {
 	var rows []*Row
@@ -254,8 +254,8 @@ func FaultRows(runs []*Run, of Part) []*Row {
 	return rows
 }
 
-// OfFaults returns the fault parts by which the sides are compared, and their rows.
-func OfFaults(l *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
+// FaultsOfSides returns the fault parts by which the sides are compared, and their rows.
+func FaultsOfSides(l *Workload, sides [][]*Run) (parts []Part, rows []*Row) {
 	parts = comparedFaults(l.Faults, l.Phases, sides)
 	for _, runs := range sides {
 		for _, part := range parts {

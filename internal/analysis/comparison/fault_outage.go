@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // removingActions take a node out of its cluster until benchctl brings it back.
@@ -69,5 +70,5 @@ func warnOfNoFailover(l *Workload) []Caveat {
 	if len(cases) == 0 || l.AboutAnomalies() {
 		return nil
 	}
-	return NewCaveat(warning.NoFailover.New(warning.String("outages", JoinFew(cases, "; ")), warning.String("flags", flags).If(flags != "")), affects...)
+	return NewCaveat(warning.NoFailover.New(warning.String("outages", format.JoinFew(cases, "; ")), warning.String("flags", flags).If(flags != "")), affects...)
 }

@@ -169,7 +169,7 @@ func timeoutOutages(l *Workload) []Caveat {
 	if len(cases) == 0 {
 		return nil
 	}
-	w := warning.OutageIsTimeout.New(warning.String("outages", JoinFew(cases, "; ")))
+	w := warning.OutageIsTimeout.New(warning.String("outages", format.JoinFew(cases, "; ")))
 	if l.AboutAnomalies() {
 		w.Severity = record.SeverityNote
 	}

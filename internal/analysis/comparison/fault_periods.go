@@ -50,7 +50,7 @@ func (f *Fault) addPeriods(of Part, runs []*Run) {
 			}
 		}
 		if len(values) > 0 && len(values) == len(runs) {
-			*into = estimated(Independent(values, runs))
+			*into = estimated(IndependentValues(values, runs))
 		}
 	}
 }

@@ -52,7 +52,7 @@ func TestRestartCatchUpAndStall(t *testing.T) {
 			records := []comparisontest.Record{{Run: 1, Store: "s", Nodes: 3, Threads: 1, Phase: "load", Op: "set", Ops: 100, Errors: 900, Throughput: 10, P50: time.Millisecond, Faults: faults, Workload: "w", Definition: withPeriods}}
 			compared, measured := comparisontest.Compare(t, records), comparisontest.Measured(t, records)
 			measured.Runs[0].LostNodes = c.lost
-			if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.MeasuredSource{M: measured}, targets); err != nil {
+			if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.AccountSource{Measured: measured}, targets); err != nil {
 				t.Fatal(err)
 			}
 			want := []string{c.want, pass, fail}

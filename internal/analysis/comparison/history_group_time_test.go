@@ -44,7 +44,7 @@ func TestTheTimeOfGroupsChangesTheConditionsOnlyWhereItMatters(t *testing.T) {
 				t.Errorf("events: %+v", events)
 			}
 			if change := h.Changes[0]; change.Conditions != c.conditions || change.Regression == c.conditions {
-				t.Error(comparisontest.Digest(change))
+				t.Error(comparisontest.DescribeChange(change))
 			}
 		})
 	}

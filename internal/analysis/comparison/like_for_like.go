@@ -116,7 +116,7 @@ type Conditions struct {
 	Promises                []string // sorted
 	Drivers                 []string // nil for a setup that is only declared
 	Unknown, Unsettled      bool
-	InProcess, Sockets, Tls bool // sockets means without TLS
+	InProcess, Sockets, TLS bool // sockets means without TLS
 }
 
 func (c *Conditions) Add(r *Run) {
@@ -128,7 +128,7 @@ func (c *Conditions) Add(r *Run) {
 	}
 	c.Unknown, c.Unsettled = c.Unknown || !r.known, c.Unsettled || r.Unsettled
 	c.InProcess, c.Sockets = c.InProcess || r.InProcess(), c.Sockets || !r.InProcess() && !r.Encrypted()
-	c.Tls = c.Tls || r.Encrypted()
+	c.TLS = c.TLS || r.Encrypted()
 }
 
 // Differ reports whether two sides differ in their guarantees, and whether they differ in
@@ -136,7 +136,7 @@ func (c *Conditions) Add(r *Run) {
 func (c Conditions) Differ(other Conditions) (guarantees, transports bool) {
 	oneStore := len(c.Drivers) == 1 && slices.Equal(c.Drivers, other.Drivers)
 	return (c.Unknown || other.Unknown) && !oneStore || !slices.Equal(c.Promises, other.Promises),
-		c.InProcess != other.InProcess || c.Sockets != other.Sockets || c.Tls != other.Tls
+		c.InProcess != other.InProcess || c.Sockets != other.Sockets || c.TLS != other.TLS
 }
 
 // Incomparable returns the reason why neither side can be called better, or "".

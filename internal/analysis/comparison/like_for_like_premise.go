@@ -102,10 +102,10 @@ func (r *Run) lockStorage(op sample.Op, part Part) driver.LockStorage {
 	return ""
 }
 
-func IsOfPremise(c Caveat) bool { return warning.UnequalPremise(c.Code) }
+func IsAboutPremise(c Caveat) bool { return warning.UnequalPremise(c.Code) }
 
-// Premised is a measured result that has a premise.
-type Premised struct {
+// PremisedResult is a measured result that has a premise.
+type PremisedResult struct {
 	Premise
 	Store  string
 	series string
@@ -113,8 +113,8 @@ type Premised struct {
 }
 
 // UnlikeResults returns the results that a reason sets apart from the same result of another store.
-func (l *Workload) UnlikeResults(reason string) (unlike []Premised) {
-	byPart := map[Part][]Premised{}
+func (l *Workload) UnlikeResults(reason string) (unlike []PremisedResult) {
+	byPart := map[Part][]PremisedResult{}
 	var parts []Part
 	add := func(s *Series, m Metric, part Part) {
 		p := s.Rows[0].Premise(m, part)
@@ -124,7 +124,7 @@ func (l *Workload) UnlikeResults(reason string) (unlike []Premised) {
 		if byPart[part] == nil {
 			parts = append(parts, part)
 		}
-		byPart[part] = append(byPart[part], Premised{p, s.Rows[0].Store, s.Name, part})
+		byPart[part] = append(byPart[part], PremisedResult{p, s.Rows[0].Store, s.Name, part})
 	}
 	throughput := MetricOf(workload.FigureThroughput)
 	showsLeases := l.Answers.Has(metric.LostLeases) || slices.Contains(l.Requested, metric.LostLeases)
@@ -140,7 +140,7 @@ func (l *Workload) UnlikeResults(reason string) (unlike []Premised) {
 	}
 	for _, part := range parts {
 		for _, own := range byPart[part] {
-			if slices.ContainsFunc(byPart[part], func(other Premised) bool { return own.Against(other.Premise) == reason }) {
+			if slices.ContainsFunc(byPart[part], func(other PremisedResult) bool { return own.Against(other.Premise) == reason }) {
 				unlike = append(unlike, own)
 			}
 		}
@@ -157,10 +157,10 @@ func unequalPremises(l *Workload) []Caveat {
 }
 
 // WarnOfPremises takes the results whose session timeouts differ, and those whose locks are kept differently.
-func WarnOfPremises(timed, locked []Premised) (caveats []Caveat) {
+func WarnOfPremises(timed, locked []PremisedResult) (caveats []Caveat) {
 	if len(timed) > 0 {
 		timeouts := listByStore(timed, func(p Premise) string { return format.ExactDuration(p.Timeout) })
-		onlyLeases := !slices.ContainsFunc(timed, func(r Premised) bool { return r.part.Op != "" })
+		onlyLeases := !slices.ContainsFunc(timed, func(r PremisedResult) bool { return r.part.Op != "" })
 		w := warning.UnequalSessionTimeouts.New(warning.String("timeouts", timeouts), warning.String("metric", format.If(onlyLeases, metric.LostLeases)))
 		caveats = NewCaveat(w, affectedBy(timed)...)
 	}
@@ -172,7 +172,7 @@ func WarnOfPremises(timed, locked []Premised) (caveats []Caveat) {
 	return caveats
 }
 
-func affectedBy(results []Premised) (affects []Affected) {
+func affectedBy(results []PremisedResult) (affects []Affected) {
 	for _, r := range results {
 		affects = append(affects, Affected{Series: r.series, Phase: r.part.Phase, Group: r.part.Group, Op: r.part.Op})
 	}
@@ -180,7 +180,7 @@ func affectedBy(results []Premised) (affects []Affected) {
 }
 
 // listByStore lists a setting of each store, as in "etcd: 5 s; zookeeper: 10 s".
-func listByStore(results []Premised, describe func(Premise) string) string {
+func listByStore(results []PremisedResult, describe func(Premise) string) string {
 	var stores []string
 	values := map[string][]string{}
 	for _, r := range results {
@@ -201,14 +201,14 @@ func listByStore(results []Premised, describe func(Premise) string) string {
 
 // EqualTimeouts returns the options, by STORE.KEY, that give all stores the same session timeout. That is the
 // longest, because servers refuse short ones. It returns none if a store's timeout was varied on purpose.
-func EqualTimeouts(unlike []Premised) map[string]string {
+func EqualTimeouts(unlike []PremisedResult) map[string]string {
 	if len(unlike) == 0 {
 		return nil
 	}
-	longest := slices.MaxFunc(unlike, func(a, b Premised) int { return cmp.Compare(a.Timeout, b.Timeout) })
+	longest := slices.MaxFunc(unlike, func(a, b PremisedResult) int { return cmp.Compare(a.Timeout, b.Timeout) })
 	options := map[string]string{}
 	for _, r := range unlike {
-		if slices.ContainsFunc(unlike, func(other Premised) bool { return other.Driver == r.Driver && other.Timeout != r.Timeout }) {
+		if slices.ContainsFunc(unlike, func(other PremisedResult) bool { return other.Driver == r.Driver && other.Timeout != r.Timeout }) {
 			return nil
 		}
 		if r.Timeout != longest.Timeout {

@@ -14,10 +14,10 @@ import (
 
 func TestUnknownGuaranteesSetOnlyDifferentStoresApart(t *testing.T) {
 	for other, unlike := range map[string]bool{"etcd": false, "zookeeper": true} {
-		var records []comparisontest.Made
+		var records []comparisontest.Record
 		for i := range 12 {
 			side := i % 2
-			records = append(records, comparisontest.Made{
+			records = append(records, comparisontest.Record{
 				Run: int64(i + 1), Store: []string{"etcd", other}[side], Labels: map[string]string{"config": []string{"a", "b"}[side]},
 				Nodes: 1, Threads: 1, Op: "set", Ops: 100, Throughput: float64(100*(1+side) + i), Durability: driver.NotKnown,
 			})
@@ -32,17 +32,17 @@ func TestUnknownGuaranteesSetOnlyDifferentStoresApart(t *testing.T) {
 
 func TestOnlyAnInterruptedRunThatWasRepeatedGivesNoWarning(t *testing.T) {
 	for name, c := range map[string]struct {
-		first  comparisontest.Made
+		first  comparisontest.Record
 		warned bool
 	}{
-		"repeated":           {comparisontest.Made{State: record.Interrupted}, false},
-		"not repeated":       {comparisontest.Made{State: record.Interrupted, Position: 1}, true},
-		"another experiment": {comparisontest.Made{State: record.Interrupted, Experiment: 2}, true},
-		"failed":             {comparisontest.Made{State: record.Failed}, true},
-		"lost a node":        {comparisontest.Made{State: record.Interrupted, LostNodes: 1}, true},
-		"violated":           {comparisontest.Made{State: record.Interrupted, Verified: record.Violated}, true},
+		"repeated":           {comparisontest.Record{State: record.Interrupted}, false},
+		"not repeated":       {comparisontest.Record{State: record.Interrupted, Position: 1}, true},
+		"another experiment": {comparisontest.Record{State: record.Interrupted, Experiment: 2}, true},
+		"failed":             {comparisontest.Record{State: record.Failed}, true},
+		"lost a node":        {comparisontest.Record{State: record.Interrupted, LostNodes: 1}, true},
+		"violated":           {comparisontest.Record{State: record.Interrupted, Verified: record.Violated}, true},
 	} {
-		records := []comparisontest.Made{c.first, {}}
+		records := []comparisontest.Record{c.first, {}}
 		for i := range records {
 			r := &records[i]
 			r.Run = int64(i + 1)

@@ -11,9 +11,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Guarantees returns one line for each store and set of guarantees. If a store's setups differ
+// DescribeGuarantees returns one line for each store and set of guarantees. If a store's setups differ
 // in their guarantees, each line names the setting that distinguishes them.
-func Guarantees(runs []*Run) []string {
+func DescribeGuarantees(runs []*Run) []string {
 	declared := func(r *Run) string { return r.declared }
 	overheads := map[[2]string][]time.Duration{} // by store and guarantees
 	for _, r := range runs {
@@ -52,7 +52,7 @@ const UnequalGuarantees = "unequal guarantees"
 
 // unequal warns of series whose guarantees differ. Unknown guarantees count as equal only within one store.
 func unequal(runs []*Run) []Caveat {
-	promises := selection.GroupBy(runs, PromiseWords)
+	promises := selection.GroupBy(runs, PromiseKey)
 	unknown := slices.ContainsFunc(runs, func(r *Run) bool { return !r.known })
 	isOtherStore := func(r *Run) bool { return storename.Driver(r.Store) != storename.Driver(runs[0].Store) }
 	if len(promises) < 2 && (!unknown || !slices.ContainsFunc(runs, isOtherStore)) {

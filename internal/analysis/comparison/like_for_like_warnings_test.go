@@ -11,15 +11,15 @@ import (
 )
 
 // promising returns a record for a setup with the given guarantees.
-func promising(store string, nodes int, durability driver.Durability, reads driver.Consistency, options map[string]string, notes ...string) comparisontest.Made {
-	r := comparisontest.Of(store, nodes, 1, "read-modify-write", 1)
+func promising(store string, nodes int, durability driver.Durability, reads driver.Consistency, options map[string]string, notes ...string) comparisontest.Record {
+	r := comparisontest.NewRecord(store, nodes, 1, "read-modify-write", 1)
 	r.Durability, r.Promised, r.Options, r.Notes = durability, reads, options, notes
 	return r
 }
 
 func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 	synced, loose := map[string]string{"sync": "true", "heap": "1g"}, map[string]string{"sync": "false", "heap": "2g"}
-	records := []comparisontest.Made{
+	records := []comparisontest.Record{
 		promising("etcd", 1, "fsync", "linearizable", nil, "a note"),
 		promising("etcd", 3, "fsync", "linearizable", nil, "a note", "more than one node"),
 		promising("etcd", 5, "fsync", "linearizable", nil, "a note", "more than one node"),
@@ -52,7 +52,7 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 	if got := unequal(t, records[:5]); len(got) > 0 {
 		t.Errorf("%q", got)
 	}
-	unknown := []comparisontest.Made{promising("etcd", 1, driver.NotKnown, "linearizable", nil)}
+	unknown := []comparisontest.Record{promising("etcd", 1, driver.NotKnown, "linearizable", nil)}
 	if got := unequal(t, unknown); len(got) > 0 {
 		t.Errorf("of a single series: %q", got)
 	}
@@ -64,7 +64,7 @@ func TestGuaranteeLinesNameTheDistinguishingKey(t *testing.T) {
 }
 
 // unequal returns the warnings about unequal guarantees.
-func unequal(t *testing.T, records []comparisontest.Made) []string {
+func unequal(t *testing.T, records []comparisontest.Record) []string {
 	t.Helper()
 	var messages []string
 	for _, c := range comparisontest.Workload(t, records).Caveats {
@@ -76,11 +76,11 @@ func unequal(t *testing.T, records []comparisontest.Made) []string {
 }
 
 func TestTLSIsADifferentTransport(t *testing.T) {
-	with := func(store, ca string) comparisontest.Made {
+	with := func(store, ca string) comparisontest.Record {
 		return promising(store, 1, "fsync", "linearizable", map[string]string{"tls-ca": ca})
 	}
 	for ca, want := range map[string]bool{"": true, "other.pem": false} {
-		c := comparisontest.Compare(t, []comparisontest.Made{with("etcd", "ca.pem"), with("zookeeper", ca)})
+		c := comparisontest.Compare(t, []comparisontest.Record{with("etcd", "ca.pem"), with("zookeeper", ca)})
 		warnings := strings.Join(c.Workloads[0].Warnings, "\n")
 		if got := strings.Contains(warnings, "different transports: runs of etcd with TLS"); got != want {
 			t.Errorf("zookeeper.tls-ca=%s: warnings %q", ca, warnings)
@@ -89,18 +89,18 @@ func TestTLSIsADifferentTransport(t *testing.T) {
 }
 
 func TestOmittedEffectsMakeLoadsUnlike(t *testing.T) {
-	run := func(store string, without ...string) comparisontest.Made {
+	run := func(store string, without ...string) comparisontest.Record {
 		r := promising(store, 1, "fsync", "linearizable", nil)
 		r.Without = without
 		return r
 	}
 	for name, c := range map[string]struct {
-		records []comparisontest.Made
+		records []comparisontest.Record
 		warns   bool
 	}{
-		"one store":    {[]comparisontest.Made{run("etcd"), run("etcd", "compaction")}, true},
-		"two stores":   {[]comparisontest.Made{run("etcd"), run("kine", "compaction")}, true},
-		"both without": {[]comparisontest.Made{run("etcd", "compaction"), run("kine", "compaction")}, false},
+		"one store":    {[]comparisontest.Record{run("etcd"), run("etcd", "compaction")}, true},
+		"two stores":   {[]comparisontest.Record{run("etcd"), run("kine", "compaction")}, true},
+		"both without": {[]comparisontest.Record{run("etcd", "compaction"), run("kine", "compaction")}, false},
 	} {
 		w := comparisontest.Compare(t, c.records).Workloads[0]
 		if warned := strings.Contains(strings.Join(w.Warnings, "\n"), "without compaction"); warned != c.warns || len(w.Series) != 2 {

@@ -40,13 +40,13 @@ type Metric struct {
 var AllMetrics = func() (all []Metric) {
 	for _, m := range metric.All() {
 		if !m.AnswerOnly {
-			all = append(all, FromRegistry(m))
+			all = append(all, MetricFromRegistry(m))
 		}
 	}
 	return all
 }()
 
-func FromRegistry(m metric.Metric) Metric {
+func MetricFromRegistry(m metric.Metric) Metric {
 	of := func(r *Row) (float64, bool) {
 		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
 	}
@@ -101,7 +101,7 @@ func (l *Workload) Metrics() []Metric {
 func FindMetric(name string) (Metric, bool) {
 	found := metric.Of(name)
 	if found.Server != nil {
-		return FromRegistry(found), true
+		return MetricFromRegistry(found), true
 	}
 	if i := slices.IndexFunc(AllMetrics, func(m Metric) bool { return m.Name == found.Name }); i >= 0 {
 		return AllMetrics[i], true
@@ -119,7 +119,7 @@ func ParseMetrics(list string) ([]string, error) {
 	for word := range strings.SplitSeq(list, ",") {
 		m, known := FindMetric(strings.TrimSpace(word))
 		if !known {
-			return nil, errors.New(UnknownMetric(word))
+			return nil, errors.New(DescribeUnknownMetric(word))
 		}
 		if !slices.Contains(names, m.Name) {
 			names = append(names, m.Name)
@@ -128,7 +128,7 @@ func ParseMetrics(list string) ([]string, error) {
 	return names, nil
 }
 
-func UnknownMetric(name string) string {
+func DescribeUnknownMetric(name string) string {
 	meant := spelling.Meant(name, append(MetricNames(), metric.ServerNames(metric.Bundled())...))
 	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s, %s", name, meant, strings.Join(MetricNames(), ", "), metric.ServerHint)
 }
@@ -186,7 +186,7 @@ func (m Metric) Each(rows []*Row, take func(row int, value float64)) (all, some 
 	return all, some
 }
 
-func Numbers(values []stats.Value) []float64 {
+func NumbersOf(values []stats.Value) []float64 {
 	list := make([]float64, len(values))
 	for i, v := range values {
 		list[i] = v.Value
@@ -217,7 +217,7 @@ func Metrics() []Metric { return slices.Clone(AllMetrics) }
 // ServerMetrics returns the usual statistic of each server metric of the bundled drivers.
 func ServerMetrics() (all []Metric) {
 	for _, c := range metric.Bundled() {
-		all = append(all, FromRegistry(metric.OfServer(c, metric.Usual)))
+		all = append(all, MetricFromRegistry(metric.OfServer(c, metric.Usual)))
 	}
 	return all
 }

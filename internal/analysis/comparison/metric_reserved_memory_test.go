@@ -52,7 +52,7 @@ func TestReservedMemoryIsNotRankedAgainstAnotherStore(t *testing.T) {
 				t.Errorf("the summary is %q", text)
 			}
 			if c.stores[0] != c.stores[1] { // a scorecard needs two stores
-				_, row := comparisontest.ScoredRow(t, compared.Scorecard(), "Server memory")
+				_, row := comparisontest.DescribeRow(t, compared.Scorecard(), "Server memory")
 				if row.Cells[0].Best != ranked || (row.Cells[1].Incomparable == "") != ranked {
 					t.Errorf("the scorecard has %+v", row.Cells)
 				}

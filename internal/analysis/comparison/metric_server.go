@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -88,8 +89,8 @@ func CountOperations(to *metric.Servers, s *record.Summary) {
 	}
 }
 
-// ServerMetricNames computes the requested server metrics of the runs of one comparison.
-type ServerMetricNames struct {
+// ServerMetricValues computes the requested server metrics of the runs of one comparison.
+type ServerMetricValues struct {
 	readings    serverReadings
 	Defined     map[string]metric.Metric // by name
 	declared    map[string]bool          // some run has the metric in its catalog
@@ -97,8 +98,8 @@ type ServerMetricNames struct {
 }
 
 // DefineServerMetrics defines each server metric among `names` as the newest run declares it.
-func DefineServerMetrics(names []string, readings serverReadings) *ServerMetricNames {
-	s := &ServerMetricNames{readings: readings, Defined: map[string]metric.Metric{}, declared: map[string]bool{}}
+func DefineServerMetrics(names []string, readings serverReadings) *ServerMetricValues {
+	s := &ServerMetricValues{readings: readings, Defined: map[string]metric.Metric{}, declared: map[string]bool{}}
 	var phases []*metric.Servers
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(readings))) {
 		phases = slices.AppendSeq(phases, maps.Values(readings[id]))
@@ -121,7 +122,7 @@ func DefineServerMetrics(names []string, readings serverReadings) *ServerMetricN
 
 // likeForLike makes a counter include the cost of scrapes, unless some run has a cost to remove. In
 // that case, the runs that did not measure the cost have no value.
-func (s *ServerMetricNames) likeForLike(m metric.Metric, phases []*metric.Servers) metric.Metric {
+func (s *ServerMetricValues) likeForLike(m metric.Metric, phases []*metric.Servers) metric.Metric {
 	c, measured, recorded := m.Server.Curated, false, false
 	if m.Server.Statistic != metric.Usual || !metric.CountsScrapes(c) {
 		return m
@@ -141,7 +142,7 @@ func (s *ServerMetricNames) likeForLike(m metric.Metric, phases []*metric.Server
 }
 
 // Value returns a server metric for a phase of a run, or why there is none.
-func (s *ServerMetricNames) Value(name string, run int64, phase string) (float64, metric.Missing) {
+func (s *ServerMetricValues) Value(name string, run int64, phase string) (float64, metric.Missing) {
 	if s == nil || s.Defined[name].Server == nil {
 		return 0, metric.NotRecorded
 	}
@@ -150,7 +151,7 @@ func (s *ServerMetricNames) Value(name string, run int64, phase string) (float64
 
 // WithoutHarmless drops the warnings that do not void a metric. Load from outside the run slows a
 // server down, but hardly changes what it allocates per operation, apart from the cost of scrapes.
-func (s *ServerMetricNames) WithoutHarmless(name string, invalid []record.Warning) []record.Warning {
+func (s *ServerMetricValues) WithoutHarmless(name string, invalid []record.Warning) []record.Warning {
 	if s == nil {
 		return invalid
 	}
@@ -158,14 +159,14 @@ func (s *ServerMetricNames) WithoutHarmless(name string, invalid []record.Warnin
 	if d == nil || d.Statistic != metric.Usual || d.Curated.Name != "allocations" && d.Curated.Name != "allocated_bytes" {
 		return invalid
 	}
-	return slices.DeleteFunc(invalid, func(w record.Warning) bool { return Interference(w.Code) })
+	return slices.DeleteFunc(invalid, func(w record.Warning) bool { return IsInterference(w.Code) })
 }
 
-func (s *ServerMetricNames) Caveats() []Caveat {
+func (s *ServerMetricValues) Caveats() []Caveat {
 	if s == nil || len(s.Uncorrected) == 0 {
 		return nil
 	}
-	return NewCaveat(warning.ScrapesIncluded.New(warning.String("metrics", List(s.Uncorrected))))
+	return NewCaveat(warning.ScrapesIncluded.New(warning.String("metrics", finding.List(s.Uncorrected))))
 }
 
 // requestedServerMetrics returns the server metrics that were requested in difference.Needs.Metrics.
@@ -178,7 +179,7 @@ func (l *Workload) requestedServerMetrics() (all []Metric) {
 		if m.Server == nil || slices.ContainsFunc(all, func(other Metric) bool { return other.Name == name }) {
 			continue
 		}
-		all = append(all, FromRegistry(m))
+		all = append(all, MetricFromRegistry(m))
 		for _, t := range l.Thresholds {
 			all[len(all)-1].LimitedBy(t)
 		}

@@ -167,7 +167,7 @@ func TestServerMetricsInAHistory(t *testing.T) {
 		"corrected since then": {[2]scrapedSide{{work: 1e5, scrapes: 9e4, uncorrected: true}, usual}, string(verdict.Pass)},
 		"no longer scraped":    {[2]scrapedSide{usual, {unscraped: true}}, string(verdict.NotJudged)},
 	} {
-		h, _, err := reader.History(criteriaFor(t, "allocations>+5%"), t.Context(), scraped(t, allocationsCounter, true, test.sides[:]...), everything)
+		h, _, err := reader.History(t.Context(), criteriaFor(t, "allocations>+5%"), scraped(t, allocationsCounter, true, test.sides[:]...), everything)
 		if err != nil {
 			t.Fatal(err)
 		}

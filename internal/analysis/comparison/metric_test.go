@@ -38,7 +38,7 @@ func TestErrorRateThresholds(t *testing.T) {
 		"no errors to take a mean of": {none, none, "error-mean>+10%", "unjudged"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			m := comparisontest.Measured(t, comparisontest.Blocks(len(c.next), 1, func(r *comparisontest.Made) {
+			m := comparisontest.Measured(t, comparisontest.Blocks(len(c.next), 1, func(r *comparisontest.Record) {
 				r.Errors = map[string][]int64{"etcd": c.baseline, "zookeeper": c.next}[r.Store][r.Repeat]
 				r.Ops = 10_000 - r.Errors
 			}))
@@ -93,7 +93,7 @@ func TestParseMetrics(t *testing.T) {
 
 // columnSource records which optional columns were read.
 type columnSource struct {
-	comparisontest.Lenient
+	comparisontest.LenientSource
 	columns []string
 }
 
@@ -108,7 +108,7 @@ func TestOnlyTheColumnsOfRequestedMetricsAreRead(t *testing.T) {
 		t.Fatal(err)
 	}
 	for metrics, want := range map[string][]string{"": nil, "error-rate": nil, "p95,service-mean": {"p95_ns", "service_mean_ns"}} {
-		s := &columnSource{Lenient: comparisontest.Lenient{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, comparisontest.Blocks(2, 1))}}}
+		s := &columnSource{LenientSource: comparisontest.LenientSource{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, comparisontest.Blocks(2, 1))}}}
 		if _, err := reader.Select(t.Context(), s, everything, difference.Needs{Metrics: metrics}); err != nil {
 			t.Fatal(err)
 		}

@@ -4,11 +4,11 @@ import "github.com/benchctl/benchctl/internal/archive"
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (
-	_ GroupSource      = (*archive.Archive)(nil)
-	_ PhaseValueSource = (*archive.Archive)(nil)
-	_ SampleSource     = (*archive.Archive)(nil)
+	_ groupSource      = (*archive.Archive)(nil)
+	_ phaseValueSource = (*archive.Archive)(nil)
+	_ sampleSource     = (*archive.Archive)(nil)
 	_ Source           = (*archive.Archive)(nil)
-	_ SteadySource     = (*archive.Archive)(nil)
+	_ steadySource     = (*archive.Archive)(nil)
 	_ eventSource      = (*archive.Archive)(nil)
 	_ nodeCPUSource    = (*archive.Archive)(nil)
 	_ readingsSource   = (*archive.Archive)(nil)

@@ -54,7 +54,7 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 				t.Fatal(err)
 			}
 			d := all[1]
-			_, row := comparisontest.ScoredRow(t, compared.Scorecard(), "Sustainable rate")
+			_, row := comparisontest.DescribeRow(t, compared.Scorecard(), "Sustainable rate")
 			for i, want := range c.atLeast {
 				document, _ := json.Marshal(d.Workload.Series[i].Phase("search").Rate)
 				got := []bool{strings.Contains(string(document), `"at_least":true`), d.Tables[0].Rows[0].Cells[i].Estimate.AtLeast, strings.HasPrefix(row.Cells[i].Text, "at least")}

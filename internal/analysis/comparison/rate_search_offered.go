@@ -7,7 +7,6 @@ import (
 	"strconv"
 
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // eventSource is a Source that also has the events of runs.
@@ -92,12 +91,4 @@ func parseSearchResult(detail string) record.Offered {
 		return record.Offered{Rate: rate, Bound: record.BoundBroken}
 	}
 	return record.Offered{Rate: rate, Bound: record.BoundKept}
-}
-
-// Archived is an archive and the name under which its runs appear in a comparison.
-type Archived struct {
-	Source
-	Name string
-	// Selection, if set, selects this archive's runs instead of the expression for both archives.
-	Selection *selection.Expression
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // Source is the part of the archive that comparisons read.
@@ -39,7 +40,15 @@ func (m *Measured) DropCorrupt(damaged, ids []int64) {
 	for _, id := range damaged {
 		if len(ids) == 0 || slices.Contains(ids, id) {
 			m.Runs = slices.DeleteFunc(m.Runs, func(r record.Run) bool { return r.ID == id })
-			m.Corrupt = append(m.Corrupt, CorruptRun{Id: id})
+			m.Corrupt = append(m.Corrupt, CorruptRun{ID: id})
 		}
 	}
+}
+
+// Archived is an archive and the name under which its runs appear in a comparison.
+type Archived struct {
+	Source
+	Name string
+	// Selection, if set, selects this archive's runs instead of the expression for both archives.
+	Selection *selection.Expression
 }

@@ -6,15 +6,15 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// PhaseValueSource is a [Source] that has the values that are measured once per phase. With
+// phaseValueSource is a [Source] that has the values that are measured once per phase. With
 // any other source, the metrics that need them have no value.
-type PhaseValueSource interface {
+type phaseValueSource interface {
 	PhaseValues(ctx context.Context, ids ...int64) ([]record.PhaseValue, error)
 }
 
 // ReadPhaseValues reads the per-phase values of the runs with these ids, or of all runs.
 func (m *Measured) ReadPhaseValues(ctx context.Context, from Source, ids []int64) error {
-	source, ok := from.(PhaseValueSource)
+	source, ok := from.(phaseValueSource)
 	if !ok {
 		return nil
 	}

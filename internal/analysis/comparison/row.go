@@ -71,7 +71,7 @@ type Run struct {
 	GroupIndex int                       `json:"-"` // scratch index of the run's current group
 	Sample     *record.Coverage          `json:"-"` // nil unless read-back checked only a sample
 	Costs      map[string]record.Cost    `json:"-"` // by phase
-	Servers    *ServerMetricNames        `json:"-"` // shared by all runs
+	Servers    *ServerMetricValues       `json:"-"` // shared by all runs
 	Offered    map[string]record.Offered `json:"-"`
 	groups     map[string][]record.Group // the client groups, by phase
 	groupTimes groupTimes
@@ -123,13 +123,13 @@ type Row struct {
 	*record.Summary
 }
 
-// WorkloadHash is an internal key that identifies a workload definition exactly.
-const WorkloadHash = "workload-sha256"
+// WorkloadHashKey is an internal key that identifies a workload definition exactly.
+const WorkloadHashKey = "workload-sha256"
 
-// Occasion is the key that identifies a point in a history. Its value is the experiment
+// OccasionKey is the key that identifies a point in a history. Its value is the experiment
 // for a measured run. For an imported run it is the start time, because one import can
 // hold results from many dates.
-const Occasion = "occasion"
+const OccasionKey = "occasion"
 
 // PluginKey identifies a build of a plugin. It can be selected and compared, but a rebuilt plugin
 // does not start a new series.
@@ -138,9 +138,9 @@ const PluginKey = "plugin"
 // loadKey is an internal key that identifies a workload without its faults.
 const loadKey = "load"
 
-// PromiseWords is the key whose value describes the guarantees that a run's workload
+// PromiseKey is the key whose value describes the guarantees that a run's workload
 // depends on.
-const PromiseWords = "promise"
+const PromiseKey = "promise"
 
 // profiled returns the value of the key selection.Profile.
 func profiled(kinds []driver.ProfileKind) string {
@@ -210,7 +210,7 @@ func (r *Run) Value(key string) string {
 		return string(r.Guarantees.Durability)
 	case "held-by":
 		return string(r.Guarantees.HeldBy)
-	case PromiseWords:
+	case PromiseKey:
 		return r.Promise
 	case "store-version":
 		return r.StoreVersion
@@ -240,12 +240,12 @@ func (r *Run) Value(key string) string {
 		return strconv.FormatInt(r.Experiment, 10)
 	case selection.Started:
 		return r.StartedAt.UTC().Format(time.RFC3339Nano)
-	case Occasion:
+	case OccasionKey:
 		if r.Origin != nil {
 			return r.Value(selection.Started)
 		}
 		return r.Value("experiment")
-	case WorkloadHash:
+	case WorkloadHashKey:
 		return r.WorkloadSHA256
 	}
 	if d := dimension.Find(key); d != nil {
@@ -350,9 +350,9 @@ func (d Decoder) Run(r *record.Run, verified record.Result) (*Run, error) {
 	return run, nil
 }
 
-// Declared describes a run's setup and guarantees in words. If the documents cannot be decoded,
+// DescribeDeclared describes a run's setup and guarantees in words. If the documents cannot be decoded,
 // it returns them verbatim.
-func Declared(r record.Run) (setup, guarantees string) {
+func DescribeDeclared(r record.Run) (setup, guarantees string) {
 	run, err := NewDecoder().Run(&r, "")
 	if err != nil {
 		return string(r.Setup), string(r.Guarantees)
@@ -395,7 +395,7 @@ func decode[T any](known map[string]*T, document json.RawMessage) (*T, error) {
 // BackgroundOn returns the fraction of a host's cores that other processes and CPU steal took in a phase.
 func (r *Run) BackgroundOn(host, phase string) (fraction float64) {
 	for _, w := range r.WarningDetails {
-		if Interference(w.Code) && w.Phase == phase && cmp.Or(w.Strings["host"], testbed.Controller) == host {
+		if IsInterference(w.Code) && w.Phase == phase && cmp.Or(w.Strings["host"], testbed.Controller) == host {
 			fraction += w.Numbers["fraction"]
 		}
 	}

@@ -253,7 +253,7 @@ func (l *Workload) SurveyResults(m Metric, runs map[*Run]*surveyedRun, counts fu
 	case m.Of == nil:
 		return
 	case m.Fault:
-		_, rows = OfFaults(l, [][]*Run{l.Runs})
+		_, rows = FaultsOfSides(l, [][]*Run{l.Runs})
 	}
 	var run *surveyedRun
 	var previous Part

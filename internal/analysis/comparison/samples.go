@@ -63,7 +63,7 @@ type ThreadTotal struct {
 	P99NS int64 // 0 if there are too few samples
 }
 
-func (l *Workload) Ids() []int64 {
+func (l *Workload) RunIDs() []int64 {
 	ids := make([]int64, len(l.Runs))
 	for i, r := range l.Runs {
 		ids[i] = r.ID

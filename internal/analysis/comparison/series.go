@@ -139,7 +139,7 @@ func Totals(rows []*Row) []*Row {
 	var totals []*Row
 	var free []total // allocated in blocks
 	for _, r := range rows {
-		if Watched(r.Op) {
+		if IsWatchDelivery(r.Op) {
 			continue
 		}
 		i, first := phases.of(r)
@@ -164,14 +164,14 @@ func Totals(rows []*Row) []*Row {
 
 // totalThroughput is Estimate(Totals(rows), Throughput), without a summary for each total.
 func totalThroughput(rows []*Row) stats.Estimate {
-	if slices.ContainsFunc(rows, ReusedCluster) {
+	if slices.ContainsFunc(rows, OnReusedCluster) {
 		return Estimate(Totals(rows), Throughput)
 	}
 	rows = countedRows(rows)
 	phases := runPhasesOf(rows)
 	sums := make([]float64, 0, phases.runs)
 	for _, r := range rows {
-		if Watched(r.Op) {
+		if IsWatchDelivery(r.Op) {
 			continue
 		}
 		i, first := phases.of(r)

@@ -16,7 +16,7 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 		values[i] = figure(r)
 	}
 	var runs []*Run
-	if slices.ContainsFunc(rows, ReusedCluster) {
+	if slices.ContainsFunc(rows, OnReusedCluster) {
 		for _, r := range rows {
 			runs = append(runs, r.Run)
 		}
@@ -30,13 +30,13 @@ func (m Metric) Combine(values []float64, reusing []*Run, rows []*Row) stats.Est
 		return averageOfRuns(values, reusing, m.UsesGeometricMean(rows))
 	}
 	e := stats.Largest(values)
-	e.N = len(Independent(values, reusing))
+	e.N = len(IndependentValues(values, reusing))
 	return e
 }
 
 // averageOfRuns averages the [Independent] values of some runs. The range is still that of the single runs.
 func averageOfRuns(values []float64, runs []*Run, geometric bool) stats.Estimate {
-	e := stats.Average(Independent(values, runs), geometric)
+	e := stats.Average(IndependentValues(values, runs), geometric)
 	if e.N > 1 && e.N < len(values) {
 		e.Min, e.Max = slices.Min(values), slices.Max(values)
 	}

@@ -24,16 +24,16 @@ func TestTotalsCountALockOnce(t *testing.T) {
 		"plain mix":     {[]string{"get", "set"}, 200, false},
 		"only selected": {[]string{"unlock", "close-session"}, 200, false},
 	} {
-		var records []comparisontest.Made
+		var records []comparisontest.Record
 		for _, store := range []string{"a", "b"} {
-			r := comparisontest.Of(store, 1, 1, "", 100)
+			r := comparisontest.NewRecord(store, 1, 1, "", 100)
 			r.Phase = "p"
 			for _, op := range c.ops {
 				r.Op = op
 				records = append(records, r)
 			}
 		}
-		d := comparisontest.By(t, records, "store")[0]
+		d := comparisontest.DifferencesBy(t, records, "store")[0]
 		s := d.Workload.Series[0]
 		rows := d.Tables[0].Rows
 		total := rows[len(rows)-1]

@@ -5,12 +5,13 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Runs on one cluster have the same leader, data and process history, so they are not
 // independent repeats of its setup. They count as one repeat, whose value is their median.
 
-func ReusedCluster(r *Row) bool { return r.Run != nil && r.Cluster != 0 }
+func OnReusedCluster(r *Row) bool { return r.Run != nil && r.Cluster != 0 }
 
 // PerCluster merges the values of each reused cluster into one, except for the clusters in
 // `shared`. runs holds the run of each value.
@@ -36,8 +37,8 @@ func PerCluster(values []stats.Value, runs []*Run, shared map[int64]bool) []stat
 	return merged
 }
 
-// Independent returns one value for each independent repeat. runs holds the run of each value.
-func Independent(values []float64, runs []*Run) []float64 {
+// IndependentValues returns one value for each independent repeat. runs holds the run of each value.
+func IndependentValues(values []float64, runs []*Run) []float64 {
 	if len(values) == 0 || !slices.ContainsFunc(runs, func(r *Run) bool { return r.Cluster != 0 }) {
 		return values
 	}
@@ -45,16 +46,16 @@ func Independent(values []float64, runs []*Run) []float64 {
 	for i, v := range values {
 		all[i].Value = v
 	}
-	return Numbers(PerCluster(all, runs, nil))
+	return NumbersOf(PerCluster(all, runs, nil))
 }
 
 // countRepeats counts the independent repeats among rows of different runs.
 func countRepeats(rows []*Row) int {
-	if !slices.ContainsFunc(rows, ReusedCluster) {
+	if !slices.ContainsFunc(rows, OnReusedCluster) {
 		return len(rows)
 	}
 	runs := RunsOf(rows)
-	return len(Independent(make([]float64, len(runs)), runs))
+	return len(IndependentValues(make([]float64, len(runs)), runs))
 }
 
 // Estimate returns the average of the metric's [Metric.Values] with its interval: see [Estimate]. Runs that
@@ -65,7 +66,7 @@ func (m Metric) Estimate(rows []*Row) stats.Estimate {
 
 // ReusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.
 func (m Metric) ReusingRuns(rows []*Row) (runs []*Run) {
-	if slices.ContainsFunc(rows, ReusedCluster) {
+	if slices.ContainsFunc(rows, OnReusedCluster) {
 		m.Repeats(rows, func(r *Run) int {
 			runs = append(runs, r)
 			return 0
@@ -79,12 +80,30 @@ func reusedClusters(l *Workload) []Caveat {
 	var names []string
 	var affects []Affected
 	for _, s := range l.Series {
-		if slices.ContainsFunc(s.Rows, ReusedCluster) && countRepeats(s.Rows) < s.Runs {
+		if slices.ContainsFunc(s.Rows, OnReusedCluster) && countRepeats(s.Rows) < s.Runs {
 			names, affects = append(names, s.Name), append(affects, Affected{Series: s.Name})
 		}
 	}
 	if len(names) == 0 {
 		return nil
 	}
-	return NewCaveat(warning.ReusedClusters.New(warning.String("series", JoinFew(names, "; "))), affects...)
+	return NewCaveat(warning.ReusedClusters.New(warning.String("series", format.JoinFew(names, "; "))), affects...)
+}
+
+// Repeats groups the indexes of the operation's rows by independent repeat. A repeat is one
+// run, or all runs on one reused cluster.
+func (o *Operation) Repeats() [][]int {
+	var repeats [][]int
+	at := map[int64]int{}
+	for i, r := range o.Rows {
+		if OnReusedCluster(r) {
+			if first, seen := at[r.Cluster]; seen {
+				repeats[first] = append(repeats[first], i)
+				continue
+			}
+			at[r.Cluster] = len(repeats)
+		}
+		repeats = append(repeats, []int{i})
+	}
+	return repeats
 }

@@ -131,7 +131,7 @@ func (l *Workload) scope(t target.Target) scopedTarget {
 		return scoped
 	}
 	for _, c := range scope.Clients {
-		failures := t.Metric.Group == metric.Errors && !Watched(c.Ops[0])
+		failures := t.Metric.Group == metric.Errors && !IsWatchDelivery(c.Ops[0])
 		if scope.Op != "" || !isTotal(t.Metric) || metric.OpInTotal(c.Ops[0]) || failures {
 			scoped.parts = append(scoped.parts, Part{Phase: c.Phase, Group: c.Group, Op: c.Ops[0]})
 		}
@@ -152,7 +152,7 @@ func (l *Workload) canRank(t scopedTarget) bool {
 	}
 	switch t.Metric.Group {
 	case metric.Throughput, metric.PerThread:
-		prescribed := func(r *Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 || Watched(r.Op) }
+		prescribed := func(r *Row) bool { return r.FixedRate(r.Phase, r.Group) > 0 || IsWatchDelivery(r.Op) }
 		unknown := t.Metric.Group == metric.PerThread && threadsUnknown(rows)
 		return !unknown && !slices.ContainsFunc(rows, prescribed)
 	case metric.Faults:

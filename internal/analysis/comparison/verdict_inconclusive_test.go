@@ -28,7 +28,7 @@ func TestInconclusiveResultsInTheVerdict(t *testing.T) {
 		"nothing is inconclusive": {factor: 1, threshold: "throughput<-5%", quiet: true, status: verdict.Pass},
 	} {
 		t.Run(name, func(t *testing.T) {
-			gate := comparisontest.GateOf(t, comparisontest.Blocks(6, c.factor, func(r *comparisontest.Made) {
+			gate := comparisontest.GateOf(t, comparisontest.Blocks(6, c.factor, func(r *comparisontest.Record) {
 				if r.Store == "zookeeper" && !c.quiet {
 					r.Throughput, r.P99 = r.Throughput*noisy[r.Repeat], time.Duration(float64(r.P99)/noisy[r.Repeat])
 				}

@@ -8,16 +8,16 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// Interference reports whether a warning is about load from outside the run. Paired runs
+// IsInterference reports whether a warning is about load from outside the run. Paired runs
 // alternate quickly enough that such load hits all sides alike.
-func Interference(code string) bool {
+func IsInterference(code string) bool {
 	return code == warning.BackgroundLoad.Code || code == warning.CPUSteal.Code
 }
 
 // InComparison returns a warning of the run with the severity that it has for a comparison.
 // Interference voids the absolute results of a paired run, but only widens its ratios.
 func (r *Run) InComparison(w record.Warning) record.Warning {
-	if r.Setup.Paired && Interference(w.Code) && w.Severity == record.SeverityInvalid {
+	if r.Setup.Paired && IsInterference(w.Code) && w.Severity == record.SeverityInvalid {
 		w.Severity = record.SeverityCaution
 	}
 	return w

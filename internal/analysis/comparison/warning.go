@@ -60,8 +60,8 @@ func NewCaveat(w record.Warning, affects ...Affected) []Caveat {
 // Everything is the [Affected] value that matches all results of a workload.
 var Everything = Affected{}
 
-// Own attributes computed caveats to the workload.
-func (l *Workload) Own(caveats []Caveat) []Caveat {
+// Attribute attributes computed caveats to the workload.
+func (l *Workload) Attribute(caveats []Caveat) []Caveat {
 	for i := range caveats {
 		caveats[i].Workload = l.Ref()
 		for j := range caveats[i].Affects {
@@ -71,9 +71,9 @@ func (l *Workload) Own(caveats []Caveat) []Caveat {
 	return caveats
 }
 
-// Ranked joins lists of caveats and sorts them, the most severe first. Caveats of equal
+// RankCaveats joins lists of caveats and sorts them, the most severe first. Caveats of equal
 // severity keep their order.
-func Ranked(lists ...[]Caveat) []Caveat {
+func RankCaveats(lists ...[]Caveat) []Caveat {
 	// A cold store comes first within its severity, because it certainly biases one side.
 	var cold, others []Caveat
 	for _, c := range slices.Concat(lists...) {
@@ -88,7 +88,7 @@ func Ranked(lists ...[]Caveat) []Caveat {
 	return all
 }
 
-func Lines(caveats []Caveat) []string {
+func CaveatLines(caveats []Caveat) []string {
 	var all []string
 	for _, c := range caveats {
 		all = append(all, c.String())
@@ -96,7 +96,7 @@ func Lines(caveats []Caveat) []string {
 	return all
 }
 
-func Messages(caveats []Caveat) []string {
+func CaveatMessages(caveats []Caveat) []string {
 	var all []string
 	for _, c := range caveats {
 		all = append(all, c.Message)
@@ -107,7 +107,7 @@ func Messages(caveats []Caveat) []string {
 // NoteSkipped adds warnings about workloads that are not compared.
 func (c *Comparison) NoteSkipped(warnings ...record.Warning) {
 	for _, w := range warnings {
-		c.Absent, c.Caveats = append(c.Absent, warning.Line(w)), Ranked(c.Caveats, NewCaveat(w))
+		c.Absent, c.Caveats = append(c.Absent, warning.Line(w)), RankCaveats(c.Caveats, NewCaveat(w))
 	}
 }
 
@@ -120,24 +120,24 @@ func (c *Comparison) addCaveats(runs []*Run, corrupt []Caveat) {
 		if len(c.Workloads) > 1 {
 			own = RunCaveats(l.Runs, l)
 		}
-		l.Warnings, l.RunWarnings = Lines(l.Own(l.computed)), runWarningLines(own)
-		l.Caveats = Ranked(l.computed, own)
+		l.Warnings, l.RunWarnings = CaveatLines(l.Attribute(l.computed)), runWarningLines(own)
+		l.Caveats = RankCaveats(l.computed, own)
 		c.Caveats = append(c.Caveats, l.computed...)
 	}
 	c.Corrupt = corrupt
-	c.RunWarnings = slices.Concat(Lines(corrupt), runWarningLines(all))
-	c.Caveats = Ranked(c.Caveats, corrupt, all)
+	c.RunWarnings = slices.Concat(CaveatLines(corrupt), runWarningLines(all))
+	c.Caveats = RankCaveats(c.Caveats, corrupt, all)
 }
 
 // CorruptRun is a selected run that could not be read.
 type CorruptRun struct {
-	Id      int64
+	ID      int64
 	Archive string // empty unless two archives are compared
 }
 
 func (m Measured) CorruptCaveats() (caveats []Caveat) {
 	for _, run := range m.Corrupt {
-		caveats = append(caveats, NewCaveat(warning.RunCorrupt.New(warning.String("archive", run.Archive), warning.ID("run", run.Id)))...)
+		caveats = append(caveats, NewCaveat(warning.RunCorrupt.New(warning.String("archive", run.Archive), warning.ID("run", run.ID)))...)
 	}
 	for _, text := range m.Damaged {
 		caveats = append(caveats, NewCaveat(warning.FromText(text))...)
@@ -152,7 +152,7 @@ type SeriesCaveat struct {
 	BySeries map[string][]Affected // by Affected.Series
 }
 
-func BySeries(caveats []Caveat) []SeriesCaveat {
+func IndexCaveats(caveats []Caveat) []SeriesCaveat {
 	all := make([]SeriesCaveat, len(caveats))
 	for i, c := range caveats {
 		all[i] = SeriesCaveat{c, map[string][]Affected{}}

@@ -24,13 +24,13 @@ func TestWarnsOfPerformanceDrift(t *testing.T) {
 		"a repeat that is broken": {4, func(_, repeat int) bool { return repeat == 5 }, func(series, repeat int) bool { return repeat == 5 && series > 0 }, false},
 	}
 	for name, c := range cases {
-		var records []comparisontest.Made
+		var records []comparisontest.Record
 		for repeat := range 6 {
 			for series := range c.series {
 				if c.missing != nil && c.missing(series, repeat) {
 					continue
 				}
-				r := comparisontest.Of("etcd", 1, series+1, "set", float64(100*(series+1)))
+				r := comparisontest.NewRecord("etcd", 1, series+1, "set", float64(100*(series+1)))
 				if c.faster(series, repeat) {
 					r.Throughput *= 1.5
 				}

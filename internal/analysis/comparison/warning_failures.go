@@ -121,7 +121,7 @@ func (r failureIndex) total(row *Row) (n int64) {
 
 // compares reports whether a run is compared.
 func (m *Measured) compares(run *Run) bool {
-	return m.Whatever || run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
+	return m.Incomplete || run.State == record.Complete && !run.Replaced && (run.LostNodes == 0 || m.Lost)
 }
 
 // incomplete warns of runs that are excluded because they did not complete. A run that was merely
@@ -204,11 +204,11 @@ func WarnMemoryKills(runs []*Run) []Caveat {
 
 // MemoryKills returns the message of warnMemoryKills for the selected runs, or "".
 func (c *Comparison) MemoryKills() string {
-	return strings.Join(Messages(WarnMemoryKills(c.SelectedRuns)), "")
+	return strings.Join(CaveatMessages(WarnMemoryKills(c.SelectedRuns)), "")
 }
 
-// Nothing explains why there is nothing to compare.
-func (c *Comparison) Nothing() string {
+// WhyEmpty explains why there is nothing to compare.
+func (c *Comparison) WhyEmpty() string {
 	switch {
 	case c.LeftOut != "":
 		return c.LeftOut

@@ -46,7 +46,7 @@ func TestAnOmittedPhaseDropsOnlyItsOwnTargets(t *testing.T) {
 		}
 		records := []comparisontest.Record{plain, compact, memory}
 		compared := comparisontest.Compare(t, records)
-		if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.MeasuredSource{M: comparisontest.Measured(t, records)}, []string{"compact:p50<2h"}); err != nil {
+		if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.AccountSource{Measured: comparisontest.Measured(t, records)}, []string{"compact:p50<2h"}); err != nil {
 			t.Fatal(err)
 		}
 		var got []string
@@ -68,7 +68,7 @@ func TestNoTargetPassesAfterAnIncompleteFill(t *testing.T) {
 			Warnings: warning.Texts(warnings), WarningDetails: warnings,
 		}}
 		c := comparisontest.Compare(t, records)
-		err := targetcheck.Judge(t.Context(), c.Comparison, comparisontest.MeasuredSource{M: comparisontest.Measured(t, records)}, []string{"p50<1s"})
+		err := targetcheck.Judge(t.Context(), c.Comparison, comparisontest.AccountSource{Measured: comparisontest.Measured(t, records)}, []string{"p50<1s"})
 		if err != nil || len(c.Targets) != 1 || c.Targets[0].Result != want {
 			t.Errorf("%+v, %v; want %s", c.Targets, err, want)
 		}

@@ -20,7 +20,7 @@ const groupsShown = 12
 func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 	var groups []*warningGroup
 	known := map[string]*warningGroup{}
-	for _, load := range selection.GroupBy(runs, WorkloadHash) {
+	for _, load := range selection.GroupBy(runs, WorkloadHashKey) {
 		ref, keys := seriesKeys(load.Rows, of)
 		for _, run := range load.Rows {
 			if len(run.Warnings) == 0 {
@@ -50,7 +50,7 @@ func RunCaveats(runs []*Run, of ...*Workload) []Caveat {
 // runWarningLines formats the first groups of run warnings, followed by the number of
 // omitted groups.
 func runWarningLines(caveats []Caveat) []string {
-	all := Lines(caveats)
+	all := CaveatLines(caveats)
 	if more := len(all) - groupsShown; more > 1 {
 		omitted := format.Count(more, "more run warning")
 		all = append(all[:groupsShown], fmt.Sprintf("and %s: `benchctl runs` counts them, `benchctl show RUN` prints them", omitted))
@@ -172,9 +172,9 @@ func (g *warningGroup) caveat(all int) Caveat {
 	case stored:
 		c.Text = fmt.Sprintf("%s (%s)", c.Message, count)
 	case c.Runs == 1:
-		c.Text = JoinFew(g.places, "; ") + ": " + c.Message
+		c.Text = format.JoinFew(g.places, "; ") + ": " + c.Message
 	default:
-		c.Text = fmt.Sprintf("%s: %s (%s)", JoinFew(g.places, "; "), c.Message, count)
+		c.Text = fmt.Sprintf("%s: %s (%s)", format.JoinFew(g.places, "; "), c.Message, count)
 	}
 	return c
 }
@@ -226,13 +226,13 @@ func (c *Comparison) RestoreSeverities(byVerdict []*Run) map[*Workload]bool {
 		l.Caveats, l.RunWarnings = WithRunCaveats(l.Caveats, own), runWarningLines(own)
 	}
 	all := RunCaveats(compared, c.Workloads...)
-	c.Caveats, c.RunWarnings = WithRunCaveats(c.Caveats, all), slices.Concat(Lines(c.Corrupt), runWarningLines(all))
+	c.Caveats, c.RunWarnings = WithRunCaveats(c.Caveats, all), slices.Concat(CaveatLines(c.Corrupt), runWarningLines(all))
 	return changed
 }
 
 // WithRunCaveats replaces the groups of run warnings in a list of caveats.
 func WithRunCaveats(caveats, groups []Caveat) []Caveat {
-	return Ranked(slices.DeleteFunc(slices.Clone(caveats), func(c Caveat) bool { return c.Runs > 0 }), groups)
+	return RankCaveats(slices.DeleteFunc(slices.Clone(caveats), func(c Caveat) bool { return c.Runs > 0 }), groups)
 }
 
 // warnPooledExperiments warns of series that pool runs from several experiments, because their spread

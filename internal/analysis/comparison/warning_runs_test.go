@@ -18,9 +18,9 @@ import (
 // `delay`.
 func warned(t *testing.T, lists ...[]record.Warning) *conclusion.Comparison {
 	t.Helper()
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for i := range lists {
-		r := comparisontest.Of("a", 1, 1, "set", 1)
+		r := comparisontest.NewRecord("a", 1, 1, "set", 1)
 		r.Phase, r.Options = "p", map[string]string{"delay": (time.Duration(i+1) * time.Millisecond).String()}
 		records = append(records, r)
 	}

@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // shortPhaseLimit is the duration below which a phase is short. The texts of [warning.ShortPhase] state it too,
@@ -43,7 +44,7 @@ func (m Measured) warnShortPhases(l *Workload) []Caveat {
 	if len(phases) > 1 {
 		noun = "phases "
 	}
-	return NewCaveat(warning.ShortPhase.New(warning.String("phases", noun+JoinFew(phases, ", "))), affects...)
+	return NewCaveat(warning.ShortPhase.New(warning.String("phases", noun+format.JoinFew(phases, ", "))), affects...)
 }
 
 // plannedDurations returns a function that gives the configured duration (`for`) of a

@@ -16,7 +16,7 @@ func TestOperationsAreComparedByTheGuaranteesThatTheyDependOn(t *testing.T) {
 		differ := func(durability driver.Durability, reads driver.Consistency) bool {
 			a, b := promising("a", 3, driver.DurableFsync, driver.Linearizable, nil), promising("b", 3, durability, reads, nil)
 			a.Op, b.Op = op.String(), op.String()
-			return len(unequal(t, []comparisontest.Made{a, b})) > 0
+			return len(unequal(t, []comparisontest.Record{a, b})) > 0
 		}
 		if got := differ(driver.DurableFsync, driver.Sequential); got != (op.DependsOn()&sample.OnReads != 0) {
 			t.Errorf("%s with other reads: unequal is %t", op, got)

@@ -14,13 +14,13 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// SteadySource is a Source that knows which runs were not measured at steady state.
-type SteadySource interface {
+// steadySource is a Source that knows which runs were not measured at steady state.
+type steadySource interface {
 	Unsettled(ctx context.Context, ids ...int64) (map[int64]bool, error)
 }
 
 func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) (err error) {
-	if s, ok := from.(SteadySource); ok {
+	if s, ok := from.(steadySource); ok {
 		m.Unsettled, err = s.Unsettled(ctx, ids...)
 	}
 	return err
@@ -61,7 +61,7 @@ func unsettled(l *Workload) []Caveat {
 			affects = append(affects, Affected{Series: seriesName})
 		}
 	}
-	return NewCaveat(warning.NotSteady.New(warning.String("series", JoinFew(series, "; "))), affects...)
+	return NewCaveat(warning.NotSteady.New(warning.String("series", format.JoinFew(series, "; "))), affects...)
 }
 
 // warnCold warns of each JIT-compiled store that was measured cold in an experiment of its own. Its runs have

@@ -7,7 +7,7 @@ import (
 )
 
 func TestAColdStoreIsTheFirstCaution(t *testing.T) {
-	got := Ranked(NewCaveat(warning.NotSteady.New()), NewCaveat(warning.ColdStore.New()))
+	got := RankCaveats(NewCaveat(warning.NotSteady.New()), NewCaveat(warning.ColdStore.New()))
 	if len(got) != 2 || got[0].Code != warning.ColdStore.Code {
 		t.Errorf("got %v", got)
 	}

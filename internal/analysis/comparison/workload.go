@@ -127,16 +127,16 @@ func (l *Workload) AnsweringOf(f workload.Figure) []Part {
 		return l.Answering()
 	}
 	of := func(p Part) bool { return len(l.Answers.Phases) == 0 || slices.Contains(l.Answers.Phases, p.Phase) }
-	if !slices.ContainsFunc(l.Suffered(), of) { // the listed phases are meant for the other metrics
-		return l.Suffered()
+	if !slices.ContainsFunc(l.ComparedFaults(), of) { // the listed phases are meant for the other metrics
+		return l.ComparedFaults()
 	}
-	return slices.DeleteFunc(l.FaultsWith(string(f), l.Suffered()), func(p Part) bool { return !of(p) })
+	return slices.DeleteFunc(l.FaultsWith(string(f), l.ComparedFaults()), func(p Part) bool { return !of(p) })
 }
 
 // Executed returns the parts that threads executed. It excludes watch deliveries, which have no
 // per-thread throughput.
 func (l *Workload) Executed() []Part {
-	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return Watched(p.Op) })
+	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return IsWatchDelivery(p.Op) })
 }
 
 // Counted returns the parts that [Totals] adds up.
@@ -172,5 +172,5 @@ func (l *Workload) FileName() string {
 // throughputs can be summed. The throughputs of different client groups are not summed.
 func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) == 1 && !l.Grouped() }
 
-// Watched reports whether op is a watch delivery, which no thread executes.
-func Watched(op string) bool { return op == sample.OpWatch.String() }
+// IsWatchDelivery reports whether op is a watch delivery, which no thread executes.
+func IsWatchDelivery(op string) bool { return op == sample.OpWatch.String() }

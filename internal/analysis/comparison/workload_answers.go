@@ -122,7 +122,7 @@ func phaseOf(name string, of []*Row) Phase {
 			rates, searched = append(rates, 0), append(searched, run)
 		}
 	}
-	p.Offered, p.Rate = stats.Summarize(offered), stats.Summarize(Independent(rates, searched))
+	p.Offered, p.Rate = stats.Summarize(offered), stats.Summarize(IndependentValues(rates, searched))
 	if 2*p.Found <= p.Searches { // report no rate unless most searches found one
 		p.Rate.Value = 0
 	} else if rate := MetricOf(workload.FigureRate); p.AtCeiling > 0 {

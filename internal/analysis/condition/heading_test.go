@@ -23,7 +23,7 @@ func TestTheHeadingHasTheNumbersThatDefineALoad(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		l := comparisontest.Workload(t, comparisontest.Records(t, d, comparisontest.ShapeOf(0), 1))
+		l := comparisontest.Workload(t, comparisontest.ShippedRecords(t, d, comparisontest.ShapeOf(0), 1))
 		l.Details.Definition = d
 		heading := Heading(l)
 		if !strings.Contains(heading, c.has) || c.lacks != "" && strings.Contains(heading, c.lacks) {

@@ -33,7 +33,7 @@ func TestUnpairedResultsMatchBenchstat(t *testing.T) {
 		{6, 6, 0.9, 0.05}, {6, 6, 1, 0.05}, {9, 7, 1.3, 0.2}, {4, 12, 0.99, 0.01}, {20, 20, 1.02, 0.05}, {60, 55, 1.01, 0.02},
 	} {
 		t.Run(fmt.Sprintf("%d and %d, %v", c.a, c.b, c.factor), func(t *testing.T) {
-			var records []comparisontest.Made
+			var records []comparisontest.Record
 			files := map[string]*strings.Builder{"etcd": {}, "zookeeper": {}}
 			add := func(store string, repeat int, throughput float64) {
 				r := comparisontest.Blocks(1, 1)[0]
@@ -47,7 +47,7 @@ func TestUnpairedResultsMatchBenchstat(t *testing.T) {
 			for i := range c.b {
 				add("zookeeper", i, 1000*c.factor*(1+c.noise*random.NormFloat64()))
 			}
-			row := comparisontest.By(t, records, "store")[0].Tables[0].Rows[0]
+			row := comparisontest.DifferencesBy(t, records, "store")[0].Tables[0].Rows[0]
 			first, second, difference := row.Cells[0].Estimate, row.Cells[1].Estimate, row.Cells[1].Difference
 			their := runBenchstat(t, benchstat, files["etcd"].String(), files["zookeeper"].String())
 			for name, pair := range map[string][2]string{

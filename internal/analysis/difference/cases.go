@@ -130,7 +130,7 @@ func (x *caseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
 		for i, s := range x.sides {
 			runs[i] = s.RunList
 		}
-		parts, rows := comparison.OfFaults(l, runs)
+		parts, rows := comparison.FaultsOfSides(l, runs)
 		return l.FaultsWith(m.Name, parts), []cases{x.split(rows, m.Phase)}
 	case m.Phase:
 		if x.byPhase == nil {

@@ -209,7 +209,7 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 // compareSidesIn is like differ, for the given metrics.
 func compareSidesIn(l *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, metrics, sides, asked)
-	own := l.Own(comparison.Ranked(
+	own := l.Attribute(comparison.RankCaveats(
 		d.oneSided(),
 		d.warnPartlyMissing(),
 		d.tooFewClusters(),
@@ -220,13 +220,13 @@ func compareSidesIn(l *comparison.Workload, metrics []comparison.Metric, sides [
 		warnNotInterleaved(sides),
 		warnUnknownUsage(sides),
 	))
-	d.Warnings, d.Caveats = comparison.Lines(own), comparison.Ranked(own, l.Caveats)
+	d.Warnings, d.Caveats = comparison.CaveatLines(own), comparison.RankCaveats(own, l.Caveats)
 	if !slices.ContainsFunc(d.Compared(), func(c Compared) bool { return c.Unequal }) {
 		// The guarantees differ only between setups that are not compared with each other.
 		d.Caveats = slices.DeleteFunc(d.Caveats, func(c comparison.Caveat) bool { return c.Code == warning.UnequalGuarantees.Code })
 	}
-	if slices.ContainsFunc(d.Caveats, comparison.IsOfPremise) && !d.comparesStores() {
-		d.Caveats = slices.DeleteFunc(d.Caveats, comparison.IsOfPremise)
+	if slices.ContainsFunc(d.Caveats, comparison.IsAboutPremise) && !d.comparesStores() {
+		d.Caveats = slices.DeleteFunc(d.Caveats, comparison.IsAboutPremise)
 	}
 	pools := func(c Compared) bool {
 		return selection.Varies(c.RowsOf(0), "experiment") || selection.Varies(c.RowsOf(c.Side), "experiment")
@@ -300,7 +300,7 @@ func (c *Cells) Fill(m comparison.Metric, sides []SideRows) bool {
 		c.Samples[side].ceiling = comparison.CeilingOf(m, own.Rows)
 		c.Samples[side].reusing = m.ReusingRuns(own.Rows)
 		c.Samples[side].noteSequential(m)
-		estimate := m.Combine(comparison.Numbers(values), c.Samples[side].reusing, own.Rows)
+		estimate := m.Combine(comparison.NumbersOf(values), c.Samples[side].reusing, own.Rows)
 		if m.Definition().Maximum {
 			c.Samples[side].largest = estimate.Value
 		}
@@ -353,7 +353,7 @@ func (c *Cell) compare(unit metric.Unit, level float64) {
 		return
 	}
 	absolute := stats.CompareAbsolute(baseline, side, level)
-	c.Absolute, *c.Difference = &absolute, absolute.RelativeTo(stats.Summarize(comparison.Numbers(baseline)).Value)
+	c.Absolute, *c.Difference = &absolute, absolute.RelativeTo(stats.Summarize(comparison.NumbersOf(baseline)).Value)
 }
 
 // Change formats the cell's difference and its interval: in percentage points if the metric

@@ -44,42 +44,42 @@ func TestDifferences(t *testing.T) {
 		return all
 	}
 	different := map[string]difference.Verdict{"throughput": difference.Different, "p50": difference.Different, "p99": difference.Different, "cpu": difference.Different, "memory": same, "written": same}
-	op := func(name string) func(*comparisontest.Made) { return func(r *comparisontest.Made) { r.Op = name } }
-	second := func(change func(*comparisontest.Made)) func(*comparisontest.Made) {
-		return func(r *comparisontest.Made) {
+	op := func(name string) func(*comparisontest.Record) { return func(r *comparisontest.Record) { r.Op = name } }
+	second := func(change func(*comparisontest.Record)) func(*comparisontest.Record) {
+		return func(r *comparisontest.Record) {
 			if r.Store == "zookeeper" {
 				change(r)
 			}
 		}
 	}
 	for name, c := range map[string]struct {
-		records []comparisontest.Made
+		records []comparisontest.Record
 		want    map[string]difference.Verdict
 	}{
 		"slower":                             {comparisontest.Blocks(12, 0.9), slower},
 		"faster":                             {comparisontest.Blocks(12, 1.2), faster},
 		"alike":                              {comparisontest.Blocks(12, 1), alike},
 		"too few":                            {comparisontest.Blocks(3, 0.5), of(difference.TooFew)},
-		"another durability":                 {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.Durability = "memory" })), different},
-		"other holders":                      {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.HeldBy = "primary" })), different},
-		"other reads, unused":                {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.Promised = "stale" })), slower},
-		"another window":                     {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.Durability, r.Window = "interval", time.Second }, second(func(r *comparisontest.Made) { r.Window = time.Minute })), different},
-		"the same window":                    {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.Durability, r.Window = "interval", time.Second }), slower},
-		"one durability not known":           {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.Durability = driver.NotKnown })), different},
-		"both durabilities unknown":          {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.Durability = driver.NotKnown }), different},
-		"both holders unknown":               {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.HeldBy = driver.NotKnown }), different},
-		"both reads unknown":                 {comparisontest.Blocks(12, 0.9, op("get"), func(r *comparisontest.Made) { r.Promised = driver.NotKnown }), different},
-		"unknown reads, unused":              {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.Promised = driver.NotKnown }), slower},
-		"other reads":                        {comparisontest.Blocks(12, 0.9, op("get"), second(func(r *comparisontest.Made) { r.Promised = "sequential" })), different},
-		"other reads in a recipe":            {comparisontest.Blocks(12, 0.9, op("lock"), second(func(r *comparisontest.Made) { r.Promised = "sequential" })), different},
-		"other reads, an imported operation": {comparisontest.Blocks(12, 0.9, op("scan"), second(func(r *comparisontest.Made) { r.Promised = "sequential" })), different},
-		"another durability, unused":         {comparisontest.Blocks(12, 0.9, op("get"), second(func(r *comparisontest.Made) { r.Durability = "memory" })), slower},
-		"in-process against sockets":         {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.Connections = 1 })), different},
-		"more connections":                   {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Made) { r.Connections = 1 }, second(func(r *comparisontest.Made) { r.Connections = 2 })), slower},
-		"another failure detection":          {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Made) { r.FailureDetection = "tick 2s" })), slower},
+		"another durability":                 {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.Durability = "memory" })), different},
+		"other holders":                      {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.HeldBy = "primary" })), different},
+		"other reads, unused":                {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.Promised = "stale" })), slower},
+		"another window":                     {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.Durability, r.Window = "interval", time.Second }, second(func(r *comparisontest.Record) { r.Window = time.Minute })), different},
+		"the same window":                    {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.Durability, r.Window = "interval", time.Second }), slower},
+		"one durability not known":           {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.Durability = driver.NotKnown })), different},
+		"both durabilities unknown":          {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.Durability = driver.NotKnown }), different},
+		"both holders unknown":               {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.HeldBy = driver.NotKnown }), different},
+		"both reads unknown":                 {comparisontest.Blocks(12, 0.9, op("get"), func(r *comparisontest.Record) { r.Promised = driver.NotKnown }), different},
+		"unknown reads, unused":              {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.Promised = driver.NotKnown }), slower},
+		"other reads":                        {comparisontest.Blocks(12, 0.9, op("get"), second(func(r *comparisontest.Record) { r.Promised = "sequential" })), different},
+		"other reads in a recipe":            {comparisontest.Blocks(12, 0.9, op("lock"), second(func(r *comparisontest.Record) { r.Promised = "sequential" })), different},
+		"other reads, an imported operation": {comparisontest.Blocks(12, 0.9, op("scan"), second(func(r *comparisontest.Record) { r.Promised = "sequential" })), different},
+		"another durability, unused":         {comparisontest.Blocks(12, 0.9, op("get"), second(func(r *comparisontest.Record) { r.Durability = "memory" })), slower},
+		"in-process against sockets":         {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.Connections = 1 })), different},
+		"more connections":                   {comparisontest.Blocks(12, 0.9, func(r *comparisontest.Record) { r.Connections = 1 }, second(func(r *comparisontest.Record) { r.Connections = 2 })), slower},
+		"another failure detection":          {comparisontest.Blocks(12, 0.9, second(func(r *comparisontest.Record) { r.FailureDetection = "tick 2s" })), slower},
 	} {
 		t.Run(name, func(t *testing.T) {
-			if diff := cmp.Diff(c.want, verdicts(comparisontest.By(t, c.records, "store"))); diff != "" {
+			if diff := cmp.Diff(c.want, verdicts(comparisontest.DifferencesBy(t, c.records, "store"))); diff != "" {
 				t.Error(diff)
 			}
 		})
@@ -87,17 +87,17 @@ func TestDifferences(t *testing.T) {
 }
 
 func TestDifferenceIsPairedByBlock(t *testing.T) {
-	all := comparisontest.By(t, comparisontest.Blocks(8, 0.9), "store")
+	all := comparisontest.DifferencesBy(t, comparisontest.Blocks(8, 0.9), "store")
 	difference := all[0].Tables[0].Rows[0].Cells[1].Difference
 	if !difference.Paired || difference.A != 8 || math.Abs(difference.Effect+0.1) > 0.01 || difference.High >= 0 {
 		t.Errorf("%+v", difference)
 	}
-	apart := comparisontest.Blocks(8, 0.9, func(r *comparisontest.Made) {
+	apart := comparisontest.Blocks(8, 0.9, func(r *comparisontest.Record) {
 		if r.Store == "zookeeper" {
 			r.Experiment = 2
 		}
 	})
-	all = comparisontest.By(t, apart, "store")
+	all = comparisontest.DifferencesBy(t, apart, "store")
 	if difference := all[0].Tables[0].Rows[0].Cells[1].Difference; difference.Paired {
 		t.Errorf("%+v", difference)
 	}
@@ -108,25 +108,25 @@ func TestDifferenceIsPairedByBlock(t *testing.T) {
 }
 
 func TestWarnsOfConfounders(t *testing.T) {
-	records := comparisontest.Blocks(6, 1, func(r *comparisontest.Made) {
+	records := comparisontest.Blocks(6, 1, func(r *comparisontest.Record) {
 		r.Labels = map[string]string{"build": r.Store}
 		r.Store = "etcd"
 		r.Options = map[string]string{"snapshots": map[string]string{"etcd": "10", "zookeeper": "20"}[r.Labels["build"]]}
 		r.StoreVersion = map[string]string{"etcd": "3.6", "zookeeper": "3.7"}[r.Labels["build"]]
 	})
-	all := comparisontest.By(t, records, "label.build")
+	all := comparisontest.DifferencesBy(t, records, "label.build")
 	want := []string{"etcd and zookeeper also differ in store-version (3.6 and 3.7), option.snapshots (10 and 20) [caution: confounded]"}
 	if diff := cmp.Diff(want, all[0].Warnings); diff != "" {
 		t.Error(diff)
 	}
-	if all := comparisontest.By(t, records, "label.build", "store-version", "option.snapshots"); len(all[0].Warnings) != 0 {
+	if all := comparisontest.DifferencesBy(t, records, "label.build", "store-version", "option.snapshots"); len(all[0].Warnings) != 0 {
 		t.Errorf("%q", all[0].Warnings)
 	}
 }
 
 func TestKeysThatVaryWithinASideBecomeRows(t *testing.T) {
-	records := slices.Concat(comparisontest.Blocks(6, 1), comparisontest.Blocks(6, 0.8, func(r *comparisontest.Made) { r.Threads = 50 }))
-	all := comparisontest.By(t, records, "store")
+	records := slices.Concat(comparisontest.Blocks(6, 1), comparisontest.Blocks(6, 0.8, func(r *comparisontest.Record) { r.Threads = 50 }))
+	all := comparisontest.DifferencesBy(t, records, "store")
 	if diff := cmp.Diff([]string{"threads"}, all[0].Keys); diff != "" {
 		t.Error(diff)
 	}
@@ -140,7 +140,7 @@ func TestKeysThatVaryWithinASideBecomeRows(t *testing.T) {
 }
 
 func TestWarnsOfUnknownResourceUsage(t *testing.T) {
-	embedded := comparisontest.By(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Made) {
+	embedded := comparisontest.DifferencesBy(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Record) {
 		if r.Store == "zookeeper" {
 			r.Cost = record.Cost{}
 		}
@@ -148,7 +148,7 @@ func TestWarnsOfUnknownResourceUsage(t *testing.T) {
 	if want := []string{"the resource usage of zookeeper is unknown: the servers have no process of their own [note: usage-unknown]"}; !slices.Equal(embedded[0].Warnings, want) {
 		t.Errorf("%q", embedded[0].Warnings)
 	}
-	unwritten := comparisontest.By(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Made) { r.Cost.WrittenBytes = nil }), "store")
+	unwritten := comparisontest.DifferencesBy(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Record) { r.Cost.WrittenBytes = nil }), "store")
 	if want := []string{"the disk write volume of etcd and zookeeper is unknown: the system does not count writes to the data directory reliably [note: usage-unknown]"}; !slices.Equal(unwritten[0].Warnings, want) {
 		t.Errorf("%q", unwritten[0].Warnings)
 	}
@@ -178,10 +178,10 @@ func TestNoSides(t *testing.T) {
 }
 
 func TestThresholds(t *testing.T) {
-	slower := comparisontest.By(t, comparisontest.Blocks(12, 0.8), "store")
-	slightly := comparisontest.By(t, comparisontest.Blocks(12, 0.949), "store")
-	few := comparisontest.By(t, comparisontest.Blocks(3, 0.5), "store")
-	unequal := comparisontest.By(t, comparisontest.Blocks(12, 0.5, func(r *comparisontest.Made) {
+	slower := comparisontest.DifferencesBy(t, comparisontest.Blocks(12, 0.8), "store")
+	slightly := comparisontest.DifferencesBy(t, comparisontest.Blocks(12, 0.949), "store")
+	few := comparisontest.DifferencesBy(t, comparisontest.Blocks(3, 0.5), "store")
+	unequal := comparisontest.DifferencesBy(t, comparisontest.Blocks(12, 0.5, func(r *comparisontest.Record) {
 		if r.Store == "etcd" {
 			r.Durability = "memory"
 		}
@@ -227,8 +227,8 @@ func TestThresholds(t *testing.T) {
 }
 
 func TestDifferencesAsJSON(t *testing.T) {
-	for _, records := range [][]comparisontest.Made{comparisontest.Blocks(12, 0.9), comparisontest.Blocks(2, 1)} {
-		if _, err := json.Marshal(comparisontest.By(t, records, "store")); err != nil {
+	for _, records := range [][]comparisontest.Record{comparisontest.Blocks(12, 0.9), comparisontest.Blocks(2, 1)} {
+		if _, err := json.Marshal(comparisontest.DifferencesBy(t, records, "store")); err != nil {
 			t.Error(err)
 		}
 	}
@@ -237,7 +237,7 @@ func TestDifferencesAsJSON(t *testing.T) {
 // Slow runs have too few samples for a percentile, and the remaining runs do not represent the
 // side.
 func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
-	records := comparisontest.Blocks(8, 0.5, func(r *comparisontest.Made) {
+	records := comparisontest.Blocks(8, 0.5, func(r *comparisontest.Record) {
 		if r.Store == "zookeeper" && r.Repeat == 3 {
 			r.Ops = 99
 		}
@@ -246,7 +246,7 @@ func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
 	if latency := c.Series[1].Operations[0].Latency; latency.P99.N != 0 || latency.P50.N != 8 {
 		t.Errorf("%+v", latency)
 	}
-	all := comparisontest.By(t, records, "store")
+	all := comparisontest.DifferencesBy(t, records, "store")
 	for _, table := range all[0].Tables {
 		if cell := table.Rows[0].Cells[1]; (cell.Difference == nil) != (table.Name == "p99") {
 			t.Errorf("%s: %+v", table.Name, cell)
@@ -258,9 +258,9 @@ func TestOmitsMetricMissingFromSomeRuns(t *testing.T) {
 }
 
 func TestOmitsSeriesThatOnlyOneSideHas(t *testing.T) {
-	more := comparisontest.Blocks(8, 1, func(r *comparisontest.Made) { r.Threads = 50 })
-	more = slices.DeleteFunc(more, func(r comparisontest.Made) bool { return r.Store == "zookeeper" })
-	all := comparisontest.By(t, slices.Concat(comparisontest.Blocks(8, 0.9), more), "store")
+	more := comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Threads = 50 })
+	more = slices.DeleteFunc(more, func(r comparisontest.Record) bool { return r.Store == "zookeeper" })
+	all := comparisontest.DifferencesBy(t, slices.Concat(comparisontest.Blocks(8, 0.9), more), "store")
 	if rows := all[0].Tables[0].Rows; len(rows) != 1 || rows[0].Values[0] != "10" || !slices.Contains(all[0].Warnings, "not compared, because only one side has these series: 50 threads [note: one-sided]") {
 		t.Errorf("%d rows, %q", len(rows), all[0].Warnings)
 	}
@@ -268,19 +268,19 @@ func TestOmitsSeriesThatOnlyOneSideHas(t *testing.T) {
 
 // Unrelated results in the tables do not make a threshold less sensitive.
 func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for threads := range 20 {
 		factor := 1.0
 		if threads == 7 {
 			factor = 0.8
 		}
-		records = append(records, comparisontest.Blocks(5, factor, func(r *comparisontest.Made) {
+		records = append(records, comparisontest.Blocks(5, factor, func(r *comparisontest.Record) {
 			r.Threads, r.Experiment = threads+1, int64(len(r.Store))
 			r.Throughput *= 1 + 0.1*float64(r.Repeat) // without drift, as the sides share no blocks
 			r.P50, r.P99, r.Cost = 0, 0, record.Cost{}
 		})...)
 	}
-	all := comparisontest.By(t, records, "store")
+	all := comparisontest.DifferencesBy(t, records, "store")
 	one := slices.IndexFunc(all[0].Tables[0].Rows, func(row *difference.Cells) bool { return row.Values[0] == "8" })
 	cell := all[0].Tables[0].Rows[one].Cells[1]
 	if cell.Verdict != difference.TooFew || cell.Difference.Needed <= 5 {
@@ -298,7 +298,7 @@ func TestThresholdCorrectionCountsOnlyMatchingResults(t *testing.T) {
 }
 
 func TestReportsUnderpoweredThreshold(t *testing.T) {
-	all := comparisontest.By(t, comparisontest.Blocks(8, 1, func(r *comparisontest.Made) { r.Throughput *= 1 + 0.2*float64(r.Run%3) }), "store")
+	all := comparisontest.DifferencesBy(t, comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Throughput *= 1 + 0.2*float64(r.Run%3) }), "store")
 	for text, blind := range map[string]bool{"throughput<-1%": true, "throughput<-99%": false} {
 		threshold, err := difference.ParseThreshold(text)
 		if err != nil {

@@ -201,7 +201,7 @@ func (e explainer) cases(ctx context.Context, sides [2][]*comparison.Run) (map[s
 
 // phasesOf reads the phases of a run in which operations succeeded.
 func (e explainer) phasesOf(ctx context.Context, r *comparison.Run) (map[string]explain.Run, error) {
-	from, id := e.sources[SideOf(r.ID)], r.ID%runchoice.BaselineOffset
+	from, id := e.sources[ArchiveSideOf(r.ID)], r.ID%runchoice.BaselineOffset
 	if from == nil {
 		return nil, errors.New("the baseline archive is missing")
 	}
@@ -264,7 +264,7 @@ func clientResults(rows []*comparison.Row) map[string]explain.Run {
 	phases := map[string]explain.Run{}
 	busy := map[string]float64{} // in seconds; an unlock adds to the time of its lock
 	for _, r := range rows {
-		if comparison.Watched(r.Op) || r.Ops <= 0 || r.Seconds <= 0 {
+		if comparison.IsWatchDelivery(r.Op) || r.Ops <= 0 || r.Seconds <= 0 {
 			continue
 		}
 		run := phases[r.Phase]

@@ -18,11 +18,11 @@ import (
 
 // release returns eight repeats on one node and eight on three nodes. `change` edits each
 // three-node run, and returns false to drop the run.
-func release(change func(*comparisontest.Made) bool) []comparisontest.Made {
-	var records []comparisontest.Made
+func release(change func(*comparisontest.Record) bool) []comparisontest.Record {
+	var records []comparisontest.Record
 	for repeat := range 8 {
 		for _, nodes := range []int{1, 3} {
-			r := comparisontest.Of("etcd", nodes, 1, "set", float64(900+repeat))
+			r := comparisontest.NewRecord("etcd", nodes, 1, "set", float64(900+repeat))
 			r.Repeat, r.Ops, r.P99 = repeat, 9000, time.Duration(2e6+1000*repeat)
 			if nodes == 1 || change(&r) {
 				records = append(records, r)
@@ -32,18 +32,18 @@ func release(change func(*comparisontest.Made) bool) []comparisontest.Made {
 	return records
 }
 
-func unchanged(*comparisontest.Made) bool { return true }
+func unchanged(*comparisontest.Record) bool { return true }
 
-func against(t *testing.T, baseline, next []comparisontest.Made, corrupt ...int64) ([]*difference.Differences, *conclusion.Comparison) {
+func against(t *testing.T, baseline, next []comparisontest.Record, corrupt ...int64) ([]*difference.Differences, *conclusion.Comparison) {
 	t.Helper()
-	archive := func(name string, records []comparisontest.Made, corrupt []int64) comparison.Archived {
-		return comparison.Archived{Name: name, Source: comparisontest.Lenient{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, records)}, Corrupt: corrupt}}
+	archive := func(name string, records []comparisontest.Record, corrupt []int64) comparison.Archived {
+		return comparison.Archived{Name: name, Source: comparisontest.LenientSource{Source: &comparisontest.Source{Measured: comparisontest.Measured(t, records)}, Corrupt: corrupt}}
 	}
 	e, err := selection.Parse("")
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, c, err := reader.AgainstArchive(difference.Criteria{}, t.Context(), archive("old.db", baseline, corrupt), archive("new.db", next, nil), e)
+	all, c, err := reader.AgainstArchive(t.Context(), difference.Criteria{}, archive("old.db", baseline, corrupt), archive("new.db", next, nil), e)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -67,12 +67,12 @@ func unjudged(t *testing.T, all []*difference.Differences, text string) string {
 }
 
 func TestThresholdFailsOnUnjudgedResults(t *testing.T) {
-	gone := func(*comparisontest.Made) bool { return false }
-	crawling := func(r *comparisontest.Made) bool { r.Ops, r.Throughput, r.P99 = 50, 5, 100*r.P99; return true }
-	otherWorkload := func(r *comparisontest.Made) bool { r.Workload = "x"; return true }
-	otherOp := func(r *comparisontest.Made) bool { r.Op = "put"; return true }
+	gone := func(*comparisontest.Record) bool { return false }
+	crawling := func(r *comparisontest.Record) bool { r.Ops, r.Throughput, r.P99 = 50, 5, 100*r.P99; return true }
+	otherWorkload := func(r *comparisontest.Record) bool { r.Workload = "x"; return true }
+	otherOp := func(r *comparisontest.Record) bool { r.Op = "put"; return true }
 	for name, c := range map[string]struct {
-		baseline, next  func(*comparisontest.Made) bool
+		baseline, next  func(*comparisontest.Record) bool
 		threshold, want string
 	}{
 		"unchanged":                {unchanged, unchanged, "p99>+20%", ""},
@@ -80,14 +80,14 @@ func TestThresholdFailsOnUnjudgedResults(t *testing.T) {
 		"too slow for a p99":       {unchanged, crawling, "p99>+20%", "3 nodes, set: some runs of new.db have no p99"},
 		"no p99 in the baseline":   {crawling, unchanged, "p99>+20%", "3 nodes, set: some runs of old.db have no p99"},
 		"no p99 on either side":    {crawling, crawling, "p99>+20%", "3 nodes, set: some runs of new.db have no p99"},
-		"one repeat left":          {unchanged, func(r *comparisontest.Made) bool { return r.Repeat == 0 }, "throughput<-10%", "3 nodes, set, new.db against old.db: too few repeats"},
+		"one repeat left":          {unchanged, func(r *comparisontest.Record) bool { return r.Repeat == 0 }, "throughput<-10%", "3 nodes, set, new.db against old.db: too few repeats"},
 		"a missing series":         {unchanged, gone, "throughput<-10%", "3 nodes, set: no complete run of new.db measured it"},
-		"a failed series":          {unchanged, func(r *comparisontest.Made) bool { r.State = record.Failed; return true }, "throughput<-10%", "3 nodes, set: no complete run of new.db"},
+		"a failed series":          {unchanged, func(r *comparisontest.Record) bool { r.State = record.Failed; return true }, "throughput<-10%", "3 nodes, set: no complete run of new.db"},
 		"a missing workload":       {otherWorkload, gone, "throughput<-10%", "x@1, set: no complete run of new.db measured it"},
 		"a missing operation":      {otherOp, gone, "put p99>+20%", "3 nodes, put: no complete run of new.db"},
 		"missing, but not named":   {otherOp, gone, "set p99>+20%", ""},
-		"a weaker guarantee":       {unchanged, func(r *comparisontest.Made) bool { r.HeldBy = "primary"; return true }, "p99>+20%", "new.db"},
-		"no longer over a network": {unchanged, func(r *comparisontest.Made) bool { r.Connections = 0; return true }, "p99>+20%", "3 nodes, set, new.db against old.db: the sides differ in transport"},
+		"a weaker guarantee":       {unchanged, func(r *comparisontest.Record) bool { r.HeldBy = "primary"; return true }, "p99>+20%", "new.db"},
+		"no longer over a network": {unchanged, func(r *comparisontest.Record) bool { r.Connections = 0; return true }, "p99>+20%", "3 nodes, set, new.db against old.db: the sides differ in transport"},
 		"not in the criteria":      {unchanged, unchanged, "p90>+20%", "set: p90 is not a metric of this workload"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -100,16 +100,16 @@ func TestThresholdFailsOnUnjudgedResults(t *testing.T) {
 }
 
 func TestAThresholdByKeyNeedsEveryWorkloadOfTheBaseline(t *testing.T) {
-	onlyEtcd := slices.DeleteFunc(comparisontest.Blocks(8, 1, func(r *comparisontest.Made) { r.Workload = "x" }), func(r comparisontest.Made) bool { return r.Store != "etcd" })
-	all := comparisontest.By(t, slices.Concat(comparisontest.Blocks(8, 1), onlyEtcd), "store")
+	onlyEtcd := slices.DeleteFunc(comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Workload = "x" }), func(r comparisontest.Record) bool { return r.Store != "etcd" })
+	all := comparisontest.DifferencesBy(t, slices.Concat(comparisontest.Blocks(8, 1), onlyEtcd), "store")
 	if got, want := unjudged(t, all, "throughput<-10%"), "x@1, set: no complete run of zookeeper measured it"; got != want {
 		t.Errorf("%q, want %q", got, want)
 	}
 }
 
 func TestAThresholdByKeyNoticesASideWhoseRunsAllFailed(t *testing.T) {
-	failed := comparisontest.Blocks(1, 1, func(r *comparisontest.Made) { r.Store, r.State = "redis", record.Failed })
-	all := comparisontest.By(t, slices.Concat(comparisontest.Blocks(8, 1), failed), "store")
+	failed := comparisontest.Blocks(1, 1, func(r *comparisontest.Record) { r.Store, r.State = "redis", record.Failed })
+	all := comparisontest.DifferencesBy(t, slices.Concat(comparisontest.Blocks(8, 1), failed), "store")
 	if got := unjudged(t, all, "throughput<-10%"); !strings.Contains(got, "set: no complete run of redis measured it") {
 		t.Error(got)
 	}

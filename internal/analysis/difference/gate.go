@@ -53,7 +53,7 @@ func (k Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
 		for i := range tests {
 			if t := &tests[i]; t.Covers(d) {
 				t.Of = append(t.Of, d)
-				t.Cells = append(t.Cells, slices.DeleteFunc(slices.Clone(cells), func(c Compared) bool { return !Names(t.Threshold, c) })...)
+				t.Cells = append(t.Cells, slices.DeleteFunc(slices.Clone(cells), func(c Compared) bool { return !Applies(t.Threshold, c) })...)
 			}
 		}
 	}
@@ -83,8 +83,8 @@ func (t ThresholdTest) Prefix(d *Differences) string {
 	return ""
 }
 
-// Difference returns the cell's difference in the threshold's unit.
-func Difference(t comparison.Threshold, c Compared) *stats.Difference {
+// InUnitOf returns the cell's difference in the threshold's unit.
+func InUnitOf(t comparison.Threshold, c Compared) *stats.Difference {
 	if t.Points && c.Absolute != nil {
 		return c.Absolute
 	}
@@ -93,13 +93,13 @@ func Difference(t comparison.Threshold, c Compared) *stats.Difference {
 
 // Locate returns the position of a cell's interval.
 func Locate(t comparison.Threshold, c Compared) judge.Position {
-	d := Difference(t, c)
+	d := InUnitOf(t, c)
 	return t.Limit().Locate(d.Low, d.High, c.Outcome == finding.Differs)
 }
 
 // IsClearLoss reports whether a cell is significantly worse, and its estimate is beyond the threshold.
 func IsClearLoss(t comparison.Threshold, c Compared) bool {
-	d := Difference(t, c)
+	d := InUnitOf(t, c)
 	return c.Outcome == finding.Differs && t.Limit().ClearlyExceededBy(d.Effect, d.Low, d.High)
 }
 

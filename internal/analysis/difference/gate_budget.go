@@ -59,12 +59,12 @@ func (c Compared) ConcludeGated(t comparison.Threshold, level float64) (tested f
 		return c.lookAt(t, &[2][]stats.Value{blocks[0][:n], blocks[1][:n]}, c.cautious(strict, n), lenient)
 	}
 	first, last := min(c.firstLook(), c.Adaptive), len(blocks[0])
-	decisive := decidingLook(first, last, look, func() bool { return t.Limit().ExceededBy(Difference(t, c).Effect) })
+	decisive := decidingLook(first, last, look, func() bool { return t.Limit().ExceededBy(InUnitOf(t, c).Effect) })
 	look(decisive)
 	c.Confidence = stats.Confidence
 	c.Widened = true
 	if last < first {
-		for _, d := range []*stats.Difference{c.Difference, Difference(t, c)} {
+		for _, d := range []*stats.Difference{c.Difference, InUnitOf(t, c)} {
 			withdrawInterval(d, first)
 		}
 	}
@@ -125,7 +125,7 @@ func (c Compared) lookAt(t comparison.Threshold, values *[2][]stats.Value, stric
 			d[0].High = min(d[0].High, max(d[1].High, 0))
 		}
 	}
-	d := Difference(t, c)
+	d := InUnitOf(t, c)
 	position := t.Limit().Locate(d.Low, d.High, d.Low > 0 || d.High < 0)
 	// A fraction has no t-test at the early looks, so no look so far could have shown a regression.
 	// Unless the result has passed, it has too few repeats.

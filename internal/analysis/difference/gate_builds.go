@@ -28,7 +28,7 @@ func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
 func Originals(c *comparison.Comparison) map[int64]int64 {
 	baseline := map[string]*comparison.Run{}
 	for _, r := range c.SelectedRuns {
-		if SideOf(r.ID) == 0 && r.UID != "" {
+		if ArchiveSideOf(r.ID) == 0 && r.UID != "" {
 			baseline[r.UID] = r
 		}
 	}
@@ -36,7 +36,7 @@ func Originals(c *comparison.Comparison) map[int64]int64 {
 	for _, r := range c.SelectedRuns {
 		original := baseline[r.UID]
 		// Imported rows without a time can be equal by chance.
-		if SideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
+		if ArchiveSideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
 			originals[r.ID] = original.ID
 		}
 	}
@@ -48,14 +48,14 @@ func Originals(c *comparison.Comparison) map[int64]int64 {
 func CopiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]bool {
 	workloads := map[string]bool{}
 	for _, r := range c.SelectedRuns {
-		if SideOf(r.ID) == 0 && r.UID != "" {
+		if ArchiveSideOf(r.ID) == 0 && r.UID != "" {
 			workloads[r.Workload] = true
 		}
 	}
 	var shared, own []*comparison.Run
 	for _, r := range c.SelectedRuns {
 		switch {
-		case SideOf(r.ID) == 0:
+		case ArchiveSideOf(r.ID) == 0:
 		case originals[r.ID] != 0:
 			shared = append(shared, r)
 		case workloads[r.Workload]:
@@ -204,8 +204,8 @@ func (p *resultPairs) dropIdleRows() {
 	})
 }
 
-// SideOf returns 0 for runs of the baseline, and 1 for all other runs.
-func SideOf(run int64) int {
+// ArchiveSideOf returns 0 for runs of the baseline, and 1 for all other runs.
+func ArchiveSideOf(run int64) int {
 	if run >= runchoice.BaselineOffset {
 		return 0
 	}

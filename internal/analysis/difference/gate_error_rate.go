@@ -38,7 +38,7 @@ func defaultErrorTest(d *Differences, given []comparison.Threshold) ThresholdTes
 	m, _ := comparison.FindMetric(ErrorRate)
 	for _, c := range tabulate(d.Workload, []comparison.Metric{m}, sides, d.By).Compared() {
 		switch {
-		case slices.ContainsFunc(given, func(t comparison.Threshold) bool { return Names(t, c) && !math.Signbit(t.Share) }):
+		case slices.ContainsFunc(given, func(t comparison.Threshold) bool { return Applies(t, c) && !math.Signbit(t.Share) }):
 		case c.failures(c.Side).Failed > 0:
 			t.Cells = append(t.Cells, c)
 		case t.Shares(c):

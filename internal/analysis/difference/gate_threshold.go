@@ -40,7 +40,7 @@ func ParseThreshold(text string) (comparison.Threshold, error) {
 	}
 	named, known := comparison.FindMetric(m[2])
 	if !known {
-		return fail(comparison.UnknownMetric(m[2]))
+		return fail(comparison.DescribeUnknownMetric(m[2]))
 	}
 	t := comparison.Threshold{Text: strings.TrimSpace(text), Op: m[1], Metric: named.Name, Share: share / 100, Points: m[6] == "pp"}
 	if t.Points && named.Unit != metric.Fraction {
@@ -58,8 +58,8 @@ func ParseThreshold(text string) (comparison.Threshold, error) {
 	return t, nil
 }
 
-// Names reports whether the threshold applies to a cell.
-func Names(t comparison.Threshold, c Compared) bool {
+// Applies reports whether the threshold applies to a cell.
+func Applies(t comparison.Threshold, c Compared) bool {
 	return c.Table.Name == t.Metric && t.Covers(c.Row.Part())
 }
 
@@ -91,9 +91,9 @@ func (c Checked) Hidden() string {
 	return fmt.Sprintf("this many repeats have an 80 %% chance of detecting a true difference of %s", format.Share(c.Detectable))
 }
 
-// Unread describes the results that match the threshold, if its metric was not read. That happens if
+// UnreadResults describes the results that match the threshold, if its metric was not read. That happens if
 // the caller did not pass the threshold in Criteria.
-func Unread(t comparison.Threshold, d *Differences) (gaps []string) {
+func UnreadResults(t comparison.Threshold, d *Differences) (gaps []string) {
 	l := d.Workload
 	if m, _ := comparison.FindMetric(t.Metric); m.Phase || l == nil || slices.ContainsFunc(l.Metrics(), func(m comparison.Metric) bool { return m.Name == t.Metric }) {
 		return gaps

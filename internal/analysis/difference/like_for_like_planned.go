@@ -47,7 +47,7 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 	c := Comparability{Reads: l.Runs[0].Used&comparison.UsesReads != 0}
 	key := Contrast(l)
 	swept := slices.ContainsFunc(l.Keys, configuresStore)
-	if key == "" || l.SetsOfferedLoad(key) || swept && slices.Contains(Varying(l)[BySetup], key) {
+	if key == "" || l.SetsOfferedLoad(key) || swept && slices.Contains(VaryingKeysByKind(l)[BySetup], key) {
 		return c
 	}
 	d := &Differences{Workload: l, By: []string{key}}
@@ -80,14 +80,14 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 // ForeseePremises predicts the warnings of unequal session timeouts and lock storage, which [ForeseeComparability]
 // ignores, for the planned runs of one workload. It also returns the options, by STORE.KEY, that make the timeouts equal.
 func ForeseePremises(planned []PlannedRun) (obstacles []string, options map[string]string) {
-	var timed, locked []comparison.Premised
+	var timed, locked []comparison.PremisedResult
 	for i, r := range plannedWorkload(planned).Runs {
 		p := planned[i].premise(r)
 		if p.Timeout != 0 {
-			timed = append(timed, comparison.Premised{Premise: comparison.Premise{Driver: p.Driver, Timeout: p.Timeout}, Store: r.Store})
+			timed = append(timed, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Timeout: p.Timeout}, Store: r.Store})
 		}
 		if p.Locks != "" {
-			locked = append(locked, comparison.Premised{Premise: comparison.Premise{Driver: p.Driver, Locks: p.Locks}, Store: r.Store})
+			locked = append(locked, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Locks: p.Locks}, Store: r.Store})
 		}
 	}
 	timed = unlessShared(timed)
@@ -128,7 +128,7 @@ func (p PlannedRun) premise(r *comparison.Run) (own comparison.Premise) {
 }
 
 // unlessShared returns the results, or nil if all stores have some premise in common. A sweep differs on purpose.
-func unlessShared(results []comparison.Premised) []comparison.Premised {
+func unlessShared(results []comparison.PremisedResult) []comparison.PremisedResult {
 	for _, reference := range results {
 		lacking := map[string]bool{}
 		for _, r := range results {
@@ -148,7 +148,7 @@ func unlessShared(results []comparison.Premised) []comparison.Premised {
 
 // configuresStore reports whether a key is a setting with which users choose a store's guarantees.
 func configuresStore(key string) bool {
-	return key == ReadMode || strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
+	return key == ReadModeKey || strings.HasPrefix(key, selection.OptionPrefix) || strings.HasPrefix(key, selection.EnvPrefix)
 }
 
 // plannedWorkload returns a workload that has runs and series keys, but no results.
@@ -205,8 +205,8 @@ func fairestChoice(runs []*comparison.Run, sides int) (best []*comparison.Condit
 	return best, outsiders
 }
 
-// ReadMode is the key whose value is the requested read consistency.
-const ReadMode = "reads"
+// ReadModeKey is the key whose value is the requested read consistency.
+const ReadModeKey = "reads"
 
 // Subject returns a side's name as the subject of a sentence. A setting such as "3 nodes"
 // cannot be a subject, so the store's name precedes it.

@@ -25,7 +25,7 @@ func ParseScopedMetric(text string) (ScopedMetric, error) {
 	name := words[len(words)-1]
 	m, known := comparison.FindMetric(name)
 	if !known {
-		return ScopedMetric{}, errors.New(comparison.UnknownMetric(name))
+		return ScopedMetric{}, errors.New(comparison.DescribeUnknownMetric(name))
 	}
 	return ScopedMetric{comparison.Threshold{Metric: m.Name, Op: strings.Join(words[:len(words)-1], "")}}, nil
 }
@@ -43,7 +43,7 @@ func (m ScopedMetric) AppliesTo(l *load.Load, threads int) bool {
 
 // Needs returns the data that [ScopedMetric.ByRun] requires.
 func (m ScopedMetric) Needs() Needs {
-	needs := Sided
+	needs := SideNeeds
 	needs.Metrics = m.Of.Metric
 	return needs
 }

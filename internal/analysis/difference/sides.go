@@ -43,13 +43,13 @@ type Needs struct {
 // ErrSides is the error for sides that cannot be compared.
 var ErrSides = errors.New("no sides to compare")
 
-// Sided selects the data needed to compare sides.
-var Sided = Needs{Latency: true, Costs: true}
+// SideNeeds selects the data needed to compare sides.
+var SideNeeds = Needs{Latency: true, Costs: true}
 
-// SidedBy is like [Sided], for sides that are defined by the given keys. If the sides are
+// SideNeedsBy is like [Sided], for sides that are defined by the given keys. If the sides are
 // defined by fault or by workload, workloads that differ only in their faults are merged.
-func SidedBy(keys ...string) Needs {
-	needs := Sided
+func SideNeedsBy(keys ...string) Needs {
+	needs := SideNeeds
 	needs.Alike = slices.Contains(keys, selection.Fault) || slices.Contains(keys, "workload")
 	return needs
 }
@@ -75,7 +75,7 @@ func Between(c *comparison.Comparison, a, b string, asked []string, side func(ru
 	}
 	pins := versionsToPin(c, side)
 	if len(all) == 0 {
-		reasons := slices.Concat([]string{workloadsOf(c, side)}, warning.Texts(pins), comparison.Messages(comparison.WarnMemoryKills(c.SelectedRuns)))
+		reasons := slices.Concat([]string{workloadsOf(c, side)}, warning.Texts(pins), comparison.CaveatMessages(comparison.WarnMemoryKills(c.SelectedRuns)))
 		return nil, fmt.Errorf("%w: no workload has complete runs of both %q and %q: %s", ErrSides, a, b, strings.Join(reasons, "; "))
 	}
 	c.NoteSkipped(pins...)
@@ -86,7 +86,7 @@ func Between(c *comparison.Comparison, a, b string, asked []string, side func(ru
 // workloadsOf describes the workloads that each side has.
 func workloadsOf(c *comparison.Comparison, side func(run int64) int) string {
 	if len(c.Workloads) == 0 {
-		return c.Nothing()
+		return c.WhyEmpty()
 	}
 	has := make([][]string, 2)
 	for _, l := range c.Workloads {
@@ -134,7 +134,7 @@ func By(c *comparison.Comparison, keys []string, base string) ([]*Differences, e
 		return all, nil
 	}
 	if len(c.Workloads) == 0 {
-		return nil, fmt.Errorf("%w: %s", ErrSides, c.Nothing())
+		return nil, fmt.Errorf("%w: %s", ErrSides, c.WhyEmpty())
 	}
 	kills := format.If(c.MemoryKills() != "", "; "+c.MemoryKills())
 	var names []string
@@ -194,7 +194,7 @@ func namesBy(keys []string, loads ...*comparison.Workload) sideNames {
 	}
 	n, seen := sideNames{keys, map[string]bool{}}, map[string]bool{}
 	for _, g := range selection.GroupBy(runs, keys...) {
-		name := strings.Join(Named(g.Values, false), ",")
+		name := strings.Join(ValueNames(g.Values, false), ",")
 		n.ambiguous[name], seen[name] = seen[name], true
 	}
 	return n
@@ -211,12 +211,12 @@ func (n sideNames) sides(l *comparison.Workload) []*Side {
 }
 
 func (n sideNames) words(values []string) []string {
-	return Named(values, n.ambiguous[strings.Join(Named(values, false), ",")])
+	return ValueNames(values, n.ambiguous[strings.Join(ValueNames(values, false), ",")])
 }
 
-// Named replaces each missing value with the word "none". If `quoted` is set, it quotes
+// ValueNames replaces each missing value with the word "none". If `quoted` is set, it quotes
 // values that could be mistaken for a missing value or for a list of values.
-func Named(values []string, quoted bool) []string {
+func ValueNames(values []string, quoted bool) []string {
 	words := slices.Clone(values)
 	for i, v := range words {
 		switch {

@@ -157,7 +157,7 @@ func firstOfTwoSetups(u comparison.UserOrder, runs []*comparison.Run) *compariso
 // firstValue returns the default of a setting, which is its value in a command that does not set it, or else the value
 // that the earliest experiment lists first. Stores, workloads, faults and amounts have no such value.
 func firstValue(u comparison.UserOrder, runs []*comparison.Run, key string) (value string, found bool) {
-	if key == "store" || SidedBy(key).Alike || runchoice.IsAxis(key) || !runchoice.IsSetting(key) {
+	if key == "store" || SideNeedsBy(key).Alike || runchoice.IsAxis(key) || !runchoice.IsSetting(key) {
 		return "", false
 	}
 	_, name, _ := strings.Cut(key, ".")

@@ -15,9 +15,9 @@ import (
 // this order: store, nodes, other setup keys, parameters, threads. The read mode comes first
 // if stale reads are a primary metric. It returns "" if nothing varies.
 func Contrast(l *comparison.Workload) string {
-	of := Varying(l)
-	if l.AboutFreshness() && slices.Contains(of[BySetup], ReadMode) {
-		return ReadMode
+	of := VaryingKeysByKind(l)
+	if l.AboutFreshness() && slices.Contains(of[BySetup], ReadModeKey) {
+		return ReadModeKey
 	}
 	if all := slices.Concat(of[:]...); len(all) > 0 {
 		return all[0]
@@ -34,8 +34,8 @@ const (
 	byThreads
 )
 
-// Varying returns the keys that vary between the runs, by their kind.
-func Varying(l *comparison.Workload) (of [byThreads + 1][]string) {
+// VaryingKeysByKind returns the keys that vary between the runs, by their kind.
+func VaryingKeysByKind(l *comparison.Workload) (of [byThreads + 1][]string) {
 	runs := comparison.OnePerConfiguration(l.Runs)
 	for _, key := range l.Keys {
 		if !selection.Differs(runs, key) {

@@ -6,25 +6,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
-
-// Repeats groups the indexes of the operation's rows by independent repeat. A repeat is one
-// run, or all runs on one reused cluster.
-func Repeats(o *comparison.Operation) [][]int {
-	var repeats [][]int
-	at := map[int64]int{}
-	for i, r := range o.Rows {
-		if comparison.ReusedCluster(r) {
-			if first, seen := at[r.Cluster]; seen {
-				repeats[first] = append(repeats[first], i)
-				continue
-			}
-			at[r.Cluster] = len(repeats)
-		}
-		repeats = append(repeats, []int{i})
-	}
-	return repeats
-}
 
 func ClustersOf(runs []*comparison.Run) map[int64]bool {
 	clusters := map[int64]bool{}
@@ -47,7 +30,7 @@ func independentValues(a, b Sampled) (values [2][]stats.Value, merged bool) {
 	if merged && min(len(values[0]), len(values[1])) == 1 {
 		// A rank test would find one cluster significant if the other side had enough runs.
 		for i, of := range values {
-			values[i] = []stats.Value{{Value: stats.Summarize(comparison.Numbers(of)).Value}}
+			values[i] = []stats.Value{{Value: stats.Summarize(comparison.NumbersOf(of)).Value}}
 		}
 	}
 	return values, merged
@@ -73,5 +56,5 @@ func (d *Differences) tooFewClusters() []comparison.Caveat {
 	if len(names) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.FewClusters.New(warning.String("baseline", d.Label(0)), warning.String("sides", comparison.JoinFew(names, ", "))), comparison.Everything)
+	return comparison.NewCaveat(warning.FewClusters.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", "))), comparison.Everything)
 }

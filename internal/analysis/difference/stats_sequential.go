@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -162,7 +163,7 @@ func (d *Differences) uncorrectedStopping() []comparison.Caveat {
 	if len(names) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", comparison.JoinFew(names, ", "))), comparison.Everything)
+	return comparison.NewCaveat(warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", "))), comparison.Everything)
 }
 
 // Stopping returns the sequential test from which all primary results come, or nil.

@@ -35,7 +35,7 @@ func (d *Differences) ignorePremises() {
 			}
 		}
 	}
-	d.Caveats = slices.DeleteFunc(slices.Clone(d.Caveats), comparison.IsOfPremise)
+	d.Caveats = slices.DeleteFunc(slices.Clone(d.Caveats), comparison.IsAboutPremise)
 }
 
 // comparesStores reports whether some row has results of different stores.
@@ -142,7 +142,7 @@ func (k Criteria) Needs(keys ...string) Needs {
 	for _, t := range slices.Concat(k.Thresholds, slices.Concat(slices.Collect(maps.Values(k.ByWorkload))...)) {
 		names = append(names, t.Metric)
 	}
-	needs := SidedBy(keys...)
+	needs := SideNeedsBy(keys...)
 	needs.Gated = len(k.Thresholds) > 0
 	needs.Metrics = strings.Join(names, ",")
 	needs.Targets = strings.Join(k.Targets, "\n")

@@ -33,7 +33,7 @@ func cellOf(t *testing.T, all []*difference.Differences, metric string) differen
 // secondary metrics are identical here, which is the hardest case for the correction.
 func TestSixBlocksFindAClearWinner(t *testing.T) {
 	create := map[string][]float64{"etcd": {123, 199, 180, 193, 231, 253}, "zookeeper": {131, 319, 312, 271, 296, 324}}
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for _, r := range comparisontest.Blocks(6, 1) {
 		r.P50, r.P99, r.Cost = time.Millisecond, time.Second, record.Cost{}
 		for _, op := range []string{"create", "set", "delete"} {
@@ -44,7 +44,7 @@ func TestSixBlocksFindAClearWinner(t *testing.T) {
 			records = append(records, r)
 		}
 	}
-	c := cellOf(t, comparisontest.By(t, records, "store"), "throughput")
+	c := cellOf(t, comparisontest.DifferencesBy(t, records, "store"), "throughput")
 	if !c.Primary || c.Verdict != difference.Better || !c.Difference.Paired || math.Abs(c.Confidence-(1-0.05/3)) > 1e-9 {
 		t.Errorf("%+v, %+v", c.Cell, c.Difference)
 	}
@@ -54,7 +54,7 @@ func TestSixBlocksFindAClearWinner(t *testing.T) {
 func TestATailLatencyRegressionIsFound(t *testing.T) {
 	p99 := map[string][]float64{"etcd": {9.2, 10, 10, 13.6, 8.1, 11}, "zookeeper": {13.2, 16, 19.66, 16, 42, 75.8}}
 	for name, experiment := range map[string]int64{"paired": 1, "two experiments": 2} {
-		all := comparisontest.By(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Made) {
+		all := comparisontest.DifferencesBy(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Record) {
 			r.Definition, r.Offered, r.Throughput = definitionHead+"    rate: 500\nanswers: {figures: [p99, max]}\n", record.Offered{Rate: 500}, 499
 			r.P99 = time.Duration(p99[r.Store][r.Repeat] * 1e6)
 			if r.Store == "zookeeper" {
@@ -69,7 +69,7 @@ func TestATailLatencyRegressionIsFound(t *testing.T) {
 
 func TestThroughputAtAFixedRate(t *testing.T) {
 	at := func(achieved float64) []*difference.Differences {
-		return comparisontest.By(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Made) {
+		return comparisontest.DifferencesBy(t, comparisontest.Blocks(6, 1, func(r *comparisontest.Record) {
 			r.Definition, r.Offered, r.Throughput = definitionHead+"    rate: 500\nanswers: {figures: [throughput, p99]}\n", record.Offered{Rate: 500}, 500
 			if r.Store == "zookeeper" {
 				r.Throughput = achieved + float64(r.Repeat)/10
@@ -89,10 +89,10 @@ func TestThroughputAtAFixedRate(t *testing.T) {
 }
 
 // generated returns the runs of a random comparison, with ties, zeros, outliers and missing runs.
-func generated(random *rand.Rand) []comparisontest.Made {
+func generated(random *rand.Rand) []comparisontest.Record {
 	pick := func(of ...float64) float64 { return of[random.IntN(len(of))] }
 	repeats, noise, step := int(pick(2, 4, 6, 6, 8, 16)), pick(0.002, 0.03, 0.2), pick(1e-6, 1e-6, 25)
-	var records []comparisontest.Made
+	var records []comparisontest.Record
 	for side := range 2 + random.IntN(2) {
 		factor, experiment := pick(1, 1, 1.02, 0.9, 1.5), int64(pick(1, 1, 1, 2))
 		value := func() float64 {
@@ -104,7 +104,7 @@ func generated(random *rand.Rand) []comparisontest.Made {
 		}
 		for repeat := range repeats - random.IntN(2) {
 			for _, op := range []string{"set", "delete"} {
-				records = append(records, comparisontest.Made{Run: int64(1 + 100*side + repeat), Store: fmt.Sprint("store", side), Experiment: experiment, Repeat: repeat,
+				records = append(records, comparisontest.Record{Run: int64(1 + 100*side + repeat), Store: fmt.Sprint("store", side), Experiment: experiment, Repeat: repeat,
 					Phase: op, Op: op, Ops: 5000, Throughput: value(), P50: time.Duration(value()), P99: time.Duration(value())})
 			}
 		}

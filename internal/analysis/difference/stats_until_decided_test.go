@@ -23,7 +23,7 @@ var planned = sync.OnceValues(func() (stats.Looks, error) { return stats.PlanLoo
 
 // looked runs the sequential test of a 20-block experiment on two stores. The runs are
 // positioned in the order of the records.
-func looked(t *testing.T, records []comparisontest.Made, margin float64) difference.Decided {
+func looked(t *testing.T, records []comparisontest.Record, margin float64) difference.Decided {
 	t.Helper()
 	m := comparisontest.Measured(t, records)
 	for i := range m.Runs {
@@ -48,14 +48,14 @@ func looked(t *testing.T, records []comparisontest.Made, margin float64) differe
 }
 
 // without removes a store's runs from one repeat.
-func without(records []comparisontest.Made, store string, repeat int) []comparisontest.Made {
-	return slices.DeleteFunc(records, func(r comparisontest.Made) bool { return r.Store == store && r.Repeat == repeat })
+func without(records []comparisontest.Record, store string, repeat int) []comparisontest.Record {
+	return slices.DeleteFunc(records, func(r comparisontest.Record) bool { return r.Store == store && r.Repeat == repeat })
 }
 
 func TestPairsAreDecided(t *testing.T) {
 	const open, different, equal = difference.Undecided, difference.DecidedDifferent, difference.DecidedEqual
 	cases := map[string]struct {
-		records []comparisontest.Made
+		records []comparisontest.Record
 		margin  float64
 		want    difference.Decision
 		at      int // the block count of the analysis; 0 if there was none
@@ -94,8 +94,7 @@ func TestBlocksCountInCompletionOrder(t *testing.T) {
 	before := looked(t, lacking, 0.05)
 	for _, r := range all {
 		if r.Store == "etcd" && r.Repeat == 3 {
-			comparisontest.LastRun++
-			r.Run, r.Throughput = comparisontest.LastRun, 1e6 // this value would change every sum
+			r.Run, r.Throughput = comparisontest.NextRunID(), 1e6 // this value would change every sum
 			lacking = append(lacking, r)
 		}
 	}
@@ -120,8 +119,8 @@ func TestErrorRateHoldsWithMissingBlocks(t *testing.T) {
 	for name, c := range cases {
 		noise, wrong, looks := rand.New(rand.NewPCG(20, 26)), 0, 0
 		for range trials {
-			records := comparisontest.Blocks(20, c.factor, func(r *comparisontest.Made) { r.Throughput *= math.Exp(0.03 * noise.NormFloat64()) })
-			records = slices.DeleteFunc(records, func(comparisontest.Made) bool { return noise.Float64() < 0.05 }) // simulate failed runs
+			records := comparisontest.Blocks(20, c.factor, func(r *comparisontest.Record) { r.Throughput *= math.Exp(0.03 * noise.NormFloat64()) })
+			records = slices.DeleteFunc(records, func(comparisontest.Record) bool { return noise.Float64() < 0.05 }) // simulate failed runs
 			part := looked(t, records, margin).Parts[0]
 			if part.Difference != nil {
 				looks++
@@ -167,7 +166,7 @@ func TestPairsAreDecidedByPrimaryMetric(t *testing.T) {
 		"what was achieved": {head + "    for: 1s\n    rate: 100\nanswers: {figures: [offered, throughput]}\n", "throughput"},
 	}
 	for name, c := range cases {
-		records := comparisontest.Blocks(8, 2, func(r *comparisontest.Made) {
+		records := comparisontest.Blocks(8, 2, func(r *comparisontest.Record) {
 			r.Workload, r.Definition, r.P90, r.P999, r.Max = "w", c.definition, time.Second, time.Second, time.Second
 			r.Offered = record.Offered{Rate: 100}
 		})
@@ -181,7 +180,7 @@ func TestPairsAreDecidedByPrimaryMetric(t *testing.T) {
 func TestAPairIsNotDecidedWithoutData(t *testing.T) {
 	const definition = `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: 10}, values: {size: 10},
   phases: [{name: fill, warmup: true, mix: {create: 1}, fill: true}, {name: set, mix: {set: 99, get: 1}, for: 1s}], answers: {figures: [p99]}}`
-	records := comparisontest.Blocks(8, 1, func(r *comparisontest.Made) { r.Definition = definition })
+	records := comparisontest.Blocks(8, 1, func(r *comparisontest.Record) { r.Definition = definition })
 	for _, r := range records {
 		r.Op, r.Ops = "get", 50 // too few for a p99, on both sides
 		records = append(records, r)
@@ -193,12 +192,12 @@ func TestAPairIsNotDecidedWithoutData(t *testing.T) {
 }
 
 func TestIncomparablePairReportsReason(t *testing.T) {
-	for want, change := range map[string]func(*comparisontest.Made){
-		"":                             func(r *comparisontest.Made) { r.Promised = "sequential" },
-		comparison.UnequalGuarantees:   func(r *comparisontest.Made) { r.Durability = "memory" },
-		comparison.DifferentTransports: func(r *comparisontest.Made) { r.Connections = 1 },
+	for want, change := range map[string]func(*comparisontest.Record){
+		"":                             func(r *comparisontest.Record) { r.Promised = "sequential" },
+		comparison.UnequalGuarantees:   func(r *comparisontest.Record) { r.Durability = "memory" },
+		comparison.DifferentTransports: func(r *comparisontest.Record) { r.Connections = 1 },
 	} {
-		got := looked(t, comparisontest.Blocks(8, 2, func(r *comparisontest.Made) {
+		got := looked(t, comparisontest.Blocks(8, 2, func(r *comparisontest.Record) {
 			if r.Store == "zookeeper" {
 				change(r)
 			}

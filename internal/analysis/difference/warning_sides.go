@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -43,7 +44,7 @@ func (d *Differences) oneSided() []comparison.Caveat {
 	if len(d.Keys) == 0 || len(alone) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.OneSided.New(warning.String("series", comparison.JoinFew(alone, "; "))))
+	return comparison.NewCaveat(warning.OneSided.New(warning.String("series", format.JoinFew(alone, "; "))))
 }
 
 // warnPartlyMissing warns of metrics that are missing from some of a side's runs, and removes rows in
@@ -64,7 +65,7 @@ func (d *Differences) warnPartlyMissing() []comparison.Caveat {
 	if len(of) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.PartialMetric.New(warning.String("metrics", comparison.JoinFew(of, ", "))))
+	return comparison.NewCaveat(warning.PartialMetric.New(warning.String("metrics", format.JoinFew(of, ", "))))
 }
 
 // warnConfounders warns of confounders: keys that differ between the sides, other than those being
@@ -119,7 +120,7 @@ func warnConfounders(sides []*Side, keys, asked []string) []comparison.Caveat {
 
 // listed formats a side's values for a key.
 func listed(values []string, quoted bool) string {
-	return strings.Join(Named(values, quoted), ", ")
+	return strings.Join(ValueNames(values, quoted), ", ")
 }
 
 // warnNotInterleaved warns of sides that were not measured in the same blocks.

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
@@ -33,7 +34,7 @@ func warnUnknownUsage(sides []*Side) []comparison.Caveat {
 		}
 		w := warning.UsageUnknown.New(
 			warning.String("usage", usage),
-			warning.String("sides", comparison.List(slices.Sorted(slices.Values(unknown[why])))),
+			warning.String("sides", finding.List(slices.Sorted(slices.Values(unknown[why])))),
 			warning.String("reason", why),
 		)
 		warnings = append(warnings, comparison.NewCaveat(w)...)

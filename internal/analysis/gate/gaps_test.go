@@ -26,13 +26,13 @@ func TestAGateExcusesOnlyWhatAStoreCannotRun(t *testing.T) {
 		"skipped on another store": {workload: "x", skippedOn: "redis", want: verdict.NotJudged},
 	} {
 		t.Run(name, func(t *testing.T) {
-			both := comparisontest.Blocks(8, 1, func(r *comparisontest.Made) {
+			both := comparisontest.Blocks(8, 1, func(r *comparisontest.Record) {
 				if r.Store != "etcd" && c.omitted != "" {
 					r.Warnings = []string{"omitted"}
 					r.WarningDetails = []record.Warning{{Code: warning.PhaseOmitted.Code, Phase: c.omitted, Text: "omitted"}}
 				}
 			})
-			extra := slices.DeleteFunc(slices.Clone(both), func(r comparisontest.Made) bool { return r.Store != "etcd" })
+			extra := slices.DeleteFunc(slices.Clone(both), func(r comparisontest.Record) bool { return r.Store != "etcd" })
 			for i := range extra {
 				extra[i].Phase = "extra"
 				if c.workload != "" {

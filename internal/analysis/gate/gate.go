@@ -62,7 +62,7 @@ var gateStatuses = map[judge.Status]Status{judge.Regressed: Regressed, judge.Inc
 // not stored.
 func (r Result) Decision() judge.Decision {
 	d := judge.Decision{Status: judge.NotJudged, Implied: r.Threshold.Implied}
-	d.EstimateBeyond = r.Status == Inconclusive && r.Threshold.Limit().ExceededBy(difference.Difference(r.Threshold, r.Compared).Effect)
+	d.EstimateBeyond = r.Status == Inconclusive && r.Threshold.Limit().ExceededBy(difference.InUnitOf(r.Threshold, r.Compared).Effect)
 	for status, name := range gateStatuses {
 		if name == r.Status {
 			d.Status = status
@@ -204,7 +204,7 @@ func (g *Gate) addChecked(t difference.ThresholdTest, checked difference.Checked
 		unjudged = append(unjudged, d.Reason)
 		g.Remedies = append(g.Remedies, d.Remedy)
 	}
-	checked.Unjudged = comparison.JoinFew(unjudged, "; ")
+	checked.Unjudged = format.JoinFew(unjudged, "; ")
 	g.Checked = append(g.Checked, checked)
 	if checked.Unjudged != "" {
 		g.Unjudged = append(g.Unjudged, strings.TrimPrefix(fmt.Sprintf("%s, %s: %s", t.Ref, t.Threshold, checked.Unjudged), ", "))
@@ -229,7 +229,7 @@ func gaps(t difference.ThresholdTest) (gaps []string, expected []judge.Selected)
 					gaps = append(gaps, t.Prefix(d)+gap.Name+": "+gap.Reason)
 				}
 			}
-			for _, gap := range difference.Unread(t.Threshold, d) {
+			for _, gap := range difference.UnreadResults(t.Threshold, d) {
 				gaps = append(gaps, t.Prefix(d)+gap)
 			}
 		}
@@ -277,7 +277,7 @@ func unlike(c difference.Compared) []string {
 
 // add counts a judged result.
 func add(c *difference.Checked, r Result) {
-	d := difference.Difference(c.Threshold, r.Compared)
+	d := difference.InUnitOf(c.Threshold, r.Compared)
 	c.Judged++
 	if r.Verdict == difference.Same && !math.IsNaN(d.Detectable) {
 		c.Detectable = max(c.Detectable, d.Detectable)

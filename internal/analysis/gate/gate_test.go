@@ -45,7 +45,7 @@ func TestAClearLossIsARegression(t *testing.T) {
 		"significant, but within":     {[]float64{3700, 3750, 3650, 3720}, gate.Inconclusive},
 	} {
 		values := map[string][]float64{"etcd": {4000, 4300, 3800, 4100}, "zookeeper": c.candidate}
-		records := comparisontest.Blocks(4, 1, func(r *comparisontest.Made) {
+		records := comparisontest.Blocks(4, 1, func(r *comparisontest.Record) {
 			r.Throughput = values[r.Store][r.Repeat]
 			if r.Store == "zookeeper" {
 				r.Experiment = 2
@@ -75,7 +75,7 @@ func TestGateSuspectsOnlySignificantChangesTowardsTheThreshold(t *testing.T) {
 func TestGateFindsARegressionDespiteOutliers(t *testing.T) {
 	p99 := map[string][]time.Duration{"etcd": {20, 25, 23, 23, 328, 29, 336, 21}, "zookeeper": {107, 199, 427, 179, 199, 106, 453, 166}}
 	for _, repeats := range []int{8, 16} {
-		records := comparisontest.Blocks(repeats, 1, func(r *comparisontest.Made) {
+		records := comparisontest.Blocks(repeats, 1, func(r *comparisontest.Record) {
 			r.P99 = p99[r.Store][r.Repeat%8]*time.Millisecond + time.Duration(r.Repeat)*time.Microsecond
 		})
 		if r := comparisontest.GateOf(t, records, "p99>+100%").Results[0]; r.Status != gate.Regressed {
@@ -99,9 +99,9 @@ func TestGateControlsFalseAlarmsOverAllWorkloads(t *testing.T) {
 	const gates = 60
 	noise, alarms := rand.New(rand.NewPCG(1, 2)), 0
 	for range gates {
-		var records []comparisontest.Made
+		var records []comparisontest.Record
 		for _, name := range strings.Split("abcdefghijkl", "") {
-			records = append(records, comparisontest.Blocks(8, 1, func(r *comparisontest.Made) {
+			records = append(records, comparisontest.Blocks(8, 1, func(r *comparisontest.Record) {
 				r.Workload = name
 				r.Throughput *= math.Exp(0.2 * noise.NormFloat64())
 			})...)

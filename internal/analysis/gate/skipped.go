@@ -86,7 +86,7 @@ func JudgeSkipped(selected []*comparison.Run, judged []*comparison.Row, threshol
 	var newest *newestResults
 	var exclusions []string
 	for _, run := range selected {
-		if !run.Skipped() || difference.SideOf(run.ID) == 0 {
+		if !run.Skipped() || difference.ArchiveSideOf(run.ID) == 0 {
 			continue
 		}
 		w := run.StoredWarnings[0]
@@ -191,7 +191,7 @@ func indexNewest(selected []*comparison.Run, rows []comparison.Row, judged []*co
 	}
 	for i := range rows {
 		r := &rows[i]
-		if difference.SideOf(r.ID) == 0 {
+		if difference.ArchiveSideOf(r.ID) == 0 {
 			continue
 		}
 		setup := n.setupOf(r.Run)
@@ -211,7 +211,7 @@ func indexNewest(selected []*comparison.Run, rows []comparison.Row, judged []*co
 	}
 	for _, r := range judged {
 		p := n.bySetup[n.setupOf(r.Run)][place(r)]
-		if p != nil && difference.SideOf(r.ID) > 0 {
+		if p != nil && difference.ArchiveSideOf(r.ID) > 0 {
 			p.judged[r.VersionAndLabels()] = true
 		}
 	}

@@ -166,7 +166,7 @@ func describeDifferences(r *comparison.Run, baseline []*comparison.Run) string {
 		if r.Store != closest.Store && runchoice.Follows(key, "store") && (key == "store" || slices.Contains(values, "")) {
 			continue
 		}
-		values = difference.Named(values, false)
+		values = difference.ValueNames(values, false)
 		differences = append(differences, fmt.Sprintf("%s (%s against %s)", key, values[0], values[1]))
 	}
 	return strings.Join(differences, ", ")

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // acceptanceSource is a Source that stores acceptances.
@@ -58,7 +59,7 @@ func (h *History) placeAcceptances() {
 		if a.Metric == "" {
 			what = "retired"
 		}
-		h.Notes = append(h.Notes, fmt.Sprintf("acceptance %s of %s %s %s: %s", id, h.Date(a.CreatedAt), what, comparison.JoinFew(subjects, "; "), a.Reason))
+		h.Notes = append(h.Notes, fmt.Sprintf("acceptance %s of %s %s %s: %s", id, h.Date(a.CreatedAt), what, format.JoinFew(subjects, "; "), a.Reason))
 	}
 }
 

@@ -217,7 +217,7 @@ func TestAStepDuringADriftKeepsItsCause(t *testing.T) {
 		slowNights(45, 90, upgraded)(night, r)
 	}}.History(t)
 	if !slices.ContainsFunc(h.Changes, func(c *history.Change) bool {
-		return comparisontest.Digest(c) == "night 45 p99×1 store-version: regression"
+		return comparisontest.DescribeChange(c) == "night 45 p99×1 store-version: regression"
 	}) {
 		t.Error(h.Headline)
 	}
@@ -236,7 +236,9 @@ func TestAStepDuringANoisyDriftKeepsItsCause(t *testing.T) {
 					upgraded(r)
 				}
 			}}.History(t)
-			if slices.ContainsFunc(h.Changes, func(c *history.Change) bool { return strings.Contains(comparisontest.Digest(c), "store-version") }) {
+			if slices.ContainsFunc(h.Changes, func(c *history.Change) bool {
+				return strings.Contains(comparisontest.DescribeChange(c), "store-version")
+			}) {
 				found++
 			}
 		}

@@ -87,10 +87,10 @@ func newHistoryGate(h *History, k difference.Criteria, m *comparison.Measured) *
 		}
 	}
 	for _, experiment := range slices.Sorted(maps.Keys(outdated)) {
-		g.absences = append(g.absences, fmt.Sprintf("the selected results of %s end before %s", comparison.JoinFew(outdated[experiment], "; "), experiment))
+		g.absences = append(g.absences, fmt.Sprintf("the selected results of %s end before %s", format.JoinFew(outdated[experiment], "; "), experiment))
 	}
 	for why, names := range ungated {
-		g.notes = append(g.notes, "not gated, because "+why+": "+comparison.JoinFew(names, "; "))
+		g.notes = append(g.notes, "not gated, because "+why+": "+format.JoinFew(names, "; "))
 	}
 	return g
 }
@@ -249,7 +249,7 @@ func (g *historyGate) verdict(newest *comparison.Comparison, corrupt []compariso
 		}
 	}
 	for _, reason := range reasons {
-		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", reason, comparison.JoinFew(unjudged[reason], "; ")))
+		v.Obstacles = append(v.Obstacles, fmt.Sprintf("not judged: %s: %s", reason, format.JoinFew(unjudged[reason], "; ")))
 	}
 	for _, absence := range g.absences {
 		d := judge.Judge(judge.Evidence{Missing: absence})
@@ -299,7 +299,7 @@ func (g *historyGate) attempts(newest *comparison.Comparison, corrupt []comparis
 		}
 	}
 	for _, r := range corrupt {
-		if r.Id >= oldest-1 {
+		if r.ID >= oldest-1 {
 			a.Missing++
 		}
 	}

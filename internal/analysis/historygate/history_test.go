@@ -100,7 +100,7 @@ func TestHistoryFindsPlantedChanges(t *testing.T) {
 			h := comparisontest.Nightly{Nights: 24, Repeats: 3, Series: 18, Plant: c.plant}.History(t)
 			var got []string
 			for _, change := range h.Changes {
-				got = append(got, comparisontest.Digest(change))
+				got = append(got, comparisontest.DescribeChange(change))
 				e := change.Effects[0]
 				if size := max(e.After/e.Before, e.Before/e.After); math.Abs(size-1.6) > 0.05 || *e.Low >= *e.Effect || *e.High <= *e.Effect {
 					t.Errorf("size %v: %s", size, e.Text)
@@ -192,7 +192,7 @@ func TestHistorySeparatesVersionsMeasuredSideBySide(t *testing.T) {
 				r.StoreVersion = c.candidate(night)
 				comparisontest.SlowTail(r, 3)
 			}}.History(t)
-			if len(h.Series) != 2 || len(h.Changes) != 1 || comparisontest.Digest(h.Changes[0]) != "night 14 p99×1 store-version: regression" || h.Changes[0].Events[0].To != "3.5.16" {
+			if len(h.Series) != 2 || len(h.Changes) != 1 || comparisontest.DescribeChange(h.Changes[0]) != "night 14 p99×1 store-version: regression" || h.Changes[0].Events[0].To != "3.5.16" {
 				t.Errorf("%d series: %s", len(h.Series), h.Headline)
 			}
 		})
@@ -206,7 +206,7 @@ func TestHistoryOfImportedRunsHasOnePointPerSession(t *testing.T) {
 	}
 	slices.Reverse(m.Runs)
 	h := comparisontest.HistoryOf(t, m, difference.Criteria{})
-	if len(h.Series) != 1 || h.Series[0].Results != 20 || len(h.Changes) != 1 || comparisontest.Digest(h.Changes[0]) != "night 10 p99×1 store-version: regression" {
+	if len(h.Series) != 1 || h.Series[0].Results != 20 || len(h.Changes) != 1 || comparisontest.DescribeChange(h.Changes[0]) != "night 10 p99×1 store-version: regression" {
 		t.Errorf("%+v", h)
 	}
 }
@@ -339,7 +339,7 @@ func TestHistoryOfALongSeries(t *testing.T) {
 	}}.History(t)
 	var got []string
 	for _, c := range h.Changes {
-		got = append(got, comparisontest.Digest(c))
+		got = append(got, comparisontest.DescribeChange(c))
 	}
 	if want := []string{"night 3333 p99×1 store-version: regression", "night 1000 p99×1: regression", "night 1008 p99×1: improvement"}; !slices.Equal(got, want) {
 		t.Errorf("%q, want %q", got, want)
@@ -414,8 +414,8 @@ func TestPlacementByRoleKeepsSeriesAndGate(t *testing.T) {
 			if events := h.Series[0].Events; len(events) != 1 || events[0].Key != "client-placement" {
 				t.Errorf("events: %+v", events)
 			}
-			if slowFrom == upgrade && comparisontest.Digest(h.Changes[0]) != "night 14 p99×1 client-placement: regression" {
-				t.Error(comparisontest.Digest(h.Changes[0]))
+			if slowFrom == upgrade && comparisontest.DescribeChange(h.Changes[0]) != "night 14 p99×1 client-placement: regression" {
+				t.Error(comparisontest.DescribeChange(h.Changes[0]))
 			}
 		})
 	}

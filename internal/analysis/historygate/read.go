@@ -62,9 +62,9 @@ func OfMeasured(k difference.Criteria, m comparison.Measured, selected string) (
 	}
 	h := markedHistory(k, c, m.OverTime)
 	if len(c.SelectedRuns) > 0 {
-		h.Notes = append(h.Notes, comparison.Messages(c.SelectedRuns[0].Servers.Caveats())...)
+		h.Notes = append(h.Notes, comparison.CaveatMessages(c.SelectedRuns[0].Servers.Caveats())...)
 	}
-	h.Notes = append(h.Notes, comparison.Messages(m.CorruptCaveats())...)
+	h.Notes = append(h.Notes, comparison.CaveatMessages(m.CorruptCaveats())...)
 	if len(k.Thresholds) == 0 && !k.Nightly {
 		h.Notes = append(h.upgradeNotes(h.Series), h.Notes...)
 		return h, nil

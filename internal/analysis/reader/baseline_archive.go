@@ -21,14 +21,14 @@ import (
 
 // AgainstArchive applies an expression to two archives, and compares the runs selected in `from`
 // with the runs selected in `baseline`. It also compares the metrics named in the criteria.
-func AgainstArchive(k difference.Criteria, ctx context.Context, baseline, from comparison.Archived, e *selection.Expression) ([]*difference.Differences, *comparison.Comparison, error) {
+func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from comparison.Archived, e *selection.Expression) ([]*difference.Differences, *comparison.Comparison, error) {
 	var both [2]comparison.Measured
 	var missing []selection.Missing
 	for i, archive := range []comparison.Archived{baseline, from} {
 		ids, lacking, err := Find(ctx, archive, cmp.Or(archive.Selection, e))
 		if err == nil {
 			both[i].Latency = true
-			err = read(&both[i], ctx, archive.Source, k.Needs(), ids) // unwrap: Archived does not implement Lenient
+			err = read(ctx, &both[i], archive.Source, k.Needs(), ids) // unwrap: Archived does not implement Lenient
 		}
 		for n := range both[i].Corrupt {
 			both[i].Corrupt[n].Archive = archive.Name
@@ -54,7 +54,7 @@ func AgainstArchive(k difference.Criteria, ctx context.Context, baseline, from c
 	if err != nil {
 		return nil, nil, err
 	}
-	err = restoreNones(&of, ctx, comparison.PlanSources{from.Source, baseline.Source})
+	err = restoreNones(ctx, &of, comparison.PlanSources{from.Source, baseline.Source})
 	if err != nil {
 		return nil, nil, err
 	}
@@ -63,9 +63,9 @@ func AgainstArchive(k difference.Criteria, ctx context.Context, baseline, from c
 	of.Requested.Pooled = of.Gated
 	if e.OfOperations() {
 		keep := []func(*comparison.Row) bool{rowsOf(cmp.Or(baseline.Selection, e)), rowsOf(cmp.Or(from.Selection, e))}
-		of.Keep = func(r *comparison.Row) bool { return keep[difference.SideOf(r.RunID)](r) }
+		of.Keep = func(r *comparison.Row) bool { return keep[difference.ArchiveSideOf(r.RunID)](r) }
 	}
-	c, err := compare(&of, difference.Sided)
+	c, err := compare(&of, difference.SideNeeds)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -73,12 +73,12 @@ func AgainstArchive(k difference.Criteria, ctx context.Context, baseline, from c
 	if of.Gated {
 		c = forGateAgainst(c)
 	}
-	all, err := difference.Between(c, baseline.Name, from.Name, builds(c), difference.SideOf)
+	all, err := difference.Between(c, baseline.Name, from.Name, builds(c), difference.ArchiveSideOf)
 	return all, c, err
 }
 
 // restoreNones does for the runs of two archives what each archive does for its own: see package importnone.
-func restoreNones(m *comparison.Measured, ctx context.Context, from comparison.PlanSources) error {
+func restoreNones(ctx context.Context, m *comparison.Measured, from comparison.PlanSources) error {
 	var runs []imported.NoneRun
 	imports := map[int64]imported.NoneImport{} // by experiment
 	for i := range m.Runs {
@@ -103,7 +103,7 @@ func restoreNones(m *comparison.Measured, ctx context.Context, from comparison.P
 }
 
 // keepStoredValues undoes the restoring of "none" for the keys of selections, which go by the stored values.
-func keepStoredValues(m *comparison.Measured, ctx context.Context, from comparison.Source, keys []string) error {
+func keepStoredValues(ctx context.Context, m *comparison.Measured, from comparison.Source, keys []string) error {
 	for _, key := range keys {
 		isSetting := strings.HasPrefix(key, selection.ParamPrefix) || strings.HasPrefix(key, selection.LabelPrefix)
 		hasNone := func(r record.Run) bool { return r.Origin != nil && imported.IsNone(imported.NoneValue(&r, key)) }
@@ -125,10 +125,10 @@ func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
 	originals := difference.Originals(c)
 	copied := difference.CopiedRuns(c, originals)
 	c = difference.ForGate(c, nil, func(run int64) int {
-		if copied[run] && difference.SideOf(run) > 0 {
+		if copied[run] && difference.ArchiveSideOf(run) > 0 {
 			return 2 // so that it adds no repeats to a newer result
 		}
-		return difference.SideOf(run)
+		return difference.ArchiveSideOf(run)
 	})
 	for _, l := range slices.Concat(c.Workloads, c.Unreconciled) {
 		l.Source = nil // a summary cannot name the experiments of two archives
@@ -146,7 +146,7 @@ func builds(c *comparison.Comparison) []string {
 	var both [2][]*comparison.Run
 	for _, l := range c.Workloads {
 		for _, r := range l.Runs {
-			both[difference.SideOf(r.ID)] = append(both[difference.SideOf(r.ID)], r)
+			both[difference.ArchiveSideOf(r.ID)] = append(both[difference.ArchiveSideOf(r.ID)], r)
 		}
 	}
 	return slices.DeleteFunc(selection.KeysOf(slices.Concat(both[:]...)), func(key string) bool {

@@ -12,15 +12,15 @@ type Keyed interface {
 	Values(ctx context.Context, keys []string, take func(run int64, values []string)) error
 }
 
-// Known supplies an archive's keys and values for completion. It ignores read errors, and
+// Completions supplies an archive's keys and values for completion. It ignores read errors, and
 // returns nothing if the From field is nil.
-type Known struct {
+type Completions struct {
 	Context context.Context
 	From    Keyed
 }
 
 // Given returns the keys of parameters, options, variables and labels.
-func (k Known) Given() []string {
+func (k Completions) Given() []string {
 	if k.From == nil {
 		return nil
 	}
@@ -29,7 +29,7 @@ func (k Known) Given() []string {
 }
 
 // Values returns the distinct values of a key, sorted.
-func (k Known) Values(key string) []string {
+func (k Completions) Values(key string) []string {
 	if k.From == nil {
 		return nil
 	}

@@ -13,7 +13,7 @@ import (
 
 // History reads the selected runs and returns their history, with a verdict if the criteria have
 // thresholds. It also returns the selection terms that no run matches.
-func History(k difference.Criteria, ctx context.Context, from comparison.Source, e *selection.Expression) (*historygate.History, []selection.Missing, error) {
+func History(ctx context.Context, k difference.Criteria, from comparison.Source, e *selection.Expression) (*historygate.History, []selection.Missing, error) {
 	ids, missing, err := Find(ctx, from, e)
 	if err != nil {
 		return nil, nil, err
@@ -24,7 +24,7 @@ func History(k difference.Criteria, ctx context.Context, from comparison.Source,
 	}
 	needs := k.Needs()
 	needs.Gated = needs.Gated || k.Nightly
-	if err := read(&m, ctx, from, needs, ids); err != nil {
+	if err := read(ctx, &m, from, needs, ids); err != nil {
 		return nil, nil, err
 	}
 	if err := m.CheckDeclared(ctx, from); err != nil {

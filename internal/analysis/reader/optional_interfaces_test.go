@@ -7,11 +7,11 @@ import (
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (
-	_ ColumnSource       = (*archive.Archive)(nil)
-	_ DesignSource       = (*archive.Archive)(nil)
-	_ GroupDetailed      = (*archive.Archive)(nil)
-	_ Lenient            = (*archive.Archive)(nil)
-	_ storeoption.Source = (*archive.Archive)(nil)
-	_ recentSource       = (*archive.Archive)(nil)
-	_ renamingSource     = (*archive.Archive)(nil)
+	_ columnSource        = (*archive.Archive)(nil)
+	_ designSource        = (*archive.Archive)(nil)
+	_ groupQuantileSource = (*archive.Archive)(nil)
+	_ lenientSource       = (*archive.Archive)(nil)
+	_ storeoption.Source  = (*archive.Archive)(nil)
+	_ recentSource        = (*archive.Archive)(nil)
+	_ renamingSource      = (*archive.Archive)(nil)
 )

@@ -17,21 +17,21 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// DesignSource is a Source that knows which experiments could stop early, were extended or reused
+// designSource is a Source that knows which experiments could stop early, were extended or reused
 // their clusters. Without it, every run counts as an independent repeat of a fixed number.
-type DesignSource interface {
+type designSource interface {
 	Designs(ctx context.Context, experiments ...int64) ([]record.Design, error)
 }
 
 // readDesigns learns the design of the selected runs' experiments, and the options that their plans imply.
 // It also reads their other runs, because a failed run replaces a cluster, and a sequential test needs
 // all its blocks.
-func readDesigns(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64, workloads []record.Workload) error {
+func readDesigns(ctx context.Context, m *comparison.Measured, from comparison.Source, ids []int64, workloads []record.Workload) error {
 	err := m.ReadImpliedOptions(ctx, from)
 	if err != nil {
 		return err
 	}
-	source, ok := from.(DesignSource)
+	source, ok := from.(designSource)
 	if !ok {
 		return nil
 	}

@@ -23,8 +23,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Lenient is a Source that skips corrupt runs instead of failing.
-type Lenient interface {
+// lenientSource is a Source that skips corrupt runs instead of failing.
+type lenientSource interface {
 	LeftOut() []int64 // the runs skipped so far
 }
 
@@ -118,7 +118,7 @@ func Select(ctx context.Context, from comparison.Source, e *selection.Expression
 	if err != nil {
 		return nil, err
 	}
-	c, err := Again(ctx, from, ids, e, needs)
+	c, err := Runs(ctx, from, ids, e, needs)
 	if err != nil {
 		return nil, err
 	}
@@ -126,9 +126,9 @@ func Select(ctx context.Context, from comparison.Source, e *selection.Expression
 	return c, nil
 }
 
-// Again compares the runs with these ids, or all runs if ids is empty. The expression is used
+// Runs compares the runs with these ids, or all runs if ids is empty. The expression is used
 // only to filter their operations.
-func Again(ctx context.Context, from comparison.Source, ids []int64, e *selection.Expression, needs difference.Needs) (*comparison.Comparison, error) {
+func Runs(ctx context.Context, from comparison.Source, ids []int64, e *selection.Expression, needs difference.Needs) (*comparison.Comparison, error) {
 	of := comparison.Measured{Latency: needs.Latency, Lost: slices.Contains(e.Keys(), selection.Lost), Alike: needs.Alike}
 	of.Requested = runchoice.Request{Listed: needs.Listed, Pooled: needs.Listed || needs.Gated, SinceUpgrade: needs.SinceUpgrade}
 	of.Requested.Add(e)
@@ -141,13 +141,13 @@ func Again(ctx context.Context, from comparison.Source, ids []int64, e *selectio
 		selected := of.Keep
 		of.Keep = func(r *comparison.Row) bool { return !r.IsInvalid() && (selected == nil || selected(r)) }
 	}
-	if err := read(&of, ctx, from, needs, ids); err != nil {
+	if err := read(ctx, &of, from, needs, ids); err != nil {
 		return nil, err
 	}
 	if err := of.CheckDeclared(ctx, from); err != nil {
 		return nil, err
 	}
-	of.Whatever = needs.Alone && len(of.Runs) == 1
+	of.Incomplete = needs.Alone && len(of.Runs) == 1
 	c, err := compare(&of, needs)
 	if err != nil {
 		return nil, err
@@ -156,7 +156,7 @@ func Again(ctx context.Context, from comparison.Source, ids []int64, e *selectio
 	for _, l := range c.Workloads {
 		l.NoScaling = needs.NoScaling
 	}
-	return c, surveyWith(c, ctx, from, e)
+	return c, surveyWith(ctx, c, from, e)
 }
 
 // rowsOf returns a filter for the rows that an expression selects.
@@ -172,7 +172,7 @@ func rowsOf(e *selection.Expression) func(*comparison.Row) bool {
 }
 
 // read reads the runs with these ids, or all runs if ids is empty.
-func read(m *comparison.Measured, ctx context.Context, from comparison.Source, needs difference.Needs, ids []int64) error {
+func read(ctx context.Context, m *comparison.Measured, from comparison.Source, needs difference.Needs, ids []int64) error {
 	if err := request(m, needs); err != nil {
 		return err
 	}
@@ -183,7 +183,7 @@ func read(m *comparison.Measured, ctx context.Context, from comparison.Source, n
 		}
 		return err
 	})
-	group.Go(func() error { return readSummaries(m, reading, from, ids) })
+	group.Go(func() error { return readSummaries(reading, m, from, ids) })
 	group.Go(func() error { return historygate.ReadInvocations(reading, m, from) })
 	if err := group.Wait(); err != nil {
 		return err
@@ -191,10 +191,10 @@ func read(m *comparison.Measured, ctx context.Context, from comparison.Source, n
 	if len(m.Runs) == 0 {
 		return &NoRuns{}
 	}
-	if err := complete(m, ctx, from, needs, ids); err != nil {
+	if err := complete(ctx, m, from, needs, ids); err != nil {
 		return err
 	}
-	if l, ok := from.(Lenient); ok {
+	if l, ok := from.(lenientSource); ok {
 		m.DropCorrupt(l.LeftOut(), ids)
 	}
 	if needs.Gated {
@@ -230,17 +230,17 @@ func Experiment(ctx context.Context, from comparison.Source, id int64, needs dif
 	if err := of.ReadVerified(ctx, from, ids); err != nil {
 		return nil, err
 	}
-	if err := readSummaries(&of, ctx, from, ids); err != nil {
+	if err := readSummaries(ctx, &of, from, ids); err != nil {
 		return nil, err
 	}
-	if err := complete(&of, ctx, from, needs, ids); err != nil {
+	if err := complete(ctx, &of, from, needs, ids); err != nil {
 		return nil, err
 	}
 	return compare(&of, needs)
 }
 
 // readSummaries reads the summaries and failures of the runs with these ids, or of all runs.
-func readSummaries(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64) (err error) {
+func readSummaries(ctx context.Context, m *comparison.Measured, from comparison.Source, ids []int64) (err error) {
 	if m.Summaries, err = inputsOf(m.Metrics, m.Latency).summaries(ctx, from, ids); err != nil {
 		return err
 	}
@@ -252,7 +252,7 @@ func readSummaries(m *comparison.Measured, ctx context.Context, from comparison.
 
 // complete reads the data that many runs share: environments and workload definitions. It then
 // reads any further data that the workloads' primary metrics need.
-func complete(m *comparison.Measured, ctx context.Context, from comparison.Source, needs difference.Needs, ids []int64) error {
+func complete(ctx context.Context, m *comparison.Measured, from comparison.Source, needs difference.Needs, ids []int64) error {
 	m.ShownAs = new(storename.SidesFrom(ctx))
 	environments, err := from.Environments(ctx)
 	if err != nil {
@@ -266,7 +266,7 @@ func complete(m *comparison.Measured, ctx context.Context, from comparison.Sourc
 	if err != nil {
 		return err
 	}
-	err = readRenamings(m, ctx, from, ids)
+	err = readRenamings(ctx, m, from, ids)
 	if err != nil {
 		return err
 	}
@@ -278,7 +278,7 @@ func complete(m *comparison.Measured, ctx context.Context, from comparison.Sourc
 	if err != nil {
 		return err
 	}
-	if err := readDesigns(m, ctx, from, ids, workloads); err != nil {
+	if err := readDesigns(ctx, m, from, ids, workloads); err != nil {
 		return err
 	}
 	if err := difference.ReadRequired(m, ctx, from, needs, ids); err != nil {
@@ -382,7 +382,7 @@ type renamingSource interface {
 	Renamings(ctx context.Context, ids ...int64) (map[int64]map[[2]string][2]string, error)
 }
 
-func readRenamings(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64) error {
+func readRenamings(ctx context.Context, m *comparison.Measured, from comparison.Source, ids []int64) error {
 	source, ok := from.(renamingSource)
 	if !ok || !slices.ContainsFunc(m.Runs, func(r record.Run) bool { return r.Origin != nil }) {
 		return nil

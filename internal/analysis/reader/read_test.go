@@ -36,9 +36,9 @@ func selectFrom(t *testing.T, s *comparisontest.Source, text string, needs diffe
 }
 
 func TestSelectionFiltersRunsAndOperations(t *testing.T) {
-	set, get, other := comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "get", 2), comparisontest.Of("b", 3, 1, "set", 3)
+	set, get, other := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "get", 2), comparisontest.NewRecord("b", 3, 1, "set", 3)
 	get.Run = set.Run
-	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Made{set, get, other})}
+	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{set, get, other})}
 	cases := map[string]struct {
 		runs int
 		ops  []string
@@ -60,15 +60,15 @@ func TestSelectionFiltersRunsAndOperations(t *testing.T) {
 			t.Errorf("%q: %d runs with %v, want %+v", text, c.Selected, names(c.Workloads[0].Parts), want)
 		}
 	}
-	lost := comparisontest.Of("a", 3, 1, "set", 5)
+	lost := comparisontest.NewRecord("a", 3, 1, "set", 5)
 	lost.LostNodes = 1
-	s.Measured = comparisontest.Measured(t, []comparisontest.Made{set, lost})
+	s.Measured = comparisontest.Measured(t, []comparisontest.Record{set, lost})
 	for text, compared := range map[string]int{"": 1, "store:a": 1, "store:a lost:1": 1, "lost:0 OR lost:1": 2, "-lost:1": 1} {
 		if c, err := selectFrom(t, s, text, difference.Needs{}); err != nil || c.Compared != compared {
 			t.Errorf("%q: %+v, %v", text, c, err)
 		}
 	}
-	s.Measured = comparisontest.Measured(t, []comparisontest.Made{set, get, other})
+	s.Measured = comparisontest.Measured(t, []comparisontest.Record{set, get, other})
 	var none *reader.NoRuns
 	if _, err := selectFrom(t, s, "store:c", difference.Needs{}); !errors.As(err, &none) || none.Of != 2 || none.Selection != "store:c" {
 		t.Errorf("%v", err)
@@ -83,9 +83,9 @@ func TestSelectionFiltersRunsAndOperations(t *testing.T) {
 // Reading latency also reads the offered rate, regardless of the primary metrics, because
 // the offered rate shows whether latency is measured from the intended start.
 func TestReadsOfferedRateWithLatency(t *testing.T) {
-	r := comparisontest.Of("a", 1, 1, "set", 1)
+	r := comparisontest.NewRecord("a", 1, 1, "set", 1)
 	r.Phase, r.Offered = "load", record.Offered{Rate: 50}
-	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Made{r})}
+	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{r})}
 	for _, latency := range []bool{false, true} {
 		c, err := selectFrom(t, s, "", difference.Needs{Latency: latency})
 		if err != nil {
@@ -98,9 +98,9 @@ func TestReadsOfferedRateWithLatency(t *testing.T) {
 }
 
 func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
-	failed, again, complete, redone := comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 2), comparisontest.Of("a", 1, 1, "set", 3), comparisontest.Of("a", 1, 1, "set", 4)
+	failed, again, complete, redone := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 2), comparisontest.NewRecord("a", 1, 1, "set", 3), comparisontest.NewRecord("a", 1, 1, "set", 4)
 	failed.State, redone.State = record.Failed, record.Interrupted
-	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Made{failed, again, complete, redone})}
+	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{failed, again, complete, redone})}
 	for i, position := range []int{0, 0, 1, 1} {
 		s.Measured.Runs[i].Position = position
 	}
@@ -114,7 +114,7 @@ func TestUsesLastAttemptOfResumedRuns(t *testing.T) {
 }
 
 func TestResumeKeepsAttemptsKilledForMemory(t *testing.T) {
-	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Made{comparisontest.Of("a", 1, 1, "set", 1), comparisontest.Of("a", 1, 1, "set", 2), comparisontest.Of("a", 1, 1, "set", 3)})}
+	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 2), comparisontest.NewRecord("a", 1, 1, "set", 3)})}
 	for i := range s.Measured.Runs {
 		run := &s.Measured.Runs[i]
 		run.Position = 0
@@ -133,8 +133,8 @@ func TestResumeKeepsAttemptsKilledForMemory(t *testing.T) {
 }
 
 func TestUnitsOfParametersFollowFromTheirUse(t *testing.T) {
-	r := comparisontest.Of("a", 1, 1, "set", 1)
-	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Made{r})}
+	r := comparisontest.NewRecord("a", 1, 1, "set", 1)
+	s := &comparisontest.Source{Measured: comparisontest.Measured(t, []comparisontest.Record{r})}
 	s.Definitions = []record.Workload{{Name: "w", Version: 1, SHA256: "w", Source: `
 name: w
 version: 1

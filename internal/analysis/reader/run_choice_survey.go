@@ -17,7 +17,7 @@ type HistorySource interface {
 }
 
 // surveyWith surveys the workloads with the histories of a source, if it has them. `e` filters the operations, or is nil.
-func surveyWith(c *comparison.Comparison, ctx context.Context, from comparison.Source, e *selection.Expression) (err error) {
+func surveyWith(ctx context.Context, c *comparison.Comparison, from comparison.Source, e *selection.Expression) (err error) {
 	source, hasHistories := from.(HistorySource)
 	for _, l := range c.Workloads {
 		if l.Experiments == nil || !hasHistories || l.Experiments.Input.Requested.Pooled {

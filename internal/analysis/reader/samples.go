@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/stats"
 )
 
-// GroupDetailed is a [sizing.Detailed] that has the latency distributions of client groups.
-type GroupDetailed interface {
+// groupQuantileSource is a [sizing.Detailed] that has the latency distributions of client groups.
+type groupQuantileSource interface {
 	GroupQuantiles(ctx context.Context, percentiles []float64, take func(record.Summary, []int64) error, ids ...int64) error
 }
 
@@ -25,18 +25,18 @@ type Wanted struct {
 	PerSecond bool // the operations in each second of every run
 }
 
-// Covered is the minimum overlap of a phase and a column, as a fraction of the shorter of
+// MinOverlap is the minimum overlap of a phase and a column, as a fraction of the shorter of
 // the two. A rate computed from a smaller overlap would be unreliable.
-const Covered = 0.2
+const MinOverlap = 0.2
 
-// Within returns the start and length of a phase's overlap with a range of columns. The length
+// Overlap returns the start and length of a phase's overlap with a range of columns. The length
 // is 0 if the overlap is below Covered.
-func Within(c *comparison.Course, phase record.Phase, first, columns int) (from time.Duration, seconds float64) {
+func Overlap(c *comparison.Course, phase record.Phase, first, columns int) (from time.Duration, seconds float64) {
 	width := c.Width * time.Duration(columns)
 	begin := c.Width * time.Duration(first)
 	from = max(begin, phase.Started)
 	to := min(begin+width, phase.Ended)
-	if from >= to || float64(to-from) < Covered*float64(min(width, phase.Ended-phase.Started)) {
+	if from >= to || float64(to-from) < MinOverlap*float64(min(width, phase.Ended-phase.Started)) {
 		return from, 0
 	}
 	return from, (to - from).Seconds()
@@ -71,29 +71,29 @@ var tail = func() []float64 {
 }()
 
 // Details reads the requested per-run data of the compared runs into l.Details.
-func Details(l *comparison.Workload, ctx context.Context, from sizing.Detailed, of Wanted) error {
+func Details(ctx context.Context, l *comparison.Workload, from sizing.Detailed, of Wanted) error {
 	var err error
 	if of.Quantiles {
-		if l.Details.Quantiles, err = quantiles(l, ctx, from); err != nil {
+		if l.Details.Quantiles, err = quantiles(ctx, l, from); err != nil {
 			return err
 		}
 	}
 	if of.Threads {
-		if l.Details.Threads, err = threads(l, ctx, from); err != nil {
+		if l.Details.Threads, err = threads(ctx, l, from); err != nil {
 			return err
 		}
 	}
 	if of.PerSecond {
-		l.Details.PerSecond, err = perSecond(l, ctx, from)
+		l.Details.PerSecond, err = perSecond(ctx, l, from)
 		if err != nil {
 			return err
 		}
 	}
 	switch {
 	case of.Seconds:
-		l.Details.Courses, err = seconds(l, ctx, from)
+		l.Details.Courses, err = seconds(ctx, l, from)
 	case of.Moments:
-		l.Details.Courses, err = timelines(l, ctx, from)
+		l.Details.Courses, err = timelines(ctx, l, from)
 	}
 	return err
 }
@@ -113,11 +113,11 @@ func rowsBy(l *comparison.Workload) map[part]*comparison.Row {
 	return rows
 }
 
-func quantiles(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Row][]int64, error) {
+func quantiles(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]int64, error) {
 	rows := rowsBy(l)
 	read := map[*comparison.Row][]int64{}
 	quantiles := from.Quantiles
-	if split, ok := from.(GroupDetailed); ok && l.Grouped() {
+	if split, ok := from.(groupQuantileSource); ok && l.Grouped() {
 		quantiles = split.GroupQuantiles
 	}
 	err := quantiles(ctx, Percentiles, func(s record.Summary, at []int64) error {
@@ -125,12 +125,12 @@ func quantiles(l *comparison.Workload, ctx context.Context, from sizing.Detailed
 			read[row] = slices.Clone(at)
 		}
 		return nil
-	}, l.Ids()...)
+	}, l.RunIDs()...)
 	return read, err
 }
 
-func threads(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Row][]comparison.ThreadTotal, error) {
-	phases, err := phasesBy(l, ctx, from)
+func threads(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Row][]comparison.ThreadTotal, error) {
+	phases, err := phasesBy(ctx, l, from)
 	if err != nil {
 		return nil, err
 	}
@@ -160,8 +160,8 @@ func threads(l *comparison.Workload, ctx context.Context, from sizing.Detailed) 
 	return read, nil
 }
 
-func phasesBy(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[int64][]record.Phase, error) {
-	all, err := from.Phases(ctx, l.Ids()...)
+func phasesBy(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[int64][]record.Phase, error) {
+	all, err := from.Phases(ctx, l.RunIDs()...)
 	if err != nil {
 		return nil, err
 	}

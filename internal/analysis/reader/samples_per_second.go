@@ -13,8 +13,8 @@ import (
 )
 
 // perSecond counts the operations in each second of the phases that have a slowest second.
-func perSecond(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[int64]map[string][]metric.Second, error) {
-	phases, err := phasesBy(l, ctx, from)
+func perSecond(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[int64]map[string][]metric.Second, error) {
+	phases, err := phasesBy(ctx, l, from)
 	if err != nil {
 		return nil, err
 	}

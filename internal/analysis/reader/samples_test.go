@@ -55,7 +55,7 @@ func detailed() (*comparisontest.Detailed, []comparisontest.Record) {
 
 func detail(t *testing.T, d *comparisontest.Detailed, l *conclusion.Workload, of reader.Wanted) comparison.Details {
 	t.Helper()
-	if err := reader.Details(l.Workload, t.Context(), d, of); err != nil {
+	if err := reader.Details(t.Context(), l.Workload, d, of); err != nil {
 		t.Fatal(err)
 	}
 	return l.Details

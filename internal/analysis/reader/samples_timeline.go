@@ -21,7 +21,7 @@ const (
 
 // seconds returns the timeline of the first compared run. For warm-up phases, the timeline
 // includes only the operations that are compared.
-func seconds(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+func seconds(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
 	run := l.Runs[0]
 	series := l.Series[l.Rows[0].GroupIndex]
 	phases, err := from.Phases(ctx, run.ID)
@@ -92,8 +92,8 @@ func widthOf(l *comparison.Workload, run *comparison.Run, end time.Duration) tim
 
 // timelines returns the timelines of all series over a common time range that covers their
 // measured phases. Time counts from each run's first measured phase, because warm-ups vary in length.
-func timelines(l *comparison.Workload, ctx context.Context, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
-	phases, err := phasesBy(l, ctx, from)
+func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series]*comparison.Course, error) {
+	phases, err := phasesBy(ctx, l, from)
 	if err != nil {
 		return nil, err
 	}

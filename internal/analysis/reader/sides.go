@@ -13,7 +13,7 @@ import (
 
 // Versus compares the runs of two selections. It also compares the metrics named in the
 // criteria.
-func Versus(k difference.Criteria, ctx context.Context, from comparison.Source, a, b *selection.Expression) ([]*difference.Differences, *comparison.Comparison, error) {
+func Versus(ctx context.Context, k difference.Criteria, from comparison.Source, a, b *selection.Expression) ([]*difference.Differences, *comparison.Comparison, error) {
 	ids, missing, err := findSides(ctx, from, a, b)
 	if errors.Is(err, difference.ErrSides) { // `machine:1` against `machine:1001` asks for local against remote runs
 		overlap := err
@@ -36,7 +36,7 @@ func Versus(k difference.Criteria, ctx context.Context, from comparison.Source, 
 	}
 	asked := slices.Concat(a.Keys(), b.Keys())
 	asked = slices.DeleteFunc(asked, func(key string) bool { return key == comparison.StoredPhaseKey })
-	of := comparison.Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: difference.SidedBy(asked...).Alike}
+	of := comparison.Measured{Latency: true, Lost: slices.Contains(asked, selection.Lost), Alike: difference.SideNeedsBy(asked...).Alike}
 	of.Gated = k.Needs().Gated
 	of.Requested.Pooled = of.Gated
 	of.TwoSelections = true
@@ -46,17 +46,17 @@ func Versus(k difference.Criteria, ctx context.Context, from comparison.Source, 
 	if a.OfOperations() || b.OfOperations() {
 		of.Keep = func(r *comparison.Row) bool { return keep[side(r.RunID)](r) }
 	}
-	if err := read(&of, ctx, from, k.Needs(), both); err != nil {
+	if err := read(ctx, &of, from, k.Needs(), both); err != nil {
 		return nil, nil, err
 	}
-	if err := keepStoredValues(&of, ctx, from, asked); err != nil {
+	if err := keepStoredValues(ctx, &of, from, asked); err != nil {
 		return nil, nil, err
 	}
-	c, err := compare(&of, difference.Sided)
+	c, err := compare(&of, difference.SideNeeds)
 	if err != nil {
 		return nil, nil, err
 	}
-	err = surveyWith(c, ctx, from, nil)
+	err = surveyWith(ctx, c, from, nil)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -111,7 +111,7 @@ func (s *simulation) compare(conditions ...func(record.Run) bool) *conclusion.Co
 	if err != nil {
 		s.t.Fatal(err)
 	}
-	c, err := conclusion.OfRead(reader.Again(s.t.Context(), s, ids, all, difference.Needs{Latency: true}))
+	c, err := conclusion.OfRead(reader.Runs(s.t.Context(), s, ids, all, difference.Needs{Latency: true}))
 	if err != nil {
 		s.t.Fatal(err)
 	}

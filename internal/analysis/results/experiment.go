@@ -157,7 +157,7 @@ func (r *Result) readAttempts(ctx context.Context, from *archive.Archive, needs 
 	for i, run := range r.runs {
 		ids[i] = run.ID
 	}
-	return conclusion.OfRead(reader.Again(ctx, from, ids, own, needs))
+	return conclusion.OfRead(reader.Runs(ctx, from, ids, own, needs))
 }
 
 func (r *Result) readLatest(ctx context.Context, from *archive.Archive) (*conclusion.Comparison, error) {

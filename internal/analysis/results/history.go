@@ -42,7 +42,7 @@ func HistoryOf(ctx context.Context, from *archive.Archive, e *selection.Expressi
 		}
 		source.overTime = tables
 	}
-	h, missing, err := reader.History(k, ctx, source, e)
+	h, missing, err := reader.History(ctx, k, source, e)
 	if err != nil {
 		return nil, err
 	}

@@ -29,7 +29,7 @@ func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 	if err != nil {
 		return nil, err
 	}
-	c, err := reader.Again(ctx, &withoutSearches{Archive: a.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
+	c, err := reader.Runs(ctx, &withoutSearches{Archive: a.Archive, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true})
 	if err != nil {
 		return nil, err
 	}
@@ -38,5 +38,5 @@ func (a withHistories) History(ctx context.Context, ids []int64, e *selection.Ex
 
 // ForChart is like [reader.Again], and pools the same runs as [Of].
 func ForChart(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
-	return conclusion.OfRead(reader.Again(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
+	return conclusion.OfRead(reader.Runs(ctx, withHistories{&withoutSearches{Archive: from}}, ids, e, needs))
 }

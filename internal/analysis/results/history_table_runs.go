@@ -177,7 +177,7 @@ func (r *Result) addHistory(ctx context.Context, from *archive.Archive, ids []in
 	searches, err := from.CapacitySearches(ctx)
 	if err == nil && (e == nil || slices.ContainsFunc(searches, func(id int64) bool { return selected[id] > 0 })) {
 		e = newResultReader(from, e).selection
-		c, err = conclusion.OfRead(reader.Again(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
+		c, err = conclusion.OfRead(reader.Runs(ctx, &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}, ids, e, difference.Needs{Latency: true}))
 	}
 	if err != nil {
 		return err

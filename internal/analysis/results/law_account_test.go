@@ -191,7 +191,7 @@ var jobGates = map[string]jobGate{
 	}),
 	"two selections": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
 		k := bothThresholds(t)
-		all, c, err := reader.Versus(k, t.Context(), archiveJobs(t, jobs, asStores), parseSelection(t, "store:alpha "+selected), parseSelection(t, "store:beta "+selected))
+		all, c, err := reader.Versus(t.Context(), k, archiveJobs(t, jobs, asStores), parseSelection(t, "store:alpha "+selected), parseSelection(t, "store:beta "+selected))
 		return verdictOnSides(k, all, c, err)
 	},
 	"two archives": func(t *testing.T, jobs []job, selected string) *verdict.Verdict {
@@ -201,7 +201,7 @@ var jobGates = map[string]jobGate{
 		}
 		old := archiveJobs(t, released, func(_ *comparisontest.Record, side int) bool { return side == 0 })
 		k := bothThresholds(t)
-		all, c, err := reader.AgainstArchive(k, t.Context(), comparison.Archived{Source: old, Name: "old"},
+		all, c, err := reader.AgainstArchive(t.Context(), k, comparison.Archived{Source: old, Name: "old"},
 			comparison.Archived{Source: archiveJobs(t, jobs, onlyCandidate), Name: "new"}, parseSelection(t, selected))
 		return verdictOnSides(k, all, c, err)
 	},
@@ -351,7 +351,7 @@ func TestLawAHistoryAccountsForItsNewestExperiment(t *testing.T) {
 			a := archiveJobs(t, append(slices.Repeat([]job{usual}, nights), last), func(run *comparisontest.Record, side int) bool {
 				return side == 1 || addsSeries && run.Experiment > nights && last.Sides[1] != last.Sides[0]
 			})
-			h, _, err := reader.History(bothThresholds(t), t.Context(), a, parseSelection(t, text))
+			h, _, err := reader.History(t.Context(), bothThresholds(t), a, parseSelection(t, text))
 			check(t, err)
 			return h.Verdict
 		}

@@ -110,7 +110,7 @@ func (c contest) compare(t *testing.T) *conclusion.Comparison {
 	if c.Secondary {
 		from = a
 	}
-	compared, err := conclusion.OfRead(reader.Again(t.Context(), from, ids, everything(t), difference.Needs{Latency: true}))
+	compared, err := conclusion.OfRead(reader.Runs(t.Context(), from, ids, everything(t), difference.Needs{Latency: true}))
 	check(t, err)
 	compared.Summarize(nil, nil)
 	return compared

@@ -112,7 +112,7 @@ func (s scenario) read(t *testing.T, a *lawArchive, needs difference.Needs) *con
 		a.add(3, i, i, "candidate", tr)
 	}
 	s.shuffle(a)
-	c, err := conclusion.OfRead(reader.Again(t.Context(), a, ids, everything(t), needs))
+	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, everything(t), needs))
 	check(t, err)
 	return c
 }
@@ -166,7 +166,7 @@ func (s scenario) judgeNights(t *testing.T, nights [][]trial) *verdict.Verdict {
 		}
 	}
 	s.shuffle(a)
-	h, _, err := reader.History(s.criteria(t), t.Context(), a, everything(t))
+	h, _, err := reader.History(t.Context(), s.criteria(t), a, everything(t))
 	check(t, err)
 	return h.Verdict
 }

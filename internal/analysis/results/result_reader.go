@@ -91,7 +91,7 @@ func (r *resultReader) read(ctx context.Context, o *occasion) (all []*overtime.R
 		return r.readSizing(ctx, o, ids, environments)
 	}
 	source := &attemptsSource{resultReader: r}
-	c, err := conclusion.OfRead(reader.Again(ctx, source, ids, r.selection, difference.Needs{Latency: true, NoScaling: true}))
+	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, r.selection, difference.Needs{Latency: true, NoScaling: true}))
 	if _, corrupt := errors.AsType[*reader.NoRuns](err); corrupt {
 		c = conclusion.Empty()
 	} else if err != nil {

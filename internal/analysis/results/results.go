@@ -278,9 +278,9 @@ func (q Query) compare(ctx context.Context, from, baseline *withoutSearches) (al
 	switch {
 	case q.Baseline != nil:
 		old := comparison.Archived{Source: baseline, Name: baseline.Path(), Selection: q.BaselineSelection}
-		all, c, err = reader.AgainstArchive(q.Criteria, ctx, old, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
+		all, c, err = reader.AgainstArchive(ctx, q.Criteria, old, comparison.Archived{Source: from, Name: from.Path()}, q.Selection)
 	case q.Other != nil:
-		all, c, err = reader.Versus(q.Criteria, ctx, withHistories{from}, q.Selection, q.Other)
+		all, c, err = reader.Versus(ctx, q.Criteria, withHistories{from}, q.Selection, q.Other)
 	default:
 		return q.split(ctx, withHistories{from})
 	}
@@ -298,7 +298,7 @@ func (q Query) split(ctx context.Context, from comparison.Source) (all []*differ
 	}
 	needs.SinceUpgrade = len(q.Criteria.Thresholds) == 0
 	if q.IDs != nil {
-		c, err = reader.Again(ctx, from, q.IDs, q.Selection, needs)
+		c, err = reader.Runs(ctx, from, q.IDs, q.Selection, needs)
 	} else {
 		c, err = reader.Select(ctx, from, q.Selection, needs)
 	}

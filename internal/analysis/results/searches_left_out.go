@@ -121,7 +121,7 @@ func (r *Result) compareOutsideSearches(ctx context.Context, from *archive.Archi
 // nevertheless, their workloads get the verdicts of the searches.
 func ForHistory(ctx context.Context, from *archive.Archive, ids []int64, e *selection.Expression, needs difference.Needs) (*conclusion.Comparison, error) {
 	source := &withoutSearches{Archive: from, hide: !namesRuns(e.Keys())}
-	c, err := conclusion.OfRead(reader.Again(ctx, source, ids, e, needs))
+	c, err := conclusion.OfRead(reader.Runs(ctx, source, ids, e, needs))
 	if err != nil {
 		return c, err
 	}
@@ -180,7 +180,7 @@ func (h *History) AddSearches(ctx context.Context, from *archive.Archive, e *sel
 	if !h.omitsSearches {
 		return nil
 	}
-	searches, _, err := reader.History(k, ctx, &withoutSearches{Archive: from, hide: true, invert: true}, e)
+	searches, _, err := reader.History(ctx, k, &withoutSearches{Archive: from, hide: true, invert: true}, e)
 	if err != nil {
 		return err
 	}

@@ -34,7 +34,7 @@ func sizedComparison(t *testing.T, stores []modelledStore, target string) *concl
 	for _, r := range a.accounts {
 		ids = append(ids, r.ID)
 	}
-	c, err := conclusion.OfRead(reader.Again(t.Context(), a, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
+	c, err := conclusion.OfRead(reader.Runs(t.Context(), a, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
 	check(t, err)
 	c.Verdict = v
 	check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return v, nil }))

@@ -137,7 +137,7 @@ func judgePlanned(t *testing.T, from targetcheck.Source, runs []record.Account, 
 	c := conclusion.Empty()
 	var err error
 	if len(ids) > 0 {
-		c, err = conclusion.OfRead(reader.Again(t.Context(), from, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
+		c, err = conclusion.OfRead(reader.Runs(t.Context(), from, ids, everything(t), difference.Needs{Latency: true, Lost: true}))
 	}
 	check(t, err)
 	check(t, sizing.Judge(t.Context(), c.Comparison, from, s, targets))

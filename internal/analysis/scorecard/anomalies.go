@@ -46,10 +46,10 @@ func (b *scoring) addAnomalies(l *scoredLoad) {
 // ownReadMode returns the read mode of a workload that measures the freshness of a single mode, or
 // "". Such a mode is a condition of the workload's rows, and does not describe a column.
 func ownReadMode(l *comparison.Workload) string {
-	if !l.AboutFreshness() || selection.Varies(l.SelectedRuns, difference.ReadMode) {
+	if !l.AboutFreshness() || selection.Varies(l.SelectedRuns, difference.ReadModeKey) {
 		return ""
 	}
-	return l.Runs[0].Value(difference.ReadMode)
+	return l.Runs[0].Value(difference.ReadModeKey)
 }
 
 // worstRun returns the text that follows the median of an anomaly if that median is zero, but the

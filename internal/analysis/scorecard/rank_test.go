@@ -21,7 +21,7 @@ func TestAStarNeedsAWinOverEveryRival(t *testing.T) {
 	runs.Add("w", "b", 900)
 	runs.Add("w", "c", 0, func(r *comparisontest.Record) { r.Throughput = []float64{400, 1500, 500, 1400, 600, 1100}[r.Repeat] })
 	runs.Add("w", "d", 100)
-	cells, row := comparisontest.ScoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, set")
+	cells, row := comparisontest.DescribeRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, set")
 	if want := "inconclusive | number | inconclusive | number"; cells != want {
 		t.Errorf("got %q, want %q", cells, want)
 	}
@@ -50,7 +50,7 @@ func TestFalseStarsAreRare(t *testing.T) {
 		}
 		c := comparisontest.Compare(t, runs)
 		c.Summarize(nil, nil)
-		cells, _ := comparisontest.ScoredRow(t, c.Scorecard(), "Throughput, set")
+		cells, _ := comparisontest.DescribeRow(t, c.Scorecard(), "Throughput, set")
 		if strings.Contains(cells, "best") {
 			stars++
 		}
@@ -77,7 +77,7 @@ func TestTheTotalOfAMixedLoadIsRankedAsInTheSummary(t *testing.T) {
 			runs = append(runs, r)
 		}
 	}
-	cells, row := comparisontest.ScoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, mixed")
+	cells, row := comparisontest.DescribeRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, mixed")
 	if headline := row.Summary.Headline; cells != "best | number" || !strings.Contains(headline, "a is 1.10×") {
 		t.Errorf("got %q below %q", cells, headline)
 	}
@@ -90,7 +90,7 @@ func TestAStoreThatLostWritesGetsNoStar(t *testing.T) {
 	last := &runs[len(runs)-1]
 	last.State, last.Verified = record.Failed, record.Violated
 	card := comparisontest.Compare(t, runs).Scorecard()
-	if cells, _ := comparisontest.ScoredRow(t, card, "Throughput, set"); cells != "number | invalid" || len(card.Caveats) != 1 {
+	if cells, _ := comparisontest.DescribeRow(t, card, "Throughput, set"); cells != "number | invalid" || len(card.Caveats) != 1 {
 		t.Errorf("got %q with the caveats %v", cells, card.Caveats)
 	}
 }
@@ -128,8 +128,8 @@ func TestScorecardOfAttempts(t *testing.T) {
 			if want := []scorecard.Column{{Name: "a", Store: "a", Version: "1.0"}, {Name: "b", Store: "b", Version: "1.0"}}; !slices.Equal(card.Columns, want) {
 				t.Fatalf("columns: %+v", card.Columns)
 			}
-			result, _ := comparisontest.ScoredRow(t, card, "Throughput, set")
-			checked, _ := comparisontest.ScoredRow(t, card, "Verification")
+			result, _ := comparisontest.DescribeRow(t, card, "Throughput, set")
+			checked, _ := comparisontest.DescribeRow(t, card, "Verification")
 			if result != "number | "+c.result || checked != "passed in 12 of 12 runs | "+c.checked {
 				t.Errorf("got %q and %q", result, checked)
 			}
@@ -148,7 +148,7 @@ func TestAnUndeployedAttemptJoinsAColumnOfSeveralVersions(t *testing.T) {
 	}
 	last := &runs[len(runs)-1]
 	last.State, last.StoreVersion, last.Verified = record.Failed, "", ""
-	if cells, _ := comparisontest.ScoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Verification"); cells != "passed in 12 of 12 runs | passed in 11 of 12 runs" {
+	if cells, _ := comparisontest.DescribeRow(t, comparisontest.Compare(t, runs).Scorecard(), "Verification"); cells != "passed in 12 of 12 runs | passed in 11 of 12 runs" {
 		t.Errorf("got %q", cells)
 	}
 }
@@ -164,7 +164,7 @@ func TestAnInvalidValueOfPairedRunsGetsNoStar(t *testing.T) {
 		runs := comparisontest.WithFirstWorkload("a", "b")
 		runs.Add("w", "a", 100, disturb)
 		runs.Add("w", "b", 900, disturb)
-		_, row := comparisontest.ScoredRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, set")
+		_, row := comparisontest.DescribeRow(t, comparisontest.Compare(t, runs).Scorecard(), "Throughput, set")
 		if row.Cells[1].Invalid != invalid || row.Cells[1].Best == invalid {
 			t.Errorf("a background load of %v: got %+v", load, row.Cells[1])
 		}

@@ -49,7 +49,7 @@ func (l *scoredLoad) kind() scoreKind {
 		return scoreRecipe
 	case group == metric.Throughput:
 		return scoreThroughput
-	case group == metric.Latency && !slices.ContainsFunc(parts, func(p comparison.Part) bool { return !comparison.Watched(p.Op) }):
+	case group == metric.Latency && !slices.ContainsFunc(parts, func(p comparison.Part) bool { return !comparison.IsWatchDelivery(p.Op) }):
 		return scoreWatch
 	case group == metric.Latency && l.Answers.Has(workload.FigureOffered):
 		return scoreLatency
@@ -111,7 +111,7 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 	case scoreRecipe:
 		parts = slices.DeleteFunc(parts, func(p comparison.Part) bool { return scoreRecipes[p.Op] == "" })
 	case scoreThroughput:
-		parts = scoreTotals(slices.DeleteFunc(comparison.CountedParts(parts), func(p comparison.Part) bool { return comparison.Watched(p.Op) }))
+		parts = scoreTotals(slices.DeleteFunc(comparison.CountedParts(parts), func(p comparison.Part) bool { return comparison.IsWatchDelivery(p.Op) }))
 	default:
 		if m.Phase {
 			parts = slices.DeleteFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return !l.CoversPart(m)(p) })
@@ -145,7 +145,7 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 func (b *scoring) addGroups(l *scoredLoad, primary map[comparison.Part]workload.Figure) {
 	ops := map[comparison.Part]int64{}
 	for _, r := range l.Rows {
-		if !comparison.Watched(r.Op) {
+		if !comparison.IsWatchDelivery(r.Op) {
 			ops[r.Part()] += r.Ops + r.Errors
 		}
 	}
@@ -219,7 +219,7 @@ func scoreTitle(label string) string {
 func scoreRows(s *comparison.Series, m comparison.Metric, part comparison.Part) []*comparison.Row {
 	switch {
 	case m.Fault:
-		return comparison.OfFault(s.Rows, part)
+		return comparison.FaultRowsOf(s.Rows, part)
 	case m.Phase:
 		return s.InPhase(part.Phase)
 	case part.Op == "":
@@ -311,7 +311,7 @@ func (b *scoring) missing(l *scoredLoad, column int) Cell {
 // verification fails if an acknowledged write is lost.
 func (b *scoring) addDataLoss(l *scoredLoad) {
 	if slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
-		return comparison.UsageOf(p.Op) != comparison.UsesWrites || comparison.Watched(p.Op)
+		return comparison.UsageOf(p.Op) != comparison.UsesWrites || comparison.IsWatchDelivery(p.Op)
 	}) {
 		return
 	}

@@ -130,7 +130,7 @@ func newScoring(c *comparison.Comparison, summaries map[*comparison.Workload]*su
 // newLoad finds a workload's series at the setting that is shown.
 func (b *scoring) newLoad(l *comparison.Workload, summary *summary.Summary) *scoredLoad {
 	chosen := &scoredLoad{
-		Workload: l, summarized: summary, series: make([]*comparison.Series, len(b.card.Columns)), caveats: comparison.BySeries(l.Caveats),
+		Workload: l, summarized: summary, series: make([]*comparison.Series, len(b.card.Columns)), caveats: comparison.IndexCaveats(l.Caveats),
 		setting:  b.columns.chooseSetting(b.convertRuns(comparison.OnePerConfiguration(l.Runs)), l.Keys),
 		attempts: b.columns.split(b.convertRuns(l.SelectedRuns)),
 	}
@@ -218,7 +218,7 @@ func (b *scoring) invalidates(l *scoredLoad, s *comparison.Series, m comparison.
 // voidsPaired reports whether interference voids a series' absolute values, although its ratios hold.
 func voidsPaired(code string, s *comparison.Series, part comparison.Part) bool {
 	hasCode := func(w record.Warning) bool { return w.Code == code }
-	return comparison.Interference(code) &&
+	return comparison.IsInterference(code) &&
 		slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return slices.ContainsFunc(r.ArchivedVoiding(part), hasCode) })
 }
 

@@ -59,7 +59,7 @@ func TestScorecardCells(t *testing.T) {
 				}
 			}
 			card := comparisontest.Compare(t, runs).Scorecard()
-			got, _ := comparisontest.ScoredRow(t, card, c.row)
+			got, _ := comparisontest.DescribeRow(t, card, c.row)
 			if got != c.want {
 				t.Errorf("got %q, want %q", got, c.want)
 			}
@@ -104,7 +104,7 @@ func TestScorecardAgreesWithTheRanking(t *testing.T) {
 		}
 		c := comparisontest.Compare(t, runs)
 		card := c.Scorecard()
-		_, row := comparisontest.ScoredRow(t, card, "Throughput, set")
+		_, row := comparisontest.DescribeRow(t, card, "Throughput, set")
 		for _, e := range row.Summary.Setups[1].Entries {
 			cell := row.Cells[slices.IndexFunc(card.Columns, func(c scorecard.Column) bool { return c.Name == e.Side })]
 			if first := e.Rank == 1; cell.Best != first || cell.Tied != (first && e.Tied) || cell.Estimate != e.Estimate {
@@ -130,7 +130,7 @@ func TestScorecardNotSupported(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, want := range map[string]string{"Throughput, transaction": "number | not supported", "Transactions": "supported | not in this setup"} {
-		if got, _ := comparisontest.ScoredRow(t, c.Scorecard(), name); got != want {
+		if got, _ := comparisontest.DescribeRow(t, c.Scorecard(), name); got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)
 		}
 	}
@@ -149,7 +149,7 @@ func TestScorecardShowsTheMiddleSharedSetting(t *testing.T) {
 		}
 	}
 	card := comparisontest.Compare(t, runs).Scorecard()
-	_, row := comparisontest.ScoredRow(t, card, "Throughput, set")
+	_, row := comparisontest.DescribeRow(t, card, "Throughput, set")
 	got := fmt.Sprintf("%v; %s; %s; %.0f %.0f", card.Swept, card.Conditions, row.Conditions, row.Cells[0].Estimate.Value, row.Cells[1].Estimate.Value)
 	if want := "true; 3 nodes, 10 threads; size=64; 10 10"; got != want {
 		t.Errorf("got %q, want %q", got, want)
@@ -195,7 +195,7 @@ func TestFailedWorkloadIsShown(t *testing.T) {
 	}
 	runs.Add("broken", "a", 100, func(r *comparisontest.Record) { r.State = record.Failed })
 	c := comparisontest.Compare(t, runs)
-	if cells, _ := comparisontest.ScoredRow(t, c.Scorecard(), "Workload broken@1"); cells != "all runs failed | not measured" {
+	if cells, _ := comparisontest.DescribeRow(t, c.Scorecard(), "Workload broken@1"); cells != "all runs failed | not measured" {
 		t.Errorf("cells: %s", cells)
 	}
 }

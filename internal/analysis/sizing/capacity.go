@@ -184,7 +184,7 @@ func JudgeCapacities(ctx context.Context, c *comparison.Comparison, from targetc
 		return err
 	}
 	byPosition := map[int]*targetcheck.Run{}
-	for _, load := range selection.GroupBy(c.SelectedRuns, comparison.WorkloadHash) {
+	for _, load := range selection.GroupBy(c.SelectedRuns, comparison.WorkloadHashKey) {
 		runs, err := targetcheck.ReadRuns(ctx, from, load.Rows, c.Definitions[load.Values[0]])
 		if err == nil {
 			err = targetcheck.ReadServers(ctx, from, runs, given)

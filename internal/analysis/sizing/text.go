@@ -114,7 +114,7 @@ func (s *Sizing) Describe() {
 		s.Guarantees, s.unlike = describeSizedGuarantees(runs)
 		s.Conditions = []string{describeSizedLoad(runs, nil), s.Guarantees}
 		s.briefLoad = describeSizedLoad(runs, defaultParams(s.definitions[runs[0].WorkloadSHA256]))
-		s.Machines = comparison.SummarizeRemote(runs)
+		s.Machines = comparison.DescribeRemoteMachines(runs)
 		varying := slices.DeleteFunc(slices.Clone(targetcheck.LatencyKeys), func(key string) bool { return !selection.Varies(runs, key) })
 		s.Emulated = targetcheck.SharedEmulation(runs[0], varying)
 	}
@@ -293,7 +293,7 @@ func describeSizedGuarantees(runs []*comparison.Run) (sentence string, unlike bo
 		}
 	}
 	if reason != "" {
-		return "This is not like for like, because of " + reason + ": " + strings.Join(comparison.Guarantees(compared), "; ") + ".", true
+		return "This is not like for like, because of " + reason + ": " + strings.Join(comparison.DescribeGuarantees(compared), "; ") + ".", true
 	}
 	return finding.StateGuarantees([]string{cmp.Or(compared[0].Promise, declared(compared[0]).Conditions().Promises[0])}), false
 }

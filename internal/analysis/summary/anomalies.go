@@ -55,7 +55,7 @@ func (s *Summary) anomalyCases(l *comparison.Workload) (cases []anomalyCase) {
 				who := shortName(series)
 				if bySide {
 					if at, sided := d.Index.Places[r.Run]; sided {
-						who = comparison.JoinNames(d.Label(int(at.Side)), who)
+						who = format.JoinNames(d.Label(int(at.Side)), who)
 					}
 				}
 				i := slices.IndexFunc(cases[first:], func(c anomalyCase) bool { return c.name == who })
@@ -81,7 +81,7 @@ func anomalyValues(m metric.Metric, rows []*comparison.Row) finding.AnomalyCase 
 
 // anomaly returns the finding about a metric whose worst run counts.
 func (s *Summary) anomaly(l *comparison.Workload, m metric.Metric) finding.Anomaly {
-	a, compared := finding.Anomaly{Metric: m}, comparison.FromRegistry(m)
+	a, compared := finding.Anomaly{Metric: m}, comparison.MetricFromRegistry(m)
 	if m.Recorded && !slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.PhaseValues != nil }) {
 		return a
 	}

@@ -29,7 +29,7 @@ func (g *setupGrid) generatorLeads(main finding.Setup) (all []finding.Pair) {
 // generatorExplains applies [hardware.GeneratorExplains] to each operation of a lead, and returns the lowest factor.
 func (g *setupGrid) generatorExplains(lead finding.Pair, operations []finding.Operation) (lowest float64, explains bool) {
 	usage := func(store, phase string) hardware.Usage {
-		return comparison.CpuUsageOf(comparison.Totals(g.main.series[slices.Index(g.stores, store)].InPhase(phase)))
+		return comparison.CPUUsageOf(comparison.Totals(g.main.series[slices.Index(g.stores, store)].InPhase(phase)))
 	}
 	lowest = math.Inf(1)
 	for _, op := range operations {

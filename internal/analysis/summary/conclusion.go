@@ -39,7 +39,7 @@ func (s *Summary) conclude(l *comparison.Workload) {
 		s.notePairing(l)
 	} else {
 		found.Claim = s.unranked(l)
-		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseWords))
+		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseKey))
 	}
 	if l.Lead.Figure == "" {
 		_, found.Impact = s.opening(l)

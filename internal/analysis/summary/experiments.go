@@ -47,7 +47,7 @@ func (s *Summary) OtherFindings() (lines []string) {
 		if e.Verdict != nil {
 			text = e.Verdict.Headline
 		}
-		about := comparison.JoinNames(format.LocalTime(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), format.If(e.Invalid, "invalid result"))
+		about := format.JoinNames(format.LocalTime(e.Started).Format(time.DateOnly), format.Count(e.Runs, "run"), format.If(e.Invalid, "invalid result"))
 		lines = append(lines, fmt.Sprintf("Experiment %d (%s): %s.", e.Experiment, about, strings.TrimSuffix(text, ".")))
 	}
 	return lines

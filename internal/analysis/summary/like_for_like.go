@@ -75,7 +75,7 @@ func primaryConditions(d *difference.Differences, rankings []Ranking) finding.Co
 		if warning.UnlikeWork(w.Code) {
 			c.UnlikeWork = append(c.UnlikeWork, w.Message)
 		}
-		if comparison.IsOfPremise(w) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
+		if comparison.IsAboutPremise(w) && slices.ContainsFunc(rankings, Ranking.hasUnequalPremises) {
 			c.Premises = append(c.Premises, w.Message)
 		}
 	}

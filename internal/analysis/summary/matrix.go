@@ -42,7 +42,7 @@ func OverOperations(l *comparison.Workload, s *comparison.Series, f workload.Fig
 	if m := comparison.MetricOf(f); m.Definition().Maximum {
 		return m.Combine(values, runs, nil)
 	}
-	return stats.Average(comparison.Independent(values, runs), true)
+	return stats.Average(comparison.IndependentValues(values, runs), true)
 }
 
 // overOperations returns one value for each run of a series, or nothing unless all runs have a
@@ -59,7 +59,7 @@ func overOperations(l *comparison.Workload, s *comparison.Series, f workload.Fig
 		}
 		return p.Key()
 	}
-	counts := func(p comparison.Part) bool { return l.RanksPart(p) && (!summed || !comparison.Watched(p.Op)) }
+	counts := func(p comparison.Part) bool { return l.RanksPart(p) && (!summed || !comparison.IsWatchDelivery(p.Op)) }
 	var units []comparison.Part
 	for _, p := range l.Parts {
 		if counts(p) && !slices.Contains(units, unit(p)) {

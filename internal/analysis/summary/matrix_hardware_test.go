@@ -25,7 +25,7 @@ func hardwareOf(s *summary.Summary) *finding.Hardware {
 }
 
 func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
-	for want, stores := range map[string][]comparisontest.Waiting{
+	for want, stores := range map[string][]comparisontest.WaitingStore{
 		"s0 leads on this disk; with emulated 1 ms and 3 ms fsyncs, s1 does":                                               {{Base: 0.3, Syncs: 5}, {Base: 0.9, Syncs: 1}, {Base: 2, Syncs: 3}},
 		"s0 leads on this disk and with emulated 1 ms and 3 ms fsyncs":                                                     {{Base: 0.3, Syncs: 1}, {Base: 0.9, Syncs: 2}},
 		"s0 leads on this disk; with emulated 3 ms fsyncs, s1 does":                                                        {{Base: 1, Syncs: 3}, {Base: 3, Syncs: 1}},
@@ -58,7 +58,7 @@ func TestWhetherTheWinnerDependsOnTheHardware(t *testing.T) {
 }
 
 func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
-	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1})
+	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1})
 	for _, fsync := range []string{"1ms", "3ms"} {
 		reversed := comparisontest.Changed(records, func(r *comparisontest.Record) {
 			if r.Store == "s0" && r.Nodes == 1 && r.Fsync == fsync {
@@ -76,7 +76,7 @@ func TestALeaderIsNamedOnceDespiteAnException(t *testing.T) {
 func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 	testenv.Slow(t)
 	const trials = 200
-	for name, stores := range map[string][]comparisontest.Waiting{"equal": {{Base: 1, Syncs: 2}, {Base: 1, Syncs: 2}}, "equal on fast disks": {{Base: 1, Syncs: 1}, {Base: 1, Syncs: 2}}} {
+	for name, stores := range map[string][]comparisontest.WaitingStore{"equal": {{Base: 1, Syncs: 2}, {Base: 1, Syncs: 2}}, "equal on fast disks": {{Base: 1, Syncs: 1}, {Base: 1, Syncs: 2}}} {
 		found := 0
 		for seed := range uint64(trials) {
 			if hardwareOf(comparisontest.Workload(t, comparisontest.OverDisks(rand.New(rand.NewPCG(seed, 3)), 0.05, []int{1, 3}, stores...)).Summarize()).Depends() {
@@ -90,7 +90,7 @@ func TestEqualStoresDoNotDependOnTheHardware(t *testing.T) {
 }
 
 func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
-	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1})
+	records := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1})
 	for name, records := range map[string][]comparisontest.Record{
 		"a store lacks a disk": slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Fsync == "3ms" }),
 		"a cell lacks a disk":  slices.DeleteFunc(slices.Clone(records), func(r comparisontest.Record) bool { return r.Store == "s1" && r.Nodes == 3 && r.Fsync == "3ms" }),
@@ -111,7 +111,7 @@ func TestTheHardwareFindingOmitsUnlikeConditions(t *testing.T) {
 }
 
 func TestLimitsQualifyTheConclusion(t *testing.T) {
-	records := comparisontest.Changed(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1}), func(r *comparisontest.Record) {
+	records := comparisontest.Changed(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{1, 3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1}), func(r *comparisontest.Record) {
 		switch {
 		case r.Fsync != "0s":
 			r.Values = map[string]float64{metric.CPUBusy: 0.3, metric.DiskBusy: 0.9}
@@ -160,7 +160,7 @@ func TestLimitOfASeriesIgnoresIdleCores(t *testing.T) {
 }
 
 func TestTheTwoModelsOfADisk(t *testing.T) {
-	fixed := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1})
+	fixed := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1})
 	modelled := comparisontest.Changed(fixed, func(r *comparisontest.Record) {
 		r.Run += int64(len(fixed))
 		r.Disk = r.Fsync
@@ -184,7 +184,7 @@ func TestTheTwoModelsOfADisk(t *testing.T) {
 }
 
 func TestSuggestedDisks(t *testing.T) {
-	native := slices.DeleteFunc(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{3}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1}), func(r comparisontest.Record) bool { return r.Fsync != "0s" })
+	native := slices.DeleteFunc(comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.01, []int{3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1}), func(r comparisontest.Record) bool { return r.Fsync != "0s" })
 	for name, c := range map[string]struct {
 		fsync  time.Duration
 		change func(*comparisontest.Record)
@@ -220,7 +220,7 @@ func TestSuggestedDisks(t *testing.T) {
 
 func TestFindingsSayThatDataWasInMemory(t *testing.T) {
 	w := warning.DataInMemory.New(warning.String("filesystem", "tmpfs"), warning.String("directory", "/tmp"))
-	all := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, comparisontest.Waiting{Base: 0.3, Syncs: 5}, comparisontest.Waiting{Base: 0.9, Syncs: 1})
+	all := comparisontest.OverDisks(rand.New(rand.NewPCG(1, 2)), 0.003, []int{1, 3}, comparisontest.WaitingStore{Base: 0.3, Syncs: 5}, comparisontest.WaitingStore{Base: 0.9, Syncs: 1})
 	for name, omit := range map[string]func(comparisontest.Record) bool{
 		"over disks": func(comparisontest.Record) bool { return false },
 		"over nodes": func(r comparisontest.Record) bool { return r.Fsync != "0s" },

@@ -82,7 +82,7 @@ func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.R
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
 				partName := format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)
-				all = append(all, finding.Result{Name: comparison.JoinNames(name, partName), Estimate: e})
+				all = append(all, finding.Result{Name: format.JoinNames(name, partName), Estimate: e})
 			}
 		}
 	}
@@ -133,7 +133,7 @@ func (s *Summary) resultsOfSides(f workload.Figure) []finding.Result {
 		settings := selection.Name(s.Keys, names.Values(s.Keys, row.Values))
 		for side, cell := range row.Cells {
 			if cell.Ran {
-				name := comparison.JoinNames(names.Series(s.Differences.Label(side)), settings, format.If(several, row.Name))
+				name := format.JoinNames(names.Series(s.Differences.Label(side)), settings, format.If(several, row.Name))
 				all = append(all, finding.Result{Name: name, Estimate: cell.Estimate})
 			}
 		}

@@ -138,7 +138,7 @@ func comparableGroups(row *difference.Cells, m comparison.Metric) [][]int {
 	known := map[string][]int{} // the groups with the same conditions
 	for _, side := range bestFirst(row, m) {
 		under := row.Samples[side].Under
-		id := fmt.Sprintf("%q %t %t %t %s", under.Promises, under.InProcess, under.Sockets, under.Tls, row.Samples[side].Reserved.Group())
+		id := fmt.Sprintf("%q %t %t %t %s", under.Promises, under.InProcess, under.Sockets, under.TLS, row.Samples[side].Reserved.Group())
 		if under.Unknown { // unknown guarantees count as equal only within one store
 			id += fmt.Sprint(under.Drivers)
 		}

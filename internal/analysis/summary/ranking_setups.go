@@ -82,7 +82,7 @@ func variesOwnSettings(d *difference.Differences) bool {
 	own := slices.DeleteFunc(targetcheck.WithoutKeys(d.Keys, followsNodes...), func(name string) bool {
 		key, _ := selection.Lookup(name)
 		given := strings.HasPrefix(name, selection.EnvPrefix) || strings.HasPrefix(name, selection.LabelPrefix)
-		return key.Role != selection.Property && !given && name != difference.ReadMode
+		return key.Role != selection.Property && !given && name != difference.ReadModeKey
 	})
 	runs := comparison.OnePerConfiguration(d.Workload.Runs)
 	stores := len(selection.ValuesOf(runs, "store"))
@@ -244,14 +244,14 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 		setup.Settings = "with " + cmp.Or(selection.Name(others, row.values(others)), "the default settings")
 	}
 	if len(emulated) > 0 {
-		setup.Settings = comparison.JoinNames(setup.Settings, targetcheck.AxesOf(emulated, row.run).Name(row.run.Latencies()))
+		setup.Settings = format.JoinNames(setup.Settings, targetcheck.AxesOf(emulated, row.run).Name(row.run.Latencies()))
 	}
 	if g.measuresBothWays() && row.run.SharesConnections() {
 		setup.Connections = row.run.Guarantees.SharedConnections
-		setup.Settings = comparison.JoinNames(setup.Settings, "with "+dimension.DescribeSharing(row.run.Value(dimension.SharingKey)))
+		setup.Settings = format.JoinNames(setup.Settings, "with "+dimension.DescribeSharing(row.run.Value(dimension.SharingKey)))
 		setup.Unplanned = g.unplanned(row)
 	}
-	setup.Shared = comparison.JoinNames(g.ownSizes, targetcheck.SharedEmulation(row.run, g.Workload.Keys), g.commonSharing())
+	setup.Shared = format.JoinNames(g.ownSizes, targetcheck.SharedEmulation(row.run, g.Workload.Keys), g.commonSharing())
 	setup.Subject = g.subject()
 	setup.Series = row.seriesNames()
 	setup.OtherRounds = row.otherRounds
@@ -294,7 +294,7 @@ func (s *setupRow) values(keys []string) []string {
 func (g *setupGrid) overHardware(described []finding.Setup, emulated []string) *finding.Hardware {
 	h := &finding.Hardware{Axes: targetcheck.AxesOf(emulated, g.main.run)}
 	others := targetcheck.WithoutKeys(g.namedSettings(), emulated...)
-	h.Where = comparison.JoinNames(targetcheck.SizeOf(g.nodesOf(g.main.run), g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
+	h.Where = format.JoinNames(targetcheck.SizeOf(g.nodesOf(g.main.run), g.main.run.Threads).String(), selection.Name(others, g.main.values(others)))
 	for _, row := range g.alongside(emulated...) {
 		sameStores := slices.EqualFunc(row.series, g.main.series, func(a, b *comparison.Series) bool { return (a == nil) == (b == nil) })
 		if sameStores && len(testsOf(row.results)) > 0 {

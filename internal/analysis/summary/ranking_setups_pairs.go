@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -32,7 +33,7 @@ func resultUnits(l *comparison.Workload, m comparison.Metric) (units []resultUni
 	for _, p := range parts {
 		op := finding.Operation{Phase: p.Phase, Op: p.Op, Name: p.Name}
 		switch last := len(units) - 1; {
-		case summed && comparison.Watched(p.Op):
+		case summed && comparison.IsWatchDelivery(p.Op):
 		case summed && last >= 0 && units[last][0].Phase == p.Phase:
 			units[last] = append(units[last], op)
 		default:
@@ -285,7 +286,7 @@ func (r *unitResult) pairs(names []string) (all []finding.Pair) {
 
 // rank orders the stores of a judged result.
 func (r *unitResult) rank(d *difference.Differences, values []string) Ranking {
-	ranking := Ranking{Case: comparison.JoinNames(selection.Name(d.Keys, values), r.Name), Values: values, Name: r.Name, Phase: r.Phase, Op: r.Op, Row: r.Cells}
+	ranking := Ranking{Case: format.JoinNames(selection.Name(d.Keys, values), r.Name), Values: values, Name: r.Name, Phase: r.Phase, Op: r.Op, Row: r.Cells}
 	ratios := map[pairing]finding.Ratio{}
 	wins := make([]int, len(d.Sides))
 	for _, t := range r.tests {

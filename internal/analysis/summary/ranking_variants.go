@@ -151,7 +151,7 @@ func (v *variants) name(r *comparison.Run, nameKey func(string) string) string {
 	if emulated != nil {
 		words = append(words, targetcheck.AxesOf(emulated, r).Name(r.Latencies()))
 	}
-	return comparison.JoinNames(words...)
+	return format.JoinNames(words...)
 }
 
 // qualify names a key, after its store if the other stores lack it.

@@ -202,7 +202,7 @@ func OfDifferences(d *difference.Differences) *Summary {
 func summarize(d *difference.Differences) *Summary {
 	l := d.Workload
 	s := summary(l, d)
-	setup := difference.Varying(l)[difference.BySetup]
+	setup := difference.VaryingKeysByKind(l)[difference.BySetup]
 	if (len(s.Ranking) == 0 || variesOwnSettings(d)) && len(setup) > 0 && slices.Equal(d.By, []string{"store"}) {
 		// The stores have no setup in common, for example because one store's option is
 		// swept.

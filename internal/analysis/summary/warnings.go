@@ -89,7 +89,7 @@ func (s *Summary) addMainLimit(l *comparison.Workload) {
 func (s *Summary) pickCaveats(l *comparison.Workload, caveats []comparison.Caveat) {
 	parts := l.AnsweringOf(l.PrimaryFigure())
 	if !s.Metric.Fault {
-		parts = append(parts, l.Suffered()...) // the sentences also give the outage
+		parts = append(parts, l.ComparedFaults()...) // the sentences also give the outage
 	}
 	widest := 0
 	found := s.Findings

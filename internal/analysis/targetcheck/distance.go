@@ -100,7 +100,7 @@ func (r *Run) travelFraction(roundTrip float64, v Value) float64 {
 	var travelled, busy float64
 	for _, c := range v.Clients {
 		for _, s := range r.rows(c, "") {
-			if !comparison.Watched(s.Op) {
+			if !comparison.IsWatchDelivery(s.Op) {
 				travelled += float64(s.Ops) * min(travel(roundTrip, s), float64(s.ServiceMeanNS))
 				busy += float64(s.Ops) * float64(s.ServiceMeanNS)
 			}

@@ -49,7 +49,7 @@ func TestTargetsThatAreMetWhileOperationsFail(t *testing.T) {
 				records = append(records, get, set)
 			}
 			compared := comparisontest.Compare(t, records)
-			if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.MeasuredSource{M: comparisontest.Measured(t, records)}, c.targets); err != nil {
+			if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.AccountSource{Measured: comparisontest.Measured(t, records)}, c.targets); err != nil {
 				t.Fatal(err)
 			}
 			var got []string
@@ -87,7 +87,7 @@ func TestTargetsOfAnOverloadedRun(t *testing.T) {
 		records := []comparisontest.Record{get, set}
 		compared := comparisontest.Compare(t, records)
 		targets := []string{"error-rate<1%", "throughput>1500", "p50<100ms"}
-		if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.MeasuredSource{M: comparisontest.Measured(t, records)}, targets); err != nil || len(compared.Targets) != len(targets) {
+		if err := targetcheck.Judge(t.Context(), compared.Comparison, comparisontest.AccountSource{Measured: comparisontest.Measured(t, records)}, targets); err != nil || len(compared.Targets) != len(targets) {
 			t.Fatal(err, compared.Targets)
 		}
 		for _, r := range compared.Targets {

@@ -79,8 +79,8 @@ type Run struct {
 
 	Libraries map[int]failover.LibraryReport // by fault; only in a sizing experiment
 
-	serverMetrics *comparison.ServerMetricNames // those that the targets name
-	FirstStep     *Run                          // the first run of the capacity search that the run belongs to, or nil
+	serverMetrics *comparison.ServerMetricValues // those that the targets name
+	FirstStep     *Run                           // the first run of the capacity search that the run belongs to, or nil
 	// Tails is set, by target, only in a sizing step whose runs are judged together.
 	Tails map[string][]*ClassTail
 }

@@ -78,7 +78,7 @@ func Judge(ctx context.Context, c *comparison.Comparison, from Source, require [
 	}
 	c.Targets, c.Rejected = nil, nil
 	var all []*Run
-	for _, load := range selection.GroupBy(c.SelectedRuns, "workload", "workload-version", comparison.WorkloadHash) {
+	for _, load := range selection.GroupBy(c.SelectedRuns, "workload", "workload-version", comparison.WorkloadHashKey) {
 		d := c.Definitions[load.Rows[0].WorkloadSHA256]
 		if len(given) == 0 && (d == nil || !d.HasTargets()) {
 			continue

@@ -192,7 +192,7 @@ func (r *Run) openLoop(c target.Clients) (_ hardware.OpenLoop, known bool) {
 		if metric.OpInTotal(s.Op) {
 			ops += float64(s.Ops)
 		}
-		if !comparison.Watched(s.Op) {
+		if !comparison.IsWatchDelivery(s.Op) {
 			// A stall of the store raises the mean, and must not pass for a lack of threads.
 			busy += float64(s.Ops) * float64(min(s.ServiceMeanNS, s.ServiceP90NS))
 		}

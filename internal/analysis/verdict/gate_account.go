@@ -80,6 +80,6 @@ func (v *Verdict) noteSkippedRows(decisions []judge.Decision) {
 		}
 	}
 	if len(reasons) > 0 {
-		v.Obstacles = append(v.Obstacles, "not judged: "+comparison.JoinFew(reasons, "; "))
+		v.Obstacles = append(v.Obstacles, "not judged: "+format.JoinFew(reasons, "; "))
 	}
 }

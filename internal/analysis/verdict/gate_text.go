@@ -20,7 +20,7 @@ func (v *Verdict) describeGate(g *gate.Gate) {
 		case r.Suspect():
 			v.Suspects = append(v.Suspects, r.String())
 		}
-		if r.Status == gate.Inconclusive && r.Threshold.Limit().FarExceededBy(difference.Difference(r.Threshold, r.Compared).Effect) {
+		if r.Status == gate.Inconclusive && r.Threshold.Limit().FarExceededBy(difference.InUnitOf(r.Threshold, r.Compared).Effect) {
 			v.FarBeyond = append(v.FarBeyond, r.String())
 		}
 	}
@@ -71,7 +71,7 @@ func (v *Verdict) summarizeGate(g *gate.Gate) {
 func (v *Verdict) noteUngated(all []*difference.Differences, g *gate.Gate) (first string) {
 	for _, d := range all {
 		for _, c := range d.Compared() {
-			gated := func(t difference.ThresholdTest) bool { return t.Covers(d) && difference.Names(t.Threshold, c) }
+			gated := func(t difference.ThresholdTest) bool { return t.Covers(d) && difference.Applies(t.Threshold, c) }
 			if c.Verdict != difference.Worse || !c.BeyondMargin() || slices.ContainsFunc(g.Tests, gated) {
 				continue
 			}

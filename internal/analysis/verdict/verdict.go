@@ -251,7 +251,7 @@ func (v *Verdict) Conclude(t judge.Tally, found finding.Verdict) {
 	}
 	for _, cause := range causes {
 		own := slices.Compact(slices.Sorted(slices.Values(names[cause])))
-		text := fmt.Sprintf("not judged: %s: %s", cause.Reason, comparison.JoinFew(own, "; "))
+		text := fmt.Sprintf("not judged: %s: %s", cause.Reason, format.JoinFew(own, "; "))
 		if cause.Excused && !t.FailOnInconclusive {
 			v.Notes = append(v.Notes, text)
 		} else {

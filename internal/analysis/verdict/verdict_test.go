@@ -17,33 +17,35 @@ import (
 )
 
 func TestAGatePassesOnlyWhatItCouldJudge(t *testing.T) {
-	candidate := func(change func(*comparisontest.Made)) func(*comparisontest.Made) {
-		return func(r *comparisontest.Made) {
+	candidate := func(change func(*comparisontest.Record)) func(*comparisontest.Record) {
+		return func(r *comparisontest.Record) {
 			if r.Store == "zookeeper" {
 				change(r)
 			}
 		}
 	}
-	inFirstRepeat := func(change func(*comparisontest.Made)) func(*comparisontest.Made) {
-		return candidate(func(r *comparisontest.Made) {
+	inFirstRepeat := func(change func(*comparisontest.Record)) func(*comparisontest.Record) {
+		return candidate(func(r *comparisontest.Record) {
 			if r.Repeat == 0 {
 				change(r)
 			}
 		})
 	}
-	failing := func(fraction float64) func(*comparisontest.Made) {
-		return func(r *comparisontest.Made) { r.Errors = int64(float64(r.Ops)*fraction/(1-fraction)) + int64(r.Repeat) }
+	failing := func(fraction float64) func(*comparisontest.Record) {
+		return func(r *comparisontest.Record) {
+			r.Errors = int64(float64(r.Ops)*fraction/(1-fraction)) + int64(r.Repeat)
+		}
 	}
-	busy := func(paired bool) func(*comparisontest.Made) {
-		return func(r *comparisontest.Made) {
+	busy := func(paired bool) func(*comparisontest.Record) {
+		return func(r *comparisontest.Record) {
 			w := warning.BackgroundLoad.New(warning.Fraction(0.9))
 			r.Paired, r.Warnings, r.WarningDetails = paired, []string{w.Text}, []record.Warning{w}
 		}
 	}
-	unsynced := candidate(func(r *comparisontest.Made) { r.Durability = driver.DurableMemory })
+	unsynced := candidate(func(r *comparisontest.Record) { r.Durability = driver.DurableMemory })
 	for name, c := range map[string]struct {
 		factor     float64
-		change     func(*comparisontest.Made)
+		change     func(*comparisontest.Record)
 		thresholds string
 		accept     []string
 		want       verdict.Status
@@ -57,7 +59,7 @@ func TestAGatePassesOnlyWhatItCouldJudge(t *testing.T) {
 		"failing on both sides":          {change: failing(0.27), want: verdict.Pass, headline: "27"},
 		"mostly failing on both sides":   {change: failing(0.76), want: verdict.NotJudged},
 		"failing within a set threshold": {change: candidate(failing(0.27)), thresholds: ",error-rate>+40pp", want: verdict.Pass, headline: "27"},
-		"failing on the baseline": {change: func(r *comparisontest.Made) {
+		"failing on the baseline": {change: func(r *comparisontest.Record) {
 			if r.Store == "etcd" {
 				failing(0.27)(r)
 			}
@@ -67,23 +69,23 @@ func TestAGatePassesOnlyWhatItCouldJudge(t *testing.T) {
 		"busy machine":                     {change: busy(false), want: verdict.NotJudged},
 		"busy, paired and decided":         {change: busy(true), want: verdict.Pass},
 		"busy, paired and undecided":       {factor: 0.9, change: busy(true), want: verdict.NotJudged},
-		"failed run":                       {change: inFirstRepeat(func(r *comparisontest.Made) { r.State = record.Failed }), want: verdict.NotJudged},
-		"lost node":                        {change: inFirstRepeat(func(r *comparisontest.Made) { r.LostNodes = 1 }), want: verdict.NotJudged},
-		"lost write":                       {change: inFirstRepeat(func(r *comparisontest.Made) { r.State, r.Verified = record.Failed, record.Violated }), want: verdict.Violated},
+		"failed run":                       {change: inFirstRepeat(func(r *comparisontest.Record) { r.State = record.Failed }), want: verdict.NotJudged},
+		"lost node":                        {change: inFirstRepeat(func(r *comparisontest.Record) { r.LostNodes = 1 }), want: verdict.NotJudged},
+		"lost write":                       {change: inFirstRepeat(func(r *comparisontest.Record) { r.State, r.Verified = record.Failed, record.Violated }), want: verdict.Violated},
 		"unequal":                          {change: unsynced, want: verdict.NotJudged},
 		"unequal and accepted":             {change: unsynced, accept: []string{"durability"}, want: verdict.Pass},
 		"unequal in another way":           {change: unsynced, accept: []string{"reads"}, want: verdict.NotJudged},
-		"worse without a threshold":        {change: candidate(func(r *comparisontest.Made) { r.P99 *= 3 }), want: verdict.Pass, headline: "p99"},
+		"worse without a threshold":        {change: candidate(func(r *comparisontest.Record) { r.P99 *= 3 }), want: verdict.Pass, headline: "p99"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			criteria := difference.Criteria{Accept: c.accept, Thresholds: comparisontest.Thresholds(t, strings.Split("throughput<-10%"+c.thresholds, ",")...)}
 			if c.change == nil {
-				c.change = func(*comparisontest.Made) {}
+				c.change = func(*comparisontest.Record) {}
 			}
 			if c.factor == 0 {
 				c.factor = 1
 			}
-			records := comparisontest.Blocks(8, c.factor, c.change, func(r *comparisontest.Made) { r.Position = int(r.Run) })
+			records := comparisontest.Blocks(8, c.factor, c.change, func(r *comparisontest.Record) { r.Position = int(r.Run) })
 			measured := comparisontest.Measured(t, records)
 			measured.Metrics = strings.Split(criteria.Needs().Metrics, ",")
 			compared, err := reader.Of(measured)
@@ -104,7 +106,7 @@ func TestAGatePassesOnlyWhatItCouldJudge(t *testing.T) {
 
 // The two archives of --baseline have the same series, as do two experiments.
 func TestFailuresAreNotPooledOverSides(t *testing.T) {
-	records := comparisontest.Blocks(8, 1, func(r *comparisontest.Made) {
+	records := comparisontest.Blocks(8, 1, func(r *comparisontest.Record) {
 		r.Ops, r.Experiment = 100, 1
 		if r.Store == "zookeeper" {
 			r.Ops, r.Errors, r.Experiment = 73, 27, 2
@@ -125,7 +127,7 @@ func TestFailuresAreNotPooledOverSides(t *testing.T) {
 }
 
 func TestFailedOperationsDoNotVoidAnOutage(t *testing.T) {
-	all := comparisontest.By(t, comparisontest.Blocks(8, 1, func(r *comparisontest.Made) {
+	all := comparisontest.DifferencesBy(t, comparisontest.Blocks(8, 1, func(r *comparisontest.Record) {
 		outage := time.Second + time.Duration(r.Run)*time.Millisecond
 		r.Errors = 3 * r.Ops
 		r.Faults = []record.Fault{{Phase: r.Phase, Action: "kill", Recovery: &record.Recovery{Outage: outage, FirstAck: &outage, RateBefore: 1}}}
@@ -138,7 +140,7 @@ func TestFailedOperationsDoNotVoidAnOutage(t *testing.T) {
 }
 
 func TestOnlyTheLastCompleteAttemptCounts(t *testing.T) {
-	c := comparisontest.Compare(t, []comparisontest.Made{
+	c := comparisontest.Compare(t, []comparisontest.Record{
 		{Run: 1, Store: "s", Phase: "set", Op: "set", Ops: 1, Throughput: 1},
 		{Run: 2, Store: "s", Phase: "set", Op: "set", Ops: 1, Throughput: 1, LostNodes: 1},
 	})

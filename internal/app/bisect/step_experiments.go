@@ -223,7 +223,7 @@ func (x *experiments) compare(ctx context.Context, runs []int64, needs differenc
 		return nil, err
 	}
 	defer from.Close()
-	return reader.Again(ctx, pooledSteps{from}, runs, own, needs)
+	return reader.Runs(ctx, pooledSteps{from}, runs, own, needs)
 }
 
 // pooledSteps hides the labels that would make each step a series of its own.

@@ -10,7 +10,6 @@ import (
 	"golang.org/x/perf/benchfmt"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -114,7 +113,7 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 	for i, r := range o.Rows {
 		ops[i], throughputs[i] = float64(r.Ops), r.Throughput
 	}
-	repeats := difference.Repeats(&o)
+	repeats := o.Repeats()
 	all := make([]*benchfmt.Result, len(repeats))
 	for i, rows := range repeats {
 		all[i] = &benchfmt.Result{Name: name, Iters: int(math.Round(combineAt(ops, rows, stats.Summarize)))}
@@ -143,7 +142,7 @@ func results(o comparison.Operation, metrics []comparison.Metric) []*benchfmt.Re
 func faultResults(l *comparison.Workload, s *comparison.Series, metrics []comparison.Metric) (all []*benchfmt.Result) {
 	periods := slices.DeleteFunc(slices.Clone(metrics), func(m comparison.Metric) bool { return metric.Of(m.Name).Actions == nil })
 	for _, part := range l.Faults {
-		of := comparison.Operation{Rows: comparison.OfFault(s.Rows, part)}
+		of := comparison.Operation{Rows: comparison.FaultRowsOf(s.Rows, part)}
 		of.Phase, of.Op = part.Phase, part.Op
 		for _, result := range results(of, periods) {
 			if result.Iters = 1; len(result.Values) > 0 {

@@ -44,7 +44,7 @@ func compared(t *testing.T, from *archive.Archive, text string) *comparison.Comp
 	if err != nil {
 		t.Fatal(err)
 	}
-	c, err := reader.Select(t.Context(), from, expression, difference.Sided)
+	c, err := reader.Select(t.Context(), from, expression, difference.SideNeeds)
 	if err != nil {
 		t.Fatal(err)
 	}

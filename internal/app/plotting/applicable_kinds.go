@@ -32,7 +32,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 	var offer Offer
 	needs := plot.NeedsOf(plot.All...)
 	needs.Metrics = strings.Join(comparison.MetricNames(), ",")
-	c, err := conclusion.OfRead(reader.Again(ctx, r.From, r.IDs, r.Expression, needs))
+	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, r.IDs, r.Expression, needs))
 	if err != nil {
 		return offer, err
 	}
@@ -47,7 +47,7 @@ func (r *Runs) Offer(ctx context.Context) (Offer, error) {
 			return offer, err
 		}
 		sampled[l] = newest.Origin == nil && newest.PrunedAt.IsZero()
-		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.Occasion)
+		offer.Dated = offer.Dated || selection.Varies(l.Selected().Runs, comparison.OccasionKey)
 	}
 	probes, err := r.probes(ctx, c, needs)
 	if err != nil {
@@ -80,7 +80,7 @@ func (r *Runs) probes(ctx context.Context, c *conclusion.Comparison, needs diffe
 		probe := l
 		ids := withFewRepeats(l.Selected())
 		if len(ids) > 0 && len(ids) <= len(l.Selected().Runs)/2 {
-			fewer, err := conclusion.OfRead(reader.Again(ctx, r.From, ids, r.Expression, needs))
+			fewer, err := conclusion.OfRead(reader.Runs(ctx, r.From, ids, r.Expression, needs))
 			if err != nil {
 				return nil, err
 			}

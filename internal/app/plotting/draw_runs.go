@@ -75,7 +75,7 @@ func (r *Runs) accept(c *conclusion.Comparison, err error) error {
 			"the selection %q of %s matches no operation of these runs in %s: %w",
 			r.Expression, r.File, r.From.Path(), ErrOtherNumbers)
 	}
-	return &EmptyError{c.Nothing()}
+	return &EmptyError{c.WhyEmpty()}
 }
 
 // Draw builds a chart, and passes it to `write`.
@@ -209,7 +209,7 @@ func (r *Runs) candidatesFor(ctx context.Context, chosen plot.Chosen) ([]results
 	q := results.Question{Sizing: isOfSizing(chosen.Kind)}
 	q.Query = results.Query{Selection: r.Expression, IDs: r.IDs, Needs: r.Needs}
 	q.Review = len(r.all.Workloads) > 1 || r.AsInDeck && len(r.all.SelectedOf()) > 1
-	ownKeys := map[string]string{"replication": "nodes", "threads": "threads", "history": comparison.Occasion}
+	ownKeys := map[string]string{"replication": "nodes", "threads": "threads", "history": comparison.OccasionKey}
 	q.Along = cmp.Or(ownKeys[chosen.Name], chosen.Options.By, chosen.Options.Over)
 	choice, err := (&results.Result{Comparison: r.all}).Choose(ctx, r.From, q)
 	if r.Warn != nil && !r.warned {
@@ -283,7 +283,7 @@ func (r *Runs) judge(ctx context.Context, candidate results.Candidate) (c *concl
 // newestRunFigure builds the chart of a kind that shows a single run.
 func (r *Runs) newestRunFigure(ctx context.Context, chosen plot.Chosen, of *conclusion.Workload) (figure chart.Figure, choice string, err error) {
 	run := newestRun(of)
-	c, err := conclusion.OfRead(reader.Again(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs))
+	c, err := conclusion.OfRead(reader.Runs(ctx, r.From, []int64{run.ID}, r.Expression, r.Needs))
 	if err != nil {
 		return figure, "", err
 	}

@@ -88,7 +88,7 @@ func historyFigure(ctx context.Context, from *archive.Archive, c *conclusion.Com
 func OnlyWorkload(c *conclusion.Comparison) (*conclusion.Workload, error) {
 	switch len(c.Workloads) {
 	case 0:
-		return nil, fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+		return nil, fmt.Errorf("there is nothing to draw: %s", c.WhyEmpty())
 	case 1:
 		return c.Workloads[0], nil
 	}

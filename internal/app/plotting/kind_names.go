@@ -71,7 +71,7 @@ func WithOptions(chosen plot.Chosen, o plot.Options) (plot.Chosen, difference.Ne
 	o.Over = cmp.Or(o.Over, chosen.Options.Over)
 	needs := plot.NeedsOf(chosen.Kind)
 	needs.Costs = needs.Costs || o.Brief
-	needs.Alike = needs.Alike || difference.SidedBy(strings.Split(o.By, ",")...).Alike
+	needs.Alike = needs.Alike || difference.SideNeedsBy(strings.Split(o.By, ",")...).Alike
 	needs.Metrics = chosen.MetricsToRead(o.Metric)
 	names, err := comparison.ParseMetrics(needs.Metrics)
 	if needs.Metrics == o.Metric {

@@ -61,7 +61,7 @@ func (s *Server) read(r *http.Request, e *selection.Expression, ids []int64) (co
 	}
 	of.missing = chosen.Missing
 	if of.Comparison, of.differences = result.Comparison, result.Differences; len(of.Workloads) == 0 {
-		return of, &notFound{"There is nothing to compare: " + of.Nothing() + "."}
+		return of, &notFound{"There is nothing to compare: " + of.WhyEmpty() + "."}
 	}
 	return of, nil
 }

@@ -167,7 +167,7 @@ func (s *Server) figureOfRun(ctx context.Context, asked chartRequest, run int64)
 	if !slices.Contains(plot.Names(), chosen.Name) {
 		return chart.Figure{}, badRequestf("The table %s cannot show a single run.", chosen.Name)
 	}
-	c, err := conclusion.OfRead(reader.Alone(ctx, s.Archive, run, needs))
+	c, err := conclusion.OfRead(reader.SingleRun(ctx, s.Archive, run, needs))
 	if err == nil {
 		err = results.JudgeGates(ctx, s.Archive, c)
 	}

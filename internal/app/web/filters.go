@@ -151,7 +151,7 @@ func (f *filters) listExperiments(entries []*experimentEntry) (chosen *experimen
 
 // varyingKeys returns the keys that tell the series of some runs apart.
 func (s *Server) varyingKeys(ctx context.Context, ids []int64) (keys []string, err error) {
-	c, err := reader.Again(ctx, s.Archive, ids, &selection.Expression{}, difference.Needs{})
+	c, err := reader.Runs(ctx, s.Archive, ids, &selection.Expression{}, difference.Needs{})
 	if err != nil {
 		return nil, explainNoRuns(err)
 	}

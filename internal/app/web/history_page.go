@@ -129,7 +129,7 @@ func (s *Server) readHistory(ctx context.Context, e *selection.Expression, ids [
 		return nil, nil, explainNoRuns(err)
 	}
 	if len(c.Workloads) == 0 {
-		return nil, nil, &notFound{"There is nothing to draw: " + c.Nothing() + "."}
+		return nil, nil, &notFound{"There is nothing to draw: " + c.WhyEmpty() + "."}
 	}
 	kind, _ := plot.Find("history")
 	for _, l := range c.Workloads {

@@ -161,7 +161,7 @@ func (s *Server) drawRunChart(r *http.Request, a record.Account, name string) (d
 		if err != nil {
 			return drawing{}, err
 		}
-		c, err := conclusion.OfRead(reader.Alone(r.Context(), s.Archive, a.ID, plot.NeedsOf(kind)))
+		c, err := conclusion.OfRead(reader.SingleRun(r.Context(), s.Archive, a.ID, plot.NeedsOf(kind)))
 		if err != nil || len(c.Workloads) == 0 {
 			return drawing{}, err
 		}

@@ -208,7 +208,7 @@ func sumTimeline(c *comparison.Course, some func(comparison.CoursePart) bool) (d
 			if !some(p) {
 				continue
 			}
-			if _, long := reader.Within(c, c.Phase(p.Phase), i, 1); long > 0 {
+			if _, long := reader.Overlap(c, c.Phase(p.Phase), i, 1); long > 0 {
 				seconds[p.Phase] = long
 				sum.Latency.Merge(&p.Columns[i].Latency)
 				sum.Errors += p.Columns[i].Errors

@@ -159,7 +159,7 @@ func (s *Server) complete(w http.ResponseWriter, r *http.Request) error {
 		Help string `json:"help,omitempty"`
 	}
 	found := []completion{}
-	for _, c := range selection.Complete(strings.Fields(before), begun, reader.Known{Context: r.Context(), From: s.Archive}, plain.MatchString) {
+	for _, c := range selection.Complete(strings.Fields(before), begun, reader.Completions{Context: r.Context(), From: s.Archive}, plain.MatchString) {
 		if len(found) == 100 {
 			break
 		}

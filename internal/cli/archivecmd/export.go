@@ -258,7 +258,7 @@ func (e *export) compared(ctx context.Context, from *archive.Archive, expression
 	}
 	e.WarnOfUnmatched(ctx, from, c.Missing)
 	if len(c.Workloads) == 0 {
-		return fmt.Errorf("there is nothing to export: %s", c.Nothing())
+		return fmt.Errorf("there is nothing to export: %s", c.WhyEmpty())
 	}
 	if invalid := countInvalidRows(c); invalid > 0 && !e.include.Invalid {
 		needs.OnlyValid = true

@@ -33,12 +33,12 @@ func (a *App) SelectWords(cmd *cobra.Command, args []string, begun string) ([]st
 
 // known returns a lookup of the selection keys and values that occur in the archive. The
 // lookup is empty if the archive cannot be opened.
-func (a *App) known(ctx context.Context) (known reader.Known, done func()) {
+func (a *App) known(ctx context.Context) (known reader.Completions, done func()) {
 	from, err := a.OpenQuietly(ctx)
 	if err != nil {
 		return known, func() {}
 	}
-	return reader.Known{Context: ctx, From: from}, func() { _ = from.Close() } // read-only, so the error does not matter
+	return reader.Completions{Context: ctx, From: from}, func() { _ = from.Close() } // read-only, so the error does not matter
 }
 
 // runKeys completes --by with the keys by which runs can be grouped.

@@ -109,7 +109,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case err != nil:
 				return err
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
-				return fmt.Errorf("there is nothing to report: %s", r.Nothing())
+				return fmt.Errorf("there is nothing to report: %s", r.WhyEmpty())
 			case output != "":
 				err = WriteReport(a, cmd.Context(), from, output, title, margin, q, r, choice.Missing)
 			case asJSON:

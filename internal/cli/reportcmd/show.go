@@ -89,7 +89,7 @@ func showExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, t
 		return WriteExperiment(a, ctx, from, ids[0], r.Comparison, nil)
 	}
 	if len(r.Workloads) == 0 {
-		return fmt.Errorf("there are no results to show: %s", r.Nothing())
+		return fmt.Errorf("there are no results to show: %s", r.WhyEmpty())
 	}
 	choice, err := a.Lead(ctx, from, q, r, a.Stdout, "text")
 	if err != nil {

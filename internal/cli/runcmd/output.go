@@ -68,7 +68,7 @@ func plotExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, i
 		return err
 	}
 	if len(c.Workloads) == 0 {
-		return fmt.Errorf("there is nothing to draw: %s", c.Nothing())
+		return fmt.Errorf("there is nothing to draw: %s", c.WhyEmpty())
 	}
 	load, err := reportcmd.JudgedWorkload(ctx, from, c)
 	if err != nil {

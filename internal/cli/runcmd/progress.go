@@ -50,7 +50,7 @@ func NewProgress(c *cmdenv.Console, plan *experiment.Plan, archive string) *prog
 // showThroughputs makes each complete run print its throughput, even if an interrupt follows the run.
 func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) {
 	p.ReadRun = func(id int64) (*comparison.Comparison, error) {
-		return reader.Alone(context.WithoutCancel(ctx), from, id, difference.Needs{})
+		return reader.SingleRun(context.WithoutCancel(ctx), from, id, difference.Needs{})
 	}
 }
 

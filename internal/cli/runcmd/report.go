@@ -87,7 +87,7 @@ func writeExperimentReport(a *cmdenv.App, ctx context.Context, from *archive.Arc
 		return err
 	}
 	if len(r.Workloads) == 0 {
-		fmt.Fprintln(a.Stderr, "no report and no slides:", r.Nothing())
+		fmt.Fprintln(a.Stderr, "no report and no slides:", r.WhyEmpty())
 		return nil
 	}
 	return reportcmd.WriteReport(a, ctx, from, dir, "", "", q, r, nil)

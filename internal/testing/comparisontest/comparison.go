@@ -1,15 +1,17 @@
 package comparisontest
 
-type Made = Record
+import "sync/atomic"
 
-// Of returns a record with a new run ID.
-func Of(store string, nodes, threads int, op string, throughput float64) Made {
-	LastRun++
-	return Made{
-		Run: LastRun, Store: store, Nodes: nodes, Threads: threads, Op: op, Throughput: throughput, Ops: 100,
+// NewRecord returns a record with a new run ID.
+func NewRecord(store string, nodes, threads int, op string, throughput float64) Record {
+	return Record{
+		Run: NextRunID(), Store: store, Nodes: nodes, Threads: threads, Op: op, Throughput: throughput, Ops: 100,
 		Durability: "fsync", Reads: "linearizable", Connections: 1,
 		Params: map[string]string{"size": "100"}, Labels: map[string]string{"host": "x y"},
 	}
 }
 
-var LastRun int64
+var lastRunID atomic.Int64
+
+// NextRunID returns a run ID that no earlier call has returned.
+func NextRunID() int64 { return lastRunID.Add(1) }

@@ -10,18 +10,17 @@ import (
 
 // Blocks returns repeats of one experiment with two stores, on a machine that slows down
 // with each repeat. The second store has `factor` times the throughput of the first.
-func Blocks(repeats int, factor float64, change ...func(*Made)) []Made {
-	var records []Made
+func Blocks(repeats int, factor float64, change ...func(*Record)) []Record {
+	var records []Record
 	for repeat := range repeats {
 		for i, store := range []string{"etcd", "zookeeper"} {
-			LastRun++
 			speed := 1000 / (1 + 0.1*float64(repeat)) * (1 + 0.002*float64((repeat*7+i*3)%5))
 			if i == 1 {
 				speed *= factor
 			}
 			written := int64(speed * 300)
-			r := Made{
-				Run: LastRun, Store: store, Nodes: 1, Threads: 10, Op: "set", Phase: "set", Ops: 5000, Throughput: speed,
+			r := Record{
+				Run: NextRunID(), Store: store, Nodes: 1, Threads: 10, Op: "set", Phase: "set", Ops: 5000, Throughput: speed,
 				P50: time.Duration(1e9 / speed), P99: time.Duration(5e9 / speed), Durability: "fsync", Reads: "linearizable",
 				Experiment: 1, Repeat: repeat, Cost: record.Cost{Phase: "set", Ops: int64(speed), CPUSeconds: 0.5, RSSBytes: 1 << 20, WrittenBytes: &written},
 			}
@@ -34,7 +33,7 @@ func Blocks(repeats int, factor float64, change ...func(*Made)) []Made {
 	return records
 }
 
-func By(t *testing.T, records []Made, keys ...string) []*difference.Differences {
+func DifferencesBy(t *testing.T, records []Record, keys ...string) []*difference.Differences {
 	t.Helper()
 	all, err := difference.By(Compare(t, records).Comparison, keys, "")
 	if err != nil {

@@ -6,11 +6,11 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// Lenient is a fake archive that reports some of its runs as corrupt.
-type Lenient struct {
+// LenientSource is a fake archive that reports some of its runs as corrupt.
+type LenientSource struct {
 	*Source
 	Corrupt []int64
 }
 
-func (Lenient) Costs(context.Context, ...int64) ([]record.Cost, error) { return nil, nil }
-func (l Lenient) LeftOut() []int64                                     { return l.Corrupt }
+func (LenientSource) Costs(context.Context, ...int64) ([]record.Cost, error) { return nil, nil }
+func (l LenientSource) LeftOut() []int64                                     { return l.Corrupt }

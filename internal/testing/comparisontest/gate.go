@@ -8,13 +8,13 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 )
 
-func GateOf(t *testing.T, records []Made, threshold string, moreRefs ...string) *gate.Gate {
+func GateOf(t *testing.T, records []Record, threshold string, moreRefs ...string) *gate.Gate {
 	t.Helper()
 	parsed, err := difference.ParseThreshold(threshold)
 	if err != nil {
 		t.Fatal(err)
 	}
-	all, thresholds := By(t, records, "store"), map[string][]comparison.Threshold{}
+	all, thresholds := DifferencesBy(t, records, "store"), map[string][]comparison.Threshold{}
 	for _, d := range all {
 		moreRefs = append(moreRefs, d.Ref)
 	}

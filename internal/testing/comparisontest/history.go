@@ -85,8 +85,8 @@ func SlowTail(r *Record, factor float64) {
 	r.P99 = time.Duration(float64(r.P99) * factor)
 }
 
-// Digest reduces a change to its night, first effect, number of series and event keys.
-func Digest(c *history.Change) string {
+// DescribeChange reduces a change to its night, first effect, number of series and event keys.
+func DescribeChange(c *history.Change) string {
 	text := fmt.Sprintf("night %d %s×%d", int(c.Time.Sub(FirstNight).Hours()/24), c.Effects[0].Name, len(c.Effects[0].Series))
 	for _, e := range c.Events {
 		text += " " + e.Key

@@ -7,11 +7,11 @@ import (
 	"time"
 )
 
-// Waiting is a store whose operations take `base` milliseconds, and wait for some syncs.
-type Waiting struct{ Base, Syncs float64 }
+// WaitingStore is a store whose operations take `base` milliseconds, and wait for some syncs.
+type WaitingStore struct{ Base, Syncs float64 }
 
 // OverDisks generates five rounds of the stores s0, s1 and so on, with syncs of 0, 1 and 3 ms.
-func OverDisks(random *rand.Rand, noise float64, nodes []int, stores ...Waiting) (records []Record) {
+func OverDisks(random *rand.Rand, noise float64, nodes []int, stores ...WaitingStore) (records []Record) {
 	draw := func() float64 { return math.Exp(noise * random.NormFloat64()) }
 	for repeat := range 5 {
 		for i, store := range stores {

@@ -26,8 +26,8 @@ func (s *ScoredRuns) Add(workload, store string, throughput float64, change ...f
 	}
 }
 
-// ScoredRow describes the cells of the last row with this name.
-func ScoredRow(t *testing.T, card *scorecard.Scorecard, name string) (cells string, row scorecard.Row) {
+// DescribeRow describes the cells of the last row with this name.
+func DescribeRow(t *testing.T, card *scorecard.Scorecard, name string) (cells string, row scorecard.Row) {
 	t.Helper()
 	for _, row := range slices.Backward(card.Rows) {
 		if row.Name != name {

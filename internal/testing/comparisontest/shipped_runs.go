@@ -33,8 +33,8 @@ func ShapeOf(seed int) Shape {
 	}
 }
 
-// Records returns an experiment of a workload with its default parameters.
-func Records(t testing.TB, d *workload.Definition, shape Shape, seed int) (records []Record) {
+// ShippedRecords returns an experiment of a workload with its default parameters.
+func ShippedRecords(t testing.TB, d *workload.Definition, shape Shape, seed int) (records []Record) {
 	t.Helper()
 	l, params, err := d.Bind(nil)
 	if err != nil {

@@ -9,27 +9,27 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// MeasuredSource serves the accounts of synthetic runs.
-type MeasuredSource struct {
+// AccountSource serves the accounts of synthetic runs.
+type AccountSource struct {
 	targetcheck.Source
-	M comparison.Measured
+	Measured comparison.Measured
 }
 
-func (s MeasuredSource) Accounts(context.Context, ...int64) (accounts []record.Account, _ error) {
-	for _, run := range s.M.Runs {
+func (s AccountSource) Accounts(context.Context, ...int64) (accounts []record.Account, _ error) {
+	for _, run := range s.Measured.Runs {
 		accounts = append(accounts, record.Account{
 			Run:       run,
-			Summaries: slices.DeleteFunc(slices.Clone(s.M.Summaries), func(s record.Summary) bool { return s.RunID != run.ID }),
-			Faults:    slices.DeleteFunc(slices.Clone(s.M.Faults), func(f record.Fault) bool { return f.RunID != run.ID }),
+			Summaries: slices.DeleteFunc(slices.Clone(s.Measured.Summaries), func(s record.Summary) bool { return s.RunID != run.ID }),
+			Faults:    slices.DeleteFunc(slices.Clone(s.Measured.Faults), func(f record.Fault) bool { return f.RunID != run.ID }),
 		})
 	}
 	return accounts, nil
 }
 
-func (MeasuredSource) Offered(context.Context, ...int64) (map[int64]map[string]record.Offered, error) {
+func (AccountSource) Offered(context.Context, ...int64) (map[int64]map[string]record.Offered, error) {
 	return nil, nil
 }
 
-func (MeasuredSource) Costs(context.Context, ...int64) ([]record.Cost, error) {
+func (AccountSource) Costs(context.Context, ...int64) ([]record.Cost, error) {
 	return nil, nil
 }

@@ -77,7 +77,7 @@ func (d *Drawing) figureOverTime(ctx context.Context, from *archive.Archive, c *
 		selected = narrow(format.If(runs > len(ids), selected), "experiment:"+strings.Join(experiments, ","))
 		e, err := selection.Parse(selected)
 		if err == nil {
-			own, err = conclusion.OfRead(reader.Again(ctx, from, ids, e, plot.NeedsOf(kind)))
+			own, err = conclusion.OfRead(reader.Runs(ctx, from, ids, e, plot.NeedsOf(kind)))
 		}
 		if err != nil {
 			return figure, err

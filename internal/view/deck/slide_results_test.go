@@ -34,7 +34,7 @@ func TestLawEveryWorkloadHasASlideOfItsResults(t *testing.T) {
 			t.Parallel()
 			random := rand.New(rand.NewPCG(uint64(seed), 1))
 			stores := []string{"etcd", "zookeeper", "consul"}[:1+random.IntN(3)]
-			records := comparisontest.Records(t, d, comparisontest.Shape{Stores: stores, Repeats: 1}, seed)
+			records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: stores, Repeats: 1}, seed)
 			weaken(records, random)
 			drawing := Drawing{From: &comparisontest.Detailed{}, WithSlides: true, onlyDeck: true}
 			slides, err := drawing.drawSlides(t.Context(), comparisontest.Workload(t, records), nil, "")

@@ -43,7 +43,7 @@ func (t timed) loadTable() chart.Values {
 	for _, p := range t.runTimeline.Parts {
 		phase := t.runTimeline.Phase(p.Phase)
 		for first := 0; first < len(p.Columns); first += each {
-			from, seconds := reader.Within(t.runTimeline, phase, first, each)
+			from, seconds := reader.Overlap(t.runTimeline, phase, first, each)
 			if seconds == 0 {
 				continue
 			}
@@ -83,7 +83,7 @@ func (t timed) usedTable() chart.Values {
 	for _, node := range t.nodes {
 		var seconds []record.NodeSecond
 		for _, n := range t.runTimeline.Nodes {
-			if n.Node == node && n.Second >= 0 && n.Seconds >= reader.Covered && time.Duration(n.Second)*time.Second < t.end() {
+			if n.Node == node && n.Second >= 0 && n.Seconds >= reader.MinOverlap && time.Duration(n.Second)*time.Second < t.end() {
 				seconds = append(seconds, n)
 			}
 		}

@@ -22,7 +22,7 @@ const historyQuestion = "What changed over time?"
 // or of the first table of experiments.
 func History(c *conclusion.Comparison, h *historygate.History, o Options) (chart.Figure, error) {
 	if len(c.Workloads) == 0 {
-		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: %s", c.Nothing())
+		return chart.Figure{}, usererr.Errorf(ErrHistory, "there is nothing to draw: %s", c.WhyEmpty())
 	}
 	name := workloadToDraw(c, h, o.Change)
 	var all, versions []*conclusion.Workload

@@ -56,7 +56,7 @@ func (k Kind) Read(ctx context.Context, from sizing.Detailed, l *conclusion.Work
 		return nil
 	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	return reader.Details(k.charted(l).Workload, ctx, from, reader.Wanted{
+	return reader.Details(ctx, k.charted(l).Workload, from, reader.Wanted{
 		Quantiles: wants(Quantiles),
 		Seconds:   wants(Seconds),
 		Moments:   wants(Moments),

@@ -100,7 +100,7 @@ func (c faultCost) bar(f *comparison.Fault) (e stats.Estimate, remark string) {
 // outage has a panel for each duration, and a row for each kind of fault and setup.
 func outage(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	f := figure("", withoutWrites, l)
-	rows := partRows{setupRowsOf(l), l.Suffered()}
+	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
 	f.Series = rows.stores
 	for _, cost := range slices.Concat(leadingCosts(l), costsOfFaults) {
 		var bars chart.Bars
@@ -141,12 +141,12 @@ func explainEndless(f *chart.Figure, note string) {
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
 func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
-	if len(l.Suffered()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
+	if len(l.ComparedFaults()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
 		return ""
 	}
 	var clauses []string
 	for _, s := range l.Series {
-		f := s.Fault(l.Suffered()[0])
+		f := s.Fault(l.ComparedFaults()[0])
 		if f == nil || f.Runs < 2 || f.Outage.N == 0 || f.Silent > 0 || f.OutageIsTimeout || math.IsInf(of(f), 0) {
 			return ""
 		}

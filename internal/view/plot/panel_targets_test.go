@@ -23,7 +23,7 @@ func (o sqlOracle) withTarget(target string) *conclusion.Workload {
 	o.must(err)
 	needs := NeedsOf(All...)
 	needs.Targets = target
-	c, err := conclusion.OfRead(reader.Again(o.Context(), o.archive, ids, all, needs))
+	c, err := conclusion.OfRead(reader.Runs(o.Context(), o.archive, ids, all, needs))
 	o.must(err)
 	o.must(targetcheck.JudgeRequired(o.Context(), c.Comparison, o.archive))
 	return c.Workloads[0]

@@ -45,7 +45,7 @@ func recovery(l *conclusion.Workload, o Options) (chart.Figure, error) {
 
 // drawEachFault draws a bar for each fault, in the order of their injection.
 func drawEachFault(f *chart.Figure, l *conclusion.Workload, o Options) {
-	rows := partRows{setupRowsOf(l), l.Suffered()}
+	rows := partRows{setupRowsOf(l), l.ComparedFaults()}
 	f.Series = rows.stores
 	f.Notes = append(f.Notes, "each bar is one fault")
 	faults := inPartRows(rows, func(s *comparison.Series, part comparison.Part) []record.Fault {
@@ -113,7 +113,7 @@ func drawDistributions(f *chart.Figure, l *conclusion.Workload, o Options) {
 	f.Columns = len(spans)
 	f.Notes = append(f.Notes, "each step is one fault")
 	axis := &chart.Axis{Unit: chart.Share, High: 1, Places: []float64{0, 0.5, 1}, Names: []string{"0 %", "50 %", "100 %"}}
-	for _, part := range l.Suffered() {
+	for _, part := range l.ComparedFaults() {
 		for _, span := range spans {
 			var curves chart.Curves
 			for _, s := range l.Series {

@@ -85,7 +85,7 @@ func (o sqlOracle) drawWith(name, table string, options Options) chart.Figure {
 	all, err := selection.Parse("state:complete")
 	o.must(err)
 	kind, _ := Find(name)
-	c, err := conclusion.OfRead(reader.Again(o.Context(), o.archive, ids, all, NeedsOf(kind)))
+	c, err := conclusion.OfRead(reader.Runs(o.Context(), o.archive, ids, all, NeedsOf(kind)))
 	o.must(err)
 	o.must(kind.Read(o.Context(), o.archive, c.Workloads[0]))
 	f, err := kind.Make(c.Workloads[0], options)

@@ -302,7 +302,7 @@ func (t timed) load(of flow, value func(*comparison.Tally, float64) float64) []c
 					tallies = append(tallies, p.Columns[column])
 				}
 			}
-			from, seconds := reader.Within(t.runTimeline, phase, column, 1)
+			from, seconds := reader.Overlap(t.runTimeline, phase, column, 1)
 			if seconds > 0 && len(tallies) > 0 {
 				sum := summed(tallies)
 				points = append(points, chart.Point{X: float64(from) + seconds*float64(time.Second)/2, Y: value(&sum, seconds)})
@@ -318,7 +318,7 @@ func (t timed) used(of func(record.NodeSecond) float64) [][]chart.Point {
 	curves := make([][]chart.Point, len(t.nodes))
 	last := map[string]int{} // the previous second seen for each node
 	for _, n := range t.runTimeline.Nodes {
-		if n.Seconds < reader.Covered {
+		if n.Seconds < reader.MinOverlap {
 			continue
 		}
 		i := slices.Index(t.nodes, n.Node)

@@ -32,7 +32,7 @@ func repeats(f workload.Figure, of comparison.Part, rows []*comparison.Row) []fl
 // rowsOfPart returns the rows that hold a metric's values for a part.
 func rowsOfPart(f workload.Figure, of comparison.Part, rows []*comparison.Row) []*comparison.Row {
 	if f.OfFaults() {
-		rows = comparison.OfFault(rows, of)
+		rows = comparison.FaultRowsOf(rows, of)
 	}
 	return slices.DeleteFunc(slices.Clone(rows), func(r *comparison.Row) bool {
 		return r.Phase != of.Phase || of.Group != "" && r.Group != of.Group || !f.OfPhase() && r.Op != of.Op

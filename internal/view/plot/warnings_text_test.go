@@ -47,7 +47,7 @@ func workloadFor(t *testing.T, k Kind) (*conclusion.Workload, sizing.Detailed) {
 		o := openArchive(t, "compat/2ea75c2/archive.db")
 		complete, err := selection.Parse("state:complete")
 		o.must(err)
-		c, err := conclusion.OfRead(reader.Again(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k)))
+		c, err := conclusion.OfRead(reader.Runs(t.Context(), o.archive, []int64{7}, complete, NeedsOf(k)))
 		o.must(err)
 		return c.Workloads[0], o.archive
 	case k.ofSizing:

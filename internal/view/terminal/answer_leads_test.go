@@ -18,7 +18,7 @@ import (
 
 // twoStores returns six repeats of a workload in which etcd is twice as good as ZooKeeper, after a change to each record.
 func twoStores(t *testing.T, d *workload.Definition, change func(*comparisontest.Record)) *conclusion.Comparison {
-	records := comparisontest.Records(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 6}, 1)
+	records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 6}, 1)
 	for i := range records {
 		change(&records[i])
 	}

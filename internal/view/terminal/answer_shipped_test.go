@@ -24,7 +24,7 @@ func TestLawTheTableAnswersEveryShippedWorkload(t *testing.T) {
 		t.Run(d.Name, func(t *testing.T) {
 			for _, seed := range []int{i, i + 1, i + 2} {
 				shape := comparisontest.ShapeOf(seed)
-				c := comparisontest.Compare(t, comparisontest.Records(t, d, shape, seed))
+				c := comparisontest.Compare(t, comparisontest.ShippedRecords(t, d, shape, seed))
 				short := tablesAt80(t, Terminal{More: "--notes"}, c)
 				checkAskedFigures(t, c.Workloads[0], shape, short)
 				checkNoRowIsEmpty(t, short)

@@ -168,7 +168,7 @@ func RunFacts(r record.Account) tables.Table {
 	if off, trip := clocks(r); off > 0 {
 		add("clocks", "load generator clocks are aligned within %s; round-trip time %s", format.Duration(off), format.Duration(trip))
 	}
-	setup, guarantees := comparison.Declared(r.Run)
+	setup, guarantees := comparison.DescribeDeclared(r.Run)
 	add("setup", "%s", setup)
 	add("guarantees", "%s", guarantees)
 	add("workload", "%s@%d, sha256 %.16s…", r.Workload, r.WorkloadVersion, r.WorkloadSHA256)
