@@ -119,7 +119,7 @@ func TestKubernetesCompactsOnlyWithConsent(t *testing.T) {
 			review := strings.Join(strings.Fields(c.runKubernetes("--dry-run").stdout.String()), " ")
 			expectMentions(t, review, " "+c.store+" "+members+" ", "/benchctl/", "without compaction", "--allow compaction")
 			var plan struct {
-				Clusters []safety.SafetyReview `json:"existing_clusters"`
+				Clusters []safety.Review `json:"existing_clusters"`
 			}
 			orFatal(t, json.Unmarshal(c.runKubernetes("--dry-run", "--json", "--allow", "compaction").stdout.Bytes(), &plan))
 			if len(plan.Clusters) != 1 {

@@ -65,7 +65,7 @@ func expectNamesPerCluster(t *testing.T, args string, want ...int) {
 	t.Helper()
 	s := exitsWith(t, cmdenv.ExitDone, "run --dry-run --json "+args)
 	var plan struct {
-		Clusters []safety.SafetyReview `json:"existing_clusters"`
+		Clusters []safety.Review `json:"existing_clusters"`
 	}
 	orFatal(t, json.Unmarshal(s.stdout.Bytes(), &plan))
 	var got []int

@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
@@ -44,14 +43,14 @@ type modelledMachine struct {
 	clusters map[string]*modelledCluster // by endpoint
 }
 
-func (m *modelledMachine) Launch(store string) experiment.Plugin {
+func (m *modelledMachine) Launch(store string) executor.Plugin {
 	var d driver.Driver = modelledDriver{m, store}
 	if m.stores[store].shared > 0 {
 		d = sharingDriver{modelledDriver{m, store}}
 	}
 	c := drivertest.Serve(m.t, d)
-	return experiment.Plugin{
-		Identity: experiment.Identity{Path: store, SHA256: fmt.Sprintf("%064x", store)},
+	return executor.Plugin{
+		Identity: executor.Identity{Path: store, SHA256: fmt.Sprintf("%064x", store)},
 		Setups:   c,
 		Nodes:    c,
 		Loads:    c,

@@ -13,6 +13,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -23,13 +24,13 @@ import (
 // libraryMachine has plugins that claim library clients. It serves only plans.
 type libraryMachine struct{ *modelledMachine }
 
-func (m libraryMachine) Launch(store string) experiment.Plugin {
+func (m libraryMachine) Launch(store string) executor.Plugin {
 	plugin := m.modelledMachine.Launch(store)
 	plugin.Setups = libraryPreparer{plugin.Setups}
 	return plugin
 }
 
-type libraryPreparer struct{ experiment.Preparer }
+type libraryPreparer struct{ executor.Preparer }
 
 func (p libraryPreparer) Describe(ctx context.Context) (protocol.Description, error) {
 	d, err := p.Preparer.Describe(ctx)

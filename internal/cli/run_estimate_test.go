@@ -13,7 +13,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -48,9 +47,9 @@ func executeAsEstimated(plan *experiment.Plan) (executed []experiment.Run) {
 	for {
 		var next []experiment.Run
 		if plan.Adaptive() {
-			next = executor.WithinBudget(plan, pending, archived, func(string) bool { return true })
+			next = experiment.WithinBudget(plan, pending, archived, func(string) bool { return true })
 		} else {
-			next = executor.HeadlineRuns(plan, pending, archived, true)
+			next = experiment.HeadlineRuns(plan, pending, archived, true)
 		}
 		if len(next) == 0 {
 			return executed

@@ -139,7 +139,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 	} {
 		tried, err := tryComparison("dbtester " + flags)
 		orFatal(t, err)
-		if got := tried.Plan.Runs[0].Load().WarmsUpUntilSteady(); got != want {
+		if got := tried.Plan.Runs[0].Load.WarmsUpUntilSteady(); got != want {
 			t.Errorf("%q: warm-up is %t, want %t", flags, got, want)
 		}
 	}

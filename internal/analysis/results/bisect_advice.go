@@ -54,7 +54,7 @@ var runDimensions = dimension.FieldsOf[experiment.Run]()
 
 // bisectionOf returns the settings that repeat a planned run with another server binary.
 func bisectionOf(plan *experiment.Plan, run experiment.Run) nextcommand.Bisection {
-	defaults, definition := experiment.Defaults(), run.Definition()
+	defaults, definition := experiment.Defaults(), run.Definition
 	b := nextcommand.Bisection{
 		Store: run.Store, Nodes: run.Nodes, Threads: run.Threads, Paired: plan.IsPaired(run),
 		Params: maps.Clone(run.Params), Options: maps.Clone(run.Options), Env: run.Env,

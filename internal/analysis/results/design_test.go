@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -69,7 +68,7 @@ func simulate(t *testing.T, change func(*experiment.Spec)) *simulation {
 // returns the last decisions.
 func (s *simulation) execute(throughput func(experiment.Run) float64) (decided []difference.Decided) {
 	s.measured = comparison.Measured{}
-	pairs := executor.Pairs(s.plan)
+	pairs := experiment.Pairs(s.plan)
 	for left := s.plan.Runs; len(left) > 0; {
 		run := left[0]
 		left = left[1:]
@@ -87,13 +86,13 @@ func (s *simulation) execute(throughput func(experiment.Run) float64) (decided [
 			continue
 		}
 		decided = s.deciding.Of(s.compare().Comparison)
-		var open []executor.Pair
+		var open []experiment.Pair
 		for i, pair := range decided {
 			if !pair.Decided {
 				open = append(open, pairs[i])
 			}
 		}
-		left = executor.Needed(s.plan, left, open)
+		left = experiment.NeededByPairs(s.plan, left, open)
 	}
 	return decided
 }
@@ -196,7 +195,7 @@ func (s *simulation) checkAgreement(decided []difference.Decided, reversed bool)
 	outcomes := map[difference.Decision]finding.Outcome{
 		difference.DecidedDifferent: finding.Differs, difference.DecidedEqual: finding.Equivalent, difference.Undecided: finding.Inconclusive,
 	}
-	for i, pair := range executor.Pairs(s.plan) {
+	for i, pair := range experiment.Pairs(s.plan) {
 		baseline := pair.A.Store
 		if reversed {
 			baseline = pair.B.Store

@@ -246,7 +246,7 @@ func (e *Listed) describePlan(plan *experiment.Plan) {
 	firstOf := map[string]experiment.Run{} // by store
 	for _, r := range plan.Runs {
 		if plan.Capacity == nil { // a search plans sizes that it never reaches
-			e.addConfiguration(r.Definition().Name, r.Store, "", r.Nodes, r.Threads)
+			e.addConfiguration(r.Definition.Name, r.Store, "", r.Nodes, r.Threads)
 		}
 		if _, seen := firstOf[r.Store]; !seen {
 			firstOf[r.Store] = r

@@ -75,8 +75,8 @@ func (e *Listed) addGivenSettings(plan *experiment.Plan) {
 	for _, r := range plan.Runs {
 		options[r.Store] = append(options[r.Store], r.Options)
 		variables = append(variables, r.Env)
-		for _, p := range r.Definition().Params {
-			e.settings.defaults[workloadParam{r.Definition().Name, selection.ParamPrefix + p.Name}] = p.Default
+		for _, p := range r.Definition.Params {
+			e.settings.defaults[workloadParam{r.Definition.Name, selection.ParamPrefix + p.Name}] = p.Default
 		}
 	}
 	for _, store := range slices.Sorted(maps.Keys(options)) {

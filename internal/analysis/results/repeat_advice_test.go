@@ -20,7 +20,7 @@ import (
 func extended(t *testing.T, repeats ...int) *simulation {
 	t.Helper()
 	s := simulate(t, func(spec *experiment.Spec) { spec.Repeat = repeats[0] })
-	definition := s.plan.Runs[0].Definition()
+	definition := s.plan.Runs[0].Definition
 	for _, n := range repeats[1:] {
 		var earlier experiment.Earlier
 		for _, run := range s.plan.Runs {

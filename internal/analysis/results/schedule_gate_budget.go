@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -57,7 +56,7 @@ func countUnfinished(plan *experiment.Plan, gate *gate.Gate, runs []record.Run, 
 			pending = append(pending, run)
 		}
 	}
-	needed := executor.WithinBudget(plan, pending, runs, gate.Undecided)
+	needed := experiment.WithinBudget(plan, pending, runs, gate.Undecided)
 	attempts.Missing += len(needed)
 	var counts []string
 	for _, ref := range plan.Workloads() {
@@ -81,7 +80,7 @@ func (s *Scheduler) gateRuns(ctx context.Context, id int64, pending []experiment
 		return nil, err
 	}
 	if len(s.needed) > 0 {
-		needed := executor.WithinBudget(s.plan, pending, archived, s.gate.Undecided)
+		needed := experiment.WithinBudget(s.plan, pending, archived, s.gate.Undecided)
 		if len(needed) > 0 && needed[0].Repeat == s.needed[0].Repeat {
 			return needed, nil
 		}
@@ -90,6 +89,6 @@ func (s *Scheduler) gateRuns(ctx context.Context, id int64, pending []experiment
 	if err != nil {
 		return nil, err
 	}
-	s.needed = executor.WithinBudget(s.plan, pending, archived, s.gate.Undecided)
+	s.needed = experiment.WithinBudget(s.plan, pending, archived, s.gate.Undecided)
 	return s.needed, nil
 }

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -77,7 +76,7 @@ func (g *gateSimulation) archive(runs []experiment.Run, shift logRatio) {
 		for _, op := range []string{"create", "set", "delete"} {
 			r := comparisontest.Record{
 				Run: int64(len(g.measured.Runs) + i + 1), Experiment: 1, Position: run.Position, Repeat: run.Repeat, Store: run.Store, Nodes: 1, Threads: run.Threads,
-				Workload: run.Definition().Name, Labels: map[string]string{"setup": run.Setup}, Phase: op, Op: op, Ops: 1000, Throughput: 1000,
+				Workload: run.Definition.Name, Labels: map[string]string{"setup": run.Setup}, Phase: op, Op: op, Ops: 1000, Throughput: 1000,
 			}
 			if run.Setup == "candidate" {
 				r.Throughput *= math.Exp(shift(run, op))
@@ -105,7 +104,7 @@ func (g *gateSimulation) analyze() *gate.Gate {
 func (g *gateSimulation) executeGate(shift logRatio) (gated *gate.Gate) {
 	g.measured, gated = comparison.Measured{}, &gate.Gate{}
 	for pending := g.plan.Runs; ; {
-		needed := executor.WithinBudget(g.plan, pending, g.measured.Runs, gated.Undecided)
+		needed := experiment.WithinBudget(g.plan, pending, g.measured.Runs, gated.Undecided)
 		if len(needed) == 0 {
 			return g.analyze()
 		}

@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -20,7 +19,7 @@ import (
 // the results only between repeats, so that all setups get equally many.
 func (s *Scheduler) headlineRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
 	if id == 0 {
-		return executor.HeadlineRuns(s.plan, pending, nil, false), nil
+		return experiment.HeadlineRuns(s.plan, pending, nil, false), nil
 	}
 	if len(s.needed) > 0 && len(pending) > 0 && pending[0].Repeat == s.needed[0].Repeat {
 		last := s.needed[len(s.needed)-1].Position
@@ -48,15 +47,15 @@ func (s *Scheduler) furtherRuns(pending []experiment.Run, archived []record.Run,
 	decided := summary != nil && !summary.Undecided()
 	settled := decided && summary.Findings.Precise(s.plan.Precision)
 	if settled || !decided || !isFocused(s.plan) {
-		return executor.HeadlineRuns(s.plan, pending, archived, settled)
+		return experiment.HeadlineRuns(s.plan, pending, archived, settled)
 	}
-	required := executor.HeadlineRuns(s.plan, pending, archived, true)
+	required := experiment.HeadlineRuns(s.plan, pending, archived, true)
 	if len(required) > 0 {
 		return required
 	}
 	refining := *s.plan
 	refining.Budget /= 2
-	return executor.HeadlineRuns(&refining, pending, archived, false)
+	return experiment.HeadlineRuns(&refining, pending, archived, false)
 }
 
 func isFocused(plan *experiment.Plan) bool {

@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
@@ -24,9 +23,9 @@ func Deciding(plan *experiment.Plan) (*difference.Deciding, error) {
 	for _, run := range plan.Runs {
 		most = max(most, run.Repeat+1)
 	}
-	for _, p := range executor.Pairs(plan) {
+	for _, p := range experiment.Pairs(plan) {
 		d.Pairs = append(d.Pairs, difference.Pair{A: p.A.Position, B: p.B.Position, NameOfA: p.NameOfA, NameOfB: p.NameOfB, Both: p.Both})
-		tests += difference.TestsPerPair(p.A.Definition(), p.A.Load(), p.A.Threads)
+		tests += difference.TestsPerPair(p.A.Definition, p.A.Load, p.A.Threads)
 	}
 	var err error
 	if d.Looks, err = stats.PlanLooksFor(most, tests); err != nil {
@@ -36,7 +35,7 @@ func Deciding(plan *experiment.Plan) (*difference.Deciding, error) {
 }
 
 // Undecided analyzes each pair of an experiment that runs until it is decided.
-func (s *Scheduler) Undecided(ctx context.Context, id int64) (undecided []executor.Pair, err error) {
+func (s *Scheduler) Undecided(ctx context.Context, id int64) (undecided []experiment.Pair, err error) {
 	c, err := reader.Experiment(ctx, s.from, id, difference.Needs{})
 	if _, none := errors.AsType[*reader.NoRuns](err); none {
 		c = &comparison.Comparison{}
@@ -47,7 +46,7 @@ func (s *Scheduler) Undecided(ctx context.Context, id int64) (undecided []execut
 	if s.Analyzed != nil {
 		s.Analyzed(decided)
 	}
-	pairs := executor.Pairs(s.plan)
+	pairs := experiment.Pairs(s.plan)
 	for i, pair := range decided {
 		if !pair.Decided {
 			undecided = append(undecided, pairs[i])
@@ -58,5 +57,5 @@ func (s *Scheduler) Undecided(ctx context.Context, id int64) (undecided []execut
 
 func (s *Scheduler) undecidedRuns(ctx context.Context, id int64, pending []experiment.Run) ([]experiment.Run, error) {
 	undecided, err := s.Undecided(ctx, id)
-	return executor.Needed(s.plan, pending, undecided), err
+	return experiment.NeededByPairs(s.plan, pending, undecided), err
 }

@@ -45,7 +45,7 @@ func (r *Result) rejudge(ctx context.Context, from *archive.Archive, require []s
 func appliesTo(plan *experiment.Plan, text string) bool {
 	t, err := target.Parse(text)
 	return err == nil && slices.ContainsFunc(plan.Runs, func(run experiment.Run) bool {
-		_, err := t.Resolve(target.ClientsOf(run.Load(), run.Threads))
+		_, err := t.Resolve(target.ClientsOf(run.Load, run.Threads))
 		return err == nil
 	})
 }

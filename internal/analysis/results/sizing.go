@@ -20,12 +20,12 @@ import (
 func noteRates(s *sizing.Sizing, run experiment.Run) error {
 	params := maps.Clone(run.Params)
 	delete(params, ramp.MethodParam)
-	stated, _, err := run.Definition().Bind(params)
+	stated, _, err := run.Definition.Bind(params)
 	if err != nil {
 		return err
 	}
 	s.Writes, s.Reads = ramp.Rates(stated, run.Threads)
-	writes, reads := ramp.Rates(run.Load(), run.Threads)
+	writes, reads := ramp.Rates(run.Load, run.Threads)
 	if writes > s.Writes || reads > s.Reads {
 		s.RaisedWrites, s.RaisedReads = writes, reads
 	}

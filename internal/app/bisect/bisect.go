@@ -98,7 +98,7 @@ func Prepare(ctx context.Context, r runner.Runner, request Request) (_ *Bisectio
 	if err != nil {
 		return nil, err
 	}
-	identity := []string{string(document), b.round.Runs[0].Definition().SHA256(), plugin, b.metric.String(), request.Build, request.Binary}
+	identity := []string{string(document), b.round.Runs[0].Definition.SHA256(), plugin, b.metric.String(), request.Build, request.Binary}
 	for _, r := range b.source.Revisions() {
 		identity = append(identity, r.ID, r.Short)
 	}

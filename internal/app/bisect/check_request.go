@@ -33,7 +33,7 @@ func (b *Bisection) planRound() (err error) {
 	if err != nil {
 		return usererr.MarkUsage(err)
 	}
-	if run := b.round.Runs[0]; !b.metric.AppliesTo(run.Load(), run.Threads) {
+	if run := b.round.Runs[0]; !b.metric.AppliesTo(run.Load, run.Threads) {
 		return usererr.Usagef("cannot follow %s: workload %s measures nothing that it names", b.metric, run.Workload)
 	}
 	_, err = b.round.CheckWorkloads()

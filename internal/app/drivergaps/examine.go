@@ -69,7 +69,7 @@ func Examine(ctx context.Context, s Subject, sizingRun experiment.Run) ([]Gap, e
 			return nil, err
 		}
 	}
-	f.runsSizing = len(experiment.Lacking(sizingRun.Load(), s.Description, *f.run.Guarantees)) == 0
+	f.runsSizing = len(experiment.Lacking(sizingRun.Load, s.Description, *f.run.Guarantees)) == 0
 	return f.gaps(), ctx.Err()
 }
 
@@ -126,7 +126,7 @@ func (f *facts) planFailures(ctx context.Context, s Subject, sizingRun experimen
 		return err
 	}
 	reduced, err := executor.OmitPhases(sizingRun, ctx, s.Description, s.Plugin, setup, ports)
-	for _, omitted := range reduced.Omitted() {
+	for _, omitted := range reduced.Omitted {
 		if ramp.RoleOf(omitted.Phase).Silent {
 			f.noSilence = errors.New(omitted.Message)
 		} else {

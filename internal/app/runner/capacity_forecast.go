@@ -40,7 +40,7 @@ const longestForecast = 365 * 24 * time.Hour
 // Forecast assumes that disk usage is proportional to the raised parameter, and that memory usage
 // keeps growing as it did between the last two steps.
 func (s stepScheduler) Forecast(ctx context.Context, id int64, run experiment.Run) (executor.Forecast, error) {
-	stored := storedBytes(run.Load(), run.Threads)
+	stored := storedBytes(run.Load, run.Threads)
 	f := executor.Forecast{Took: s.plan.Estimate([]experiment.Run{run}), NodeMemory: memoryPerByte * stored, NodeDisk: diskPerByte * stored}
 	archived, err := s.from.RunsOf(ctx, id)
 	if err != nil {

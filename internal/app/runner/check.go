@@ -33,7 +33,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 	for i, run := range j.Runs { // those of a resumed experiment are copies
 		resolved := j.Plan.Runs[run.Position]
 		lines = append(lines, warning.Lines(resolved.SettingWarnings(j.declared[resolved.Deployment()].guarantees))...)
-		if len(resolved.Omitted()) > 0 {
+		if len(resolved.Omitted) > 0 {
 			j.Runs[i] = resolved
 		}
 	}
@@ -62,7 +62,7 @@ func (j *Job) checkRuns(ctx context.Context) error {
 // Check finds further problems that would make a run fail at its start: an unwritable
 // archive, an unusable data directory or an unreachable external cluster. It returns a
 // review of each external cluster.
-func (j *Job) Check(ctx context.Context) (reviews []safety.SafetyReview, err error) {
+func (j *Job) Check(ctx context.Context) (reviews []safety.Review, err error) {
 	if err := archive.CheckWritable(ctx, j.runner.archivePath()); err != nil {
 		return nil, err
 	}
@@ -101,13 +101,13 @@ func (j *Job) Check(ctx context.Context) (reviews []safety.SafetyReview, err err
 	}
 	j.noteLeftovers(ctx)
 	for len(admitted) > 0 {
-		cluster := safety.ReviewSafety(admitted[:1])
+		cluster := safety.ReviewOf(admitted[:1])
 		own := slices.DeleteFunc(slices.Clone(admitted), func(a safety.Admission) bool { return !cluster.Covers(a.Run) })
 		admitted = slices.DeleteFunc(admitted, func(a safety.Admission) bool { return cluster.Covers(a.Run) })
 		if err := safety.CheckResources(j.Plan, own); err != nil {
 			return nil, launcher.AsUsage(err)
 		}
-		reviews = append(reviews, safety.ReviewSafety(own))
+		reviews = append(reviews, safety.ReviewOf(own))
 	}
 	return reviews, nil
 }

@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -32,7 +31,7 @@ func (j *Job) checkGate() error {
 	for _, ref := range j.Plan.Workloads() {
 		runs := byWorkload[ref]
 		for _, t := range criteria.ByWorkload[ref] {
-			if !slices.ContainsFunc(runs, func(r experiment.Run) bool { return t.AppliesTo(r.Load(), r.Threads) }) {
+			if !slices.ContainsFunc(runs, func(r experiment.Run) bool { return t.AppliesTo(r.Load, r.Threads) }) {
 				return usererr.Usagef("the threshold %s cannot be judged: workload %s measures nothing that it names", t, ref)
 			}
 		}
@@ -83,7 +82,7 @@ func (j *Job) checkDecidable() error {
 	if deciding == nil {
 		return err
 	}
-	for _, p := range executor.Pairs(j.Plan) {
+	for _, p := range experiment.Pairs(j.Plan) {
 		if j.onDifferentClusters(p.A, p.B) {
 			return usererr.Usagef("%s against %s cannot be decided, because each would keep one cluster, and %s", p.NameOfB, p.NameOfA, oneRepeatPerCluster)
 		}
@@ -109,7 +108,7 @@ func (j *Job) checkAlike(criteria difference.Criteria, runs []experiment.Run) er
 				continue
 			}
 			a, b := j.declared[baseline.Deployment()], j.declared[candidate.Deployment()]
-			differing := gate.Unaccepted(criteria, baseline.Load(), [2]driver.Setup{a.setup, b.setup}, [2]driver.Guarantees{a.guarantees, b.guarantees})
+			differing := gate.Unaccepted(criteria, baseline.Load, [2]driver.Setup{a.setup, b.setup}, [2]driver.Guarantees{a.guarantees, b.guarantees})
 			if len(differing) == 0 {
 				refusal = nil
 				break

@@ -20,14 +20,14 @@ func heapBytes(run experiment.Run, heap *driver.Heap) float64 {
 	if heap == nil {
 		return 0
 	}
-	return sumOverKeys(run.Load(), run.Threads, func(v load.Values) float64 { return v.MeanSize() + float64(heap.KeyOverhead) })
+	return sumOverKeys(run.Load, run.Threads, func(v load.Values) float64 { return v.MeanSize() + float64(heap.KeyOverhead) })
 }
 
 // checkHeap rejects a run whose keys do not fit in the heap that the driver gives its servers. It
 // only warns if that depends on how many further writes the run executes. A bulk fill is exempt,
 // because it measures how much the servers can hold. `heap` may be nil.
 func checkHeap(run experiment.Run, heap *driver.Heap) (warning string, err error) {
-	l := run.Load()
+	l := run.Load
 	if heap == nil || l.Bulk() {
 		return "", nil
 	}

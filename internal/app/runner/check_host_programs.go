@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
 	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -53,7 +54,7 @@ func (j *Job) hostNeeds(ctx context.Context) (needs []hostNeed) {
 	return needs
 }
 
-func (j *Job) hostNeed(ctx context.Context, plugin experiment.Plugin, run experiment.Run) (hostNeed, error) {
+func (j *Job) hostNeed(ctx context.Context, plugin executor.Plugin, run experiment.Run) (hostNeed, error) {
 	description, err := plugin.Setups.Describe(ctx)
 	if err != nil {
 		return hostNeed{}, err

@@ -59,7 +59,7 @@ func (c capacity) checkGenerator(hosts []string, run experiment.Run) error {
 	if slices.ContainsFunc(hosts, func(name string) bool { return name != experiment.Local }) {
 		return nil
 	}
-	l := run.Load()
+	l := run.Load
 	need := float64(run.Threads+l.Watchers())*threadMemory + float64(l.LiveClients())*liveClientMemory
 	for _, m := range l.Members(run.Threads) {
 		if slices.ContainsFunc(l.Of(m.Group).Ops(), sample.Op.TakesValue) {
@@ -85,7 +85,7 @@ func (c capacity) checkData(run experiment.Run, deployed bool, g driver.Guarante
 	if len(run.Endpoints) > 0 || !run.Here() || !deployed && !embedded {
 		return "", nil
 	}
-	need := storedBytes(run.Load(), run.Threads)
+	need := storedBytes(run.Load, run.Threads)
 	stores := fmt.Sprintf("workload %s stores at least %s of values in %s", run.Workload, byteSize(need), run.Store)
 	durable := g.Durability == driver.DurableFsync || g.Durability == driver.DurableInterval
 	switch {

@@ -29,7 +29,7 @@ func (j *Job) checkServerMetrics(ctx context.Context) error {
 		if g := j.Plan.Gate; g != nil && (r.Setup == g.Baseline || r.Setup == g.Candidate) {
 			thresholds = criteria.ByWorkload[r.Workload]
 		}
-		own, _ := r.Definition().Require(r.Params) // the plan has already bound these parameters
+		own, _ := r.Definition.Require(r.Params) // the plan has already bound these parameters
 		return comparison.ServerMetricsIn(thresholds, slices.Concat(j.Plan.Require, own))
 	})
 }

@@ -56,7 +56,7 @@ func (j *Job) admitWithAnyReads(ctx context.Context, run experiment.Run) (a safe
 }
 
 // checkHazards rejects a plan before its first run if any run on an existing cluster lacks the consent to a hazard.
-func (j *Job) checkHazards(ctx context.Context, plugin experiment.Plugin, runs []experiment.Run) error {
+func (j *Job) checkHazards(ctx context.Context, plugin executor.Plugin, runs []experiment.Run) error {
 	inspected := map[string]protocol.Inspection{}
 	for _, run := range runs {
 		run = j.Plan.Runs[run.Position] // with its options resolved
@@ -77,8 +77,8 @@ func (j *Job) checkHazards(ctx context.Context, plugin experiment.Plugin, runs [
 }
 
 // tryInspect returns an empty inspection on any failure. Each run is admitted again before it writes, and reports the failure then.
-func (j *Job) tryInspect(ctx context.Context, plugin experiment.Plugin, setup driver.Setup) protocol.Inspection {
-	inspector, canInspect := plugin.Setups.(safety.Inspector)
+func (j *Job) tryInspect(ctx context.Context, plugin executor.Plugin, setup driver.Setup) protocol.Inspection {
+	inspector, canInspect := plugin.Setups.(executor.Inspector)
 	if !canInspect {
 		return protocol.Inspection{}
 	}

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -35,7 +36,7 @@ type fairSearch struct {
 
 // askedPlugin is a running plugin, or the reason why it did not start.
 type askedPlugin struct {
-	experiment.Plugin
+	executor.Plugin
 	description protocol.Description
 	err         error
 }

@@ -102,7 +102,7 @@ func plannedRun(run experiment.Run, d declaration) difference.PlannedRun {
 		SetupName:     run.Setup,
 		Threads:       run.Threads,
 		Params:        run.Params,
-		Definition:    run.Definition(),
-		Load:          run.Load(),
+		Definition:    run.Definition,
+		Load:          run.Load,
 	}
 }

@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -244,7 +243,7 @@ func (j *Job) failure(ctx context.Context, outcome executor.Outcome, err error) 
 // runArchive adapts an archive to the interface that package experiment needs.
 type runArchive struct{ *archive.Archive }
 
-func (a runArchive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (monitor.RunWriter, error) {
+func (a runArchive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (executor.RunWriter, error) {
 	w, err := a.Archive.BeginRun(ctx, r, phases)
 	if err != nil {
 		return nil, err

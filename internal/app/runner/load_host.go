@@ -13,7 +13,6 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 )
 
 // This file examines existing clusters from the host of the first load generator. From this
@@ -51,7 +50,7 @@ func (j *Job) startOnLoadHost(ctx context.Context, run experiment.Run) (*launch.
 
 // checkResumedPlugin compares the binary that will generate a store's load with that of the
 // completed runs. On a host of another platform, that binary is not the local one.
-func (j *Job) checkResumedPlugin(ctx context.Context, store string, local experiment.Identity) (warning string, err error) {
+func (j *Job) checkResumedPlugin(ctx context.Context, store string, local executor.Identity) (warning string, err error) {
 	if len(j.Earlier.Complete) == 0 || j.loadHostName() == "" {
 		return executor.CheckPlugin(j.Earlier, store, local)
 	}
@@ -67,11 +66,11 @@ func (j *Job) checkResumedPlugin(ctx context.Context, store string, local experi
 	if err != nil {
 		return "", err
 	}
-	return executor.CheckPlugin(j.Earlier, store, experiment.Identity{Path: path, SHA256: sum})
+	return executor.CheckPlugin(j.Earlier, store, executor.Identity{Path: path, SHA256: sum})
 }
 
 // launch launches the plugin that checks a run, and other runs with the same store and environment.
-func (j *Job) launch(ctx context.Context, run experiment.Run) (experiment.Plugin, error) {
+func (j *Job) launch(ctx context.Context, run experiment.Run) (executor.Plugin, error) {
 	plugin, err := j.plugins.Launch(ctx, run.Store, run.Env)
 	if err != nil || j.loadHostName() == "" {
 		return plugin, err
@@ -86,15 +85,15 @@ func (j *Job) launch(ctx context.Context, run experiment.Run) (experiment.Plugin
 // remotePreparer passes the questions about existing clusters to a second plugin process on the load
 // generator's host, which it starts on first use.
 type remotePreparer struct {
-	experiment.Preparer
+	executor.Preparer
 	job    *Job
 	run    experiment.Run
 	remote *launch.Plugin
 }
 
 var (
-	_ safety.Inspector = (*remotePreparer)(nil)
-	_ metricsProvider  = (*remotePreparer)(nil)
+	_ executor.Inspector = (*remotePreparer)(nil)
+	_ metricsProvider    = (*remotePreparer)(nil)
 )
 
 func (p *remotePreparer) start(ctx context.Context) (err error) {

@@ -10,7 +10,7 @@ import (
 func (j *Job) fitRounds() error {
 	fallbacks, err := j.Plan.FitRounds(machine.Memory(), func(run experiment.Run) experiment.Footprint {
 		g := j.declared[run.Deployment()].guarantees
-		bytes := max(storedBytes(run.Load(), run.Threads), heapBytes(run, g.Heap))
+		bytes := max(storedBytes(run.Load, run.Threads), heapBytes(run, g.Heap))
 		return experiment.Footprint{Embedded: g.Connections == 0 && g.SharedConnections == 0, Bytes: bytes}
 	})
 	if err != nil {

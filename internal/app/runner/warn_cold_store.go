@@ -29,7 +29,7 @@ func (j *Job) warnOfColdStore() {
 		if least == (driver.WarmUp{}) || usesExistingCluster(run) {
 			continue
 		}
-		phase, needed := experiment.FirstColdPhase(run.Load(), run.Threads, least)
+		phase, needed := experiment.FirstColdPhase(run.Load, run.Threads, least)
 		if phase == "" {
 			continue
 		}
@@ -48,7 +48,7 @@ func (j *Job) adviseWarmUp(run experiment.Run, needed time.Duration) string {
 		return "lengthen it with " + nextcommand.ParamFlags(map[string]string{param: longer})
 	case needed > 0:
 		return "give the workload's warm-up `for: " + longer + "`"
-	case run.Params[param] != "" || !run.Definition().Takes(param):
+	case run.Params[param] != "" || !run.Definition.Takes(param):
 		return "add a warm-up phase with the same operations to the workload"
 	case plain:
 		return "to compare fairly, run `" + nextcommand.InComparisonSuite(j.runner.Command) + "`"

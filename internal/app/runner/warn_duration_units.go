@@ -44,7 +44,7 @@ func implausibleDurations(plan *experiment.Plan) (warnings []string) {
 				add(d.Noun, latency, "long")
 			}
 		}
-		for _, phase := range run.Load().Phases {
+		for _, phase := range run.Load.Phases {
 			for _, fault := range phase.Faults {
 				if fault.By.Time >= longDelay {
 					add("injected delay", fault.By.Time, "long")

@@ -40,7 +40,7 @@ func (p *progress) Notify(n quota.Notice) {
 }
 
 // printSafetyReviews prints what an experiment will do to each existing cluster.
-func printSafetyReviews(w io.Writer, reviews []safety.SafetyReview) {
+func printSafetyReviews(w io.Writer, reviews []safety.Review) {
 	for _, r := range reviews {
 		fmt.Fprintf(w, "\n%s accepts benchctl's connection.\n", r.Cluster)
 		line := func(label, text string) { fmt.Fprintf(w, "  %-15s %s\n", label, text) }
@@ -69,7 +69,7 @@ func printSafetyReviews(w io.Writer, reviews []safety.SafetyReview) {
 }
 
 // withClusterSizes returns the runs with the node counts that their existing clusters report.
-func withClusterSizes(runs []experiment.Run, reviews []safety.SafetyReview) []experiment.Run {
+func withClusterSizes(runs []experiment.Run, reviews []safety.Review) []experiment.Run {
 	runs = slices.Clone(runs)
 	for _, r := range reviews {
 		for i := range runs {

@@ -51,7 +51,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			Seed: plan.Seed, ExpectedSeconds: total.Typical.Round(time.Second).Seconds(), Runs: runs, Faults: faultsOf(runs), Decisions: decisions,
 			DurationUnknown: !total.Known(),
 		}
-		if slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Load().WarmsUpUntilSteady() }) {
+		if slices.ContainsFunc(runs, func(r experiment.Run) bool { return r.Load.WarmsUpUntilSteady() }) {
 			document.LongestSeconds = longestDuration(plan, expected).Round(time.Second).Seconds()
 		}
 		if known {
@@ -59,8 +59,8 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		}
 		return terminal.WriteJSON(a.Json, struct {
 			terminal.Plan
-			Clusters      []safety.SafetyReview `json:"existing_clusters,omitempty"`
-			MayAddThreads bool                  `json:"may_add_threads,omitempty"`
+			Clusters      []safety.Review `json:"existing_clusters,omitempty"`
+			MayAddThreads bool            `json:"may_add_threads,omitempty"`
 		}{document, reviews, x.continuable != nil})
 	}
 	listed := job.Runs
@@ -174,7 +174,7 @@ func faultsOf(runs []experiment.Run) (lines []string) {
 // omittedPhases returns one line for each optional phase that a combination omits.
 func omittedPhases(runs []experiment.Run) (lines []string) {
 	for _, run := range runs {
-		for _, w := range run.Omitted() {
+		for _, w := range run.Omitted {
 			name := run.String()
 			if run.Axis != "" { // the same for all steps
 				name = run.Store + ", axis " + run.Axis
@@ -191,7 +191,7 @@ func omittedPhases(runs []experiment.Run) (lines []string) {
 // faults are too close to each other or to the start or end of the phase.
 func crowdedPhases(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
-		for _, phase := range run.Load().Phases {
+		for _, phase := range run.Load.Phases {
 			if len(phase.Faults) > 0 && phase.UntilRecovered == 0 && !faultsAreSpaced(phase) && !slices.Contains(phases, phase.Name) {
 				phases = append(phases, phase.Name)
 			}

@@ -54,6 +54,6 @@ func matchesArchived(p experiment.Run, r *comparison.Run) bool {
 			return false
 		}
 	}
-	return p.Store == r.Store && p.Nodes == r.Nodes && p.Threads == r.Threads && p.Definition().SHA256() == r.WorkloadSHA256 &&
+	return p.Store == r.Store && p.Nodes == r.Nodes && p.Threads == r.Threads && p.Definition.SHA256() == r.WorkloadSHA256 &&
 		maps.Equal(p.Params, r.Params) && maps.Equal(p.Env, r.Setup.Env)
 }

@@ -198,6 +198,6 @@ func Roughly(d time.Duration) string {
 // declaredParams returns a run's parameters without those that the plan has derived.
 func declaredParams(run experiment.Run) map[string]string {
 	params := maps.Clone(run.Params)
-	maps.DeleteFunc(params, func(name, _ string) bool { return !run.Definition().Takes(name) })
+	maps.DeleteFunc(params, func(name, _ string) bool { return !run.Definition.Takes(name) })
 	return params
 }

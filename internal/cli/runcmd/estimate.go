@@ -6,7 +6,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -71,9 +70,9 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 	for {
 		var next []experiment.Run
 		if plan.Adaptive() {
-			next = executor.WithinBudget(plan, pending, archived, func(string) bool { return !decided })
+			next = experiment.WithinBudget(plan, pending, archived, func(string) bool { return !decided })
 		} else {
-			next = executor.HeadlineRuns(plan, pending, archived, decided)
+			next = experiment.HeadlineRuns(plan, pending, archived, decided)
 		}
 		switch {
 		case len(next) == 0, plan.Adaptive() && next[0].Repeat > 0: // a gate now knows all its durations

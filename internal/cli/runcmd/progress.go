@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
@@ -37,9 +36,9 @@ type progress struct {
 }
 
 var (
-	_ safety.AdviceObserver   = (*progress)(nil)
+	_ executor.AdviceObserver = (*progress)(nil)
 	_ executor.DetailObserver = (*progress)(nil)
-	_ safety.NoticeObserver   = (*progress)(nil)
+	_ executor.NoticeObserver = (*progress)(nil)
 	_ executor.RoundObserver  = (*progress)(nil)
 )
 

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -128,7 +127,7 @@ func (s *capacityScheduler) nextStep(ctx context.Context, q *queue) (experiment.
 
 // keepGrown closes the cluster of the previous step, unless a run can add its keys to it.
 func (k *deployments) keepGrown(search string, run experiment.Run) error {
-	if d := k.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.Bound.Keys.Count {
+	if d := k.kept[run.Deployment()]; d != nil && d.grown.search == search && d.grown.keys < run.Load.Keys.Count {
 		return nil
 	}
 	return k.close()
@@ -144,7 +143,7 @@ func (r *running) loadStep(ctx context.Context, p prepared) error {
 		}
 		r.step.stopped = true
 		w := warning.StepStopped.New(warning.Detail(why))
-		monitor.Warn(r.writer, r.run, w)
+		r.warn(w)
 		r.execution.executor.Observer.Left(r.run.String() + ": " + w.Message)
 		return nil
 	}
@@ -159,13 +158,13 @@ func (r *running) loadStep(ctx context.Context, p prepared) error {
 	if lack := r.lacksRoom(ctx, p); lack != "" {
 		return stop(lack)
 	}
-	keys := p.run.Bound.Keys.Count
+	keys := p.run.Load.Keys.Count
 	if d.grown.keys > 0 {
-		missing := *p.run.Bound
+		missing := *p.run.Load
 		missing.Keys.Count -= d.grown.keys
-		p.run.Bound, r.run.Bound = &missing, &missing
+		p.run.Load, r.run.Load = &missing, &missing
 		detail := fmt.Sprintf("the cluster holds %s of earlier steps; this run adds, uses and verifies %s",
-			experiment.Count(d.grown.keys, "key"), format.Integer(missing.Keys.Count))
+			format.Count(d.grown.keys, "key"), format.Integer(missing.Keys.Count))
 		_ = r.writer.Event(record.Event{Kind: GrownEvent, Detail: detail}) // see RunWriter
 	}
 	err := r.load(ctx, p)

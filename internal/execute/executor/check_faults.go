@@ -13,11 +13,12 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
 // It does not start any node. `ports` is the number of ports that each node needs.
-func CheckFaults(r experiment.Run, ctx context.Context, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) error {
+func CheckFaults(r experiment.Run, ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	var described []driver.Node
 	describe := func() (err error) {
 		if described == nil && !setup.External && plugin.Has(driver.CapabilityProvision) {
@@ -40,7 +41,7 @@ func CheckFaults(r experiment.Run, ctx context.Context, plugin protocol.Descript
 			}
 		}
 	}
-	for _, phase := range r.Bound.Phases {
+	for _, phase := range r.Load.Phases {
 		for _, f := range phase.Faults {
 			why := whyNotInjectable(r, f, plugin, setup)
 			if why == "" {
@@ -83,7 +84,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 	case f.To.Number() > setup.Nodes:
 		return fmt.Sprintf("the target node does not exist: want a node number from 1 to %d", setup.Nodes)
 	case f.To != "" && f.To.Count(setup.Nodes) == 0:
-		return fmt.Sprintf("a cluster of %s has no %s: use at least 3 nodes, or choose another target", experiment.Count(setup.Nodes, "node"), f.To)
+		return fmt.Sprintf("a cluster of %s has no %s: use at least 3 nodes, or choose another target", format.Count(setup.Nodes, "node"), f.To)
 	case needs.Rest && f.To.Count(setup.Nodes) > (setup.Nodes-1)/2 && setup.Nodes > 2:
 		return "the remaining nodes must form a majority: target fewer nodes"
 	case needs.Rest && setup.Nodes < 3:
@@ -92,7 +93,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 		return "replacing a member cannot be combined with disk faults, because the fault-injecting disk would keep the old node's data: " +
 			"remove this fault or the disk faults"
 	case setup.Nodes < needs.Nodes:
-		return fmt.Sprintf("the fault needs %s: use at least 3 nodes", experiment.Count(needs.Nodes, "node"))
+		return fmt.Sprintf("the fault needs %s: use at least 3 nodes", format.Count(needs.Nodes, "node"))
 	}
 	return ""
 }
@@ -101,7 +102,7 @@ func whyNotInjectable(r experiment.Run, f load.Fault, plugin protocol.Descriptio
 // If the leader is unknown, the text ends in `retarget`.
 func whyNotOnNodes(f load.Fault, nodes []driver.Node, plugin protocol.Description, retarget string) string {
 	asks := len(nodes) > 1 && (f.To == load.ToLeader || f.To == load.ToFollower)
-	if lacks := experiment.LacksLeader(nodes, plugin); asks && lacks != "" {
+	if lacks := lacksLeader(nodes, plugin); asks && lacks != "" {
 		return "the plugin cannot identify the leader (" + lacks + ")" + retarget
 	}
 	for _, n := range nodes {

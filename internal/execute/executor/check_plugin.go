@@ -2,25 +2,74 @@ package executor
 
 import (
 	"context"
+	"fmt"
+	"os"
+	"slices"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
+	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
+
+// checkProfile rejects a run that asks for profiles if no driver could provide them. The
+// driver makes its own check when it prepares the setup.
+func checkProfile(plugin protocol.Description, setup driver.Setup) error {
+	switch {
+	case len(setup.Profile) == 0:
+		return nil
+	case setup.External:
+		return &experiment.Refused{Reason: fmt.Sprintf("cannot profile an existing %s cluster: only nodes that benchctl deploys can be profiled", plugin.Name)}
+	case !plugin.Profiles:
+		return &experiment.Refused{Reason: fmt.Sprintf("cannot profile %s: its plugin does not support profiles", plugin.Name)}
+	}
+	return nil
+}
 
 // CheckFeatures rejects a run if the run's plugin does not implement a protocol feature
 // that the run needs. It does not start any node. `ports` is the number of ports that each
 // node needs.
-func CheckFeatures(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) error {
+func CheckFeatures(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	if err := checkLogDir(r, plugin); err != nil {
 		return err
 	}
-	if err := r.CheckLeader(ctx, plugin, nodes, setup, ports); err != nil {
+	if err := checkLeader(ctx, r, plugin, nodes, setup, ports); err != nil {
 		return err
 	}
 	if err := checkWrapping(p, ctx, r, plugin, nodes, setup, ports); err != nil {
 		return err
 	}
-	return monitor.CheckProfile(plugin, setup)
+	return checkProfile(plugin, setup)
+}
+
+// checkLeader rejects a run or client group that targets specific nodes if the cluster's leader
+// cannot be identified. It does not start any node.
+func checkLeader(ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+	const why = "cannot identify its leader"
+	if r.RefuseTarget(why) == nil {
+		return nil
+	}
+	lacks := format.If(!plugin.FindsLeader, "its driver needs LeaderFinder")
+	if !setup.External && plugin.Has(driver.CapabilityProvision) {
+		described, err := node.Describe(ctx, node.Deployment{
+			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
+		})
+		if err != nil {
+			return err
+		}
+		lacks = lacksLeader(described, plugin)
+	}
+	if lacks == "" {
+		return nil
+	}
+	return r.RefuseTarget(why + " (" + lacks + ")")
+}
+
+// lacksLeader returns what a plugin needs to identify the leader of nodes that benchctl deploys, or "".
+func lacksLeader(nodes []driver.Node, plugin protocol.Description) string {
+	if plugin.FindsLeader || !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.Leads.Address == "" }) {
+		return ""
+	}
+	return "its driver needs LeaderFinder or Node.Leads"
 }

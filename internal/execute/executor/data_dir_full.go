@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/freespace"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -43,12 +42,12 @@ func mayBeLackOfSpace(f record.Failure, faulty bool) bool {
 
 // checkSpace returns the failure of a run, given that of its load, which may be nil.
 func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, failure error) error {
-	troubled := failure != nil && ctx.Err() == nil || s.troubled || len(r.losses.warnings()) > 0
+	troubled := failure != nil && ctx.Err() == nil || s.troubled || len(r.losses.Warnings()) > 0
 	for _, low := range space.stop() {
 		switch {
 		case low.Exhausted(), troubled && low.Scarce():
 			w := warning.DataDirFull.New(warning.Detail(low.String()))
-			monitor.Warn(r.writer, r.run, w)
+			r.warn(w)
 			remedy := usererr.FreeDataDir
 			if low.OfLog {
 				remedy = usererr.OtherLogDir
@@ -58,7 +57,7 @@ func (r *running) checkSpace(ctx context.Context, space spaceWatch, s *sink, fai
 			}
 			return usererr.With(remedy, fmt.Errorf("%s; %w", w.Message, failure))
 		case troubled && low.Err != nil && r.execution.contact.confirm() == nil:
-			monitor.Warn(r.writer, r.run, warning.DataDirUnknown.New(warning.Detail(low.String())))
+			r.warn(warning.DataDirUnknown.New(warning.Detail(low.String())))
 		}
 	}
 	return failure

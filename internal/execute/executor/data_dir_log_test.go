@@ -65,10 +65,10 @@ func TestLogDirIsRefusedUnlessCovered(t *testing.T) {
 		plugin  protocol.Description
 		refused bool
 	}{
-		"declared":   {experiment.Run{Run: design.Run{LogDir: "/log"}, Bound: &load.Load{}}, declares, false},
-		"undeclared": {experiment.Run{Run: design.Run{LogDir: "/log"}, Bound: &load.Load{}}, silent, true},
-		"disk fault": {experiment.Run{Run: design.Run{LogDir: "/log"}, Bound: faulty}, declares, true},
-		"not given":  {experiment.Run{Bound: faulty}, silent, false},
+		"declared":   {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: &load.Load{}}, declares, false},
+		"undeclared": {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: &load.Load{}}, silent, true},
+		"disk fault": {experiment.Run{Run: design.Run{LogDir: "/log"}, Load: faulty}, declares, true},
+		"not given":  {experiment.Run{Load: faulty}, silent, false},
 	} {
 		err := checkLogDir(c.run, c.plugin)
 		if _, refused := errors.AsType[*experiment.Refused](err); refused != c.refused {

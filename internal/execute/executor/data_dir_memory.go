@@ -46,7 +46,7 @@ func memoryDataBytes(p *experiment.Plan) (need float64) {
 		if run.Latencies().Storage() == 0 || run.NodeMemory != "" || run.LogDir != "" {
 			return 0
 		}
-		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.Bound, run.Threads)))
+		need = max(need, float64(run.Nodes)*(nodeBaseBytes+writeCopies*mostWrittenBytes(run.Load, run.Threads)))
 	}
 	return need
 }

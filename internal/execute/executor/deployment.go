@@ -19,12 +19,12 @@ import (
 // deployment is a launched plugin and, if the plugin provisions its store, the cluster. It
 // is used by one run at a time.
 type deployment struct {
-	plugin experiment.Plugin
+	plugin Plugin
 	// generators lists the load generators, if the plan names hosts for them.
 	generators []loadGenerator
-	cluster    Cluster                  // nil: nothing is deployed
-	links      *links                   // the emulated network, or nil
-	disk       *experiment.EmulatedDisk // nil unless syncs are delayed
+	cluster    Cluster       // nil: nothing is deployed
+	links      *links        // the emulated network, or nil
+	disk       *emulatedDisk // nil unless syncs are delayed
 	// warmed holds the workloads whose automatic warm-up has run on this cluster.
 	warmed map[string]bool
 	// history is set if the store is JIT-compiled.
@@ -93,7 +93,7 @@ func (d *deployment) close(keepData bool) error {
 		err = d.cluster.Close(keepData)
 	}
 	if d.disk != nil && !d.borrowed {
-		err = errors.Join(err, d.disk.Release())
+		err = errors.Join(err, d.disk.release())
 	}
 	err = errors.Join(err, d.closeGenerators(), d.plugin.Close())
 	if d.links != nil {
@@ -105,7 +105,7 @@ func (d *deployment) close(keepData bool) error {
 // deployments manages an experiment's deployments. Each run gets a fresh deployment. If
 // clusters are reused, compatible runs share a deployment instead.
 type deployments struct {
-	launcher experiment.Launcher
+	launcher Launcher
 	hosts    func(ctx context.Context, names []string) ([]host.Host, error)
 	deploy   func(context.Context, node.Deployment) (Cluster, error)
 	network  func(ctx context.Context, names []string) (Network, error)

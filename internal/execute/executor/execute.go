@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
@@ -25,7 +24,7 @@ type Archive interface {
 	Environment(ctx context.Context, e record.Environment) (id int64, err error)
 	Workload(ctx context.Context, w record.Workload) error
 	BeginExperiment(ctx context.Context, e record.Experiment) (id int64, err error)
-	BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (monitor.RunWriter, error)
+	BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (RunWriter, error)
 }
 
 // inPhase sets the phase of warnings.
@@ -38,7 +37,7 @@ func inPhase(name string, warnings []record.Warning) []record.Warning {
 
 // Executor executes plans.
 type Executor struct {
-	Launcher experiment.Launcher
+	Launcher Launcher
 	Archive  Archive
 	Observer Observer
 	Decider  Decider // needed for plans that run until decided

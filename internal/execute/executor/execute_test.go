@@ -85,7 +85,7 @@ func TestRunMetadataIsArchived(t *testing.T) {
 	if _, err := w.Execute(t.Context(), plan); err != nil {
 		t.Fatal(err)
 	}
-	definition := plan.Runs[0].Definition()
+	definition := plan.Runs[0].Definition
 	run := w.runs[0]
 	if run.Zero.IsZero() || run.chunks != len(run.phases) || run.client.CPUSeconds != 1 {
 		t.Errorf("zero %v, %d chunks of %d phases, client %+v", run.Zero, run.chunks, len(run.phases), run.client)

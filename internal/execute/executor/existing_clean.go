@@ -4,7 +4,6 @@ import (
 	"context"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
@@ -13,7 +12,7 @@ import (
 // client gives up when the cleanup makes no progress.
 func (r *running) clean(ctx context.Context, p prepared, failure error) {
 	// Coordinated load generators open the first phase's live clients before the run starts.
-	wrote := r.journal.begun() || r.keys != "" && r.run.Bound.Phases[0].HoldsLeases()
+	wrote := r.journal.begun() || r.keys != "" && r.run.Load.Phases[0].HoldsLeases()
 	if !p.setup.External || !wrote {
 		return
 	}
@@ -26,7 +25,7 @@ func (r *running) clean(ctx context.Context, p prepared, failure error) {
 			left = warning.ResourcesLeft.New(warning.Detail(other))
 		}
 		observer.Left(warning.Line(warning.Named(r.run.String(), left)))
-		monitor.Warn(r.writer, r.run, left)
+		r.warn(left)
 	}
 }
 

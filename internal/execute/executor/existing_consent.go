@@ -12,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -23,9 +24,9 @@ import (
 //
 // The plan remembers the identity that the cluster reports. If it names several clusters, admit a run on
 // each before the first one starts, so that all names of one cluster share its resources from the start.
-func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, description protocol.Description, plugin experiment.Plugin, setup driver.Setup) (safety.Admission, error) {
+func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, description protocol.Description, plugin Plugin, setup driver.Setup) (safety.Admission, error) {
 	run = run.WithSessionsOf(description)
-	a, omittedBefore := safety.Admission{Run: run, Terms: p.Terms}, len(run.OmittedPhases)
+	a, omittedBefore := safety.Admission{Run: run, Terms: p.Terms}, len(run.Omitted)
 	if err := CheckFaults(run, ctx, description, plugin.Nodes, setup, 0); err != nil {
 		return a, err // consent would not help
 	}
@@ -37,7 +38,7 @@ func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, descript
 		reason := fmt.Sprintf("workload %s %s, and %s is an existing cluster", run.Workload, safety.Consequences(refused), run.Where())
 		return a, usererr.WithValue(usererr.AllowEffects, safety.JoinEffects(refused), &experiment.Refused{Reason: reason})
 	}
-	if i, ok := plugin.Setups.(safety.Inspector); ok {
+	if i, ok := plugin.Setups.(Inspector); ok {
 		var err error
 		if a.Cluster, err = i.Inspect(ctx, setup, p.NeedsConsent(run)); err != nil {
 			return a, err
@@ -48,8 +49,8 @@ func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, descript
 	a.Paired = p.IsPaired(run)
 	run = safety.WithoutForbiddenPhases(p, run, a)
 	a.Run = run
-	a.Skipped = run.OmittedPhases[omittedBefore:]
-	watching := safety.Watches(run.Bound, description.Capabilities, setup)
+	a.Skipped = run.Omitted[omittedBefore:]
+	watching := safety.Watches(run.Load, description.Capabilities, setup)
 	a.OneConnection = !watching && setup.Reads != driver.Stale // stale reads may fall back to the primary, on a second connection
 	hazards, err := safety.CheckHazards(p, run, description, setup, a.Cluster)
 	if err != nil {
@@ -60,27 +61,27 @@ func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, descript
 		return a, err
 	}
 	if voters := a.Cluster.Voters(); voters > 0 { // the plan knew only the number of endpoints
-		a.Run.Name = strings.Replace(run.Name, ", "+experiment.Count(run.Nodes, "node"), ", "+experiment.Count(voters, "node"), 1)
+		a.Run.Name = strings.Replace(run.Name, ", "+format.Count(run.Nodes, "node"), ", "+format.Count(voters, "node"), 1)
 	}
-	essential, optional := run.Bound.Effects()
+	essential, optional := run.Load.Effects()
 	if refused := a.Cluster.Forbidden(essential, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s %s, and %s", run.Workload, safety.Consequences(refused), a.Shared())
 		var v safety.WriteVolume
-		if v.Add(run.Bound, run.Threads); v.Bytes >= safety.NotableWrites || v.Unlimited > 0 {
+		if v.Add(run.Load, run.Threads); v.Bytes >= safety.NotableWrites || v.Unlimited > 0 {
 			reason += "; the writes of each run: " + v.String()
 		}
 		return a, usererr.WithValue(usererr.AllowEffects, safety.JoinEffects(refused), &experiment.Refused{Reason: reason})
 	}
 	if description.Has(driver.CapabilityCompactHistory) { // otherwise the store cannot run the workload at all
 		a.Omitted = a.Cluster.Forbidden(optional, p.Allow)
-		a.Run.Bound = run.Bound.Without(a.Omitted)
+		a.Run.Load = run.Load.Without(a.Omitted)
 	}
 	return a, nil
 }
 
 // admit applies [Plan.Admit] to a run that is about to start on an existing cluster. It shows
 // each new caveat before the run writes anything.
-func (e *execution) admit(ctx context.Context, p *prepared, plugin experiment.Plugin) error {
+func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error {
 	a, err := Admit(e.plan, ctx, p.run, p.description.Of(p.guarantees), plugin, p.setup)
 	if _, refused := errors.AsType[*experiment.Refused](err); refused {
 		return err
@@ -134,7 +135,7 @@ func (e *execution) announce(line string) {
 
 // advise is like announce, for a caveat that carries a remedy.
 func (e *execution) advise(caveat error) {
-	observer, ok := e.executor.Observer.(safety.AdviceObserver)
+	observer, ok := e.executor.Observer.(AdviceObserver)
 	if !ok {
 		e.announce(caveat.Error())
 	} else if _, shown := e.announced.LoadOrStore(caveat.Error(), true); !shown {

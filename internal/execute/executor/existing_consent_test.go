@@ -26,14 +26,14 @@ type inspecting struct {
 	inspect func() (protocol.Inspection, error)
 }
 
-func (l inspecting) Launch(ctx context.Context, store string, env map[string]string) (experiment.Plugin, error) {
+func (l inspecting) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := l.world.Launch(ctx, store, env)
 	p.Setups = inspectingPlugin{p.Setups, l.inspect}
 	return p, err
 }
 
 type inspectingPlugin struct {
-	experiment.Preparer
+	Preparer
 	inspect func() (protocol.Inspection, error)
 }
 
@@ -113,10 +113,10 @@ func TestAdmit(t *testing.T) {
 				forbidden := c.shared && !slices.Contains(allow, load.EffectCompaction)
 				w, plan, _ := sharedWorld(t, optionalCompaction, c.inspect, func(s *experiment.Spec) { s.Allow = allow })
 				a, err := admitFirst(t, w, plan)
-				if err != nil || a.Run.Bound.Compacts() == forbidden || !plan.Runs[0].Bound.Compacts() {
+				if err != nil || a.Run.Load.Compacts() == forbidden || !plan.Runs[0].Load.Compacts() {
 					t.Errorf("an optional compaction: omitted %v, %v", a.Omitted, err)
 				}
-				review := safety.ReviewSafety([]safety.Admission{a})
+				review := safety.ReviewOf([]safety.Admission{a})
 				if announced := strings.Contains(strings.Join(review.Effects, "\n"), load.EffectCompaction.Consequence()); announced == forbidden || (review.Omitted != nil) != forbidden {
 					t.Errorf("review: %+v", review)
 				}
@@ -155,7 +155,7 @@ func TestHazardsNeedConsent(t *testing.T) {
 			w, plan, _ := sharedWorld(t, "", answering(found), func(s *experiment.Spec) { s.Allow = c.needs[:given] })
 			w.description.WatchEffect = c.watchEffect
 			w.description.Capabilities = []driver.Capability{driver.CapabilityNativeLock}
-			plan.Runs[0].Bound.Phases[0] = c.phase
+			plan.Runs[0].Load.Phases[0] = c.phase
 			a, err := admitFirst(t, w, plan)
 			if missing := c.needs[given:]; len(missing) > 0 {
 				_, refused := errors.AsType[*experiment.Refused](err)
@@ -167,7 +167,7 @@ func TestHazardsNeedConsent(t *testing.T) {
 			if err != nil {
 				t.Fatalf("%s: %v", name, err)
 			}
-			review := strings.Join(safety.ReviewSafety([]safety.Admission{a}).Effects, "\n")
+			review := strings.Join(safety.ReviewOf([]safety.Admission{a}).Effects, "\n")
 			for _, effect := range c.needs {
 				if !strings.Contains(review, string(effect)) {
 					t.Errorf("%s: the review lacks %s: %s", name, effect, review)
@@ -225,7 +225,7 @@ func TestNativeLocksNeedNoConnectionForWaits(t *testing.T) {
 		limit := driver.ConnectionLimit{PerWatch: 1}
 		w, plan, _ := sharedWorld(t, "", answering(protocol.Inspection{Connections: &limit}), func(*experiment.Spec) {})
 		w.description.Capabilities = c.offered
-		plan.Runs[0].Bound.Phases = c.phases
+		plan.Runs[0].Load.Phases = c.phases
 		a, err := admitFirstWith(t, w, plan, c.setup)
 		if err != nil {
 			t.Fatal(err)
@@ -311,7 +311,7 @@ func TestClusterSizeComesFromTheCluster(t *testing.T) {
 func TestWriteVolume(t *testing.T) {
 	_, plan, _ := sharedWorld(t, optionalCompaction, nil, repeated(1))
 	var v safety.WriteVolume
-	v.Add(plan.Runs[0].Bound, 4)
+	v.Add(plan.Runs[0].Load, 4)
 	if want := (safety.WriteVolume{Writes: 100, Bytes: 10000}); v != want {
 		t.Errorf("%+v, want %+v", v, want)
 	}

@@ -31,8 +31,8 @@ func (e *execution) admitResources(p *prepared, a safety.Admission) error {
 			other.Cluster = found
 		}
 		other.Run = safety.WithoutForbiddenPhases(e.plan, run.WithSessionsOf(p.description.Of(p.guarantees)), a)
-		_, optional := other.Run.Bound.Effects()
-		other.Run.Bound = other.Run.Bound.Without(a.Cluster.Forbidden(optional, e.plan.Allow))
+		_, optional := other.Run.Load.Effects()
+		other.Run.Load = other.Run.Load.Without(a.Cluster.Forbidden(optional, e.plan.Allow))
 		admitted = append(admitted, other)
 	}
 	if len(admitted) == 0 {

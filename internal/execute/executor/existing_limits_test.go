@@ -50,7 +50,7 @@ func TestTheNameThatSeesLeastSetsTheBudget(t *testing.T) {
 	})
 	restricted := safety.Admission{Run: plan.Runs[0]}
 	administrator := safety.Admission{Run: plan.Runs[0], Cluster: protocol.Inspection{Space: &driver.Space{Limit: 1 << 30}}}
-	if got := safety.ReviewSafety([]safety.Admission{administrator, restricted}).Storage; got != safety.ReviewSafety([]safety.Admission{restricted}).Storage {
+	if got := safety.ReviewOf([]safety.Admission{administrator, restricted}).Storage; got != safety.ReviewOf([]safety.Admission{restricted}).Storage {
 		t.Error(got)
 	}
 }

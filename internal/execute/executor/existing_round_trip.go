@@ -2,13 +2,30 @@ package executor
 
 import (
 	"context"
+	"net"
+	"net/url"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 )
+
+// endpointTimeout bounds the wait for an endpoint that is down.
+const endpointTimeout = 3 * time.Second
+
+// remoteAddress returns the host and port of an endpoint, or "" if it has none or is on the loopback interface.
+func remoteAddress(endpoint string) string {
+	if !strings.Contains(endpoint, "://") {
+		endpoint = "//" + endpoint
+	}
+	u, err := url.Parse(endpoint)
+	if err != nil || u.Port() == "" || strings.HasPrefix(u.Scheme, "unix") || u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback() {
+		return ""
+	}
+	return u.Host
+}
 
 // distanceToEndpoints returns the round-trip time from the furthest load generator to its nearest
 // endpoint of an existing cluster, or 0. It is called once the load has closed its connections, so that
@@ -27,12 +44,12 @@ func (r *running) distanceToEndpoints(ctx context.Context) (distance time.Durati
 func (r *running) nearestEndpoint(ctx context.Context, from host.Host) (nearest time.Duration) {
 	var addresses []string
 	for _, endpoint := range r.run.Endpoints {
-		addresses = append(addresses, safety.RemoteAddress(endpoint))
+		addresses = append(addresses, remoteAddress(endpoint))
 	}
 	if slices.Contains(addresses, "") {
 		return 0
 	}
-	ctx, cancel := context.WithTimeout(ctx, safety.EndpointTimeout)
+	ctx, cancel := context.WithTimeout(ctx, endpointTimeout)
 	defer cancel()
 	var probes sync.WaitGroup
 	var first sync.Once

@@ -18,7 +18,7 @@ import (
 // announceStorage shows the risks to the cluster's storage, and warns if a budget applies to the run.
 func (e *execution) announceStorage(p *prepared, a safety.Admission) {
 	policy := a.Policy()
-	observer, summarizes := e.executor.Observer.(safety.NoticeObserver)
+	observer, summarizes := e.executor.Observer.(NoticeObserver)
 	if summarizes {
 		observer.Notify(quota.Notice{
 			Driver:       storename.Driver(a.Run.Store),
@@ -50,7 +50,7 @@ func (r *running) executeWithinStorage(ctx context.Context, p prepared, request 
 	a := safety.Admission{Run: r.run, Cluster: p.cluster, Terms: r.execution.plan.Terms, Names: r.execution.plan.Clusters.Names, Paired: r.side != nil}
 	policy := a.Policy()
 	terms := protocol.StorageTerms{Space: p.cluster.Space, Free: policy.Free, Allowance: p.allowance}
-	terms.Heartbeat = r.run.Bound.Writes() // a read-only run has no keys to protect, and may lack the consent to write
+	terms.Heartbeat = r.run.Load.Writes() // a read-only run has no keys to protect, and may lack the consent to write
 	// A plugin gets only the resulting bound, because it would trust any size from the user.
 	switch {
 	case policy.Budget > 0:

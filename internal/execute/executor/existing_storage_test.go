@@ -22,14 +22,14 @@ type storageLauncher struct {
 	found protocol.Inspection
 }
 
-func (l storageLauncher) Launch(ctx context.Context, store string, env map[string]string) (experiment.Plugin, error) {
+func (l storageLauncher) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := l.world.Launch(ctx, store, env)
 	p.Setups = storagePreparer{p.Setups, l.found}
 	return p, err
 }
 
 type storagePreparer struct {
-	experiment.Preparer
+	Preparer
 	found protocol.Inspection
 }
 

@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/failover"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -71,7 +70,7 @@ func (f *faults) dropPackets(leader string) string {
 
 // startOutageTimer starts the probe for a leader that is about to fail. Stop the timer before the probe is closed.
 func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader string) *failover.OutageTimer {
-	return failover.StartOutageTimer(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.Generator, func(ctx context.Context) error {
+	return failover.StartOutageTimer(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
 		return f.probe(ctx, protocol.ProbeWritten, leader)
 	})
 }
@@ -86,25 +85,25 @@ func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Faul
 	case err != nil:
 		f.warn(warning.RecoveryUnmeasured.New(warning.String("fault", fault.String()), warning.String("reason", err.Error())))
 	case ended:
-		monitor.WritePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutage, Value: float64(outage)})
+		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutage, Value: float64(outage)})
 		f.allowEnd(stage)
 		<-f.coming.Done()
 		f.observeLibrary(r, outage, true)
 	default:
-		monitor.WritePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
+		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
 		f.observeLibrary(r, outage, false)
 	}
 }
 
 // archiveMembers archives how many clients lost their ephemeral key. Unlike the metric lost-leases, it
 // counts the losses that the store's guarantees allow, because they affect the application too.
-func (p *leasePhase) archiveMembers(into monitor.RunWriter) {
+func (p *leasePhase) archiveMembers(into RunWriter) {
 	all := p.merged()
 	opened, missing := all.Total()
 	unrenewed, _ := p.unrenewed()
 	if all.Error != "" || opened == 0 || unrenewed > 0 {
 		return
 	}
-	monitor.WritePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.Members, Value: float64(opened)})
-	monitor.WritePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.MembersLost, Value: float64(missing)})
+	writePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.Members, Value: float64(opened)})
+	writePhaseValue(into, record.PhaseValue{Phase: p.phase.Name, Name: metric.MembersLost, Value: float64(missing)})
 }

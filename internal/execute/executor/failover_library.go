@@ -47,7 +47,7 @@ func (f *faults) openLibrary(stage load.Stage) {
 	}
 	ctx, cancel := context.WithTimeout(f.coming, timeout)
 	defer cancel()
-	request.RunTime = time.Since(f.zero) + f.transit.Generator
+	request.RunTime = time.Since(f.zero) + f.transit.generator
 	_, err := f.askLibrary(ctx, protocol.LibraryOpened, request)
 	f.hasLibrary = err == nil
 	f.warnOfLibrary(err)
@@ -77,7 +77,7 @@ func (f *faults) observeLibrary(r record.Fault, outage time.Duration, storeBack 
 	}
 	ctx, cancel := context.WithTimeout(f.running, failover.LongestObservation+2*probeTimeout)
 	defer cancel()
-	arrival := time.Since(f.zero) + f.transit.Generator
+	arrival := time.Since(f.zero) + f.transit.generator
 	request := failover.LibraryRequest{RunTime: arrival, Since: arrival - r.Injected, Outage: outage, StoreBack: storeBack}
 	result, err := f.askLibrary(ctx, protocol.LibraryObserved, request)
 	var report failover.LibraryReport

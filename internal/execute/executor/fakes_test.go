@@ -17,11 +17,11 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // world fakes all of an executor's dependencies: plugins, clusters, the archive and the
@@ -143,18 +143,18 @@ func (w *world) opened(name string) func() error {
 }
 
 // Launch launches a fake plugin.
-func (w *world) Launch(ctx context.Context, store string, _ map[string]string) (experiment.Plugin, error) {
+func (w *world) Launch(ctx context.Context, store string, _ map[string]string) (Plugin, error) {
 	if err := w.call(ctx, "launch %s", store); err != nil {
-		return experiment.Plugin{}, err
+		return Plugin{}, err
 	}
 	p := fakePlugin{w, store}
-	return experiment.Plugin{Identity: experiment.Identity{SHA256: w.sha256}, Setups: p, Nodes: p, Loads: p, Close: w.opened("plugin " + store)}, nil
+	return Plugin{Identity: Identity{SHA256: w.sha256}, Setups: p, Nodes: p, Loads: p, Close: w.opened("plugin " + store)}, nil
 }
 
 // LaunchOn records the host and calls Launch.
-func (w *world) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (experiment.Plugin, error) {
+func (w *world) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (Plugin, error) {
 	if err := w.call(ctx, "on %s", on.About().Name); err != nil {
-		return experiment.Plugin{}, err
+		return Plugin{}, err
 	}
 	return w.Launch(ctx, store, env)
 }
@@ -418,7 +418,7 @@ func (a fakeArchive) BeginExperiment(ctx context.Context, e record.Experiment) (
 	return 5, a.call(ctx, "begin experiment of %s", e.Command)
 }
 
-func (a fakeArchive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (monitor.RunWriter, error) {
+func (a fakeArchive) BeginRun(ctx context.Context, r record.Run, phases []record.Phase) (RunWriter, error) {
 	if err := a.call(ctx, "begin run"); err != nil {
 		return nil, err
 	}
@@ -558,7 +558,7 @@ func (o fakeObserver) show(format string, args ...any) {
 }
 
 func (o fakeObserver) ExperimentStarted(id int64, runs []experiment.Run) {
-	o.show("experiment %d, %s", id, experiment.Count(len(runs), "run"))
+	o.show("experiment %d, %s", id, format.Count(len(runs), "run"))
 }
 func (o fakeObserver) RunStarted(run experiment.Run) { o.show("run %d", run.Position) }
 func (o fakeObserver) Doing(what string)             { o.show("%s", what) }
@@ -569,7 +569,7 @@ func (o fakeObserver) Progress(phase load.Phase, _ time.Duration, ops, failures 
 }
 
 func (o fakeObserver) Looked(runs []experiment.Run) {
-	o.show("%s left", experiment.Count(len(runs), "run"))
+	o.show("%s left", format.Count(len(runs), "run"))
 }
 
 func (o fakeObserver) RunEnded(run experiment.Run, id int64, state record.State, _ time.Duration, failure error) {

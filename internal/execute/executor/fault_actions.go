@@ -13,14 +13,13 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // faultTarget is the store that a run injects faults into.
 type faultTarget struct {
 	cluster Cluster      // nil for an external cluster, which supports only maintenance operations
 	setup   driver.Setup // includes the endpoints
-	plugin  experiment.Loader
+	plugin  Loader
 	links   *links // network between the nodes and the load generator; nil unless emulated
 }
 

@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // recoveryLoader is a Loader that takes part in timing a recovery. *client.Client implements it.
@@ -24,9 +23,9 @@ type recoveryLoader interface {
 }
 
 // loaders returns the load generators of a deployment.
-func (d *deployment) loaders() (all []experiment.Loader) {
+func (d *deployment) loaders() (all []Loader) {
 	if len(d.generators) == 0 {
-		return []experiment.Loader{d.plugin.Loads}
+		return []Loader{d.plugin.Loads}
 	}
 	for _, g := range d.generators {
 		all = append(all, g.Loads)
@@ -42,7 +41,7 @@ func (f *faults) reportOver(stage load.Stage) {
 
 // allowEnd lets the load generators end a phase once their threads have recovered.
 func (f *faults) allowEnd(stage load.Stage) {
-	index := slices.IndexFunc(f.run.Bound.Stages(), func(s load.Stage) bool { return s.Of == stage.Of })
+	index := slices.IndexFunc(f.run.Load.Stages(), func(s load.Stage) bool { return s.Of == stage.Of })
 	for _, l := range f.loaders {
 		if l, ok := l.(recoveryLoader); ok && f.coming.Err() == nil {
 			_ = l.FaultsOver(f.coming, index) // the run reports a plugin that fails, and the phase has a limit
@@ -113,12 +112,12 @@ func (f *faults) undo(ctx context.Context, r *record.Fault, end func(context.Con
 	if await != nil {
 		waiter.Go(func() {
 			failed = await(awaiting)
-			took = max(time.Since(started)-f.transit.Generator, 0)
+			took = max(time.Since(started)-f.transit.generator, 0)
 			gaveUp = failed != nil && expired(awaiting)
 		})
 	}
 	err := end(ctx)
-	ready := max(time.Since(started)-f.transit.ToNodes(r.Nodes), 0)
+	ready := max(time.Since(started)-f.transit.toNodes(r.Nodes), 0)
 	if err != nil {
 		cancel()
 	}
@@ -168,7 +167,7 @@ func (f *faults) watchStall(nodes []string) (longest func(succeeded bool) time.D
 				if f.store.await(awaiting, protocol.AwaitWrite, node) != nil {
 					return // the samples still show the wait up to the timeout
 				}
-				if waited := time.Since(since) - 2*f.transit.Generator; waited > interval {
+				if waited := time.Since(since) - 2*f.transit.generator; waited > interval {
 					stalls[i] = max(stalls[i], waited)
 				}
 			}

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -20,7 +19,7 @@ import (
 // slowStore is a cluster and its plugin. Each step takes a fixed time.
 type slowStore struct {
 	Cluster
-	experiment.Loader
+	Loader
 	start, operate time.Duration
 	awaits         map[protocol.Condition]time.Duration // from the call; a missing condition is unsupported
 	over           chan struct{}
@@ -54,7 +53,7 @@ func (s *slowStore) Await(ctx context.Context, _ driver.Setup, until protocol.Co
 
 // faultKeeper keeps the latest record of a fault.
 type faultKeeper struct {
-	monitor.RunWriter
+	RunWriter
 	last record.Fault
 }
 
@@ -93,7 +92,7 @@ func TestPhasesThatWaitForRecovery(t *testing.T) {
 				store.over = make(chan struct{})
 				l := &load.Load{Phases: []load.Phase{{Name: "p", For: 100 * ms, UntilRecovered: 120 * s, Faults: []load.Fault{c.fault}}}}
 				f := &faults{
-					run: experiment.Run{Bound: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names(), Timeout: 5 * s}, store, nil}, loaders: []experiment.Loader{store},
+					run: experiment.Run{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names(), Timeout: 5 * s}, store, nil}, loaders: []Loader{store},
 					writer: writer, back: time.Minute, running: t.Context(), freed: func() {}, faulted: map[string]bool{}, zero: time.Now(),
 				}
 				f.begin(l.Stages()[0], 0)

@@ -41,7 +41,7 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 		next := slices.MinFunc(coming, func(a, b *scheduledFault) int { return cmp.Compare(a.next, b.next) })
 		early := headStart(f.transit, stage, next.Fault, f.store.names())
 		if f.store.finderFor(next.Do) != nil {
-			early += 2 * f.transit.ToNodes(f.store.names()) // a round trip finds the processes
+			early += 2 * f.transit.toNodes(f.store.names()) // a round trip finds the processes
 		}
 		if !sleepUntil(f.coming, began.Add(next.next-early)) {
 			for _, d := range coming {

@@ -53,7 +53,7 @@ func TestOnlyFaultsThatTookEffectAreArchived(t *testing.T) {
 				writer := new(faultKeeper)
 				l := &load.Load{Phases: []load.Phase{{Name: "p", For: time.Minute, Faults: []load.Fault{c.fault}}}}
 				f := &faults{
-					run: experiment.Run{Bound: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names()}, store, nil},
+					run: experiment.Run{Load: l}, store: faultTarget{store, driver.Setup{Endpoints: store.Names()}, store, nil},
 					writer: writer, back: time.Minute, running: t.Context(), freed: func() {}, faulted: map[string]bool{}, zero: time.Now(),
 				}
 				f.begin(l.Stages()[0], 0)

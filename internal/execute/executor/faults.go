@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/process"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/failover"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -23,10 +22,10 @@ import (
 type faults struct {
 	run     experiment.Run
 	store   faultTarget
-	writer  monitor.RunWriter
-	loaders []experiment.Loader // the load generators
-	back    time.Duration       // timeout for a node to become ready again
-	transit monitor.Transit
+	writer  RunWriter
+	loaders []Loader      // the load generators
+	back    time.Duration // timeout for a node to become ready again
+	transit transit
 	contact *contact
 	running context.Context
 	freed   func() // called when the nodes that a fault took down have either recovered or been lost
@@ -215,7 +214,7 @@ func (f *faults) lift(stage load.Stage, fault load.Fault, r record.Fault, end fu
 	if stage.Failover {
 		f.awaitFailover(stage, fault, r)
 	} else {
-		injected := time.Now().Add(-f.transit.ToNodes(r.Nodes))
+		injected := time.Now().Add(-f.transit.toNodes(r.Nodes))
 		early = !sleepUntil(f.coming, injected.Add(fault.For-delay))
 	}
 	if f.running.Err() != nil {
@@ -270,7 +269,7 @@ func (f *faults) all() []record.Fault {
 // faults.
 func Faults(r experiment.Run) []string {
 	var lines []string
-	for _, phase := range r.Bound.Phases {
+	for _, phase := range r.Load.Phases {
 		var words []string
 		for _, fault := range phase.Faults {
 			text := fault.String()

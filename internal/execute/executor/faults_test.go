@@ -284,7 +284,7 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 		if run.Run.LostNodes != 0 || len(run.warnings) > 0 {
 			t.Errorf("%d lost, %v", run.Run.LostNodes, run.warnings)
 		}
-		expect(t, "events", run.history(node.Serving, experiment.ClientsPlaced), "1s node-killed node-2")
+		expect(t, "events", run.history(node.Serving, clientsPlaced), "1s node-killed node-2")
 	})
 }
 

@@ -12,12 +12,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
@@ -38,7 +36,7 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 		return err
 	}
 	p.cluster.Servers = found.Servers
-	monitor.Warn(r.writer, r.run, settingWarnings(*p, cluster)...)
+	r.warn(settingWarnings(*p, cluster)...)
 	err = checkSettingsApplied(*p, found.Servers)
 	if err != nil {
 		return err
@@ -47,7 +45,7 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 	if found.Writes != nil && isLessDurable(*found.Writes, p.guarantees) {
 		p.weaken(*found.Writes, "the running servers showed that a binary, setting or variable has weakened their durability")
 	}
-	if found.Servers.LocalSessions && slices.Contains(p.run.Bound.Ops(), sample.OpOpenSession) {
+	if found.Servers.LocalSessions && slices.Contains(p.run.Load.Ops(), sample.OpOpenSession) {
 		p.weaken(driver.Guarantees{Durability: driver.DurableMemory, HeldBy: driver.OneNode}, "sessions are local: they are neither logged nor replicated")
 	}
 	preloads := storeoption.EnvOf(p.setup)["LD_PRELOAD"] != ""
@@ -68,7 +66,7 @@ func (r *running) inspectServers(ctx context.Context, p *prepared) error {
 
 // inspect asks the driver about the run's servers, if it can answer.
 func (r *running) inspect(ctx context.Context, p prepared) (protocol.Inspection, error) {
-	plugin, canInspect := r.deployment.generator().Setups.(safety.Inspector)
+	plugin, canInspect := r.deployment.generator().Setups.(Inspector)
 	if !canInspect || !p.description.InspectsDurability {
 		return protocol.Inspection{}, nil
 	}
@@ -135,7 +133,7 @@ func (r *running) checkEvictions(ctx context.Context, p prepared) bool {
 	after := found.Servers.Evictions
 	r.evicted = err == nil && after != nil && *after > 0 && *after != *before // a restart resets the counter
 	if r.evicted {
-		monitor.Warn(r.writer, r.run, warning.KeysEvicted.New())
+		r.warn(warning.KeysEvicted.New())
 	}
 	return r.evicted
 }

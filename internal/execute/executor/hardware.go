@@ -22,7 +22,7 @@ import (
 var checkLimits = cgroup.Check
 
 // checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned or limited.
-func checkWrapping(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) error {
+func checkWrapping(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	if !r.WrapsNodes() {
 		return nil
 	}
@@ -74,7 +74,7 @@ func checkWrapping(p *experiment.Plan, ctx context.Context, r experiment.Run, pl
 	if !r.DelaysSyncs() {
 		return nil
 	}
-	if err = experiment.CheckSyncDelay(); errors.Is(err, syncdelay.ErrUnavailable) {
+	if err = checkSyncDelay(); errors.Is(err, syncdelay.ErrUnavailable) {
 		return &experiment.Refused{Reason: err.Error() + ": use Linux 5.19 or later and allow seccomp filters in the container, or run without the emulation"}
 	}
 	return err
@@ -90,12 +90,12 @@ func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prep
 		}
 	}
 	if p.run.DelaysSyncs() {
-		disk := &experiment.EmulatedDisk{Delay: experiment.SyncDelay(p.run.Latencies())}
-		if disk.Dir, err = host.This.MakeFolder(ctx, host.Folder{Name: "fsync"}); err != nil {
+		disk := &emulatedDisk{delay: syncDelay(p.run.Latencies())}
+		if disk.dir, err = host.This.MakeFolder(ctx, host.Folder{Name: "fsync"}); err != nil {
 			return nil, err
 		}
-		if disk.Supervisor, err = syncdelay.Start(disk.Dir, disk.Delay, p.site.fsync); err != nil {
-			return nil, errors.Join(err, host.This.RemoveFolder(ctx, disk.Dir))
+		if disk.Supervisor, err = syncdelay.Start(disk.dir, disk.delay, p.site.fsync); err != nil {
+			return nil, errors.Join(err, host.This.RemoveFolder(ctx, disk.dir))
 		}
 		d.disk = disk
 	}
@@ -112,11 +112,11 @@ func (k *deployments) prepareHardware(ctx context.Context, d *deployment, p prep
 
 // emulate changes the latencies of a running cluster. No load may be running on it.
 func (d *deployment) emulate(ctx context.Context, l hardware.Latencies) error {
-	if delay := experiment.SyncDelay(l); d.disk != nil && d.disk.Delay != delay {
+	if delay := syncDelay(l); d.disk != nil && d.disk.delay != delay {
 		if err := d.disk.SetDelay(delay); err != nil {
 			return err
 		}
-		d.disk.Delay = delay
+		d.disk.delay = delay
 	}
 	if d.links == nil {
 		return nil

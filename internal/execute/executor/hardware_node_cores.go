@@ -19,7 +19,7 @@ func (r *running) pinGenerator(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	r.used.GeneratorCores = float64(cores.Spare())
+	r.used.generatorCores = float64(cores.Spare())
 	for _, pid := range r.deployment.plugin.Identity.PIDs {
 		p, err := r.deployment.pluginHost().Start(ctx, host.Command{Args: cores.MoveToSpare(pid), Dir: os.TempDir()})
 		if err != nil {

@@ -9,10 +9,10 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/generators"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -40,7 +40,7 @@ func CheckReach(p *experiment.Plan, r experiment.Run, g driver.Guarantees) error
 
 // loadGenerator is a plugin that executes loads.
 type loadGenerator struct {
-	experiment.Plugin
+	Plugin
 	host string // host name
 	on   host.Host
 	own  bool // this is the deployment's main plugin, which also provisions the store
@@ -57,7 +57,7 @@ func (d *deployment) generator() loadGenerator {
 
 // preparer returns the plugin to ask about a run's setup. A driver may connect to an existing
 // cluster to answer.
-func (d *deployment) preparer(r experiment.Run) experiment.Preparer {
+func (d *deployment) preparer(r experiment.Run) Preparer {
 	if len(r.Endpoints) > 0 {
 		return d.generator().Setups
 	}
@@ -65,13 +65,13 @@ func (d *deployment) preparer(r experiment.Run) experiment.Preparer {
 }
 
 // launchOnLoadHost launches another plugin process on the host of the first load generator.
-func (k *deployments) launchOnLoadHost(ctx context.Context, r experiment.Run) (experiment.Plugin, error) {
+func (k *deployments) launchOnLoadHost(ctx context.Context, r experiment.Run) (Plugin, error) {
 	if len(k.terms.Hosts) == 0 || k.terms.Hosts[0] == experiment.Local {
 		return k.launcher.Launch(ctx, r.Store, r.Env)
 	}
 	hosts, err := k.hosts(ctx, k.terms.Hosts[:1])
 	if err != nil {
-		return experiment.Plugin{}, err
+		return Plugin{}, err
 	}
 	return k.launcher.LaunchOn(ctx, hosts[0], r.Store, r.Env)
 }
@@ -123,7 +123,7 @@ func (r *running) remoteCPUs() map[string]float64 {
 	cores := map[string]float64{}
 	for i, g := range r.deployment.generators {
 		if g.host != experiment.Local {
-			cores[record.ClientName(i)] = monitor.Usable(r.execution.machines[g.host])
+			cores[record.ClientName(i)] = testbed.UsableCores(r.execution.machines[g.host])
 		}
 	}
 	return cores

@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/secret"
@@ -79,7 +78,7 @@ func (r *running) outcomeAfterBreak(failure error) runOutcome {
 		return runOutcome{record.Failed, secret.Input.Error(fmt.Errorf("%w; later, %s", earlier, cause.Error()))}
 	}
 	cause = secret.Input.Error(cause)
-	monitor.Warn(r.writer, r.run, warning.HostLost.New(warning.Detail(cause.Error())))
+	r.warn(warning.HostLost.New(warning.Detail(cause.Error())))
 	return runOutcome{record.Interrupted, cause}
 }
 

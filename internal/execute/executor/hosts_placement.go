@@ -31,7 +31,7 @@ func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
 	nodes := r.placedNodes(p.site)
 	all := append(r.placedGenerators(), nodes...)
 	measureRoundTrips(ctx, all, nodes)
-	r.used.RoundTrip = meanRoundTrip(nodes)
+	r.used.roundTrip = meanRoundTrip(nodes)
 	remote := slices.ContainsFunc(all, func(p *placed) bool { return !p.on.About().Here })
 	for _, process := range all {
 		if process.Environment, err = r.execution.environmentOf(ctx, process.Host.Host, process.on); err != nil {
@@ -39,7 +39,7 @@ func (r *running) archiveHosts(ctx context.Context, p prepared) (err error) {
 		}
 		process.Environment.HostID = monitor.HostID(process.on.About())
 		if remote {
-			r.used.Hosts.Processes = append(r.used.Hosts.Processes, process.Host)
+			r.used.hosts.AddProcess(process.Host)
 		}
 		if err := r.writer.Host(process.Host); err != nil {
 			return err

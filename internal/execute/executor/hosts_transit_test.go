@@ -42,11 +42,11 @@ func TestFaultTimesExcludeTransit(t *testing.T) {
 			kill := load.Fault{Do: load.Kill, To: load.ToLeader, At: s, For: 2 * s}
 			l := &load.Load{Phases: []load.Phase{{Name: "p", For: 2 * s, UntilRecovered: time.Minute, Faults: []load.Fault{kill}}}}
 			f := &faults{
-				run:     experiment.Run{Bound: l},
+				run:     experiment.Run{Load: l},
 				store:   faultTarget{cluster: store, setup: driver.Setup{Endpoints: store.Names()}, plugin: store},
-				loaders: []experiment.Loader{store},
+				loaders: []Loader{store},
 				writer:  writer,
-				transit: monitor.Transit{Nodes: map[string]time.Duration{"a": delay, "b": delay, "c": delay}},
+				transit: transit{nodes: map[string]time.Duration{"a": delay, "b": delay, "c": delay}},
 				running: t.Context(),
 				freed:   func() {},
 				faulted: map[string]bool{},
@@ -69,7 +69,7 @@ func TestRemoteStartIgnoresLateEventsAndFollowsDrift(t *testing.T) {
 	const delay = 40 * time.Millisecond
 	for _, drift := range []float64{0, 100e-6, -100e-6} {
 		began := time.Unix(1000, 0)
-		start := monitor.RemoteStart{Delay: delay}
+		start := monitor.NewRemoteStart(delay)
 		for second := range 3600 {
 			at := time.Duration(second) * time.Second
 			want := began.Add(time.Duration(drift * float64(at)))
@@ -87,7 +87,7 @@ func TestRemoteStartIgnoresLateEventsAndFollowsDrift(t *testing.T) {
 
 func TestASideClockStandsStillInTransit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		s := &side{running: &running{transit: monitor.Transit{Generator: 40 * time.Millisecond}}}
+		s := &side{running: &running{transit: transit{generator: 40 * time.Millisecond}}}
 		settle := s.startClock()
 		time.Sleep(330 * time.Millisecond)
 		settle()

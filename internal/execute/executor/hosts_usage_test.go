@@ -18,15 +18,19 @@ import (
 
 func TestUsageOfEachHost(t *testing.T) {
 	whole := record.Environment{Cores: 4}
-	u := monitor.HostUsage{Processes: []record.Host{
+	processes := []record.Host{
 		{Process: "client", Host: "pod", Environment: record.Environment{Cores: 64, CPULimit: 2}},
 		{Process: "node-1", Host: "a", Environment: whole},
 		{Process: "node-2", Host: "b", Environment: whole},
 		{Process: "node-3", Host: "a", Environment: whole},
-	}}
+	}
+	var u monitor.HostUsage
+	for _, p := range processes {
+		u.AddProcess(p)
+	}
 	report := u.Observe(func(record.NodeSecond) {})
 	for second, cpu := range []float64{0, 1, 2, 1} {
-		for _, p := range u.Processes {
+		for _, p := range processes {
 			if p.Host != "b" || second < 3 {
 				report(record.NodeSecond{Node: p.Process, Second: second, Seconds: 1, CPUSeconds: cpu})
 			}
@@ -82,10 +86,9 @@ func TestBackgroundLoadOfPods(t *testing.T) {
 		"":  {warning.BackgroundLoad.Code, warning.HostUnobserved.Code},
 	} {
 		e := record.Environment{Cores: 2}
-		u := monitor.RemoteUsage{Cgroups: func() []string { return nil }, Machines: []*monitor.OtherMachine{
-			{Place: monitor.Place{Name: "first", Environment: e}, On: &busyPod{node: "a"}},
-			{Place: monitor.Place{Name: "second", Environment: e}, On: &busyPod{node: node}},
-		}}
+		u := monitor.NewRemoteInterference(func() []string { return nil }, false)
+		u.AddMachine("first", e, &busyPod{node: "a"})
+		u.AddMachine("second", e, &busyPod{node: node})
 		u.Start(0)
 		_, warnings := u.End(time.Second)
 		var got []string

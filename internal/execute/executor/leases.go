@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -87,7 +86,7 @@ func (s *sink) LiveClients(phase int, r protocol.LiveClientsReport) error {
 	value, known, warnings := p.judge(cutOffNodes(stage.Phase, faults, s.readers.nodes, s.leases.pinned, r.Lease))
 	s.warn(inPhase(stage.Name, warnings)...)
 	if known {
-		monitor.WritePhaseValue(s.writer, record.PhaseValue{Phase: stage.Name, Name: metric.LostLeases, Value: value})
+		writePhaseValue(s.writer, record.PhaseValue{Phase: stage.Name, Name: metric.LostLeases, Value: value})
 	}
 	return nil
 }

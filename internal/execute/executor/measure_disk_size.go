@@ -5,19 +5,31 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-var _ monitor.DiskSizer = (*node.Cluster)(nil)
+const (
+	noDiskSize      = "no-disk-size" // the kind of event that says why a phase has no disk-size
+	diskSizeTimeout = 10 * time.Second
+)
+
+// diskSizer is a Cluster that can measure its nodes' data: see node.Cluster.DiskSize.
+type diskSizer interface {
+	DiskSize(ctx context.Context) (int64, error)
+}
+
+// diskMeter archives the metric disk-size at the end of a stage.
+type diskMeter func(stage load.Stage, at time.Duration)
+
+var _ diskSizer = (*node.Cluster)(nil)
 
 // diskMeter returns nil if the run has no disk-size. The data of a shared cluster belongs to
 // several runs.
-func (r *running) diskMeter(ctx context.Context) monitor.DiskMeter {
-	cluster, ok := r.deployment.cluster.(monitor.DiskSizer)
+func (r *running) diskMeter(ctx context.Context) diskMeter {
+	cluster, ok := r.deployment.cluster.(diskSizer)
 	if !ok || r.side.sharesCluster() {
 		return nil
 	}
@@ -25,13 +37,13 @@ func (r *running) diskMeter(ctx context.Context) monitor.DiskMeter {
 		if stage.Warmup {
 			return
 		}
-		limited, cancel := context.WithTimeout(ctx, monitor.DiskSizeTimeout)
+		limited, cancel := context.WithTimeout(ctx, diskSizeTimeout)
 		defer cancel()
 		switch size, err := cluster.DiskSize(limited); {
 		case err != nil && ctx.Err() == nil:
-			_ = r.writer.Event(record.Event{At: at, Kind: monitor.NoDiskSize, Detail: protocol.Line(r.hide(err.Error()))}) // see RunWriter
+			_ = r.writer.Event(record.Event{At: at, Kind: noDiskSize, Detail: protocol.Line(r.hide(err.Error()))}) // see RunWriter
 		case err == nil && size > 0: // without files, the data may be anywhere, such as in a container's volume
-			monitor.WritePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.DiskSize, Value: float64(size)})
+			writePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.DiskSize, Value: float64(size)})
 		}
 	}
 }

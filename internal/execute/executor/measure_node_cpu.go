@@ -11,11 +11,15 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
+// mostLateness is the fraction of a phase by which the readings may miss its edges, if the load does
+// not wait for them.
+const mostLateness = 0.02
+
 // nodeCPUMeter archives the metric node-cpu from the events of a load. A nil *nodeCPUMeter does nothing.
 type nodeCPUMeter struct {
 	run    *running
 	ctx    context.Context // of the run
-	clocks monitor.CpuClocks
+	clocks monitor.CPUClocks
 
 	waits    bool          // the load waits at the edges of the current phase
 	began    time.Duration // if it does not
@@ -25,7 +29,7 @@ type nodeCPUMeter struct {
 
 // nodeCPUMeter returns nil unless benchctl deployed the nodes outside the plugin.
 func (r *running) nodeCPUMeter(ctx context.Context) *nodeCPUMeter {
-	clocks, ok := r.deployment.cluster.(monitor.CpuClocks)
+	clocks, ok := r.deployment.cluster.(monitor.CPUClocks)
 	if !ok || r.withoutServers {
 		return nil
 	}
@@ -76,7 +80,7 @@ func (m *nodeCPUMeter) phaseEnded(stage load.Stage, zero time.Time, at time.Dura
 	}
 	busiest, err := m.run.cpu.End(m.ctx)
 	lateness := m.lateness + (time.Since(zero) - at).Abs()
-	if err != nil || float64(lateness) <= monitor.MostLateness*float64(at-m.began) { // or else the archive derives a value
+	if err != nil || float64(lateness) <= mostLateness*float64(at-m.began) { // or else the archive derives a value
 		m.archive(stage, at, busiest, err)
 	}
 }
@@ -95,6 +99,6 @@ func (m *nodeCPUMeter) archive(stage load.Stage, at, busiest time.Duration, fail
 		detail := protocol.Line(stage.Name + ": " + r.hide(failure.Error()))
 		_ = r.writer.Event(record.Event{At: at, Kind: metric.NoNodeCPUEvent, Detail: detail}) // see RunWriter
 	case busiest > 0 && m.ops > 0:
-		monitor.WritePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.NodeCPU, Value: float64(busiest) / float64(m.ops)})
+		writePhaseValue(r.writer, record.PhaseValue{Phase: stage.Name, Name: metric.NodeCPU, Value: float64(busiest) / float64(m.ops)})
 	}
 }

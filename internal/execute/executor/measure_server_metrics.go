@@ -2,6 +2,7 @@ package executor
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"sync/atomic"
@@ -9,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/execute/scrape"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -17,7 +17,39 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/target"
 )
+
+// noServerMetrics is the kind of event that says why server metrics are missing.
+const noServerMetrics = "no-server-metrics"
+
+// clockSlack allows for the clock offsets of remote load generators.
+const clockSlack = 250 * time.Millisecond
+
+// metricsLocator is a Preparer that knows where servers publish their metrics.
+type metricsLocator interface {
+	ServerMetrics(ctx context.Context, setup driver.Setup, places []driver.Place) (driver.ServerMetrics, error)
+}
+
+// scrapesUnderLoad reports whether a run's servers are scraped during its phases, which delays some
+// requests. A target on a gauge needs that, because only counters and histograms cover a whole phase.
+func scrapesUnderLoad(p *experiment.Plan, run experiment.Run) bool {
+	if p.ScrapeUnderLoad || !p.Kind().ScrapesBetweenPhases {
+		return true
+	}
+	own, _ := run.Definition.Require(run.Params) // the plan has already bound these parameters
+	return slices.ContainsFunc(slices.Concat(p.Require, own), func(text string) bool {
+		t, err := target.Parse(text)
+		if err != nil || t.Metric.Server == nil {
+			return false
+		}
+		kind := t.Metric.Server.Curated.Kind // empty for the metric of a third-party plugin
+		return kind != record.Counter && kind != record.Histogram
+	})
+}
+
+// errUnlocated is the reason for a node that the driver gave no source for.
+var errUnlocated = errors.New("the driver knows no metrics endpoint in this setup")
 
 // serverMetrics connects the collector of a run's server metrics to the run's events. A nil
 // *serverMetrics does nothing.
@@ -34,7 +66,7 @@ func (p prepared) wantsMetrics() bool { return p.description.ServerMetrics && !p
 // collectMetrics sets up the collection of a run's server metrics, or returns nil if the
 // run has none. It never fails the run.
 func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics {
-	locator, locates := r.deployment.preparer(r.run).(monitor.MetricsLocator)
+	locator, locates := r.deployment.preparer(r.run).(metricsLocator)
 	writer, writes := r.writer.(scrape.Writer)
 	if !locates || !writes || !p.wantsMetrics() {
 		return nil
@@ -54,13 +86,13 @@ func (r *running) collectMetrics(ctx context.Context, p prepared) *serverMetrics
 	if m.collector == nil {
 		return nil
 	}
-	m.collector.BetweenPhases = !monitor.ScrapesUnderLoad(r.execution.plan, r.run)
+	m.collector.BetweenPhases = !scrapesUnderLoad(r.execution.plan, r.run)
 	return m
 }
 
 func (r *running) metricsSources(
 	ctx context.Context,
-	locator monitor.MetricsLocator,
+	locator metricsLocator,
 	setup driver.Setup,
 ) (sources []scrape.Source, curated []driver.ServerMetric, err error) {
 	var places []driver.Place
@@ -92,7 +124,7 @@ func (r *running) metricsSources(
 // reportUnlocated records the nodes that have no source, or one event if none has.
 func (m *serverMetrics) reportUnlocated(setup driver.Setup, sources []scrape.Source) {
 	if len(sources) == 0 {
-		m.missing("", monitor.ErrUnlocated)
+		m.missing("", errUnlocated)
 		return
 	}
 	names := setup.Endpoints
@@ -101,7 +133,7 @@ func (m *serverMetrics) reportUnlocated(setup driver.Setup, sources []scrape.Sou
 	}
 	for _, name := range names {
 		if !slices.ContainsFunc(sources, func(s scrape.Source) bool { return s.Node == name }) {
-			m.missing(name, monitor.ErrUnlocated)
+			m.missing(name, errUnlocated)
 		}
 	}
 }
@@ -119,7 +151,7 @@ func (m *serverMetrics) clock() time.Duration {
 }
 
 func (m *serverMetrics) missing(node string, err error) {
-	_ = m.run.writer.Event(record.Event{At: m.clock(), Kind: monitor.NoServerMetrics, Node: node, Detail: protocol.Line(m.run.hide(err.Error()))}) // see RunWriter
+	_ = m.run.writer.Event(record.Event{At: m.clock(), Kind: noServerMetrics, Node: node, Detail: protocol.Line(m.run.hide(err.Error()))}) // see RunWriter
 }
 
 // holds reports whether the load has to wait at the boundaries of measured phases.
@@ -165,7 +197,7 @@ func (m *serverMetrics) boundary(stage load.Stage, end, held bool) {
 	default:
 		m.collector.BeginPhase()
 		if !held {
-			m.claims.phase(stage.Name).from = m.clock() + monitor.ClockSlack
+			m.claims.phase(stage.Name).from = m.clock() + clockSlack
 		}
 	}
 }
@@ -186,6 +218,6 @@ func (m *serverMetrics) close() {
 		return
 	}
 	detail := fmt.Sprintf("%s of server metrics during measured phases took %s on average, which can raise tail latency",
-		experiment.Count(scrapes, "scrape"), format.Duration(took/time.Duration(scrapes)))
+		format.Count(scrapes, "scrape"), format.Duration(took/time.Duration(scrapes)))
 	_ = m.run.writer.Event(record.Event{At: m.clock(), Kind: metric.ScrapeCostEvent, Detail: detail}) // see RunWriter
 }

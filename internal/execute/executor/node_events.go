@@ -5,7 +5,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
@@ -14,7 +13,7 @@ import (
 // times.
 type journal struct {
 	mu    sync.Mutex
-	into  monitor.NoteWriter
+	into  NoteWriter
 	zero  time.Time // run start; set by begin
 	early []node.Event
 }
@@ -30,7 +29,7 @@ func (j *journal) add(e node.Event) {
 }
 
 // begin archives the buffered events and stops buffering. Further calls do nothing.
-func (j *journal) begin(zero time.Time, into monitor.NoteWriter) {
+func (j *journal) begin(zero time.Time, into NoteWriter) {
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	if j.into != nil {

@@ -16,7 +16,7 @@ func (r *running) nodeEvent(e node.Event) {
 		r.failOnMemoryKill(e)
 	}
 	if e.Kind == node.Exited && !r.exitExpected(e.Node) {
-		if n, counts := r.losses.add(e); counts {
+		if n, counts := r.losses.NoteExit(e); counts {
 			r.storeFailures.addCrash(e)
 			_ = r.writer.LostNodes(n)
 		}

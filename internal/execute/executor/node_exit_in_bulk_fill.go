@@ -15,7 +15,7 @@ func (r *running) failOnExit(e node.Event) {
 	}
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	if r.stop != nil && r.run.Bound.Bulk() && r.exited == nil {
+	if r.stop != nil && r.run.Load.Bulk() && r.exited == nil {
 		r.exited = fmt.Errorf("%s exited: %s", e.Node, cmp.Or(e.Cause, e.Detail))
 		r.stop()
 	}

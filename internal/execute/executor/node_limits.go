@@ -6,7 +6,6 @@ import (
 	"math"
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -21,13 +20,13 @@ func (r *running) liftQuota(lifted bool) {
 		return
 	}
 	err := cluster.LiftCPUQuota(lifted)
-	r.used.Mu.Lock()
-	defer r.used.Mu.Unlock()
-	r.used.Failure = cmp.Or(r.used.Failure, err)
+	r.used.mu.Lock()
+	defer r.used.mu.Unlock()
+	r.used.failure = cmp.Or(r.used.failure, err)
 }
 
-func readThrottling(cluster *node.Cluster) monitor.ThrottledPeriods {
-	counts := monitor.ThrottledPeriods{}
+func readThrottling(cluster *node.Cluster) throttledPeriods {
+	counts := throttledPeriods{}
 	for name, t := range cluster.Throttling() {
 		counts[name] = t.Throttled
 	}

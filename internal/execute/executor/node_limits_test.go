@@ -10,7 +10,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -94,13 +93,13 @@ func TestQuotasAndTheLoadMustFitTheCores(t *testing.T) {
 }
 
 func TestThrottlingIsThatOfTheMostThrottledNode(t *testing.T) {
-	var sum monitor.ThrottledPeriods
-	if !math.IsNaN(sum.WithGrowth(nil, monitor.ThrottledPeriods{"a": 3}).Share(time.Second)) {
+	var sum throttledPeriods
+	if !math.IsNaN(sum.withGrowth(nil, throttledPeriods{"a": 3}).share(time.Second)) {
 		t.Error("throttling is known without a first reading")
 	}
-	sum = sum.WithGrowth(monitor.ThrottledPeriods{"a": 10, "b": 10}, monitor.ThrottledPeriods{"a": 12, "b": 15})
-	sum = sum.WithGrowth(monitor.ThrottledPeriods{"a": 20, "b": 20}, monitor.ThrottledPeriods{"a": 28, "b": 21})
-	got := sum.Share(2 * time.Second)
+	sum = sum.withGrowth(throttledPeriods{"a": 10, "b": 10}, throttledPeriods{"a": 12, "b": 15})
+	sum = sum.withGrowth(throttledPeriods{"a": 20, "b": 20}, throttledPeriods{"a": 28, "b": 21})
+	got := sum.share(2 * time.Second)
 	if got != 0.5 {
 		t.Errorf("got %v, want 10 of 20 periods", got)
 	}

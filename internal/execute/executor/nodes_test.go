@@ -40,7 +40,7 @@ func TestNodeExitIsArchivedAsEvent(t *testing.T) {
 		if err != nil || outcome.Complete != 1 {
 			t.Errorf("%+v, %v", outcome, err)
 		}
-		expect(t, "events", w.runs[0].history(node.Serving, experiment.ClientsPlaced), "4s node-exited node-2 signal: killed")
+		expect(t, "events", w.runs[0].history(node.Serving, clientsPlaced), "4s node-exited node-2 signal: killed")
 	})
 }
 
@@ -93,7 +93,7 @@ func TestRunEndsAfterLastNodeExits(t *testing.T) {
 		if run.state != record.Failed || !strings.HasPrefix(run.failure, "all nodes exited during the run") {
 			t.Errorf("%s: %s", run.state, run.failure)
 		}
-		expect(t, "events", run.history(node.Serving, experiment.ClientsPlaced), "4s node-exited node-1 signal: killed; 4s node-exited node-2 signal: killed; 4s node-exited node-3 signal: killed; "+
+		expect(t, "events", run.history(node.Serving, clientsPlaced), "4s node-exited node-1 signal: killed; 4s node-exited node-2 signal: killed; 4s node-exited node-3 signal: killed; "+
 			"5s node-log node-1 log of node-1 in cluster 1; 5s node-log node-3 log of node-3 in cluster 1")
 	})
 }
@@ -144,7 +144,7 @@ func TestAnIncidentIsAnEvent(t *testing.T) {
 	if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
 		t.Fatal(err)
 	}
-	expect(t, "events", w.runs[0].history(node.Serving, experiment.ClientsPlaced), "7s session-lost node-2 thread 3")
+	expect(t, "events", w.runs[0].history(node.Serving, clientsPlaced), "7s session-lost node-2 thread 3")
 }
 
 func TestAClusterIsReusedUntilARunFails(t *testing.T) {
@@ -213,9 +213,9 @@ func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 				expect(t, "calls", w.asked("launch", "deploy", "ask", "load", "close"),
 					"launch a, deploy cluster 1, load a, ask cluster 1, ask cluster 1, close cluster 1, close plugin a, "+
 						"launch a, deploy cluster 2, load a, ask cluster 2, ask cluster 2, load a, ask cluster 2, close cluster 2, close plugin a")
-				expect(t, "first run", w.runs[0].history(node.Serving, experiment.ClientsPlaced), c.first)
-				expect(t, "second run", w.runs[1].history(node.Serving, experiment.ClientsPlaced), c.second)
-				expect(t, "third run", w.runs[2].history(experiment.ClientsPlaced), "")
+				expect(t, "first run", w.runs[0].history(node.Serving, clientsPlaced), c.first)
+				expect(t, "second run", w.runs[1].history(node.Serving, clientsPlaced), c.second)
+				expect(t, "third run", w.runs[2].history(clientsPlaced), "")
 				expect(t, "warnings", strings.Join(w.runs[1].warnings, "; "), replaced)
 				expect(t, "warnings of the first", strings.Join(w.runs[0].warnings, ""), c.warning)
 				expect(t, "warnings of the third", strings.Join(w.runs[2].warnings, ""), "")

@@ -9,6 +9,12 @@ import (
 
 // These interfaces are satisfied only through type assertions, which fail silently.
 var (
+	_ TurnTaker           = (*client.Client)(nil)
+	_ Inspector           = (*client.Client)(nil)
+	_ PhaseValueWriter    = (*archive.RunWriter)(nil)
+	_ WarningWriter       = (*archive.RunWriter)(nil)
+	_ profileWriter       = (*archive.RunWriter)(nil)
+	_ metricsLocator      = (*client.Client)(nil)
 	_ guaranteesWriter    = (*archive.RunWriter)(nil)
 	_ scrape.Writer       = (*archive.RunWriter)(nil)
 	_ driver.LeaderFinder = (*client.Client)(nil)

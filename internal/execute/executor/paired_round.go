@@ -23,6 +23,22 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
+// roundTime divides the wall time of a paired round.
+type roundTime struct {
+	deployment  time.Duration // starting plugins and nodes
+	warmUp      time.Duration
+	measurement time.Duration
+}
+
+// describe attributes the rest of the total to sessions, verification, shutdown and archiving.
+func (t roundTime) describe(total time.Duration) string {
+	part := func(d time.Duration) string {
+		return fmt.Sprintf("%s (%.0f %%)", format.Duration(d), 100*d.Seconds()/total.Seconds())
+	}
+	return fmt.Sprintf("the round took %s: deployment %s, warm-up %s, measurement %s, other %s", format.Duration(total),
+		part(t.deployment), part(t.warmUp), part(t.measurement), part(total-t.deployment-t.warmUp-t.measurement))
+}
+
 // round is one repeat of one or more paired comparisons: its sides are deployed together and take
 // turns. A failure withdraws the sides on its cluster, and the others go on while at least two
 // remain, so a complete run can always be compared with another side.
@@ -32,7 +48,7 @@ type round struct {
 	abort     context.CancelFunc // stops the load of all sides
 	showing   sync.Mutex         // held while a side reports its progress
 	began     time.Time
-	took      experiment.RoundTime
+	took      roundTime
 }
 
 // side is one run of a round. Its load runs in a goroutine of its own, which idles unless
@@ -97,14 +113,14 @@ func (e *execution) executeRound(ctx context.Context, experiment int64, runs []e
 		failed := r.abandonedFor(s)
 		stopped := interrupted || s.failure == nil && (failed != nil || !measured)
 		if stopped && !interrupted && failed != nil {
-			monitor.Warn(s.writer, s.run, warning.RoundAbandoned.New(warning.ID("run", failed.writer.ID()), warning.Detail(failed.name)))
+			s.warn(warning.RoundAbandoned.New(warning.ID("run", failed.writer.ID()), warning.Detail(failed.name)))
 		}
 		end, archiving := s.finish(ctx, began, s.failure, stopped)
 		observer.RunEnded(s.run, s.writer.ID(), end.state, time.Since(began), end.failure)
 		ends, err = append(ends, end), cmp.Or(err, archiving)
 	}
 	if o, ok := observer.(DetailObserver); ok && measured {
-		o.Detail(r.took.Describe(time.Since(began)))
+		o.Detail(r.took.describe(time.Since(began)))
 	}
 	return ends, err
 }
@@ -125,7 +141,7 @@ func (r *round) begin(ctx context.Context, e int64, runs []experiment.Run) (err 
 		if s.prepared, s.failure, err = s.begin(ctx, e); err != nil {
 			return err
 		}
-		if _, ok := s.deployment.generator().Loads.(experiment.TurnTaker); !ok && s.failure == nil {
+		if _, ok := s.deployment.generator().Loads.(TurnTaker); !ok && s.failure == nil {
 			s.failure = fmt.Errorf("plugin %s does not support paired runs", s.run.Store)
 		}
 		r.sides = append(r.sides, s)
@@ -154,7 +170,7 @@ func (r *round) load(ctx context.Context) bool {
 			s.shared.admitGuests()
 		}
 	}
-	r.took.Deployment = time.Since(r.began)
+	r.took.deployment = time.Since(r.began)
 	err := ctx.Err()
 	if err == nil {
 		err = newSchedule(r).run(ctx)
@@ -224,8 +240,8 @@ func (s *side) executeTurn(ctx context.Context, turn protocol.Turn) (protocol.Tu
 	at := s.clock.Elapsed()
 	settleClock := s.startClock()
 	defer s.metrics.Load().duringTurn(turn)()
-	s.turns = append(s.turns, turnStart{at, time.Now().Add(s.transit.Generator)})
-	result, err := s.deployment.generator().Loads.(experiment.TurnTaker).Turn(s.alive, turn)
+	s.turns = append(s.turns, turnStart{at, time.Now().Add(s.transit.generator)})
+	result, err := s.deployment.generator().Loads.(TurnTaker).Turn(s.alive, turn)
 	settleClock()
 	switch {
 	case err == nil && !result.Finished && !s.closing.Load():

@@ -32,7 +32,7 @@ func newPairedWorld(t *testing.T) *pairedWorld {
 	return w
 }
 
-func (w *pairedWorld) Launch(ctx context.Context, store string, env map[string]string) (experiment.Plugin, error) {
+func (w *pairedWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.world.Launch(ctx, store, env)
 	p.Loads = &turnTaker{fakePlugin: fakePlugin{w.world, store}, paired: w, over: make(chan error, 1)}
 	return p, err
@@ -216,14 +216,14 @@ func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
 	if missing := earlier.Missing(plan); len(missing) != 6 || missing[0].Position != 6 {
 		t.Errorf("missing: %v", missing)
 	}
-	if needed := Needed(plan, plan.Runs, Pairs(plan)[:1]); len(needed) != 12 {
+	if needed := experiment.NeededByPairs(plan, plan.Runs, experiment.Pairs(plan)[:1]); len(needed) != 12 {
 		t.Errorf("one undecided pair needs %v", needed)
 	}
 }
 
 func TestPlansThatCannotBePaired(t *testing.T) {
 	phase := func(p load.Phase) func(*experiment.Plan) {
-		return func(plan *experiment.Plan) { plan.Runs[0].Bound = &load.Load{Phases: []load.Phase{p}} }
+		return func(plan *experiment.Plan) { plan.Runs[0].Load = &load.Load{Phases: []load.Phase{p}} }
 	}
 	for want, change := range map[string]func(*experiment.Plan){
 		"cannot be reused":   func(p *experiment.Plan) { p.ReuseClusters = true },
@@ -273,15 +273,15 @@ func TestSlicesExcludeTheBoundariesOfAPhase(t *testing.T) {
 	r := &running{side: &side{}}
 	stage := load.Stage{Phase: load.Phase{Name: "p"}}
 	meter := r.phaseMeter(t.Context())
-	if _, known := r.used.Elapsed("p", 100*ms); known {
+	if _, known := r.used.elapsed("p", 100*ms); known {
 		t.Error("a phase that has not begun has a duration")
 	}
 	meter(stage, 200*ms, false)
-	if got, _ := r.used.Elapsed("p", 250*ms); got != 50*ms {
+	if got, _ := r.used.elapsed("p", 250*ms); got != 50*ms {
 		t.Errorf("after the first slice: %v", got)
 	}
 	meter(stage, 600*ms, true)
-	if got, _ := r.used.Elapsed("p", 771*ms); got != 400*ms {
+	if got, _ := r.used.elapsed("p", 771*ms); got != 400*ms {
 		t.Errorf("after the last scrape: %v", got)
 	}
 }

@@ -8,10 +8,10 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // sharedClusterEvent is the kind of event that names the runs on a shared cluster.
@@ -41,7 +41,7 @@ func (r *round) shareClusters() {
 			if s == c.owner || !s.run.Guest {
 				continue
 			}
-			s.run.Bound = s.run.PlannedLoad()
+			s.run.Load = s.run.PlannedLoad()
 			s.prepared.run = s.run
 			s.shared, c.owner.shared, c.guests = c, c, append(c.guests, s)
 			c.owner.deployment.invite(s.deployment)
@@ -117,14 +117,14 @@ func (s *side) keepsIncident(i driver.Incident) bool {
 // be running.
 func (c *sharedCluster) archive() {
 	detail := fmt.Sprintf("%s took turns on the cluster that run %d warmed up with %s",
-		experiment.Count(len(c.guests)+1, "run"), c.owner.writer.ID(), experiment.Count(c.owner.run.Threads, "thread"))
+		format.Count(len(c.guests)+1, "run"), c.owner.writer.ID(), format.Count(c.owner.run.Threads, "thread"))
 	_ = c.owner.writer.Event(record.Event{Kind: sharedClusterEvent, Detail: detail}) // see RunWriter
 	for _, guest := range c.guests {
 		_ = guest.writer.Event(record.Event{Kind: sharedClusterEvent, Detail: detail})
 		for _, i := range c.warmUps {
 			_ = guest.writer.Event(record.Event{Kind: string(i.Kind), Detail: i.Detail})
 			if i.Kind == record.WarmUpNotSteady {
-				monitor.Warn(guest.writer, guest.run, warning.WarmUpNotSteady.New(warning.Detail(i.Detail)))
+				guest.warn(warning.WarmUpNotSteady.New(warning.Detail(i.Detail)))
 			}
 		}
 	}

@@ -36,7 +36,7 @@ func newMatrixWorld(t *testing.T) *matrixWorld {
 	return w
 }
 
-func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]string) (experiment.Plugin, error) {
+func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.pairedWorld.Launch(ctx, store, env)
 	c := &matrixPlugin{turnTaker: p.Loads.(*turnTaker), matrix: w, named: make(chan struct{})}
 	p.Setups, p.Loads = c, c
@@ -357,7 +357,7 @@ func TestArchivedPlansKeepTheirRounds(t *testing.T) {
 		t.Fatal(err)
 	}
 	parse := func(text string) (*experiment.Plan, error) {
-		return experiment.ParsePlan([]byte(text), func(string) (*workload.Definition, error) { return plan.Runs[0].Parsed, nil })
+		return experiment.ParsePlan([]byte(text), func(string) (*workload.Definition, error) { return plan.Runs[0].Definition, nil })
 	}
 	earlierRelease := strings.NewReplacer(`,"round_span":"threads+nodes"`, "", `,"guest":true`, "").Replace(string(document))
 	for text, want := range map[string]string{string(document): "12/4", earlierRelease: "2/2 2/2 2/2 2/2 2/2 2/2"} {
@@ -388,7 +388,7 @@ func TestAnExtensionHasTheRoundsOfANewPlan(t *testing.T) {
 		document, err = plan.Extend(document, 3, experiment.Earlier{})
 	}
 	if err == nil {
-		plan, err = experiment.ParsePlan(document, func(string) (*workload.Definition, error) { return want.Runs[0].Parsed, nil })
+		plan, err = experiment.ParsePlan(document, func(string) (*workload.Definition, error) { return want.Runs[0].Definition, nil })
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -421,7 +421,7 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		short := experiment.Run{Run: design.Run{Guest: true}, Bound: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
+		short := experiment.Run{Run: design.Run{Guest: true}, Load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
 		warm := short.Phases[0]
 		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Least: experiment.GuestWarmUp}) {
 			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
@@ -438,7 +438,7 @@ func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	got := experiment.Run{Run: design.Run{Guest: true}, Bound: l}.PlannedLoad().Phases[1].For
+	got := experiment.Run{Run: design.Run{Guest: true}, Load: l}.PlannedLoad().Phases[1].For
 	if got != experiment.GuestWarmUp {
 		t.Errorf("the guest warms up for %v", got)
 	}

@@ -60,15 +60,15 @@ func (c *schedule) run(ctx context.Context) error {
 	if err := c.step(ctx, "opening sessions", c.shuffled()); err != nil {
 		return err
 	}
-	for _, stage := range c.sides[0].run.Bound.Stages() {
+	for _, stage := range c.sides[0].run.Load.Stages() {
 		var err error
 		began := time.Now()
 		if stage.Warmup {
 			err = c.warmUp(ctx, stage.Phase)
-			c.took.WarmUp += time.Since(began)
+			c.took.warmUp += time.Since(began)
 		} else {
 			err = c.measure(ctx, stage.Phase)
-			c.took.Measurement += time.Since(began)
+			c.took.measurement += time.Since(began)
 		}
 		if err != nil {
 			return err
@@ -136,7 +136,7 @@ func (c *schedule) measure(ctx context.Context, phase load.Phase) error {
 			t.archive(phase)
 		}
 		if !t.withdrawn() && t.stillWarming(tallies) {
-			_ = monitor.ArchiveRise(t.writer, t.run, phase.Name, t.clock.Elapsed()) // see RunWriter
+			_ = archiveRise(t.writer, t.run, phase.Name, t.clock.Elapsed()) // see RunWriter
 		}
 	}
 	return nil
@@ -163,7 +163,7 @@ type handover struct {
 }
 
 func (c *schedule) newSlicedPhase(phase load.Phase, sides []*side, shared *handover) *slicedPhase {
-	for _, stage := range sides[0].run.Bound.Stages() {
+	for _, stage := range sides[0].run.Load.Stages() {
 		if stage.Name == phase.Name {
 			phase.For = stage.For
 		}

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -40,7 +40,7 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	before := t.clock.Elapsed()
 	// Handing the cluster over is not part of the slice. If it fails, so does the turn.
 	metered := turn.Slice > 0 && !t.withdrawn() && t.prepareTurn(ctx, turn) == nil
-	var from monitor.UsageReading
+	var from usageReading
 	if metered {
 		t.cpu.Resume(ctx)
 		from = t.readUsage(ctx)
@@ -50,9 +50,9 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 		return err
 	}
 	if metered {
-		used := t.used.Add(phase, from, t.readUsage(ctx))
-		if used.Nodes+used.Generator >= 0 && t.run.Here() {
-			t.inSlices.Add(used.Nodes+used.Generator, used.Wall)
+		used := t.used.add(phase, from, t.readUsage(ctx))
+		if used.nodes+used.generator >= 0 && t.run.Here() {
+			t.inSlices.Add(used.nodes+used.generator, used.wall)
 		}
 	}
 	t.over = !result.More
@@ -62,7 +62,7 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 		t.took += result.At - before
 	}
 	// The first and the last turn also include the scrapes at the boundaries of the phase.
-	if measured, known := t.used.Elapsed(phase, result.At); known {
+	if measured, known := t.used.elapsed(phase, result.At); known {
 		t.took = min(t.took, measured)
 	}
 	if turn.Slice > 0 {
@@ -109,17 +109,17 @@ func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 // cores is how many cores the side's nodes may use.
 func (s *side) cores() (cores float64) {
 	if s.run.Here() {
-		return monitor.Usable(s.execution.environment)
+		return testbed.UsableCores(s.execution.environment)
 	}
 	for _, name := range s.prepared.site.names {
-		cores += monitor.Usable(s.execution.machines[name])
+		cores += testbed.UsableCores(s.execution.machines[name])
 	}
 	return cores
 }
 
 // archive records the slices of a phase, and warns if they may have distorted the result.
 func (t *tally) archive(phase load.Phase) {
-	detail := fmt.Sprintf("%s: %s of %s on average", phase.Name, experiment.Count(t.slices, "slice"), format.Duration(t.meanSlice()))
+	detail := fmt.Sprintf("%s: %s of %s on average", phase.Name, format.Count(t.slices, "slice"), format.Duration(t.meanSlice()))
 	if t.idle > 0 {
 		detail += fmt.Sprintf("; %.2f s of CPU time in the %.2f s between them", t.deferred, t.idle.Seconds())
 		if t.prepared.setup.External {
@@ -127,8 +127,8 @@ func (t *tally) archive(phase load.Phase) {
 		}
 	}
 	_ = t.writer.Event(record.Event{At: t.clock.Elapsed(), Kind: SlicesEvent, Detail: detail}) // see RunWriter
-	monitor.Warn(t.writer, t.run, inPhase(phase.Name, t.warnings(t.cores()))...)
-	t.trend.ArchiveHalves(t.writer, phase.Name, t.took, t.ops)
+	t.warn(inPhase(phase.Name, t.warnings(t.cores()))...)
+	archiveHalves(t.writer, &t.trend, phase.Name, t.took, t.ops)
 }
 
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }

@@ -9,9 +9,10 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file overlaps the work of a round that is not measured.
@@ -25,7 +26,7 @@ const (
 	minWarmUpForLatency = 400 * time.Millisecond
 )
 
-func (r *round) cores() int { return max(1, int(monitor.Usable(r.execution.environment))) }
+func (r *round) cores() int { return max(1, int(testbed.UsableCores(r.execution.environment))) }
 
 // deployTogether starts the round's local clusters. The others start with their sides.
 func (r *round) deployTogether() {
@@ -36,7 +37,7 @@ func (r *round) deployTogether() {
 			continue
 		}
 		starting.Go(func() error {
-			sideObserver{s}.Doing("starting " + experiment.Count(s.run.Nodes, "node"))
+			sideObserver{s}.Doing("starting " + format.Count(s.run.Nodes, "node"))
 			if err := s.startNodes(s.loading, s.prepared); err != nil && s.loading.Err() == nil {
 				s.failure = err
 				s.withdraw()

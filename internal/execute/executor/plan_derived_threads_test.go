@@ -10,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -58,11 +57,11 @@ func TestCacheThreadsFollowTheTarget(t *testing.T) {
 		spec := cacheSpec(t, "")
 		spec.Require = strings.Fields(targets)
 		run := cachePlan(t, spec).Runs[0]
-		again, _, err := run.Parsed.Bind(run.Params)
+		again, _, err := run.Definition.Bind(run.Params)
 		if err != nil || again.GroupThreads() != run.Threads || run.Params[target.LimitParam] != want {
 			t.Errorf("%s: %d threads with %v: %v", targets, run.Threads, run.Params, err)
 		}
-		for _, g := range run.Bound.Groups {
+		for _, g := range run.Load.Groups {
 			tooFewForTheTarget := g.Name == "lookups" && want != "" && g.Threads < 1250
 			tooFewForAnOutage := g.Name == "writes" && g.Threads < 300
 			if tooFewForTheTarget || tooFewForAnOutage {
@@ -126,7 +125,7 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 			spec.Setups[0].Endpoints = map[string][]string{"etcd": endpoints}
 			spec.Setups[0].Nodes = []int{len(endpoints)}
 			run := cachePlan(t, spec).Runs[0].WithSessionsOf(protocol.Description{LoadFeatures: load.Features, Capabilities: c.capabilities})
-			run.Bound.Phases = slices.DeleteFunc(run.Bound.Phases, func(p load.Phase) bool { return p.Faulty })
+			run.Load.Phases = slices.DeleteFunc(run.Load.Phases, func(p load.Phase) bool { return p.Faulty })
 			return safety.Admission{Run: run, Cluster: protocol.Inspection{Connections: &c.limit}}
 		}
 		if err := admit("", "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3").CheckConnections(); err != nil {
@@ -158,7 +157,7 @@ func TestCacheSizingAvoidsScrapesAndTheRealDisk(t *testing.T) {
 		spec.Setups[0].Disk = []time.Duration{2 * time.Millisecond}
 		c.change(&spec)
 		plan := cachePlan(t, spec)
-		if scrapes := monitor.ScrapesUnderLoad(plan, plan.Runs[0]); scrapes != c.scrapes || EmulatesDisksInMemory(plan) != c.inMemory {
+		if scrapes := scrapesUnderLoad(plan, plan.Runs[0]); scrapes != c.scrapes || EmulatesDisksInMemory(plan) != c.inMemory {
 			t.Errorf("%s: scrapes %v, in memory %v", name, scrapes, EmulatesDisksInMemory(plan))
 		}
 	}

@@ -19,8 +19,8 @@ import (
 // OmitPhases returns the run without the optional phases whose faults cannot be injected into
 // its setup. A missing consent omits nothing: see [Admit]. It starts no node. `nodes` is nil
 // if the plugin's nodes are already running, and `ports` is the number of ports of each node.
-func OmitPhases(r experiment.Run, ctx context.Context, plugin protocol.Description, nodes experiment.Provisioner, setup driver.Setup, ports int) (experiment.Run, error) {
-	if !slices.ContainsFunc(r.Bound.Phases, func(p load.Phase) bool { return p.Optional }) {
+func OmitPhases(r experiment.Run, ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) (experiment.Run, error) {
+	if !slices.ContainsFunc(r.Load.Phases, func(p load.Phase) bool { return p.Optional }) {
 		return r, nil
 	}
 	describe := sync.OnceValues(func() ([]driver.Node, error) {
@@ -31,9 +31,9 @@ func OmitPhases(r experiment.Run, ctx context.Context, plugin protocol.Descripti
 			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes, Disks: r.NeedsDisks(),
 		})
 	})
-	reduced, omitted := *r.Bound, slices.Clone(r.OmittedPhases)
+	reduced, omitted := *r.Load, slices.Clone(r.Omitted)
 	reduced.Phases = nil
-	for _, phase := range r.Bound.Phases {
+	for _, phase := range r.Load.Phases {
 		why, err := whyOmitted(r, phase, plugin, setup, describe)
 		switch {
 		case err != nil:
@@ -46,7 +46,7 @@ func OmitPhases(r experiment.Run, ctx context.Context, plugin protocol.Descripti
 	}
 	// If nothing would be measured, the phases stay and CheckFaults rejects the run.
 	if slices.ContainsFunc(reduced.Phases, func(p load.Phase) bool { return !p.Warmup }) {
-		r.Bound, r.OmittedPhases = &reduced, omitted
+		r.Load, r.Omitted = &reduced, omitted
 	}
 	return r, nil
 }
@@ -78,7 +78,7 @@ func whyOmitted(r experiment.Run, phase load.Phase, plugin protocol.Description,
 
 // omitPhases removes the optional phases that a prepared run cannot execute, and says why.
 func (e *execution) omitPhases(ctx context.Context, p *prepared, d *deployment) error {
-	var nodes experiment.Provisioner
+	var nodes Provisioner
 	if d.cluster == nil { // a plugin with running nodes must not be asked to provision more
 		nodes = d.plugin.Nodes
 	}
@@ -87,8 +87,8 @@ func (e *execution) omitPhases(ctx context.Context, p *prepared, d *deployment) 
 		return err
 	}
 	p.run = run
-	p.warn(run.OmittedPhases...)
-	for _, w := range run.OmittedPhases {
+	p.warn(run.Omitted...)
+	for _, w := range run.Omitted {
 		e.announce(warning.Line(warning.Named(run.String(), w)))
 	}
 	return nil

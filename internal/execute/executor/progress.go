@@ -3,10 +3,17 @@ package executor
 import (
 	"time"
 
+	"github.com/benchctl/benchctl/internal/loadgen/quota"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
+
+// AdviceObserver is an Observer that can show a caveat together with the remedy that it carries.
+type AdviceObserver interface{ Advise(caveat error) }
+
+// NoticeObserver is an Observer that summarizes the risks to a cluster's storage. It is called before every run.
+type NoticeObserver interface{ Notify(notice quota.Notice) }
 
 // Observer receives the progress of an experiment for display.
 type Observer interface {

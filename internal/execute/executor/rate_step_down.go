@@ -89,7 +89,7 @@ func (s *sink) checkConfirmed(w record.Warning) (record.Warning, error) {
 		return w, nil
 	}
 	phase := s.stages[index].Phase
-	lowest := s.run.Bound.Offered(phase.At(phase.Rate), s.run.Threads)
+	lowest := s.run.Load.Offered(phase.At(phase.Rate), s.run.Threads)
 	if offered > lowest*(1+rateRounding) {
 		s.unconfirmed = &unconfirmedRate{phase: phase, rate: phase.Rate * offered / lowest, offered: offered}
 		return w, nil

@@ -19,12 +19,12 @@ var ErrChangedPlugin = errors.New("changed plugin")
 
 // CheckPlugin compares a plugin's binary with the binaries used by the store's completed
 // runs. A mismatch is an error, or a warning line if AllowChangedPlugin is set.
-func CheckPlugin(e experiment.Earlier, store string, identity experiment.Identity) (line string, err error) {
+func CheckPlugin(e experiment.Earlier, store string, identity Identity) (line string, err error) {
 	warnings, err := checkPlugin(e, store, identity)
 	return strings.Join(warning.Lines(warnings), "\n"), err
 }
 
-func checkPlugin(e experiment.Earlier, store string, identity experiment.Identity) ([]record.Warning, error) {
+func checkPlugin(e experiment.Earlier, store string, identity Identity) ([]record.Warning, error) {
 	var others []string
 	for _, c := range e.Complete {
 		if c.Store == store && c.SHA256 != identity.SHA256 && !slices.Contains(others, short(c.SHA256)) {
@@ -59,7 +59,7 @@ func machineWarnings(e experiment.Earlier, now record.Environment) []record.Warn
 // describe returns the machine properties that must not change within an experiment.
 // Memory is rounded to GiB because a new kernel may reserve a different amount.
 func describe(e record.Environment) string {
-	machine := fmt.Sprintf("%s, %s, %d GiB of memory", e.CPU, experiment.Count(e.Cores, "core"), (e.MemoryBytes+1<<29)>>30)
+	machine := fmt.Sprintf("%s, %s, %d GiB of memory", e.CPU, format.Count(e.Cores, "core"), (e.MemoryBytes+1<<29)>>30)
 	if limits := format.Limits(e.CPULimit, e.MemoryLimitBytes); limits != "" {
 		machine += ", " + limits
 	}

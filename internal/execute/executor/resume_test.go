@@ -45,7 +45,7 @@ func TestArchivedPlanRoundTrip(t *testing.T) {
 		if got.Combination() != run.Combination() || got.Position != run.Position || got.Repeat != run.Repeat || got.Seed != run.Seed {
 			t.Errorf("position %d is\n%+v, want\n%+v", i, got, run)
 		}
-		if diff := cmp.Diff(run.Bound, got.Bound); diff != "" || got.Parsed.SHA256() != run.Parsed.SHA256() {
+		if diff := cmp.Diff(run.Load, got.Load); diff != "" || got.Definition.SHA256() != run.Definition.SHA256() {
 			t.Errorf("position %d has another load: %s", i, diff)
 		}
 	}
@@ -133,11 +133,11 @@ func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 		{Store: "a", SHA256: "0123456789abcdef"}, {Store: "a", SHA256: "0123456789abcdef"}, {Store: "b", SHA256: "fedcba9876543210"},
 	}}
 	for store, sha256 := range map[string]string{"a": "0123456789abcdef", "b": "fedcba9876543210", "c": "any"} {
-		if warning, err := CheckPlugin(earlier, store, experiment.Identity{SHA256: sha256}); warning != "" || err != nil {
+		if warning, err := CheckPlugin(earlier, store, Identity{SHA256: sha256}); warning != "" || err != nil {
 			t.Errorf("%s: %q, %v", store, warning, err)
 		}
 	}
-	now := experiment.Identity{SHA256: "fedcba9876543210"}
+	now := Identity{SHA256: "fedcba9876543210"}
 	const refused = "plugin a (sha256 fedcba987654…) differs from the binary used for the completed runs of experiment 3 (0123456789ab…)"
 	if warning, err := CheckPlugin(earlier, "a", now); warning != "" || err == nil || err.Error() != refused {
 		t.Errorf("%q, %v", warning, err)

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -24,11 +25,11 @@ func TestFailureNamesTheCauseOfAnExit(t *testing.T) {
 		"no space left on device": "failed; n exited: no space left on device",
 		"Java heap space":         "failed; n exited: Java heap space; raise it",
 	} {
-		lost := losses{nodes: []node.Event{{Node: "n", Cause: cause}}}
-		if got := lost.explain(failure, heap); got.Error() != want || !errors.Is(got, failure) {
+		lost := monitor.Losses{Nodes: []node.Event{{Node: "n", Cause: cause}}}
+		if got := lost.Explain(failure, heap); got.Error() != want || !errors.Is(got, failure) {
 			t.Errorf("got %q, want %q", got, want)
 		}
-		if got := lost.explain(nil, heap); got != nil {
+		if got := lost.Explain(nil, heap); got != nil {
 			t.Errorf("a complete run failed: %v", got)
 		}
 	}
@@ -106,7 +107,7 @@ func TestOpenFilesOfLiveClients(t *testing.T) {
 		"shared connections":     {16, 5000, driver.Guarantees{SharedConnections: 8}, true},
 	} {
 		run := planOf(t, func(s *experiment.Spec) { s.Threads = []int{c.threads} }).Runs[0]
-		run.Bound = &load.Load{Phases: []load.Phase{{LiveClients: c.clients}}}
+		run.Load = &load.Load{Phases: []load.Phase{{LiveClients: c.clients}}}
 		err := experiment.CheckOpenFiles(1024, nil, run, true, c.guarantees)
 		if (err == nil) != c.fits {
 			t.Errorf("%s: %v", name, err)

@@ -27,9 +27,9 @@ func (c electedCluster) Leader(context.Context) (string, error) { return c.leade
 func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 	for leader, want := range map[string][]string{"a": {"a", "b", "c"}, "b": {"b", "a", "c"}, "c": {"c", "a", "b"}} {
 		cluster := electedCluster{leader: leader}
-		r := &running{run: experiment.Run{Run: design.Run{Nodes: 3}, Bound: &load.Load{}}, deployment: &deployment{cluster: cluster}}
+		r := &running{run: experiment.Run{Run: design.Run{Nodes: 3}, Load: &load.Load{}}, deployment: &deployment{cluster: cluster}}
 		p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true, Endpoints: cluster.Names()}, guarantees: driver.Guarantees{Connections: 1}}
-		request := protocol.RunRequest{Setup: p.setup, Load: r.run.Bound}
+		request := protocol.RunRequest{Setup: p.setup, Load: r.run.Load}
 		names, err := r.placeClients(t.Context(), p, &request)
 		if err != nil || !slices.Equal(names, want) || !slices.Equal(request.Setup.Endpoints, want) {
 			t.Errorf("leader %s: nodes %v, endpoints %v, %v", leader, names, request.Setup.Endpoints, err)
@@ -42,13 +42,13 @@ func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 
 func TestChosenPlacementNeedsALeader(t *testing.T) {
 	cause := errors.New("no probe")
-	r := &running{run: experiment.Run{Run: design.Run{Nodes: 3, Clients: "leader"}, Bound: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
+	r := &running{run: experiment.Run{Run: design.Run{Nodes: 3, Clients: "leader"}, Load: &load.Load{}}, deployment: &deployment{cluster: electedCluster{err: cause}}}
 	p := prepared{setup: driver.Setup{Nodes: 3, ByRole: true}, guarantees: driver.Guarantees{Connections: 1}}
 	if _, err := r.placeClients(t.Context(), p, &protocol.RunRequest{}); !errors.Is(err, cause) {
 		t.Errorf("got %v", err)
 	}
 	for _, plugin := range []protocol.Description{{FindsLeader: true}, {}} {
-		err := r.run.CheckLeader(t.Context(), plugin, nil, driver.Setup{External: true}, 0)
+		err := checkLeader(t.Context(), r.run, plugin, nil, driver.Setup{External: true}, 0)
 		if (err == nil) != plugin.FindsLeader {
 			t.Errorf("%+v: got %v", plugin, err)
 		}
@@ -57,7 +57,7 @@ func TestChosenPlacementNeedsALeader(t *testing.T) {
 
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {
-		run := experiment.Run{Run: design.Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Bound: &load.Load{}}
+		run := experiment.Run{Run: design.Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Load: &load.Load{}}
 		_, own := safety.Admission{Run: run}.Connections()
 		run.Threads = 60
 		if _, need := (safety.Admission{Run: run}).Connections(); need-own != want {

@@ -17,18 +17,18 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/profiles"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
 
-// remoteUsage returns a monitor for the run's distinct remote machines. Hosts that share
+// remoteInterference returns a meter for the run's distinct remote machines. Hosts that share
 // this machine's CPUs are not remote.
-func (r *running) remoteUsage(ctx context.Context, p prepared) (*monitor.RemoteUsage, error) {
-	e := &monitor.RemoteUsage{External: p.setup.External, Cgroups: r.cgroups}
+func (r *running) remoteInterference(ctx context.Context, p prepared) (*monitor.RemoteInterference, error) {
+	e := monitor.NewRemoteInterference(r.cgroups, p.setup.External)
 	known := map[host.Host]bool{}
 	add := func(name string, on host.Host) error {
 		if on.About().Here || known[on] {
@@ -36,7 +36,7 @@ func (r *running) remoteUsage(ctx context.Context, p prepared) (*monitor.RemoteU
 		}
 		known[on] = true
 		environment, err := r.execution.environmentOf(ctx, name, on)
-		e.Machines = append(e.Machines, &monitor.OtherMachine{Place: monitor.Place{Name: name, Environment: environment}, On: on})
+		e.AddMachine(name, environment, on)
 		return err
 	}
 	for _, g := range r.deployment.generators {
@@ -57,19 +57,18 @@ func (r *running) profiling(ctx context.Context, setup driver.Setup) *monitor.Pr
 	if len(setup.Profile) == 0 || !deployed {
 		return nil
 	}
-	p := &monitor.Profiling{Run: r.run, Writer: r.writer, Cluster: cluster, Ctx: ctx}
-	idle := make(chan struct{})
-	close(idle)
-	for _, name := range cluster.Names() {
-		kinds := setup.Profile
-		if cluster.FlightRecorded(name) {
-			kinds = []driver.ProfileKind{profiles.JFR}
-		}
-		for _, kind := range kinds {
-			p.Tracks = append(p.Tracks, &monitor.ProfileTrack{Node: name, Kind: kind, Idle: idle})
-		}
+	warn := func(w record.Warning) { r.warn(w) }
+	return monitor.NewProfiling(ctx, cluster, setup.Profile, r.archiveProfile, warn)
+}
+
+func (r *running) archiveProfile(profile record.Profile) error {
+	into, ok := r.writer.(profileWriter)
+	if !ok {
+		return errors.New("the archive does not store profiles")
 	}
-	return p
+	profile.RunID = r.writer.ID()
+	_ = into.Profile(profile) // see RunWriter
+	return nil
 }
 
 const (
@@ -88,16 +87,16 @@ type running struct {
 	execution  *execution
 	run        experiment.Run
 	deployment *deployment
-	writer     monitor.RunWriter
+	writer     RunWriter
 	keys       string // prefix of the run's keys
 	journal    journal
-	losses     losses
+	losses     monitor.Losses
 	step       *capacityStep                 // nil: the run is not part of a capacity search
 	side       *side                         // nil: the run is not paired
 	metrics    atomic.Pointer[serverMetrics] // nil: no server metrics are collected
-	used       monitor.PhaseUsages
-	cpu        monitor.CpuAccount
-	transit    monitor.Transit
+	used       phaseUsages
+	cpu        monitor.CPUAccount
+	transit    transit
 	// withoutServers is set before the load if no server process of the run can be measured.
 	withoutServers bool
 	storeFailures  storeFailures
@@ -159,7 +158,7 @@ func (r *running) begin(ctx context.Context, e int64) (p prepared, failure, err 
 		p.setup, err = r.execution.plan.PlainSetup(r.run)
 	}
 	if r.deployment == nil { // the plugin failed to launch
-		r.deployment = &deployment{plugin: experiment.Plugin{Close: func() error { return nil }}}
+		r.deployment = &deployment{plugin: Plugin{Close: func() error { return nil }}}
 	}
 	if err == nil {
 		r.writer, err = r.execution.beginRun(ctx, e, p, r.deployment.generator().Identity)
@@ -176,7 +175,7 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	defer r.noticeMemoryKill()
 	if p.deployed() {
 		if !r.side.isGuest() {
-			x.Observer.Doing("starting " + experiment.Count(p.setup.Nodes, "node"))
+			x.Observer.Doing("starting " + format.Count(p.setup.Nodes, "node"))
 		}
 		if err := r.startNodes(ctx, p); err != nil {
 			return err
@@ -233,24 +232,24 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	r.stop, r.faults = stop, injector
 	r.mu.Unlock()
 	s := &sink{
-		run:      r.run,
-		side:     r.side,
-		faults:   injector,
-		metrics:  metrics,
-		stages:   r.run.Bound.Stages(),
-		offered:  map[int]float64{},
-		writer:   r.writer,
-		observer: x.Observer,
-		journal:  &r.journal,
-		losses:   &r.losses,
-		asked:    time.Now(),
-		around:   monitor.InterferenceMeter{Environment: r.execution.environment, Watch: r.watch, External: p.setup.External},
+		run:          r.run,
+		side:         r.side,
+		faults:       injector,
+		metrics:      metrics,
+		stages:       r.run.Load.Stages(),
+		offered:      map[int]float64{},
+		writer:       r.writer,
+		observer:     x.Observer,
+		journal:      &r.journal,
+		losses:       &r.losses,
+		asked:        time.Now(),
+		interference: monitor.NewInterference(r.execution.environment, r.watch, p.setup.External),
 		sample: func(ctx context.Context, zero time.Time, report func(record.NodeSecond)) {
-			r.sample(ctx, zero, p.site.known(r.used.Hosts.Observe(report)))
+			r.sample(ctx, zero, p.site.known(r.used.hosts.Observe(report)))
 		},
 	}
 	if !r.deployment.coordinated() && r.deployment.generator().host != experiment.Local {
-		s.remoteStart = &monitor.RemoteStart{Delay: r.transit.Generator}
+		s.remoteStart = monitor.NewRemoteStart(r.transit.generator)
 	}
 	s.contact = r.execution.contact
 	s.evicted = func() bool { return r.checkEvictions(ctx, p) }
@@ -272,47 +271,49 @@ func (r *running) load(ctx context.Context, p prepared) error {
 	if err := r.archiveHosts(ctx, p); err != nil {
 		return err
 	}
-	if s.remoteUsage, err = r.remoteUsage(ctx, p); err != nil {
+	if s.remoteInterference, err = r.remoteInterference(ctx, p); err != nil {
 		return err
 	}
-	s.sampling.Used.Apart, s.sampling.Used.RemoteCPUs = len(p.site.hosts) > 0, r.remoteCPUs()
-	r.losses.load(true)
+	s.sampling.SetHosts(len(p.site.hosts) > 0, r.remoteCPUs())
+	r.losses.SetLoading(true)
 	s.profiling = r.profiling(ctx, p.setup)
 	err = r.executeWithinStorage(loading, p, request, s)
-	r.losses.load(false)
+	r.losses.SetLoading(false)
 	if err != nil { // the load may have stopped in the middle of a phase
 		stop()
 		injector.end()
 	} else {
-		s.slowest.Archive(r.writer)
+		for _, v := range s.slowest.Values() {
+			writePhaseValue(r.writer, v)
+		}
 	}
 	s.profiling.Wait()
 	r.nodesLost(ctx, err)
-	if len(r.losses.warnings()) == 0 { // a repeat would hide the loss of a node
+	if len(r.losses.Warnings()) == 0 { // a repeat would hide the loss of a node
 		r.unconfirmed = s.unconfirmed
 	}
 	r.checkEvictions(ctx, p)
-	monitor.Warn(r.writer, r.run, metrics.contradictions(p, injector)...)
+	r.warn(metrics.contradictions(p, injector)...)
 	var sliced *monitor.SlicedCPU
 	if r.side != nil {
 		sliced = &r.side.inSlices
 	}
-	monitor.Warn(r.writer, r.run, s.sampling.End(r.execution.environment, sliced)...)
+	r.warn(s.sampling.End(r.execution.environment, sliced)...)
 	if errors.Is(err, context.Canceled) && loading.Err() != nil && ctx.Err() == nil {
 		err = nil // the load was stopped deliberately
 	}
 	err = r.exitFailure(err, s.violations)
 	if err == nil && len(s.violations) == 0 && r.noneRuns() {
 		err = fmt.Errorf("all nodes exited during the run: `benchctl show %d` prints their logs", r.writer.ID())
-		return r.checkSpace(ctx, space, s, r.losses.explain(err, p.guarantees.Heap))
+		return r.checkSpace(ctx, space, s, r.losses.Explain(err, p.guarantees.Heap))
 	}
 	if err == nil {
 		err = s.failure()
 	}
 	if err == nil {
-		r.used.LoadDistance = r.distanceToEndpoints(ctx)
+		r.used.loadDistance = r.distanceToEndpoints(ctx)
 	}
-	err = r.checkSpace(ctx, space, s, r.losses.explain(err, p.guarantees.Heap))
+	err = r.checkSpace(ctx, space, s, r.losses.Explain(err, p.guarantees.Heap))
 	return cmp.Or(err, r.archiveLimits(p, metrics))
 }
 
@@ -331,7 +332,7 @@ func (r *running) compareDisks() error {
 	if err != nil {
 		return err
 	}
-	monitor.Warn(r.writer, r.run, warning.FaultDisks.New(warning.Duration("fsync_ns", cost.Disk), warning.Duration("native_fsync_ns", cost.Folder)))
+	r.warn(warning.FaultDisks.New(warning.Duration("fsync_ns", cost.Disk), warning.Duration("native_fsync_ns", cost.Folder)))
 	return nil
 }
 
@@ -347,13 +348,13 @@ func (r *running) watch() func() *record.Surroundings {
 func (r *running) nodesLost(ctx context.Context, failure error) {
 	if failure == nil && r.deployment.cluster != nil {
 		if silent := r.deployment.cluster.Lost(ctx); ctx.Err() == nil {
-			if n, counts := r.losses.noteUnresponsive(silent); counts {
+			if n, counts := r.losses.NoteUnresponsive(silent); counts {
 				_ = r.writer.LostNodes(n) // see RunWriter
 			}
 		}
 	}
-	if lost := r.losses.warnings(); len(lost) > 0 && r.execution.contact.confirm() == nil {
-		monitor.Warn(r.writer, r.run, lost...)
+	if lost := r.losses.Warnings(); len(lost) > 0 && r.execution.contact.confirm() == nil {
+		r.warn(lost...)
 	}
 }
 
@@ -384,7 +385,7 @@ func (r *running) finish(ctx context.Context, began time.Time, failure error, in
 	end := r.outcomeAfterBreak(failure)
 	r.journal.begin(began, r.writer) // no-op if the load has begun
 	if reachedMemoryLimit(failure) {
-		monitor.Warn(r.writer, r.run, warning.NodeOutOfMemory.New(warning.String("limit", r.run.NodeMemory)))
+		r.warn(warning.NodeOutOfMemory.New(warning.String("limit", r.run.NodeMemory)))
 	}
 	switch {
 	case end.state != "":

@@ -7,13 +7,11 @@ import (
 	"errors"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
@@ -21,9 +19,9 @@ import (
 // fitSessions adapts a prepared run to its plugin.
 func (p *prepared) fitSessions() {
 	p.run = p.run.WithSessionsOf(p.description.Of(p.guarantees))
-	fitted := p.run.Bound
+	fitted := p.run.Load
 	if fitted.Clients > 0 && !fitted.SerialSessions && !fitted.SharesSessions() {
-		p.guarantees.Notes = append(p.guarantees.Notes, "in this workload, all threads shared "+experiment.Count(fitted.Clients, "session"))
+		p.guarantees.Notes = append(p.guarantees.Notes, "in this workload, all threads shared "+format.Count(fitted.Clients, "session"))
 	}
 }
 
@@ -106,8 +104,8 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	p.warnIfCold(e.plan, d)
 	p.fitWarmUp(d)
 	p.noteServers()
-	p.guarantees.PutRequest = experiment.PutRequest(run.Bound, p.description.Of(p.guarantees))
-	p.guarantees.Notes = append(p.guarantees.Notes, lockNotes(run.Bound, p.description.Of(p.guarantees))...)
+	p.guarantees.PutRequest = experiment.PutRequest(run.Load, p.description.Of(p.guarantees))
+	p.guarantees.Notes = append(p.guarantees.Notes, lockNotes(run.Load, p.description.Of(p.guarantees))...)
 	if len(run.Env) > 0 {
 		p.guarantees.Notes = append(p.guarantees.Notes, "added to the environment of plugin and servers: "+format.Pairs(secret.Input.Values(run.Env)))
 	}
@@ -140,12 +138,12 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 }
 
 // declare returns the guarantees that a run archives, which are never provisional, and the number of ports for each node.
-func declare(ctx context.Context, plugin experiment.Preparer, setup driver.Setup) (driver.Guarantees, int, error) {
+func declare(ctx context.Context, plugin Preparer, setup driver.Setup) (driver.Guarantees, int, error) {
 	guarantees, ports, err := plugin.Prepare(ctx, setup)
 	if err != nil || !guarantees.Provisional {
 		return guarantees, ports, err
 	}
-	if cluster, canInspect := plugin.(safety.Inspector); canInspect {
+	if cluster, canInspect := plugin.(Inspector); canInspect {
 		_, err = cluster.Inspect(ctx, setup, false) // it waits for the cluster
 		if err != nil {
 			return guarantees, ports, err
@@ -180,7 +178,7 @@ func encodeGuarantees(g driver.Guarantees) (json.RawMessage, error) {
 }
 
 // beginRun archives the start of a prepared run.
-func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, plugin experiment.Identity) (monitor.RunWriter, error) {
+func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, plugin Identity) (RunWriter, error) {
 	setup, err := json.Marshal(p.setup)
 	if err != nil {
 		return nil, err
@@ -189,7 +187,7 @@ func (e *execution) beginRun(ctx context.Context, experiment int64, p prepared, 
 	if err != nil {
 		return nil, err
 	}
-	load, definition := p.run.Bound, p.run.Parsed
+	load, definition := p.run.Load, p.run.Definition
 	var phases []record.Phase
 	for _, stage := range load.Stages() {
 		phases = append(phases, record.Phase{Name: stage.Name, Warmup: stage.Warmup, Groups: groupsOf(load, stage.Phase, p.run.Threads)})

@@ -6,12 +6,11 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // lateCluster offers TLS. If it recovers, it answers once an inspection has waited for it.
 type lateCluster struct {
-	experiment.Preparer
+	Preparer
 	recovers, answers bool
 }
 

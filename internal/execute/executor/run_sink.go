@@ -23,43 +23,43 @@ type sink struct {
 	run      experiment.Run
 	side     *side // nil: the run is not paired
 	stages   []load.Stage
-	writer   monitor.RunWriter
+	writer   RunWriter
 	observer RunObserver
 	journal  *journal
-	losses   *losses
+	losses   *monitor.Losses
 	faults   *faults
 	metrics  *serverMetrics
 	nodeCPU  *nodeCPUMeter
-	disk     monitor.DiskMeter                                  // may be nil
+	disk     diskMeter                                          // may be nil
 	meter    func(stage load.Stage, at time.Duration, end bool) // may be nil
 	sample   func(ctx context.Context, zero time.Time, report func(record.NodeSecond))
 
 	contact       *contact
 	storeFailures *storeFailures
 
-	asked       time.Time            // when the run was requested from the plugin
-	remoteStart *monitor.RemoteStart // nil unless the run has one remote load generator
-	around      monitor.InterferenceMeter
-	remoteUsage *monitor.RemoteUsage
-	sampling    monitor.Sampling
-	profiling   *monitor.Profiling
-	trend       monitor.Trend // throughput of the current phase
-	slowest     monitor.SlowestSeconds
-	count       monitor.OpCount
-	decoder     *sample.Decoder
-	decoded     []sample.Sample
-	leases      leases
-	readers     readerPlacement
-	begun       int              // the latest phase that has started
-	ended       time.Duration    // the end of the latest phase
-	violations  []error          // violated guarantees
-	evicted     func() bool      // whether the servers have evicted keys; may be nil
-	unverified  []error          // checks that could not be made
-	troubled    bool             // a request failed, and no fault explains it
-	failed      []record.Failure // failures in the current phase
-	empty       []error          // measured phases in which no operation succeeded
-	offered     map[int]float64  // the rates of the stages so far
-	unconfirmed *unconfirmedRate // see checkConfirmed
+	asked              time.Time            // when the run was requested from the plugin
+	remoteStart        *monitor.RemoteStart // nil unless the run has one remote load generator
+	interference       *monitor.Interference
+	remoteInterference *monitor.RemoteInterference
+	sampling           monitor.Sampling
+	profiling          *monitor.Profiling
+	trend              monitor.Trend // throughput of the current phase
+	slowest            monitor.SlowestSeconds
+	count              monitor.OpCount
+	decoder            *sample.Decoder
+	decoded            []sample.Sample
+	leases             leases
+	readers            readerPlacement
+	begun              int              // the latest phase that has started
+	ended              time.Duration    // the end of the latest phase
+	violations         []error          // violated guarantees
+	evicted            func() bool      // whether the servers have evicted keys; may be nil
+	unverified         []error          // checks that could not be made
+	troubled           bool             // a request failed, and no fault explains it
+	failed             []record.Failure // failures in the current phase
+	empty              []error          // measured phases in which no operation succeeded
+	offered            map[int]float64  // the rates of the stages so far
+	unconfirmed        *unconfirmedRate // see checkConfirmed
 }
 
 var (
@@ -79,10 +79,11 @@ func (s *sink) Started(zero time.Time, storeVersion string) error {
 		return err
 	}
 	s.journal.begin(zero, s.writer)
-	s.losses.started(zero)
+	s.losses.Start(zero)
 	s.faults.zero = zero
 	s.metrics.started(zero)
-	s.sampling.Begin(s.writer, func(ctx context.Context, report func(record.NodeSecond)) { s.sample(ctx, zero, report) })
+	measure := func(ctx context.Context, report func(record.NodeSecond)) { s.sample(ctx, zero, report) }
+	s.sampling.Begin(measure, func(second record.NodeSecond) { _ = s.writer.NodeSecond(second) }) // see RunWriter
 	return nil
 }
 
@@ -102,12 +103,12 @@ func (s *sink) PhaseStarted(phase int, at time.Duration) error {
 	s.slowest.Begin(s.stages[phase].Phase, at, s.side != nil)
 	s.leases.begin(phase, s.stages[phase].Phase, at)
 	s.failed = nil
-	s.losses.phase(s.stages[phase].Name, at)
-	s.around.Start(at)
+	s.losses.Phase(s.stages[phase].Name, at)
+	s.interference.Start(at)
 	if s.meter != nil {
 		s.meter(s.stages[phase], at, false)
 	}
-	s.remoteUsage.Start(at)
+	s.remoteInterference.Start(at)
 	if err := s.writer.PhaseStarted(phase, at); err != nil {
 		return err
 	}
@@ -152,12 +153,12 @@ func (s *sink) countChunk(header sample.Header, data []byte) {
 	if err != nil { // the archive reports the corrupt chunk
 		return
 	}
-	marked := s.count.Ends > 0
+	marked := s.count.Ends() > 0
 	s.count.Add(s.decoded)
-	if !marked && s.count.Ends > 0 {
-		monitor.WritePhaseValue(s.writer, record.PhaseValue{Phase: s.stages[header.Phase].Name, Name: metric.CountedOnce, Value: 1})
+	if !marked && s.count.Ends() > 0 {
+		writePhaseValue(s.writer, record.PhaseValue{Phase: s.stages[header.Phase].Name, Name: metric.CountedOnce, Value: 1})
 	}
-	s.nodeCPU.counted(s.count.Succeeded)
+	s.nodeCPU.counted(s.count.Succeeded())
 	s.slowest.Chunk(header.Thread, s.decoded)
 }
 
@@ -177,13 +178,13 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	s.slowest.End(p.Name, at)
 	s.leases.end(phase, at)
 	s.metrics.phaseEnded(p, at)
-	interference, warnings := s.around.End(at)
+	interference, warnings := s.interference.End(at)
 	if interference != nil {
 		if err := s.writer.Surroundings(phase, *interference); err != nil {
 			return err
 		}
 	}
-	others, more := s.remoteUsage.End(at)
+	others, more := s.remoteInterference.End(at)
 	if len(others) > 0 {
 		if err := s.writer.OtherHosts(phase, others); err != nil {
 			return err
@@ -192,7 +193,7 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if !p.Warmup {
 		s.warn(inPhase(p.Name, append(warnings, more...))...)
 	}
-	s.warnOfUnstarted(p, samples-s.count.Ends, unstarted)
+	s.warnOfUnstarted(p, samples-s.count.Ends(), unstarted)
 	s.succeeded(p, samples)
 	s.warn(inPhase(p.Name, s.faults.end())...)
 	s.metrics.boundary(p, true, false)
@@ -204,10 +205,10 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	// The schedule of a paired round checks its sides together.
 	watched := !p.Warmup && closed && s.side == nil
 	if watched {
-		s.trend.ArchiveHalves(s.writer, p.Name, at, samples)
+		archiveHalves(s.writer, &s.trend, p.Name, at, samples)
 	}
 	if watched && s.trend.Rising(at, samples) {
-		err := monitor.ArchiveRise(s.writer, s.run, p.Name, at)
+		err := archiveRise(s.writer, s.run, p.Name, at)
 		if err != nil {
 			return err
 		}
@@ -259,4 +260,4 @@ func (s *sink) Finished(f protocol.Finished) error {
 	return s.writer.Client(f.Client)
 }
 
-func (s *sink) warn(warnings ...record.Warning) { monitor.Warn(s.writer, s.run, warnings...) }
+func (s *sink) warn(warnings ...record.Warning) { warnOfRun(s.writer, s.run, warnings...) }

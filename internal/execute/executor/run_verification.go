@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -68,5 +69,5 @@ func (s *sink) several(errs []error, other string) error {
 	if len(errs) < 2 {
 		return errors.Join(errs...)
 	}
-	return fmt.Errorf("%w; and %s: `benchctl show %d` lists them all", errs[0], experiment.Count(len(errs)-1, other), s.writer.ID())
+	return fmt.Errorf("%w; and %s: `benchctl show %d` lists them all", errs[0], format.Count(len(errs)-1, other), s.writer.ID())
 }

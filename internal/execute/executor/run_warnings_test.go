@@ -109,7 +109,7 @@ func TestMeasurementWarnings(t *testing.T) {
 					plan.Runs[0].Endpoints = []string{"a:1", "b:1", "c:1"}
 					plan.NamedLimits = map[string]int64{"quota": 1 << 40, "used-quota": 1} // the phases keep their durations
 				}
-				w.description.Ops = plan.Runs[0].Load().Ops()
+				w.description.Ops = plan.Runs[0].Load.Ops()
 				outcome, err := w.Execute(t.Context(), plan)
 				if err != nil || outcome.Complete != 1 {
 					t.Fatalf("%+v, %v", outcome, err)

@@ -86,7 +86,7 @@ func TestWithinBudget(t *testing.T) {
 		pending := slices.DeleteFunc(slices.Clone(plan.Runs), func(r experiment.Run) bool {
 			return r.Position < c.ended && archived[r.Position].State == record.Complete
 		})
-		if got := len(WithinBudget(plan, pending, archived, func(string) bool { return !c.decided })); got != c.want {
+		if got := len(experiment.WithinBudget(plan, pending, archived, func(string) bool { return !c.decided })); got != c.want {
 			t.Errorf("%s: %d runs are needed, want %d", name, got, c.want)
 		}
 	}

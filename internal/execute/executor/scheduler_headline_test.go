@@ -60,7 +60,7 @@ func TestHeadlineRuns(t *testing.T) {
 				archived = append(archived, record.Run{Position: run.Position, State: record.Complete, StartedAt: began, EndedAt: began.Add(c.each)})
 			}
 			pending := plan.Runs[c.ended:]
-			got := HeadlineRuns(&plan, pending, archived, c.decided)
+			got := experiment.HeadlineRuns(&plan, pending, archived, c.decided)
 			if !slices.EqualFunc(got, pending[:c.want], func(a, b experiment.Run) bool { return a.Position == b.Position }) {
 				t.Errorf("got %d runs, want the next %d", len(got), c.want)
 			}

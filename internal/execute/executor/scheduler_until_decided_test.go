@@ -24,7 +24,7 @@ type fakeDecider struct {
 	after   map[string]int
 }
 
-func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]Pair, error) {
+func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]experiment.Pair, error) {
 	if err := d.call(ctx, "look"); err != nil {
 		return nil, err
 	}
@@ -45,8 +45,8 @@ func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]Pair, error) {
 		}
 		return has
 	}
-	var undecided []Pair
-	for _, pair := range Pairs(d.plan) {
+	var undecided []experiment.Pair
+	for _, pair := range experiment.Pairs(d.plan) {
 		blocks, ofB := 0, repeats(pair.B.Position)
 		for repeat := range repeats(pair.A.Position) {
 			if ofB[repeat] {
@@ -288,7 +288,7 @@ func TestPairsOfAPlan(t *testing.T) {
 	for name, c := range cases {
 		plan := decided(t, c.change)
 		var got []string
-		for _, p := range Pairs(plan) {
+		for _, p := range experiment.Pairs(plan) {
 			got = append(got, fmt.Sprintf("%s against %s (%s)", p.NameOfB, p.NameOfA, p.Both))
 		}
 		if !slices.Equal(got, c.want) {

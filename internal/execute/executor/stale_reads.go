@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/execute/monitor"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
@@ -23,7 +22,7 @@ const readsChecked = "reads-checked"
 func (s *sink) Freshness(phase int, r protocol.FreshnessReport) error {
 	name := s.stages[phase].Name
 	unmeasured, warnings := s.readers.judge(s.stages[phase].Phase, s.faults.injectedIn(name), r)
-	if unmeasured == "" || asksForFreshness(s.run.Definition()) { // or the event is enough
+	if unmeasured == "" || asksForFreshness(s.run.Definition) { // or the event is enough
 		s.warn(inPhase(name, warnings)...)
 	}
 	detail := "stale reads were not measured: " + unmeasured
@@ -33,7 +32,7 @@ func (s *sink) Freshness(phase int, r protocol.FreshnessReport) error {
 		for of, value := range map[string]float64{
 			metric.StaleReads: r.StaleFraction, metric.BackwardReads: r.BackwardFraction, metric.Staleness: float64(r.P99), metric.StalenessMax: float64(r.Max),
 		} {
-			monitor.WritePhaseValue(s.writer, record.PhaseValue{Phase: name, Name: of, Value: value})
+			writePhaseValue(s.writer, record.PhaseValue{Phase: name, Name: of, Value: value})
 		}
 	}
 	if r.Stale+r.Backward > 0 {

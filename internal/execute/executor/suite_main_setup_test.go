@@ -49,7 +49,7 @@ func describeFocus(plan *experiment.Plan, store string) string {
 		if run.Store != store {
 			continue
 		}
-		line := fmt.Sprintf("%d×%d/%s %v,%v", run.Nodes, run.Threads, run.Options[driver.OptionConnections], run.Bound.Phases[2].For, run.Bound.Phases[4].For)
+		line := fmt.Sprintf("%d×%d/%s %v,%v", run.Nodes, run.Threads, run.Options[driver.OptionConnections], run.Load.Phases[2].For, run.Load.Phases[4].For)
 		if run.Guest {
 			line += " guest"
 		}
@@ -120,7 +120,7 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 			description := protocol.Description{MinWarmUp: c.least, Capabilities: []driver.Capability{driver.CapabilityProvision}}
 			p := prepared{run: owner, description: description}
 			p.fitWarmUp(&deployment{})
-			got := fmt.Sprint(*p.run.Bound.Phases[1].Auto, *p.run.Bound.Phases[3].Auto)
+			got := fmt.Sprint(*p.run.Load.Phases[1].Auto, *p.run.Load.Phases[3].Auto)
 			if got != c.want {
 				t.Errorf("the warm-ups are %s, want %s", got, c.want)
 			}

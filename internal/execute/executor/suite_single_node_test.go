@@ -33,7 +33,7 @@ func TestBriefSingleNode(t *testing.T) {
 				p := prepared{run: run}
 				p.fitWarmUp(&deployment{})
 				size := fmt.Sprintf("%d×%d", run.Nodes, run.Threads)
-				if p.run.Bound.Phases[1].Auto.Brief {
+				if p.run.Load.Phases[1].Auto.Brief {
 					size += "(brief)"
 				}
 				sizes = append(sizes, size)

@@ -82,7 +82,7 @@ func TestARiseThatWarmSidesShareIsTheMachines(t *testing.T) {
 
 // phaseValues collects the values that are written to a run.
 type phaseValues struct {
-	monitor.RunWriter
+	RunWriter
 	written []record.PhaseValue
 }
 
@@ -103,7 +103,7 @@ func TestTheHalvesOfAPhaseAreCompared(t *testing.T) {
 	} {
 		side := sliced(t, true, c.speeds...)
 		var w phaseValues
-		side.trend.ArchiveHalves(&w, "writes", side.took, side.ops)
+		archiveHalves(&w, &side.trend, "writes", side.took, side.ops)
 		near := func(v record.PhaseValue, want float64) bool { return math.Abs(v.Value-want) < 0.001 }
 		if !slices.EqualFunc(w.written, c.want, near) {
 			t.Errorf("%s: %+v, want %v", name, w.written, c.want)

@@ -11,7 +11,7 @@ import (
 
 // fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster.
 func (p *prepared) fitWarmUp(d *deployment) {
-	l := p.run.Bound
+	l := p.run.Load
 	if !l.WarmsUpUntilSteady() {
 		return
 	}
@@ -26,13 +26,13 @@ func (p *prepared) fitWarmUp(d *deployment) {
 	case p.run.WarmUpFactor > 0:
 		l = p.run.WithFocusedWarmUps(least)
 	case p.run.BriefWarmUp:
-		l = experiment.WithBriefWarmUp(l, p.run.Bound)
+		l = experiment.WithBriefWarmUp(l, p.run.Load)
 	}
 	if d.warmed == nil {
 		d.warmed = map[string]bool{}
 	}
 	d.warmed[p.run.Workload] = true
-	p.run.Bound = l
+	p.run.Load = l
 }
 
 // warnIfCold warns if a run measures a JIT-compiled store without the warm-up that its driver asks for. On a
@@ -49,10 +49,10 @@ func (p *prepared) warnIfCold(plan *experiment.Plan, d *deployment) {
 	for _, run := range plan.Runs {
 		facts.Stores = append(facts.Stores, run.Store)
 	}
-	if facts.NeedsWarmStores() && d.history.LeavesCold(p.run.Bound, p.run.Threads, least) {
+	if facts.NeedsWarmStores() && d.history.LeavesCold(p.run.Load, p.run.Threads, least) {
 		p.warn(experiment.ColdStartWarning(p.run.Store, least))
 	}
-	d.history = d.history.With(p.run.Bound.WithMinimumWarmUp(least.Time, least.Ops))
+	d.history = d.history.With(p.run.Load.WithMinimumWarmUp(least.Time, least.Ops))
 }
 
 // warmedUp shows the outcome of an automatic warm-up, and warns if it did not reach steady

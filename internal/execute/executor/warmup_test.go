@@ -15,7 +15,7 @@ import (
 
 func TestFitWarmUp(t *testing.T) {
 	asked, compiled := load.Auto{Least: time.Second}, load.Auto{Least: 15 * time.Second, Ops: 500}
-	run := experiment.Run{Run: design.Run{Workload: "w@1"}, Bound: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
+	run := experiment.Run{Run: design.Run{Workload: "w@1"}, Load: &load.Load{Phases: []load.Phase{{Warmup: true, For: time.Minute, Auto: &asked}}}}
 	description := protocol.Description{
 		Capabilities: []driver.Capability{driver.CapabilityProvision},
 		MinWarmUp:    driver.WarmUp{Time: compiled.Least, Ops: compiled.Ops},
@@ -37,11 +37,11 @@ func TestFitWarmUp(t *testing.T) {
 	} {
 		p := prepared{run: c.run, description: description, setup: driver.Setup{External: c.external}}
 		p.fitWarmUp(c.on)
-		if got := *p.run.Bound.Phases[0].Auto; got != c.want || len(p.warnings) > 0 {
+		if got := *p.run.Load.Phases[0].Auto; got != c.want || len(p.warnings) > 0 {
 			t.Errorf("%s: %+v with warnings %v, want %+v", c.name, got, p.warnings, c.want)
 		}
 	}
-	if got := run.Bound.Phases[0].Auto; *got != (load.Auto{Least: time.Second}) {
+	if got := run.Load.Phases[0].Auto; *got != (load.Auto{Least: time.Second}) {
 		t.Errorf("the load that runs share was changed: %+v", got)
 	}
 }
@@ -65,7 +65,7 @@ func TestARunRecordsThatItsStoreWasCold(t *testing.T) {
 	} {
 		phases := []load.Phase{{Name: "warm-up", Warmup: true, For: c.warmUp, Auto: c.auto, Mix: mix}, {Name: "writes", For: time.Second, Mix: mix}}
 		p := prepared{
-			run:         experiment.Run{Run: design.Run{Threads: 1}, Bound: &load.Load{Phases: phases}},
+			run:         experiment.Run{Run: design.Run{Threads: 1}, Load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: c.least},
 			setup:       driver.Setup{External: c.external},
 		}
@@ -86,7 +86,7 @@ func TestRunsOnAReusedClusterAreColdUntilTheyHaveWarmedIt(t *testing.T) {
 	}{{sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, true}, {sample.OpSet, false}, {sample.OpGet, true}} {
 		phases := []load.Phase{{Name: "load", For: 5 * time.Second, Mix: []load.Share{{Op: c.op}}}}
 		p := prepared{
-			run:         experiment.Run{Run: design.Run{Threads: 1}, Bound: &load.Load{Phases: phases}},
+			run:         experiment.Run{Run: design.Run{Threads: 1}, Load: &load.Load{Phases: phases}},
 			description: protocol.Description{Capabilities: []driver.Capability{driver.CapabilityProvision}, MinWarmUp: driver.WarmUp{Time: 15 * time.Second}},
 		}
 		p.warnIfCold(plan, d)

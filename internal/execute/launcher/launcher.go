@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
+	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -38,29 +39,29 @@ func (l Plugins) Start(ctx context.Context, on host.Host, store string, env map[
 }
 
 // Launch launches a plugin for an experiment.
-func (l Plugins) Launch(ctx context.Context, store string, env map[string]string) (experiment.Plugin, error) {
+func (l Plugins) Launch(ctx context.Context, store string, env map[string]string) (executor.Plugin, error) {
 	return l.LaunchOn(ctx, nil, store, env)
 }
 
 // LaunchOn is like Launch, but starts the plugin on the given host.
-func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (experiment.Plugin, error) {
+func (l Plugins) LaunchOn(ctx context.Context, on host.Host, store string, env map[string]string) (executor.Plugin, error) {
 	store = storename.Driver(store)
 	if model := ModelOf(ctx); model != nil {
 		return model.Launch(store), nil
 	}
 	p, err := l.Start(ctx, on, store, env)
 	if err != nil {
-		return experiment.Plugin{}, err
+		return executor.Plugin{}, err
 	}
-	return experiment.Plugin{
-		Identity: experiment.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
+	return executor.Plugin{
+		Identity: executor.Identity{Path: p.Path(), SHA256: p.SHA256(), PIDs: p.PIDs()},
 		Setups:   delegator{p, l}, Nodes: provisioner{delegator{p, l}}, Loads: p, Own: l.nodeProgram(p, store), Close: p.Close,
 	}, nil
 }
 
 type provisioner struct{ delegator }
 
-var _ experiment.StoreOpener = provisioner{}
+var _ executor.StoreOpener = provisioner{}
 
 // OpenOnce opens the store and closes it again.
 func (p provisioner) OpenOnce(ctx context.Context, setup driver.Setup) error {

@@ -5,13 +5,12 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/execute/executor"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // A Model stands in for the plugin processes, the servers and the machine, so that a test can run a whole
 // command in virtual time.
 type Model interface {
-	Launch(store string) experiment.Plugin
+	Launch(store string) executor.Plugin
 	// Install replaces the functions with which an executor starts servers and observes the machine.
 	Install(*executor.Executor)
 }

@@ -4,45 +4,53 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// Thresholds for warnings about interference during a measured phase. Phases shorter than
-// disturbedLeast are not checked, because the kernel's CPU accounting is too coarse.
+// ShortestPeriod is the shortest period whose CPU usage justifies a warning, because the kernel's CPU
+// accounting is coarse.
+const ShortestPeriod = time.Second
+
+// Thresholds for warnings about interference during a measured phase.
 const (
-	DisturbedLeast = time.Second
-	foreignBusy    = 0.05 // fraction of cores used by other processes
-	stolenBusy     = 0.05 // fraction of cores lost to CPU steal
-	throttledMost  = 0.01 // fraction of time throttled by the cgroup CPU quota
-	roundingError  = 1e-3 // fraction by which CPU time may exceed the capacity of the cores
+	foreignBusy   = 0.05 // fraction of cores used by other processes
+	stolenBusy    = 0.05 // fraction of cores lost to CPU steal
+	throttledMost = 0.01 // fraction of time throttled by the cgroup CPU quota
+	roundingError = 1e-3 // fraction by which CPU time may exceed the capacity of the cores
 )
 
-// InterferenceMeter measures interference on this machine during a phase.
-type InterferenceMeter struct {
-	Environment record.Environment
-	Watch       func() func() *record.Surroundings
-	External    bool // the cluster is external, and may run on this machine
+// Interference measures interference on this machine during a phase.
+type Interference struct {
+	here     place
+	watch    func() func() *record.Surroundings
+	external bool
 
 	began time.Duration
 	wall  time.Time
 	since func() *record.Surroundings
 }
 
-func (a *InterferenceMeter) Start(at time.Duration) {
-	a.began, a.wall, a.since = at, time.Now(), a.Watch()
+// NewInterference returns a meter for this machine. `watch` takes a snapshot, and returns a function that
+// measures the interference since then. `external` means an existing cluster, which may run on this machine.
+func NewInterference(e record.Environment, watch func() func() *record.Surroundings, external bool) *Interference {
+	return &Interference{here: place{environment: e}, watch: watch, external: external}
+}
+
+// Start starts a phase at a time on the run's clock.
+func (a *Interference) Start(at time.Duration) {
+	a.began, a.wall, a.since = at, time.Now(), a.watch()
 }
 
 // End returns the interference during the phase (nil if unknown) and any warnings about
 // it.
-func (a *InterferenceMeter) End(at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
+func (a *Interference) End(at time.Duration) (s *record.Surroundings, warnings []record.Warning) {
 	if a.since == nil {
 		return nil, nil
 	}
 	s, took := a.since(), at-a.began
 	prorate(s, took, time.Since(a.wall))
 	if s != nil {
-		warnings = Place{Environment: a.Environment}.interferenceWarnings(*s, took, a.External)
+		warnings = a.here.interferenceWarnings(*s, took, a.external)
 	}
 	return s, warnings
 }
@@ -62,37 +70,37 @@ func prorate(s *record.Surroundings, phase, window time.Duration) {
 	s.Pressure = time.Duration(fraction * float64(s.Pressure))
 }
 
-// Place is a machine that takes part in a run.
-type Place struct {
-	Name        string // empty for this machine
-	Environment record.Environment
+// place is a machine that takes part in a run.
+type place struct {
+	name        string // empty for this machine
+	environment record.Environment
 }
 
 // interferenceWarnings returns warnings about background load, CPU steal and throttling during a
 // phase. If the cluster is external, the background load may be the store itself.
-func (p Place) interferenceWarnings(s record.Surroundings, took time.Duration, external bool) (warnings []record.Warning) {
-	if took.Round(DisturbedLeast/10) < DisturbedLeast { // a phase that was planned for as long can end a little early
+func (p place) interferenceWarnings(s record.Surroundings, took time.Duration, external bool) (warnings []record.Warning) {
+	if took.Round(ShortestPeriod/10) < ShortestPeriod { // a phase that was planned for as long can end a little early
 		return nil
 	}
-	cores, seconds := float64(p.Environment.Cores), took.Seconds()
+	cores, seconds := float64(p.environment.Cores), took.Seconds()
 	used, stolen, most := s.ForeignCPUSeconds/seconds, s.StolenCPUSeconds/seconds, cores*(1+roundingError)
 	switch {
 	case used > most || stolen > most:
-		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.Name)))
+		warnings = append(warnings, warning.CPUAccounting.New(warning.Cores(cores), warning.String("host", p.name)))
 	case used <= foreignBusy*cores:
 	case external:
 		warnings = append(warnings, warning.BackgroundOrStoreLoad.New(
 			warning.Float("used", used),
 			warning.Cores(cores),
 			warning.Fraction(used/cores),
-			warning.String("host", p.Name),
+			warning.String("host", p.name),
 		))
 	default:
 		warnings = append(warnings, warning.BackgroundLoad.New(
 			warning.Float("used", used),
 			warning.Cores(cores),
 			warning.Fraction(used/cores),
-			warning.String("host", p.Name),
+			warning.String("host", p.name),
 		))
 	}
 	if stolen > stolenBusy*cores && stolen <= most {
@@ -100,15 +108,12 @@ func (p Place) interferenceWarnings(s record.Surroundings, took time.Duration, e
 			warning.Float("stolen", stolen),
 			warning.Cores(cores),
 			warning.Fraction(stolen/cores),
-			warning.String("host", p.Name),
+			warning.String("host", p.name),
 		))
 	}
-	if quota := p.Environment.CPULimit; s.Throttled.Seconds() > throttledMost*seconds {
+	if quota := p.environment.CPULimit; s.Throttled.Seconds() > throttledMost*seconds {
 		warnings = append(warnings, warning.CPUThrottled.New(warning.Duration("throttled_ns", s.Throttled), warning.Duration("duration_ns", took),
-			warning.Cores(quota).If(quota > 0), warning.Fraction(s.Throttled.Seconds()/seconds), warning.String("host", p.Name)))
+			warning.Cores(quota).If(quota > 0), warning.Fraction(s.Throttled.Seconds()/seconds), warning.String("host", p.name)))
 	}
 	return warnings
 }
-
-// Usable returns the number of CPUs available to a run, given the cgroup quota.
-func Usable(e record.Environment) float64 { return testbed.UsableCores(e) }

@@ -10,9 +10,9 @@ import (
 // The snapshots are 4 s apart, and the phase lasts 1.5 s. Without prorating, 4 CPU seconds
 // would be 2.67 of 2 cores.
 func TestBackgroundLoadIsAveragedOverTheTimeBetweenSnapshots(t *testing.T) {
-	a := InterferenceMeter{Environment: record.Environment{Cores: 2}, Watch: func() func() *record.Surroundings {
+	a := NewInterference(record.Environment{Cores: 2}, func() func() *record.Surroundings {
 		return func() *record.Surroundings { return &record.Surroundings{ForeignCPUSeconds: 4} }
-	}}
+	}, false)
 	a.Start(0)
 	a.wall = a.wall.Add(-4 * time.Second)
 	s, warnings := a.End(1500 * time.Millisecond)
@@ -30,7 +30,7 @@ func TestMoreCPUTimeThanCoresIsUnknownLoad(t *testing.T) {
 		{record.Surroundings{ForeignCPUSeconds: 2.67}, "cpu-accounting"},
 		{record.Surroundings{StolenCPUSeconds: 2.67}, "cpu-accounting"},
 	} {
-		warnings := Place{Environment: record.Environment{Cores: 2}}.interferenceWarnings(c.measured, time.Second, false)
+		warnings := place{environment: record.Environment{Cores: 2}}.interferenceWarnings(c.measured, time.Second, false)
 		if len(warnings) != 1 || warnings[0].Code != c.want {
 			t.Errorf("%+v: %+v, want %s", c.measured, warnings, c.want)
 		}
@@ -40,7 +40,7 @@ func TestMoreCPUTimeThanCoresIsUnknownLoad(t *testing.T) {
 func TestAPhaseOfOneSecondIsCheckedEvenIfItEndsEarly(t *testing.T) {
 	busy := record.Surroundings{ForeignCPUSeconds: 0.5}
 	for took, want := range map[time.Duration]int{999600 * time.Microsecond: 1, 900 * time.Millisecond: 0} {
-		warnings := Place{Environment: record.Environment{Cores: 2}}.interferenceWarnings(busy, took, false)
+		warnings := place{environment: record.Environment{Cores: 2}}.interferenceWarnings(busy, took, false)
 		if len(warnings) != want {
 			t.Errorf("%s: %+v, want %d warnings", took, warnings, want)
 		}

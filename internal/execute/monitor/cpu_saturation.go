@@ -8,6 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/testbed"
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
@@ -25,6 +26,7 @@ type SlicedCPU struct {
 	wall    time.Duration
 }
 
+// Add adds the CPU seconds and the duration of a slice.
 func (s *SlicedCPU) Add(seconds float64, wall time.Duration) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
@@ -36,7 +38,7 @@ func (s *SlicedCPU) Add(seconds float64, wall time.Duration) {
 func (s *SlicedCPU) cores() float64 {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	if s.wall < DisturbedLeast {
+	if s.wall < ShortestPeriod {
 		return 0
 	}
 	return s.seconds / s.wall.Seconds()
@@ -48,11 +50,11 @@ func (u *usage) saturation(e record.Environment) []record.Warning {
 		return []record.Warning{warning.GeneratorSaturated.New(warning.String("name", name), warning.Fraction(used/cores), warning.Cores(cores))}
 	}
 	for _, name := range slices.Sorted(maps.Keys(u.most)) {
-		if cores := u.RemoteCPUs[name]; cores > 0 && u.most[name] > clientBusy*cores {
+		if cores := u.remoteCPUs[name]; cores > 0 && u.most[name] > clientBusy*cores {
 			return saturated(name, u.most[name], cores)
 		}
 	}
-	cores := Usable(e)
+	cores := testbed.UsableCores(e)
 	if u.seconds == 0 || cores == 0 {
 		return nil
 	}

@@ -15,27 +15,38 @@ import (
 // lookWithin is the timeout for reading a remote machine's activity counters.
 const lookWithin = 2 * time.Second
 
-// RemoteUsage measures interference during a phase on the remote machines that run load
+// RemoteInterference measures interference during a phase on the remote machines that run load
 // generators or nodes.
-type RemoteUsage struct {
-	Machines []*OtherMachine
-	Cgroups  func() []string // returns the nodes' cgroups
-	groups   []string        // the nodes' cgroups at the start of the phase
-	External bool            // see around.external
+type RemoteInterference struct {
+	machines []*otherMachine
+	cgroups  func() []string
+	groups   []string // the nodes' cgroups at the start of the phase
+	external bool
 	began    time.Duration
 }
 
-type OtherMachine struct {
-	Place
-	On     host.Host
+// NewRemoteInterference returns a meter without machines. `cgroups` returns the nodes' cgroups, and
+// `external` means an existing cluster, which may run on one of the machines.
+func NewRemoteInterference(cgroups func() []string, external bool) *RemoteInterference {
+	return &RemoteInterference{cgroups: cgroups, external: external}
+}
+
+// AddMachine adds a machine to those that are measured.
+func (e *RemoteInterference) AddMachine(name string, environment record.Environment, on host.Host) {
+	e.machines = append(e.machines, &otherMachine{place: place{name: name, environment: environment}, on: on})
+}
+
+type otherMachine struct {
+	place
+	on     host.Host
 	before chan machine.Activity // counters at the start of the phase; closed without a value on failure
 }
 
 // Start reads the machines' counters in the background, so as not to delay the phase.
-func (e *RemoteUsage) Start(at time.Duration) {
-	groups := e.Cgroups()
+func (e *RemoteInterference) Start(at time.Duration) {
+	groups := e.cgroups()
 	e.began, e.groups = at, groups
-	for _, m := range e.Machines {
+	for _, m := range e.machines {
 		before := make(chan machine.Activity, 1)
 		m.before = before
 		go func() {
@@ -47,10 +58,10 @@ func (e *RemoteUsage) Start(at time.Duration) {
 	}
 }
 
-func (m *OtherMachine) readActivity(groups []string) (machine.Activity, error) {
+func (m *otherMachine) readActivity(groups []string) (machine.Activity, error) {
 	ctx, cancel := context.WithTimeout(context.Background(), lookWithin)
 	defer cancel()
-	return m.On.Activity(ctx, groups)
+	return m.on.Activity(ctx, groups)
 }
 
 // hostActivity is the activity of a remote host during a phase.
@@ -60,7 +71,7 @@ type hostActivity struct {
 	own          float64              // the CPU seconds of the processes that benchctl started there
 }
 
-func (m *OtherMachine) activityIn(phase time.Duration, groups []string) hostActivity {
+func (m *otherMachine) activityIn(phase time.Duration, groups []string) hostActivity {
 	before, known := <-m.before
 	if !known {
 		return hostActivity{}
@@ -80,31 +91,31 @@ func (m *OtherMachine) activityIn(phase time.Duration, groups []string) hostActi
 
 // End returns the interference on each machine during the phase, by name, and any warnings
 // about it. Machines without measurements are omitted.
-func (e *RemoteUsage) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
+func (e *RemoteInterference) End(at time.Duration) (did map[string]record.Surroundings, warnings []record.Warning) {
 	took := at - e.began
-	found := make([]hostActivity, len(e.Machines))
+	found := make([]hostActivity, len(e.machines))
 	var asking sync.WaitGroup
-	for i, m := range e.Machines {
+	for i, m := range e.machines {
 		asking.Go(func() { found[i] = m.activityIn(took, e.groups) })
 	}
 	asking.Wait()
 	did = map[string]record.Surroundings{}
-	for i, m := range e.Machines {
-		if !found[i].answered && took >= DisturbedLeast {
-			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.Name)))
+	for i, m := range e.machines {
+		if !found[i].answered && took >= ShortestPeriod {
+			warnings = append(warnings, warning.HostUnobserved.New(warning.String("host", m.name)))
 		}
 		s := found[i].interference
 		if s == nil {
 			continue
 		}
 		// The run's other pods on the same machine are no background load.
-		for j, other := range e.Machines {
-			if j != i && HostID(other.On.About()) == HostID(m.On.About()) {
+		for j, other := range e.machines {
+			if j != i && HostID(other.on.About()) == HostID(m.on.About()) {
 				s.ForeignCPUSeconds = max(s.ForeignCPUSeconds-found[j].own, 0)
 			}
 		}
-		did[m.Name] = *s
-		warnings = append(warnings, m.interferenceWarnings(*s, took, e.External)...)
+		did[m.name] = *s
+		warnings = append(warnings, m.interferenceWarnings(*s, took, e.external)...)
 	}
 	return did, warnings
 }

@@ -6,12 +6,13 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/testbed"
 )
 
 // HostUsage measures how busy each host of a remote run was. It uses the samples that are taken every
 // second anyway, because a request at the boundary of a phase or slice would cost a round trip.
 type HostUsage struct {
-	Processes []record.Host // empty unless the run has a remote host; set before the load
+	processes []record.Host
 
 	mu      sync.Mutex
 	samples map[string][]cpuSample // by process
@@ -20,9 +21,15 @@ type HostUsage struct {
 // cpuSample is the CPU time of a process in a period on the run's clock. All are in seconds.
 type cpuSample struct{ start, length, cpu float64 }
 
+// AddProcess adds a process to those that are measured. Call it before the load.
+func (u *HostUsage) AddProcess(p record.Host) { u.processes = append(u.processes, p) }
+
+// HasProcesses reports whether any process is measured.
+func (u *HostUsage) HasProcesses() bool { return len(u.processes) > 0 }
+
 // Observe wraps the callback that receives the samples.
 func (u *HostUsage) Observe(report func(record.NodeSecond)) func(record.NodeSecond) {
-	if len(u.Processes) == 0 {
+	if len(u.processes) == 0 {
 		return report
 	}
 	u.samples = map[string][]cpuSample{}
@@ -53,19 +60,19 @@ func (u *HostUsage) within(process string, from, until time.Duration) (cpu, cove
 func (u *HostUsage) Values(from, until time.Duration) map[string]float64 {
 	cpu := map[string]float64{}
 	covered := map[string]float64{}
-	for _, p := range u.Processes {
+	for _, p := range u.processes {
 		used, seconds := u.within(p.Process, from, until)
 		cpu[p.Host] += used
 		covered[p.Host] = max(covered[p.Host], seconds)
 	}
 	values := map[string]float64{}
 	var unknown []string
-	for _, p := range u.Processes {
+	for _, p := range u.processes {
 		role := metric.CPUBusy
 		if record.IsClient(p.Process) {
 			role = metric.GeneratorBusy
 		}
-		capacity := covered[p.Host] * Usable(p.Environment)
+		capacity := covered[p.Host] * testbed.UsableCores(p.Environment)
 		if capacity == 0 {
 			unknown = append(unknown, role)
 			continue

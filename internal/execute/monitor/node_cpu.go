@@ -20,16 +20,16 @@ const (
 	longestSettle = 250 * time.Millisecond
 )
 
-// mostIdleCores limits the CPU usage that counts as idle. A node that is steadily busier between
+// MostIdleCores limits the CPU usage that counts as idle. A node that is steadily busier between
 // its slices is working off a backlog.
-const mostIdleCores = DeferredWarnRatio
+const MostIdleCores = 0.05
 
-// CpuClocks is a Cluster whose nodes' CPU times can be read: see node.Cluster.CPUTimes.
-type CpuClocks interface {
+// CPUClocks is a Cluster whose nodes' CPU times can be read: see node.Cluster.CPUTimes.
+type CPUClocks interface {
 	CPUTimes(ctx context.Context) ([]node.CPUTime, error)
 }
 
-var _ CpuClocks = (*node.Cluster)(nil)
+var _ CPUClocks = (*node.Cluster)(nil)
 
 // cpuState says what a run's cluster is doing for the run.
 type cpuState int
@@ -41,11 +41,11 @@ const (
 	longPaused                 // other clusters have further slices
 )
 
-// CpuAccount sums the CPU time of each node of a cluster in the current phase of one run. Outside
+// CPUAccount sums the CPU time of each node of a cluster in the current phase of one run. Outside
 // a phase, its methods do nothing.
-type CpuAccount struct {
+type CPUAccount struct {
 	mu        sync.Mutex
-	clocks    CpuClocks // nil outside a phase
+	clocks    CPUClocks // nil outside a phase
 	failure   error     // why the result is unknown
 	state     cpuState
 	last      []node.CPUTime
@@ -61,7 +61,7 @@ type nodeAccount struct {
 }
 
 // Begin starts a phase.
-func (a *CpuAccount) Begin(ctx context.Context, clocks CpuClocks) {
+func (a *CPUAccount) Begin(ctx context.Context, clocks CPUClocks) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	a.clocks = clocks
@@ -74,7 +74,7 @@ func (a *CpuAccount) Begin(ctx context.Context, clocks CpuClocks) {
 }
 
 // Resume is called before each of the run's slices.
-func (a *CpuAccount) Resume(ctx context.Context) {
+func (a *CPUAccount) Resume(ctx context.Context) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.state != loaded {
@@ -83,7 +83,7 @@ func (a *CpuAccount) Resume(ctx context.Context) {
 }
 
 // Pause is called before each slice on another cluster.
-func (a *CpuAccount) Pause(ctx context.Context) {
+func (a *CPUAccount) Pause(ctx context.Context) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	switch a.state {
@@ -95,7 +95,7 @@ func (a *CpuAccount) Pause(ctx context.Context) {
 }
 
 // Release is called before another run uses the cluster, or before it is scraped. No load may be running.
-func (a *CpuAccount) Release(ctx context.Context) {
+func (a *CPUAccount) Release(ctx context.Context) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.state == released {
@@ -110,7 +110,7 @@ func (a *CpuAccount) Release(ctx context.Context) {
 }
 
 // settle waits until the nodes have finished their deferred work, or the time for it is over.
-func (a *CpuAccount) settle(ctx context.Context) {
+func (a *CPUAccount) settle(ctx context.Context) {
 	deadline := time.Now().Add(min(a.unsettled/settleShare, longestSettle))
 	for a.failure == nil && ctx.Err() == nil {
 		time.Sleep(settleStep)
@@ -123,7 +123,7 @@ func (a *CpuAccount) settle(ctx context.Context) {
 
 // End ends the phase, and returns the CPU time of the node that used most. Unless the account was
 // released, the load may still be running.
-func (a *CpuAccount) End(ctx context.Context) (busiest time.Duration, err error) {
+func (a *CPUAccount) End(ctx context.Context) (busiest time.Duration, err error) {
 	a.mu.Lock()
 	defer a.mu.Unlock()
 	if a.state != released {
@@ -146,12 +146,12 @@ func (n nodeAccount) idle() float64 {
 		return 0
 	}
 	sorted := slices.Sorted(slices.Values(n.idleCores))
-	return min(sorted[(len(sorted)-1)/2], mostIdleCores)
+	return min(sorted[(len(sorted)-1)/2], MostIdleCores)
 }
 
 // enter books the CPU time since the last reading under the current state, and changes the state. It
 // returns the most cores that a node used in that period.
-func (a *CpuAccount) enter(ctx context.Context, next cpuState) (mostCores float64) {
+func (a *CPUAccount) enter(ctx context.Context, next cpuState) (mostCores float64) {
 	if a.clocks == nil || a.failure != nil {
 		return 0
 	}
@@ -172,7 +172,7 @@ func (a *CpuAccount) enter(ctx context.Context, next cpuState) (mostCores float6
 	return mostCores
 }
 
-func (a *CpuAccount) book(times []node.CPUTime, period time.Duration) (mostCores float64, err error) {
+func (a *CPUAccount) book(times []node.CPUTime, period time.Duration) (mostCores float64, err error) {
 	for i, now := range times {
 		used := now.Used - a.last[i].Used
 		if now.PID != a.last[i].PID || used < 0 {
@@ -200,11 +200,3 @@ func (a *CpuAccount) book(times []node.CPUTime, period time.Duration) (mostCores
 	}
 	return mostCores, nil
 }
-
-// MostLateness is the fraction of a phase by which the readings may miss its edges, if the load does
-// not wait for them.
-const MostLateness = 0.02
-
-// DeferredWarnRatio is the fraction of the cores that a side may use outside its slices
-// without a warning.
-const DeferredWarnRatio = 0.05

@@ -37,7 +37,7 @@ func TestCPUAccount(t *testing.T) {
 	const ms = time.Millisecond
 	ctx := t.Context()
 	// slices executes ten slices of 40 ms of CPU time. Each is followed by four on other clusters.
-	slices := func(a *CpuAccount, c *plantedClocks, deferred, background time.Duration) {
+	slices := func(a *CPUAccount, c *plantedClocks, deferred, background time.Duration) {
 		for range 10 {
 			a.Resume(ctx)
 			c.pass(100*ms, 40*ms)
@@ -50,22 +50,22 @@ func TestCPUAccount(t *testing.T) {
 		}
 	}
 	for name, test := range map[string]struct {
-		phase func(*CpuAccount, *plantedClocks)
+		phase func(*CPUAccount, *plantedClocks)
 		want  time.Duration // 0 if unknown
 	}{
-		"unpaired": {func(_ *CpuAccount, c *plantedClocks) { c.pass(time.Second, 300*ms) }, 300 * ms},
-		"a backlog at the end": {func(_ *CpuAccount, c *plantedClocks) {
+		"unpaired": {func(_ *CPUAccount, c *plantedClocks) { c.pass(time.Second, 300*ms) }, 300 * ms},
+		"a backlog at the end": {func(_ *CPUAccount, c *plantedClocks) {
 			c.pass(time.Second, 300*ms)
 			c.backlog = 60 * ms
 		}, 360 * ms},
-		"an endless backlog": {func(_ *CpuAccount, c *plantedClocks) {
+		"an endless backlog": {func(_ *CPUAccount, c *plantedClocks) {
 			c.pass(time.Second, 300*ms)
 			c.backlog = time.Hour
 		}, 400 * ms},
-		"idle between slices": {func(a *CpuAccount, c *plantedClocks) { slices(a, c, 0, 2*ms) }, 400 * ms},
-		"deferred work":       {func(a *CpuAccount, c *plantedClocks) { slices(a, c, 10*ms, 2*ms) }, 500 * ms},
-		"too busy to be idle": {func(a *CpuAccount, c *plantedClocks) { slices(a, c, 0, 25*ms) }, 1200 * ms},
-		"another run's turn": {func(a *CpuAccount, c *plantedClocks) {
+		"idle between slices": {func(a *CPUAccount, c *plantedClocks) { slices(a, c, 0, 2*ms) }, 400 * ms},
+		"deferred work":       {func(a *CPUAccount, c *plantedClocks) { slices(a, c, 10*ms, 2*ms) }, 500 * ms},
+		"too busy to be idle": {func(a *CPUAccount, c *plantedClocks) { slices(a, c, 0, 25*ms) }, 1200 * ms},
+		"another run's turn": {func(a *CPUAccount, c *plantedClocks) {
 			c.pass(time.Second, 300*ms)
 			c.backlog = 20 * ms
 			a.Release(ctx)
@@ -74,12 +74,12 @@ func TestCPUAccount(t *testing.T) {
 			a.Resume(ctx)
 			c.pass(time.Second, 300*ms)
 		}, 620 * ms},
-		"a restart": {func(_ *CpuAccount, c *plantedClocks) {
+		"a restart": {func(_ *CPUAccount, c *plantedClocks) {
 			c.pass(time.Second, 300*ms)
 			c.pid++
 		}, 0},
-		"a clock that drops": {func(_ *CpuAccount, c *plantedClocks) { c.pass(time.Second, -ms) }, 0},
-		"a failed reading": {func(a *CpuAccount, c *plantedClocks) {
+		"a clock that drops": {func(_ *CPUAccount, c *plantedClocks) { c.pass(time.Second, -ms) }, 0},
+		"a failed reading": {func(a *CPUAccount, c *plantedClocks) {
 			c.failure = errors.New("no answer")
 			a.Pause(ctx)
 			c.failure = nil
@@ -88,7 +88,7 @@ func TestCPUAccount(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
-				var a CpuAccount
+				var a CPUAccount
 				c := &plantedClocks{used: time.Minute}
 				for range 2 { // a phase inherits nothing
 					c.backlog = 0

@@ -61,7 +61,7 @@ func TestOnlyARunOnTheSameClusterGivesTheDurationOfACount(t *testing.T) {
 		plan := planOnThreeNodes(t, workloads.Find)
 		run := plan.Runs[0]
 		setup, _ := json.Marshal(driver.Setup{Nodes: nodes})
-		old := record.Run{State: record.Complete, Store: "a", WorkloadSHA256: run.Definition().SHA256(), Threads: run.Threads, Setup: setup, Params: run.Params}
+		old := record.Run{State: record.Complete, Store: "a", WorkloadSHA256: run.Definition.SHA256(), Threads: run.Threads, Setup: setup, Params: run.Params}
 		old.EndedAt = old.StartedAt.Add(5 * time.Minute)
 		plan.NoteArchived([]record.Run{old}, []record.Phase{{Name: "start", Ended: time.Second}, {Name: "load", Started: time.Second, Ended: 3 * time.Minute}})
 		if e := plan.Estimates(plan.Runs)[0]; e.Known() != known || known && e.Typical != 5*time.Minute {

@@ -11,54 +11,57 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/profiles"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/secret"
 )
-
-// CheckProfile rejects a run that asks for profiles if no driver could provide them. The
-// driver makes its own check when it prepares the setup.
-func CheckProfile(plugin protocol.Description, setup driver.Setup) error {
-	switch {
-	case len(setup.Profile) == 0:
-		return nil
-	case setup.External:
-		return &experiment.Refused{Reason: fmt.Sprintf("cannot profile an existing %s cluster: only nodes that benchctl deploys can be profiled", plugin.Name)}
-	case !plugin.Profiles:
-		return &experiment.Refused{Reason: fmt.Sprintf("cannot profile %s: its plugin does not support profiles", plugin.Name)}
-	}
-	return nil
-}
-
-// profileWriter is a RunWriter that archives profiles.
-type profileWriter interface {
-	Profile(p record.Profile) error
-}
 
 // profileGrace is how long a node may take to deliver a profile after the end of a phase.
 const profileGrace = 30 * time.Second
 
 // Profiling captures the profiles of a run's measured phases in the background, so that it
-// never delays the load's events. A nil *profiling captures nothing.
+// never delays the load's events. A nil *Profiling captures nothing.
 type Profiling struct {
-	Run     experiment.Run
-	Writer  RunWriter
-	Cluster *node.Cluster
-	Ctx     context.Context // ends when the run is interrupted
-	Tracks  []*ProfileTrack
+	ctx     context.Context // ends when the run is interrupted
+	cluster *node.Cluster
+	store   func(record.Profile) error
+	warn    func(record.Warning)
+	tracks  []*profileTrack
 	ended   chan struct{} // closed at the end of the current measured phase; nil outside one
 	done    sync.WaitGroup
 }
 
-// ProfileTrack is one kind of profile of one node.
-type ProfileTrack struct {
-	Node string
-	Kind driver.ProfileKind
-	Idle chan struct{} // closed once the latest capture is over
+// profileTrack is one kind of profile of one node.
+type profileTrack struct {
+	node string
+	kind driver.ProfileKind
+	idle chan struct{} // closed once the latest capture is over
+}
+
+// NewProfiling captures the given kinds of profile from each node, or its flight recording if it makes one.
+// `store` receives each profile without the ID of its run, and `warn` a warning for each incomplete one.
+func NewProfiling(
+	ctx context.Context,
+	cluster *node.Cluster,
+	kinds []driver.ProfileKind,
+	store func(record.Profile) error,
+	warn func(record.Warning),
+) *Profiling {
+	p := &Profiling{ctx: ctx, cluster: cluster, store: store, warn: warn}
+	idle := make(chan struct{})
+	close(idle)
+	for _, name := range cluster.Names() {
+		own := kinds
+		if cluster.FlightRecorded(name) {
+			own = []driver.ProfileKind{profiles.JFR}
+		}
+		for _, kind := range own {
+			p.tracks = append(p.tracks, &profileTrack{node: name, kind: kind, idle: idle})
+		}
+	}
+	return p
 }
 
 // Begin starts the captures of a phase. Each capture starts as soon as the previous
@@ -69,17 +72,17 @@ func (p *Profiling) Begin(stage load.Stage) {
 	}
 	ended := make(chan struct{})
 	p.ended = ended
-	for _, t := range p.Tracks {
-		previous, idle := t.Idle, make(chan struct{})
-		t.Idle = idle
+	for _, t := range p.tracks {
+		previous, idle := t.idle, make(chan struct{})
+		t.idle = idle
 		p.done.Go(func() {
 			defer close(idle)
 			<-previous
-			if err := p.capture(t, stage.Name, ended); err != nil && p.Ctx.Err() == nil {
-				Warn(p.Writer, p.Run, warning.ProfileIncomplete.New(
+			if err := p.capture(t, stage.Name, ended); err != nil && p.ctx.Err() == nil {
+				p.warn(warning.ProfileIncomplete.New(
 					warning.Phase(stage.Name),
-					warning.Node(t.Node),
-					warning.String("kind", string(t.Kind)),
+					warning.Node(t.node),
+					warning.String("kind", string(t.kind)),
 					warning.Detail(err.Error()),
 				))
 			}
@@ -95,7 +98,7 @@ func (p *Profiling) End() {
 	}
 }
 
-// Wait returns once all captures are archived.
+// Wait returns once all captures are stored.
 func (p *Profiling) Wait() {
 	if p != nil {
 		p.End()
@@ -103,14 +106,14 @@ func (p *Profiling) Wait() {
 	}
 }
 
-// capture archives one profile, or as much of it as the node delivers.
-func (p *Profiling) capture(t *ProfileTrack, phase string, ended <-chan struct{}) error {
+// capture stores one profile, or as much of it as the node delivers.
+func (p *Profiling) capture(t *profileTrack, phase string, ended <-chan struct{}) error {
 	select {
 	case <-ended:
 		return errors.New("the phase ended before profiling could start")
 	default:
 	}
-	ctx, cancel := context.WithCancelCause(p.Ctx)
+	ctx, cancel := context.WithCancelCause(p.ctx)
 	defer cancel(nil)
 	go func() {
 		<-ended
@@ -120,13 +123,13 @@ func (p *Profiling) capture(t *ProfileTrack, phase string, ended <-chan struct{}
 		case <-ctx.Done():
 		}
 	}()
-	captured, failure := p.Cluster.Profile(ctx, t.Node, t.Kind, ended)
+	captured, failure := p.cluster.Profile(ctx, t.node, t.kind, ended)
 	if len(captured.Parts) == 0 {
 		return failure
 	}
-	profile := record.Profile{RunID: p.Writer.ID(), Phase: phase, Node: t.Node, Kind: string(t.Kind), Format: profiles.Pprof}
+	profile := record.Profile{Phase: phase, Node: t.node, Kind: string(t.kind), Format: profiles.Pprof}
 	var err error
-	if t.Kind == profiles.JFR {
+	if t.kind == profiles.JFR {
 		profile.Format = profiles.JFR
 		profile.Data, err = compressed(secret.Input.Overwrite(captured.Parts[0])) // a recording includes the JVM's flags and environment
 	} else {
@@ -135,11 +138,10 @@ func (p *Profiling) capture(t *ProfileTrack, phase string, ended <-chan struct{}
 	if err != nil {
 		return err
 	}
-	into, ok := p.Writer.(profileWriter)
-	if !ok {
-		return errors.New("the archive does not store profiles")
+	err = p.store(profile)
+	if err != nil {
+		return err
 	}
-	_ = into.Profile(profile) // see RunWriter
 	return failure
 }
 

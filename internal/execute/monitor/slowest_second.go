@@ -24,12 +24,14 @@ func (s *SlowestSeconds) Begin(phase load.Phase, at time.Duration, sliced bool) 
 	s.counter = metric.NewSecondCounter(phase, at)
 }
 
+// Chunk counts the samples of a thread.
 func (s *SlowestSeconds) Chunk(thread int, samples []sample.Sample) {
 	if s.counter != nil {
 		s.counter.Add(thread, samples)
 	}
 }
 
+// End ends a phase.
 func (s *SlowestSeconds) End(phase string, at time.Duration) {
 	if s.counter == nil {
 		return
@@ -42,10 +44,6 @@ func (s *SlowestSeconds) End(phase string, at time.Duration) {
 	}
 }
 
-// Archive writes the values. Call it only if the load ran to its end, because an interrupted phase
-// may not have reached its slowest second.
-func (s *SlowestSeconds) Archive(into RunWriter) {
-	for _, v := range s.values {
-		WritePhaseValue(into, v)
-	}
-}
+// Values returns the slowest second of each phase. Use them only if the load ran to its end, because an
+// interrupted phase may not have reached its slowest second.
+func (s *SlowestSeconds) Values() []record.PhaseValue { return s.values }

@@ -4,11 +4,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 const (
@@ -29,8 +25,10 @@ type point struct {
 	ops int64 // cumulative
 }
 
+// Start starts a phase, and forgets the one before.
 func (t *Trend) Start(at time.Duration) { t.began, t.points = at, t.points[:0] }
 
+// Add notes the number of operations that the phase has completed so far.
 func (t *Trend) Add(at time.Duration, ops int64) { t.points = append(t.points, point{at, ops}) }
 
 // Rising reports whether the phase began clearly below its final throughput, which means
@@ -94,20 +92,15 @@ func (t *Trend) opsAt(at time.Duration) float64 {
 	return float64(before.ops) + float64(after.ops-before.ops)*float64(at-before.at)/float64(after.at-before.at)
 }
 
-// ArchiveHalves records how much faster the second half of a phase was than the first.
-func (t *Trend) ArchiveHalves(w RunWriter, phase string, ended time.Duration, ops int64) {
+// Rise returns the fraction by which the second half of a phase was faster than the first.
+func (t *Trend) Rise(ended time.Duration, ops int64) (rise float64, known bool) {
 	if ended-t.began < halvesLeast || len(t.points) < 2 {
-		return
+		return 0, false
 	}
 	first := t.opsAt(t.began + (ended-t.began)/2)
 	second := float64(ops) - first
 	if first > 0 && second > 0 {
-		WritePhaseValue(w, record.PhaseValue{Phase: phase, Name: metric.ThroughputRise, Value: second/first - 1})
+		return second/first - 1, true
 	}
-}
-
-// ArchiveRise records that a run's throughput rose during a measured phase.
-func ArchiveRise(w RunWriter, run experiment.Run, phase string, at time.Duration) error {
-	Warn(w, run, warning.ThroughputRising.New(warning.Phase(phase)))
-	return w.Event(record.Event{At: at, Kind: record.StillWarming, Detail: "throughput rose during phase " + phase})
+	return 0, false
 }

@@ -14,8 +14,8 @@ const manyReadBytes = 8 << 20
 
 // usage sums the CPU time and the disk reads of measured phases.
 type usage struct {
-	Apart      bool               // the nodes run on other machines
-	RemoteCPUs map[string]float64 // CPUs available to each remote load generator
+	apart      bool               // the nodes run on other machines
+	remoteCPUs map[string]float64 // CPUs available to each remote load generator
 	most       map[string]float64 // peak CPU usage of each remote load generator
 	measuring  time.Time          // when measuring began; zero during a warm-up and before the first phase
 	seconds    float64
@@ -44,7 +44,7 @@ func (u *usage) add(s record.NodeSecond) {
 	if time.Since(u.measuring) < time.Second {
 		return
 	}
-	if _, isRemote := u.RemoteCPUs[s.Node]; isRemote {
+	if _, isRemote := u.remoteCPUs[s.Node]; isRemote {
 		if u.most == nil {
 			u.most = map[string]float64{}
 		}
@@ -53,7 +53,7 @@ func (u *usage) add(s record.NodeSecond) {
 	}
 	switch {
 	case !record.IsClient(s.Node):
-		if !u.Apart {
+		if !u.apart {
 			u.nodes += s.CPUSeconds
 		}
 		return
@@ -72,34 +72,43 @@ func (u *usage) warnings(e record.Environment) []record.Warning {
 	return warnings
 }
 
-// Sampling archives the resource usage of a run's processes every second, from the run
+// Sampling follows the resource usage of a run's processes every second, from the run
 // start until the load ends.
 type Sampling struct {
 	mu   sync.Mutex
-	Used usage
+	used usage
 
-	stop context.CancelFunc // nil before begin
+	stop context.CancelFunc // nil before Begin
 	done sync.WaitGroup
 }
 
-// Begin runs the function `sample` in the background until [Sampling.End] is called.
-func (s *Sampling) Begin(into NoteWriter, sample func(context.Context, func(record.NodeSecond))) {
+// SetHosts says whether the nodes run on other machines, and how many CPUs each remote load generator
+// has. Call it before [Sampling.Begin].
+func (s *Sampling) SetHosts(nodesApart bool, remoteCPUs map[string]float64) {
+	s.used.apart = nodesApart
+	s.used.remoteCPUs = remoteCPUs
+}
+
+// Begin runs the function `sample` in the background until [Sampling.End] is called, and passes each
+// sample on to `report`.
+func (s *Sampling) Begin(sample func(context.Context, func(record.NodeSecond)), report func(record.NodeSecond)) {
 	ctx, cancel := context.WithCancel(context.Background())
 	s.stop = cancel
 	s.done.Go(func() {
 		sample(ctx, func(second record.NodeSecond) {
 			s.mu.Lock()
-			s.Used.add(second)
+			s.used.add(second)
 			s.mu.Unlock()
-			_ = into.NodeSecond(second) // Finish reports any error: see RunWriter
+			report(second)
 		})
 	})
 }
 
+// Phase notes the start of a phase. The samples of a warm-up cause no warnings.
 func (s *Sampling) Phase(warmup bool) {
 	s.mu.Lock()
 	defer s.mu.Unlock()
-	s.Used.phase(warmup)
+	s.used.phase(warmup)
 }
 
 // End stops sampling and returns any warnings about resource usage. `sliced` is nil unless
@@ -110,6 +119,6 @@ func (s *Sampling) End(e record.Environment, sliced *SlicedCPU) []record.Warning
 	}
 	s.stop()
 	s.done.Wait()
-	s.Used.sliced = sliced
-	return s.Used.warnings(e)
+	s.used.sliced = sliced
+	return s.used.warnings(e)
 }

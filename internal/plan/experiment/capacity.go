@@ -160,7 +160,7 @@ func (p *Plan) planSearches(spec Spec, combinations []Run) error {
 }
 
 func (p *Plan) checkStep(axis design.Axis, run Run) error {
-	if axis.Grow && (run.Bound.GroupThreads() > 0 || !run.Bound.Phases[0].Fill) {
+	if axis.Grow && (run.Load.GroupThreads() > 0 || !run.Load.Phases[0].Fill) {
 		return fmt.Errorf("workload %s cannot `grow` a cluster: it must begin with a fill, and have no client groups", run.Workload)
 	}
 	if len(run.Endpoints) > 0 && !slices.Contains(p.Allow, EffectOverload) {
@@ -176,7 +176,7 @@ func (p *Plan) StepEffects(run Run) []load.Effect {
 	if p.Capacity == nil || len(run.Endpoints) == 0 {
 		return nil
 	}
-	essential, optional := run.Bound.Effects()
+	essential, optional := run.Load.Effects()
 	return slices.DeleteFunc(slices.Concat(essential, optional), func(e load.Effect) bool { return slices.Contains(p.Allow, e) })
 }
 
@@ -193,7 +193,7 @@ func (p *Plan) AxisOf(run Run) design.Axis {
 // SizeOf returns the number that the raised parameter of a run stands for, or 0.
 func (p *Plan) SizeOf(run Run) float64 {
 	param := p.AxisOf(run).Param
-	size, _ := run.Parsed.ParamNumber(param, run.Params[param])
+	size, _ := run.Definition.ParamNumber(param, run.Params[param])
 	return size
 }
 
@@ -201,7 +201,7 @@ func (p *Plan) SizeOf(run Run) float64 {
 func (p *Plan) SearchOf(run Run) string {
 	run.Params = maps.Clone(run.Params)
 	delete(run.Params, p.AxisOf(run).Param)
-	if run.Bound.GroupThreads() > 0 { // the threads of client groups may follow from the parameter
+	if run.Load.GroupThreads() > 0 { // the threads of client groups may follow from the parameter
 		run.Threads = 0
 	}
 	return run.Combination()
@@ -258,7 +258,7 @@ func (p *Plan) nameSteps() {
 
 // Unit returns the unit of the raised parameter.
 func (s Search) Unit() workload.Unit {
-	for _, param := range s.First().Parsed.Params {
+	for _, param := range s.First().Definition.Params {
 		if param.Name == s.Param {
 			return param.Unit
 		}

@@ -1,14 +1,9 @@
 package experiment
 
 import (
-	"context"
 	"fmt"
-	"os"
 	"slices"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -23,21 +18,21 @@ func (s Spec) checkGroups(runs []Run) error {
 		if load.Aim(r.Clients) == load.AimFollowers && r.Nodes == 1 {
 			return usererr.With(usererr.ChangeNodes, usererr.Errorf(ErrNumber, "cannot place the clients on the followers: a cluster of 1 node has none"))
 		}
-		for _, g := range r.Bound.Groups {
+		for _, g := range r.Load.Groups {
 			if g.Aimed() && g.Target == load.AimFollowers && r.Nodes == 1 {
 				invalid := usererr.Errorf(ErrNumber, "workload %s aims group %s at the followers, but a cluster of 1 node has none", r.Workload, g.Name)
 				return usererr.With(usererr.ChangeNodes, invalid)
 			}
 		}
 	}
-	if slices.Equal(s.Threads, Defaults().Threads) || slices.ContainsFunc(runs, func(r Run) bool { return len(r.Bound.Groups) == 0 }) {
+	if slices.Equal(s.Threads, Defaults().Threads) || slices.ContainsFunc(runs, func(r Run) bool { return len(r.Load.Groups) == 0 }) {
 		return nil
 	}
 	for _, threads := range s.Threads {
 		if !slices.ContainsFunc(runs, func(r Run) bool { return r.Threads == threads }) {
 			return usererr.Errorf(ErrNumber, "workload %s takes its %s from its groups, so it cannot run with %d: "+
 				"omit the thread count, and change the groups or their parameters",
-				runs[0].Workload, Count(runs[0].Threads, "thread"), threads)
+				runs[0].Workload, format.Count(runs[0].Threads, "thread"), threads)
 		}
 	}
 	return nil
@@ -49,44 +44,13 @@ func (r Run) RefuseTarget(why string) error {
 	if r.Target() != load.AimAny {
 		return &Refused{fmt.Sprintf("cannot place the clients on the %s, because %s %s: spread them instead", r.Clients, r.Where(), why)}
 	}
-	i := slices.IndexFunc(r.Bound.Groups, load.Group.Aimed)
+	i := slices.IndexFunc(r.Load.Groups, load.Group.Aimed)
 	if i < 0 || r.Nodes < 2 {
 		return nil
 	}
-	g := r.Bound.Groups[i]
+	g := r.Load.Groups[i]
 	return &Refused{fmt.Sprintf("group %s of workload %s has `target: %s`, but %s %s: use `target: any`", g.Name, r.Workload, g.Target, r.Where(), why)}
 }
 
-// CheckLeader rejects a run or client group that targets specific nodes if the cluster's leader
-// cannot be identified. It does not start any node.
-func (r Run) CheckLeader(ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
-	const why = "cannot identify its leader"
-	if r.RefuseTarget(why) == nil {
-		return nil
-	}
-	lacks := format.If(!plugin.FindsLeader, "its driver needs LeaderFinder")
-	if !setup.External && plugin.Has(driver.CapabilityProvision) {
-		described, err := node.Describe(ctx, node.Deployment{
-			Dir: os.TempDir(), Name: "described", Setup: setup, Ports: ports, Provision: nodes.Provision, Inside: nodes,
-		})
-		if err != nil {
-			return err
-		}
-		lacks = LacksLeader(described, plugin)
-	}
-	if lacks == "" {
-		return nil
-	}
-	return r.RefuseTarget(why + " (" + lacks + ")")
-}
-
 // NeedsDisks reports whether nodes need disks that can lose power and fail.
-func (r Run) NeedsDisks() bool { return design.NeedsDisks(r.Bound) }
-
-// LacksLeader returns what a plugin needs to identify the leader of nodes that benchctl deploys, or "".
-func LacksLeader(nodes []driver.Node, plugin protocol.Description) string {
-	if plugin.FindsLeader || !slices.ContainsFunc(nodes, func(n driver.Node) bool { return n.Leads.Address == "" }) {
-		return ""
-	}
-	return "its driver needs LeaderFinder or Node.Leads"
-}
+func (r Run) NeedsDisks() bool { return design.NeedsDisks(r.Load) }

@@ -23,7 +23,7 @@ func (p *Plan) warnOfFewSamples(run Run) (warnings []string) {
 		if parsed.Metric.Percent == 0 {
 			continue
 		}
-		phase, samples := parsed.FewestSamples(run.Bound, run.Threads)
+		phase, samples := parsed.FewestSamples(run.Load, run.Threads)
 		if samples == 0 || stats.Carries(int64(math.Ceil(samples)), parsed.Metric.Percent) {
 			continue
 		}

@@ -16,7 +16,7 @@ func (r Run) CheckGuarantees(description protocol.Description, g driver.Guarante
 	if err := r.RefuseTarget("shares connections among sessions"); err != nil && g.SharedConnections != 0 {
 		return err
 	}
-	lacks := Lacking(r.Bound, description, g)
+	lacks := Lacking(r.Load, description, g)
 	if len(lacks) == 0 {
 		return nil
 	}

@@ -38,7 +38,7 @@ func (p *Plan) CheckOpenFiles(run Run, deployed bool, g driver.Guarantees) error
 }
 
 func CheckOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.Guarantees) error {
-	l := run.Load()
+	l := run.Load
 	connections := connectionsOf(l, run.Threads, g)
 	who, need := "the load generator", 0
 	files := connections + TimersOf(l, run.Threads)
@@ -80,10 +80,10 @@ func connectionsOf(l *load.Load, threads int, g driver.Guarantees) int {
 // PeakConnections returns driver.Setup.PeakConnections for a run, and for the other runs that may reuse its cluster.
 func (p *Plan) PeakConnections(run Run, g driver.Guarantees) int {
 	each := driver.ConnectionLimit{PerLease: g.LeaseConnections, PerWatch: g.WatchConnections, Shared: g.SharedConnections}
-	peak := quota.Connections(each, run.Bound, run.Threads, 1, len(p.Hosts))
+	peak := quota.Connections(each, run.Load, run.Threads, 1, len(p.Hosts))
 	for _, other := range p.Runs {
-		if p.ReuseClusters && other.Bound != nil && other.Deployment() == run.Deployment() {
-			peak = max(peak, quota.Connections(each, other.Bound, other.Threads, 1, len(p.Hosts)))
+		if p.ReuseClusters && other.Load != nil && other.Deployment() == run.Deployment() {
+			peak = max(peak, quota.Connections(each, other.Load, other.Threads, 1, len(p.Hosts)))
 		}
 	}
 	return peak
@@ -103,7 +103,7 @@ func TimersOf(l *load.Load, threads int) (timers int) {
 // servingNodes returns the fewest nodes that share a run's connections. Client groups can target
 // one node, and a failover can move all sessions to one.
 func servingNodes(run Run) int {
-	l := run.Load()
+	l := run.Load
 	hasFaults := slices.ContainsFunc(l.Phases, func(p load.Phase) bool { return len(p.Faults) > 0 })
 	if hasFaults || slices.ContainsFunc(l.Groups, load.Group.Aimed) {
 		return 1

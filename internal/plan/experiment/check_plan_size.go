@@ -31,7 +31,7 @@ func checkRunCount(n float64) error {
 func checkTotalDuration(combinations []Run) error {
 	total := 0.0
 	for _, run := range combinations {
-		for _, phase := range run.Bound.Phases {
+		for _, phase := range run.Load.Phases {
 			steps := 1
 			if phase.Searches() {
 				steps = phase.Steps

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -83,7 +84,7 @@ func (s Spec) checkSetup(setup Setup) error {
 		}
 		if !s.allowsOtherSizes() && !slices.Equal(setup.Nodes, []int{len(endpoints)}) {
 			invalid := usererr.Errorf(ErrEndpoints, "store %s has %s, so the number of nodes must be %d",
-				store, Count(len(endpoints), "endpoint"), len(endpoints))
+				store, format.Count(len(endpoints), "endpoint"), len(endpoints))
 			return usererr.With(usererr.ChangeNodes, invalid)
 		}
 	}

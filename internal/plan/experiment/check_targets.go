@@ -12,7 +12,7 @@ import (
 // checkTargets rejects a target that cannot be judged for every run. In a capacity search, a
 // target needs to apply to only one axis.
 func (s Spec) checkTargets(runs []Run) error {
-	if s.Sizing != nil && len(s.Require) == 0 && !runs[0].Parsed.HasTargets() {
+	if s.Sizing != nil && len(s.Require) == 0 && !runs[0].Definition.HasTargets() {
 		return usererr.With(usererr.GiveTarget, errors.New("sizing needs a target, such as p99<50ms"))
 	}
 	for _, text := range s.Require {
@@ -22,7 +22,7 @@ func (s Spec) checkTargets(runs []Run) error {
 		}
 		var misfits []error
 		for _, run := range runs {
-			if _, err := parsed.Resolve(target.ClientsOf(run.Bound, run.Threads)); err != nil {
+			if _, err := parsed.Resolve(target.ClientsOf(run.Load, run.Threads)); err != nil {
 				misfits = append(misfits, fmt.Errorf("%s: %w", run.Workload, err))
 			}
 		}

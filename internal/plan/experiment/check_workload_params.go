@@ -20,7 +20,7 @@ func (p *Plan) CheckWorkloads() (warnings []string, err error) {
 			continue
 		}
 		checked[id] = true
-		more, err := run.Parsed.Check(run.Params)
+		more, err := run.Definition.Check(run.Params)
 		if mistake, ok := errors.AsType[*workload.Error](err); ok {
 			mistakes = append(mistakes, mistake)
 		} else if err != nil {

@@ -54,7 +54,7 @@ func checkKeyPrefix(keyPrefix string, runs []Run) error {
 	for _, run := range runs {
 		const fixed = 3 // the run, the key space and the key's name
 		depth := 0
-		for _, own := range run.Bound.Each() {
+		for _, own := range run.Load.Each() {
 			depth = max(depth, own.Keys.Depth)
 		}
 		if parts := strings.Count(keyPrefix, "/") + fixed + depth; parts > MaxKeyParts {

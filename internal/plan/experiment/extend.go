@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -76,7 +77,7 @@ func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
 }
 
 func errShortened(from, to int) error {
-	return usererr.With(usererr.ChangeRepeat, usererr.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", Count(from, "repeat"), to))
+	return usererr.With(usererr.ChangeRepeat, usererr.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", format.Count(from, "repeat"), to))
 }
 
 // addRepeats adds runs to the plan's document. They are copied from the document, in which secrets

@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
@@ -64,7 +65,7 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 				setup.Nodes, given = []int{len(urls)}, true
 			}
 			if p.Errors() == before && (len(setup.Nodes) != 1 || setup.Nodes[0] != len(urls)) {
-				p.Fail(store.At, "store %s has %s, so the number of nodes must be %d", store.Name, Count(len(urls), "endpoint"), len(urls))
+				p.Fail(store.At, "store %s has %s, so the number of nodes must be %d", store.Name, format.Count(len(urls), "endpoint"), len(urls))
 			}
 		}
 		if len(setup.Endpoints) == 0 {

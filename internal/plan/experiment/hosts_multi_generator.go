@@ -4,6 +4,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -23,7 +24,7 @@ func (s Spec) checkDivided(r Run) error {
 	if !NeedsCoordinator(s.Hosts) {
 		return nil
 	}
-	if why := r.Bound.Undivided(); why != "" {
+	if why := r.Load.Undivided(); why != "" {
 		return usererr.With(usererr.LocalLoad, usererr.Errorf(ErrHosts, "workload %s: %s", r.Workload, why))
 	}
 	return r.CheckGenerators(len(s.Hosts))
@@ -34,7 +35,7 @@ func (s Spec) checkDivided(r Run) error {
 // pods share one name.
 func (r Run) CheckGenerators(n int) error {
 	if r.Threads < n {
-		return usererr.With(usererr.FewerHosts, usererr.Errorf(ErrHosts, "%s cannot be divided among %d load generators", Count(r.Threads, "thread"), n))
+		return usererr.With(usererr.FewerHosts, usererr.Errorf(ErrHosts, "%s cannot be divided among %d load generators", format.Count(r.Threads, "thread"), n))
 	}
 	return nil
 }

@@ -20,7 +20,7 @@ func (r Run) Here() bool { return len(r.NodeHosts) == 0 || r.Networked() }
 // faults need such a network. It does not do so for a run that specifies node hosts or
 // endpoints.
 func (r Run) onNetwork() Run {
-	if asks := r.Distance != "" || r.Bound.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
+	if asks := r.Distance != "" || r.Load.NeedsNetwork(); asks && len(r.NodeHosts)+len(r.Endpoints) == 0 {
 		r.NodeHosts = []string{selection.OnNetwork}
 	}
 	return r

@@ -151,7 +151,7 @@ func (p *Plan) whyAlone(run Run) string {
 
 // whyUnsliceable returns why a run's workload cannot be paired, or "".
 func (r Run) whyUnsliceable() string {
-	for _, phase := range r.Bound.Phases {
+	for _, phase := range r.Load.Phases {
 		for _, own := range phase.Each() {
 			if why := unsliceable(own); why != "" {
 				return fmt.Sprintf("phase %s of workload %s %s", phase.Name, r.Workload, why)

@@ -203,7 +203,7 @@ func (f *fitter) join(runs []*Run, span design.Span) (why string) {
 func (f *fitter) unshareable(r Run) string {
 	footprint := f.footprint(r)
 	largest, keys := 0.0, 0
-	for _, own := range r.Bound.Each() {
+	for _, own := range r.Load.Each() {
 		largest, keys = max(largest, own.Values.MeanSize()), max(keys, own.Keys.Count)
 	}
 	switch {
@@ -213,7 +213,7 @@ func (f *fitter) unshareable(r Run) string {
 		return "a profile would mix the runs"
 	case footprint.Bytes > maxSharedBytes || largest > maxSharedValue || keys > MaxSharedKeys:
 		return "the data of workload " + r.Workload + " is too large to store several times"
-	case slices.ContainsFunc(r.Bound.Ops(), func(op sample.Op) bool { return op.Target() == sample.TargetFolder }):
+	case slices.ContainsFunc(r.Load.Ops(), func(op sample.Op) bool { return op.Target() == sample.TargetFolder }):
 		return "workload " + r.Workload + " lists keys, and some stores then scan the keys of all runs"
 	case r.NodeMemory != "":
 		return "the data of other runs would count towards the memory limit"
@@ -226,7 +226,7 @@ func (f *fitter) unshareable(r Run) string {
 // limitsMemory reports whether one of a run's absolute targets is about the servers' memory, or
 // another gauge of the whole cluster.
 func (f *fitter) limitsMemory(r Run) bool {
-	own, _ := r.Parsed.Require(r.Params) // the plan has already bound these parameters
+	own, _ := r.Definition.Require(r.Params) // the plan has already bound these parameters
 	return slices.ContainsFunc(slices.Concat(f.plan.Require, own), func(text string) bool {
 		parsed, err := target.Parse(text)
 		server := parsed.Metric.Server

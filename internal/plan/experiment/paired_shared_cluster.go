@@ -20,16 +20,16 @@ const sharingWarmUp = time.Second
 // only in a guest's shorter warm-up.
 func (r Run) PlannedLoad() *load.Load {
 	if !r.Guest {
-		return r.Bound
+		return r.Load
 	}
 	longest := GuestWarmUp
 	if r.SharesConnections {
 		longest = sharingWarmUp
 	}
-	short := *r.Bound
+	short := *r.Load
 	short.Phases = slices.Clone(short.Phases)
 	for i, phase := range short.Phases {
-		if !onlyWarmsUp(r.Bound, phase) {
+		if !onlyWarmsUp(r.Load, phase) {
 			continue
 		}
 		short.Phases[i].For = min(phase.For, longest)

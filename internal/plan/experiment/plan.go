@@ -27,7 +27,7 @@ type ExistingClusters struct {
 // NeedsConsent reports whether a run has effects on an existing cluster that the user has not
 // allowed.
 func (p *Plan) NeedsConsent(run Run) bool {
-	essential, optional := run.Bound.Effects()
+	essential, optional := run.Load.Effects()
 	return len(run.Endpoints) > 0 && len(protocol.Inspection{}.Forbidden(slices.Concat(essential, optional), p.Allow)) > 0
 }
 
@@ -333,8 +333,8 @@ func (b batch) expand(add func(Run)) {
 			run.Paired, run.repeats = b.Paired, b.Repeat
 			for _, threads := range b.Threads {
 				for _, load := range b.loads {
-					run.Threads = cmp.Or(load.Bound.GroupThreads(), threads)
-					run.Workload, run.Params, run.Parsed, run.Bound = load.Workload, load.Params, load.Parsed, load.Bound
+					run.Threads = cmp.Or(load.Load.GroupThreads(), threads)
+					run.Workload, run.Params, run.Definition, run.Load = load.Workload, load.Params, load.Definition, load.Load
 					run.Axis = load.Axis
 					add(run.onNetwork())
 				}
@@ -367,7 +367,7 @@ func (s Spec) deployed(store string) []Run {
 // PlainSetup returns the setup of a run whose plugin failed to describe itself. It uses
 // the options as given, without defaults.
 func (p *Plan) PlainSetup(run Run) (driver.Setup, error) {
-	unknown := protocol.Description{Name: run.Store, Ops: run.Bound.Ops(), LoadFeatures: run.Bound.Features()}
+	unknown := protocol.Description{Name: run.Store, Ops: run.Load.Ops(), LoadFeatures: run.Load.Features()}
 	for name := range run.Options {
 		unknown.Options = append(unknown.Options, driver.Option{Name: name, Type: driver.String})
 	}

@@ -20,8 +20,8 @@ func (s Spec) fitThreads(runs []Run) ([]Run, error) {
 		}
 	}
 	return withThreadParam(runs, target.LimitParam, func(run Run) string {
-		own, _ := run.Parsed.Require(run.Params) // these parameters are already bound
-		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Bound, run.Bound.GroupThreads()))
+		own, _ := run.Definition.Require(run.Params) // these parameters are already bound
+		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Load, run.Load.GroupThreads()))
 		if limit <= 0 {
 			return ""
 		}
@@ -44,7 +44,7 @@ func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, 
 	fitted := slices.Clone(runs)
 	changed := false
 	for i, run := range runs {
-		if !run.Bound.Pooled() || run.Params[name] != "" {
+		if !run.Load.Pooled() || run.Params[name] != "" {
 			continue
 		}
 		params := maps.Clone(run.Params)
@@ -53,11 +53,11 @@ func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, 
 			continue
 		}
 		var err error
-		fitted[i].Bound, fitted[i].Params, err = run.Parsed.Bind(params)
+		fitted[i].Load, fitted[i].Params, err = run.Definition.Bind(params)
 		if err != nil {
 			return nil, err
 		}
-		changed = changed || fitted[i].Bound.GroupThreads() != run.Bound.GroupThreads()
+		changed = changed || fitted[i].Load.GroupThreads() != run.Load.GroupThreads()
 	}
 	if !changed {
 		return runs, nil
@@ -67,11 +67,11 @@ func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, 
 
 // WithSessionsOf returns the run with the sessions that a plugin opens for the workload's clients.
 func (r Run) WithSessionsOf(plugin protocol.Description) Run {
-	if r.Bound.Clients == 0 {
+	if r.Load.Clients == 0 {
 		return r
 	}
-	fitted := *r.Bound
+	fitted := *r.Load
 	fitted.SerialSessions = fitted.SerialSessions || !plugin.Has(driver.CapabilityShare)
-	r.Bound = &fitted
+	r.Load = &fitted
 	return r
 }

@@ -143,7 +143,7 @@ func (p *Plan) Outside() []string {
 		seen["a free space of "+format.Size(p.FreeSpace)] = true
 	}
 	if p.ConnectionLimit > 0 {
-		seen["a limit of "+Count(p.ConnectionLimit, "connection")] = true
+		seen["a limit of "+format.Count(p.ConnectionLimit, "connection")] = true
 	}
 	if p.StorageLimit > 0 {
 		seen["a storage limit of "+format.Size(p.StorageLimit)] = true
@@ -197,23 +197,23 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 	if err := r.checkDimensions(); err != nil {
 		return err
 	}
-	if r.Parsed, err = find(r.Workload); err != nil {
+	if r.Definition, err = find(r.Workload); err != nil {
 		return err
 	}
 	// Binding is slow, and neighbouring runs mostly have the same load.
 	if n := len(earlier); n > 0 && r.hasLoadOf(earlier[n-1]) {
-		r.Bound = earlier[n-1].Bound
+		r.Load = earlier[n-1].Load
 		return nil
 	}
-	r.Bound, r.Params, err = r.Parsed.Bind(r.Params)
+	r.Load, r.Params, err = r.Definition.Bind(r.Params)
 	if err != nil {
 		return err
 	}
-	r.Bound = r.shorten(r.Bound)
+	r.Load = r.shorten(r.Load)
 	return nil
 }
 
 func (r Run) hasLoadOf(other Run) bool {
 	sameLengths := r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads
-	return sameLengths && r.Parsed == other.Parsed && maps.Equal(r.Params, other.Params)
+	return sameLengths && r.Definition == other.Definition && maps.Equal(r.Params, other.Params)
 }

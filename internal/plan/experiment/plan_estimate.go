@@ -31,11 +31,11 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 	if fault.Do == load.Pause {
 		outage += typicalDetection
 		if p.plugins[storename.Driver(run.Store)].Has(driver.CapabilityLibraryClients) {
-			clients = failover.Observation(run.Bound.SessionTimeout, p.Timeout)
+			clients = failover.Observation(run.Load.SessionTimeout, p.Timeout)
 		}
 	}
 	if len(run.Libraries) > 0 { // their keys get the time to expire, even after a crash
-		clients = failover.Observation(run.Bound.SessionTimeout, p.Timeout)
+		clients = failover.Observation(run.Load.SessionTimeout, p.Timeout)
 	}
 	failure := fault.At + time.Duration(len(run.Libraries))*typicalAdapterStart
 	return min(failure+min(outage, fault.For)+clients, phase.UntilRecovered) + typicalRecovery
@@ -142,7 +142,7 @@ func estimateReadBacks(run Run) (total time.Duration) {
 		if phase.Warmup {
 			continue
 		}
-		if len(phase.Mix) == 1 && phase.Has(sample.OpCreate) && run.Bound.Offered(phase, run.Threads) == 0 {
+		if len(phase.Mix) == 1 && phase.Has(sample.OpCreate) && run.Load.Offered(phase, run.Threads) == 0 {
 			creating += phase.For
 		}
 		total += creating / 2
@@ -152,7 +152,7 @@ func estimateReadBacks(run Run) (total time.Duration) {
 
 // dependsOnSpeed reports whether a phase is a closed loop that ends after a count.
 func dependsOnSpeed(run Run, phase load.Phase) bool {
-	return phase.For == 0 && phase.Auto == nil && run.Bound.Offered(phase, run.Threads) == 0
+	return phase.For == 0 && phase.Auto == nil && run.Load.Offered(phase, run.Threads) == 0
 }
 
 // guessedPart returns the part of a phase's estimate that rests on an assumed speed of the store.
@@ -178,14 +178,14 @@ func timeFor(n, perSecond float64) time.Duration {
 
 func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duration {
 	writing := func(keys float64) time.Duration {
-		return timeFor(keys*float64(run.Bound.Values.Size), typicalBytesPerS)
+		return timeFor(keys*float64(run.Load.Values.Size), typicalBytesPerS)
 	}
 	switch {
 	case phase.Auto != nil:
 		return p.estimateWarmUp(run, phase, fresh)
 	case phase.Fill:
 		keys := 0.0
-		for _, own := range run.Bound.Each() {
+		for _, own := range run.Load.Each() {
 			keys = max(keys, float64(own.Keys.Count))
 		}
 		return timeFor(keys, typicalKeysPerS/4) + writing(keys)
@@ -195,7 +195,7 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 		keys := ops * float64(max(phase.KeysPerTransaction, 1))
 		took := max(timeFor(keys, typicalKeysPerS), timeFor(each, 1/typicalLatency.Seconds())) + writing(keys)
 		took += thinkTime(run, phase)
-		if offered := run.Bound.Offered(phase, run.Threads); offered > 0 {
+		if offered := run.Load.Offered(phase, run.Threads); offered > 0 {
 			took = timeFor(ops, offered)
 		}
 		return min(took, cmp.Or(phase.TimeLimit, took))
@@ -219,7 +219,7 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		return min(max(auto.Least+typicalDecision, timeFor(float64(auto.Ops), typicalWarmUpRate(run, phase))), phase.For)
 	}
 	least, typical := phase.Auto.Least, typicalWarmUp
-	later := followsWarmUp(run.Bound, phase)
+	later := followsWarmUp(run.Load, phase)
 	fresh = fresh && (!later || !run.BriefWarmUp) // see withBriefWarmUp
 	if fresh {
 		least = max(least, plugin.MinWarmUp.Time)
@@ -231,7 +231,7 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		typical = 0
 	}
 	if fresh {
-		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.Bound.Offered(phase, run.Threads), closedLoopRate(run, phase))))
+		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.Load.Offered(phase, run.Threads), closedLoopRate(run, phase))))
 	}
 	return min(max(least, typical), phase.For)
 }
@@ -245,7 +245,7 @@ func closedLoopRate(run Run, phase load.Phase) float64 {
 	case phase.Has(sample.OpElection, sample.OpBarrierEnter):
 		rate = typicalHandOvers
 	case phase.Has(sample.OpLock):
-		rate = min(rate, typicalHandOvers*float64(max(run.Bound.Keys.Count, 1)))
+		rate = min(rate, typicalHandOvers*float64(max(run.Load.Keys.Count, 1)))
 	}
 	if phase.Think > 0 {
 		rate = min(rate, float64(run.Threads)/phase.Think.Seconds())
@@ -257,7 +257,7 @@ func closedLoopRate(run Run, phase load.Phase) float64 {
 func typicalWarmUpRate(run Run, phase load.Phase) float64 {
 	const ofOneNode, ofMostThreads = 3, 1.5 // times typicalOpsPerSec
 	switch {
-	case run.Nodes == 1 || followsWarmUp(run.Bound, phase):
+	case run.Nodes == 1 || followsWarmUp(run.Load, phase):
 		return ofOneNode * typicalOpsPerSec
 	case run.WarmUpFactor > run.Nodes:
 		return ofMostThreads * typicalOpsPerSec

@@ -100,7 +100,7 @@ func (a archivedRun) predicts(run Run, phase load.Phase, took time.Duration) boo
 // archivedOverhead returns the time that the newest similar run spent outside its phases, or 0. It
 // applies to runs that measure a count of operations, whose keys can take as long to verify as to write.
 func (p *Plan) archivedOverhead(run Run) time.Duration {
-	phases := run.Bound.Phases
+	phases := run.Load.Phases
 	counted := slices.IndexFunc(phases, func(phase load.Phase) bool { return !phase.Warmup && dependsOnSpeed(run, phase) })
 	if counted < 0 {
 		return 0

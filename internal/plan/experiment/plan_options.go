@@ -58,9 +58,9 @@ func (r Run) OptionsFor(declared []driver.Option) []driver.Option {
 	}
 	for i, o := range options {
 		switch {
-		case o.Name == driver.OptionSessionTimeout && r.Bound.SessionTimeout > 0:
-			options[i].Default = r.Bound.SessionTimeout.String()
-		case r.Bound.Bulk() || r.Bound.LargeData:
+		case o.Name == driver.OptionSessionTimeout && r.Load.SessionTimeout > 0:
+			options[i].Default = r.Load.SessionTimeout.String()
+		case r.Load.Bulk() || r.Load.LargeData:
 			options[i].Default = cmp.Or(o.BulkDefault, o.Default)
 		}
 	}

@@ -21,13 +21,13 @@ import (
 )
 
 func (r Run) HasFaults() bool {
-	return slices.ContainsFunc(r.Bound.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
+	return slices.ContainsFunc(r.Load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 }
 
 // checkLanguage rejects a plugin whose engine lacks a feature that the workload needs. It precedes
 // the checks of operations and capabilities, which would blame the store.
 func (r Run) checkLanguage(plugin protocol.Description) error {
-	for _, feature := range r.Bound.Features() {
+	for _, feature := range r.Load.Features() {
 		if !slices.Contains(plugin.LoadFeatures, feature) {
 			return &Refused{fmt.Sprintf("workload %s needs the feature `%s`, which %s lacks: rebuild it with the current SDK",
 				r.Workload, feature, plugin.EngineName())}
@@ -36,39 +36,27 @@ func (r Run) checkLanguage(plugin protocol.Description) error {
 	return nil
 }
 
-// Omitted returns a warning for each optional phase that [executor.OmitPhases] has removed. Its field
-// Phase names the phase.
-func (r Run) Omitted() []record.Warning { return r.OmittedPhases }
-
 // Run is a planned run together with its workload.
 type Run struct {
 	design.Run
 
-	repeats       int                  // of the combination; known only while a plan is built
-	listed        int                  // the combination's index before shuffling; known only in a new plan
-	Name          string               `json:"-"`
-	Parsed        *workload.Definition `json:"-"`
-	Bound         *load.Load           `json:"-"`
-	OmittedPhases []record.Warning     `json:"-"` // one for each optional phase that the load lacks
+	repeats    int                  // of the combination; known only while a plan is built
+	listed     int                  // the combination's index before shuffling; known only in a new plan
+	Name       string               `json:"-"`
+	Definition *workload.Definition `json:"-"`
+	Load       *load.Load           `json:"-"`
+	Omitted    []record.Warning     `json:"-"` // one for each optional phase that the load lacks
 }
 
 // String names the run by the settings that distinguish it in its plan, ignoring the
 // repeat.
 func (r Run) String() string { return r.Name }
 
-func Count(n int, noun string) string { return format.Count(n, noun) }
-
-// Definition returns the definition of the run's workload.
-func (r Run) Definition() *workload.Definition { return r.Parsed }
-
-// Load returns the workload that the run executes.
-func (r Run) Load() *load.Load { return r.Bound }
-
 // Deployment returns a key that is equal for runs that can share a cluster.
-func (r Run) Deployment() string { return r.ClusterKey(r.Bound) }
+func (r Run) Deployment() string { return r.ClusterKey(r.Load) }
 
 // Combination returns a key that is unique among the runs of one repeat.
-func (r Run) Combination() string { return r.SeriesKey(r.Bound) }
+func (r Run) Combination() string { return r.SeriesKey(r.Load) }
 
 // Labels returns the experiment's labels plus the name of the run's setup.
 func (r Run) Labels(common map[string]string) map[string]string {
@@ -102,9 +90,9 @@ func (p Planned) Value(key string) string {
 	case "threads":
 		return strconv.Itoa(p.Threads)
 	case "workload":
-		return p.Parsed.Name
+		return p.Definition.Name
 	case "workload-version":
-		return strconv.Itoa(p.Parsed.Version)
+		return strconv.Itoa(p.Definition.Version)
 	}
 	if d := dimension.Find(key); d != nil {
 		return runDimensions.Value(&p.Run, d)
@@ -156,7 +144,7 @@ func (w Workload) bind() ([]Run, error) {
 		if err != nil {
 			return nil, err
 		}
-		runs[i] = Run{Run: design.Run{Workload: w.Definition.Ref(), Params: params}, Parsed: w.Definition, Bound: load}
+		runs[i] = Run{Run: design.Run{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
 		if w.Axis != nil {
 			runs[i].Axis = w.Axis.Name
 		}
@@ -168,7 +156,7 @@ func (w Workload) bind() ([]Run, error) {
 func (p *Plan) Definitions() []*workload.Definition {
 	byRef := map[string]*workload.Definition{}
 	for _, run := range p.Runs {
-		byRef[run.Workload] = run.Parsed
+		byRef[run.Workload] = run.Definition
 	}
 	var definitions []*workload.Definition
 	for _, ref := range slices.Sorted(maps.Keys(byRef)) {
@@ -192,8 +180,8 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 	if err := run.checkLanguage(description); err != nil {
 		return driver.Setup{}, err
 	}
-	for _, op := range run.Bound.Ops() {
-		if detail, ok := checkOp(op, run.Bound, description, description); !ok {
+	for _, op := range run.Load.Ops() {
+		if detail, ok := checkOp(op, run.Load, description, description); !ok {
 			return driver.Setup{}, &Refused{fmt.Sprintf("workload %s needs the operation %s, which plugin %s does not support; %s",
 				run.Workload, op, description.Name, detail)}
 		}
@@ -223,7 +211,7 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 		Paired:    p.IsPaired(run),
 		Profile:   p.Profile,
 		Timeout:   p.Timeout,
-		Bulk:      run.Bound.Bulk(),
+		Bulk:      run.Load.Bulk(),
 
 		NoServerMetrics: run.NoServerMetrics,
 	}
@@ -237,7 +225,7 @@ func (r Run) Where() string {
 	if len(r.Endpoints) > 0 {
 		return r.Store + " at " + strings.Join(r.Endpoints, ", ")
 	}
-	where := r.Store + " with " + Count(r.Nodes, "node")
+	where := r.Store + " with " + format.Count(r.Nodes, "node")
 	if len(r.Options) > 0 {
 		where += " (" + format.Pairs(r.Options) + ")"
 	}

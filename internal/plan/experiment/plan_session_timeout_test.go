@@ -29,7 +29,7 @@ func TestAWorkloadSetsTheSessionTimeoutOfDeployedStores(t *testing.T) {
 			t.Fatal(err)
 		}
 		run := Run{Run: design.Run{Endpoints: c.endpoints}}
-		run.Bound, _, err = d.Bind(c.params)
+		run.Load, _, err = d.Bind(c.params)
 		if err != nil {
 			t.Fatal(err)
 		}

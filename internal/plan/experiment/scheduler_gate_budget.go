@@ -2,8 +2,10 @@ package experiment
 
 import (
 	"fmt"
+	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -62,4 +64,93 @@ func (s Spec) checkBudget() error {
 		}
 	}
 	return nil
+}
+
+// budgetStep identifies runs that a gate executes all or none of: the sides of one repeat.
+type budgetStep struct {
+	repeat int
+	round  string
+}
+
+func budgetStepOf(r Run) budgetStep { return budgetStep{r.Repeat, r.Round()} }
+
+// timeSpent returns how long the archived runs have taken in total, and how long each step has.
+// Interrupted runs do not count.
+func timeSpent(p *Plan, archived []record.Run) (total time.Duration, steps map[budgetStep]time.Duration) {
+	var planned []*record.Run
+	for i, r := range archived {
+		if r.Position >= 0 && r.Position < len(p.Runs) {
+			planned = append(planned, &archived[i])
+		}
+	}
+	steps = map[budgetStep]time.Duration{}
+	for r, took := range design.TimeSpent(planned) {
+		total += took
+		steps[budgetStepOf(p.Runs[r.Position])] += took
+	}
+	return total, steps
+}
+
+// WithinBudget returns those of the pending runs that an adaptive gate still needs, given its
+// archived runs and the workloads (name@version) whose results are undecided.
+//
+// A repeat of a workload is needed if the first interim analysis is still to come or the workload
+// is undecided, and if it fits into the budget even when it takes as long as its slowest repeat.
+// A repeat in which a run has ended is always completed. Times come from the archive, so a later
+// reader can tell a gate whose budget has ended from one that was interrupted.
+func WithinBudget(p *Plan, pending []Run, archived []record.Run, undecided func(workload string) bool) (needed []Run) {
+	spent, steps := timeSpent(p, archived)
+	slowest, repeats, chosen := map[string]time.Duration{}, map[string]int{}, map[budgetStep]bool{}
+	for s, took := range steps {
+		slowest[s.round], chosen[s] = max(slowest[s.round], took), true
+		repeats[s.round]++
+	}
+	for _, run := range pending {
+		s := budgetStepOf(run)
+		wanted := repeats[s.round] < stats.FirstLookEach || undecided(run.Workload)
+		if !chosen[s] && wanted && spent+slowest[s.round] < p.Gate.Budget {
+			chosen[s], spent = true, spent+slowest[s.round]
+		}
+		if chosen[s] {
+			needed = append(needed, run)
+		}
+	}
+	return needed
+}
+
+// HeadlineRuns returns those of the pending runs that an experiment with [design.Terms.Budget] would execute
+// if its headline stayed decided, or undecided. With [design.Terms.Precision], a decided headline must also be precise.
+//
+// A repeat in which a run has ended is always completed. Another begins only if it fits into the
+// budget even when it takes as long as the slowest so far. Unless a paired experiment has
+// reached its precision, a decided headline still gets the repeats that the confidence interval of a median
+// needs, as far as they fit into half of the budget.
+func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) []Run {
+	spent, steps := timeSpent(p, archived)
+	repeats := map[int]time.Duration{}
+	for s, took := range steps {
+		repeats[s.repeat] += took
+	}
+	chosen := map[int]bool{}
+	var slowest time.Duration
+	for repeat, took := range repeats {
+		chosen[repeat] = true
+		slowest = max(slowest, took)
+	}
+	fewest := design.FirstStop(p.Paired, p.Precision)
+	wanted := stats.Enough
+	if p.Paired && p.Precision > 0 {
+		wanted = fewest
+	}
+	limit, most := p.Budget, max(wanted, len(chosen)+1)
+	if decided && len(chosen) >= fewest {
+		limit, most = p.Budget/2, wanted
+	}
+	for _, run := range pending {
+		if !chosen[run.Repeat] && len(chosen) < most && spent+slowest < limit {
+			chosen[run.Repeat] = true
+			spent += slowest
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(pending), func(run Run) bool { return !chosen[run.Repeat] })
 }

@@ -121,3 +121,53 @@ func (p Planned) NameAmong(keys, values []string) string {
 	}
 	return "default"
 }
+
+// Pair is two combinations of a plan to compare. A is the baseline.
+type Pair struct {
+	A, B             Run    // each combination's run in the first block
+	NameOfA, NameOfB string // built from the settings that differ
+	Both             string // the settings that A and B share
+}
+
+// Pairs returns the comparisons that are made while the plan executes. There is a pair for
+// any two combinations with the same workload, parameters, threads and nodes.
+func Pairs(p *Plan) []Pair {
+	var pairs []Pair
+	groups, keys := p.Compared()
+	for _, group := range groups {
+		for i, a := range group {
+			for _, b := range group[i+1:] {
+				pairs = append(pairs, pairOf(a, b, keys))
+			}
+		}
+	}
+	return pairs
+}
+
+// pairOf builds a Pair and names the settings that differ and the settings that are
+// shared.
+func pairOf(a, b Planned, keys []string) Pair {
+	pair := Pair{A: a.Run, B: b.Run}
+	var apart, alike, valuesOfA, valuesOfB, values []string
+	for _, key := range keys {
+		if ofA, ofB := a.Value(key), b.Value(key); ofA != ofB {
+			apart, valuesOfA, valuesOfB = append(apart, key), append(valuesOfA, ofA), append(valuesOfB, ofB)
+		} else {
+			alike, values = append(alike, key), append(values, ofA)
+		}
+	}
+	pair.NameOfA, pair.NameOfB = a.NameAmong(apart, valuesOfA), b.NameAmong(apart, valuesOfB)
+	pair.Both = selection.Name(alike, values)
+	return pair
+}
+
+// NeededByPairs filters runs down to those that at least one of the pairs needs. If one side of a
+// paired round is needed, all its sides are kept, so that all rounds of a comparison are
+// measured under the same conditions.
+func NeededByPairs(p *Plan, runs []Run, pairs []Pair) []Run {
+	wanted := map[string]bool{}
+	for _, pair := range pairs {
+		wanted[pair.A.Combination()], wanted[pair.B.Combination()] = true, true
+	}
+	return p.WholeRounds(runs, func(run Run) bool { return wanted[run.Combination()] })
+}

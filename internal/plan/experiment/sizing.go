@@ -109,7 +109,7 @@ func (p *Plan) Candidates() (candidates []Candidate) {
 // WithStepsAndFailures returns a run of a sizing experiment that measures the stated load, the given
 // multiples of it, and perhaps the leader's crash and its silence.
 func (r Run) WithStepsAndFailures(multiples []float64, crash, silence bool) Run {
-	r.Bound = ramp.Choice{Multiples: multiples, Failover: crash, Silence: silence}.Of(r.Bound)
+	r.Load = ramp.Choice{Multiples: multiples, Failover: crash, Silence: silence}.Of(r.Load)
 	return r
 }
 

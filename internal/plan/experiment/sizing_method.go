@@ -49,7 +49,7 @@ func (s Spec) fitMethod() (method ramp.Method, warnings []string, err error) {
 		method.Failovers = min(sharing, ramp.ConfirmingRuns)
 	}
 	first := runs[0]
-	method, shortages := target.FitMethod(method, first.Bound, first.Threads, sharing, first.targets(s.Require))
+	method, shortages := target.FitMethod(method, first.Load, first.Threads, sharing, first.targets(s.Require))
 	existing := slices.IndexFunc(runs, func(r Run) bool { return len(r.Endpoints) > 0 })
 	for _, short := range shortages {
 		lack := fmt.Sprintf("at %.3g a second, the %s need a duration of %v for the target %s", short.Rate, short.Class, short.Needs, short.Target)
@@ -69,7 +69,7 @@ func (s Spec) fitMethod() (method ramp.Method, warnings []string, err error) {
 // targets returns the required targets and those of the run's workload. It omits malformed ones, which
 // checkTargets and the workload report.
 func (r Run) targets(required []string) (targets []target.Target) {
-	own, _ := r.Parsed.Require(r.Params)
+	own, _ := r.Definition.Require(r.Params)
 	for _, text := range slices.Concat(required, own) {
 		parsed, err := target.Parse(text)
 		if err == nil {
@@ -81,11 +81,11 @@ func (r Run) targets(required []string) (targets []target.Target) {
 
 // WithClimbLimits returns the load of a run, with the limits that end its ascent if it has one.
 func (p *Plan) WithClimbLimits(run Run) *load.Load {
-	if !slices.ContainsFunc(run.Bound.Phases, func(p load.Phase) bool { return p.Climbs }) {
-		return run.Bound
+	if !slices.ContainsFunc(run.Load.Phases, func(p load.Phase) bool { return p.Climbs }) {
+		return run.Load
 	}
-	limited := *run.Bound
-	limited.ClimbLimits = target.ClimbLimits(run.Bound, run.Threads, run.targets(p.Require))
+	limited := *run.Load
+	limited.ClimbLimits = target.ClimbLimits(run.Load, run.Threads, run.targets(p.Require))
 	return &limited
 }
 

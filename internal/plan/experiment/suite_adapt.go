@@ -92,8 +92,8 @@ func (s *Spec) adaptToClients(loads []Run) {
 	followers := slices.Contains(s.Setups[0].Clients, string(load.AimFollowers))
 	grouped := true
 	for _, run := range loads {
-		grouped = grouped && len(run.Bound.Groups) > 0
-		followers = followers || slices.ContainsFunc(run.Bound.Groups, func(g load.Group) bool { return g.Aimed() && g.Target == load.AimFollowers })
+		grouped = grouped && len(run.Load.Groups) > 0
+		followers = followers || slices.ContainsFunc(run.Load.Groups, func(g load.Group) bool { return g.Aimed() && g.Target == load.AimFollowers })
 	}
 	if grouped && s.Adaptable.Threads {
 		fixed := *s.Adaptable

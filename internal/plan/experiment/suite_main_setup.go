@@ -113,7 +113,7 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	if !inMain {
 		run.MeasureFor = limit
 	}
-	run.Bound = run.shorten(run.Bound)
+	run.Load = run.shorten(run.Load)
 }
 
 // shorten applies [Run.MeasureFor] and [Run.ShortReads] to a copy of a load.

@@ -21,7 +21,7 @@ func warmUpFactor(threads, nodes int) int {
 // at its minimums unless throughput is clearly still changing, so a store that declares none hardly waits.
 // After the first warm-up, a JIT compiler has only the code of another operation left.
 func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
-	if followsWarmUp(r.Bound, phase) {
+	if followsWarmUp(r.Load, phase) {
 		least.Time = least.Time * 2 / 3
 	} else {
 		reachable := int64(phase.For.Seconds() * typicalOpsPerSec / 2)
@@ -32,9 +32,9 @@ func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
 
 // WithFocusedWarmUps applies focusedWarmUp to a copy of the run's load.
 func (r Run) WithFocusedWarmUps(least driver.WarmUp) *load.Load {
-	focused := *r.Bound
-	focused.Phases = slices.Clone(r.Bound.Phases)
-	for i, phase := range r.Bound.Phases {
+	focused := *r.Load
+	focused.Phases = slices.Clone(r.Load.Phases)
+	for i, phase := range r.Load.Phases {
 		if phase.Auto != nil {
 			focused.Phases[i].Auto = r.focusedWarmUp(phase, least)
 		}

@@ -18,7 +18,7 @@ func (a Admission) Connections() (limit driver.ConnectionLimit, need int) {
 		limit.PerWatch = 0
 	}
 	hosts := len(slices.Compact(slices.Sorted(slices.Values(a.Terms.Hosts))))
-	return limit, a.Sides() * quota.Connections(limit, a.Run.Bound, a.Run.Threads, a.Run.UsedEndpoints(), hosts)
+	return limit, a.Sides() * quota.Connections(limit, a.Run.Load, a.Run.Threads, a.Run.UsedEndpoints(), hosts)
 }
 
 func describeConnectionLimit(limit driver.ConnectionLimit) string {
@@ -40,7 +40,7 @@ func (a Admission) CheckConnections() error {
 	}
 	var err error = &experiment.Refused{Reason: fmt.Sprintf("workload %s needs %s to one server of %s, "+
 		"but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
-		a.Run.Workload, experiment.Count(need, "connection"), a.where(), describeConnectionLimit(limit))}
+		a.Run.Workload, format.Count(need, "connection"), a.where(), describeConnectionLimit(limit))}
 	if params := a.FittingParams(); params != "" {
 		err = usererr.WithValue(usererr.FewerConnections, params, err)
 	}

@@ -1,7 +1,6 @@
 package safety
 
 import (
-	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -15,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
@@ -49,11 +49,6 @@ func ParseEffects(names []string) (effects []load.Effect, err error) {
 	return effects, nil
 }
 
-// Inspector is a Preparer that can examine an existing cluster.
-type Inspector interface {
-	Inspect(ctx context.Context, setup driver.Setup, otherData bool) (protocol.Inspection, error)
-}
-
 // Admission is the decision on what a run may do to an existing cluster.
 type Admission struct {
 	Run     experiment.Run // without the omitted effects
@@ -86,10 +81,10 @@ func NoteCluster(p *experiment.Plan, run experiment.Run, found protocol.Inspecti
 // CheckHazards returns the hazards of a run on an inspected cluster, or a [experiment.Refused] error unless the user has allowed them all.
 func CheckHazards(p *experiment.Plan, run experiment.Run, description protocol.Description, setup driver.Setup, cluster protocol.Inspection) ([]driver.Hazard, error) {
 	watchEffect := ""
-	if Watches(run.Bound, description.Capabilities, setup) {
+	if Watches(run.Load, description.Capabilities, setup) {
 		watchEffect = description.WatchEffect
 	}
-	hazards := cluster.HazardsOf(run.Bound.Writes(), watchEffect)
+	hazards := cluster.HazardsOf(run.Load.Writes(), watchEffect)
 	if refused, reasons := protocol.Unallowed(hazards, p.Allow); len(refused) > 0 {
 		reason := fmt.Sprintf("workload %s needs your consent on %s, because %s", run.Workload, run.Where(), reasons)
 		return nil, usererr.WithValue(usererr.AllowHazards, JoinEffects(refused), &experiment.Refused{Reason: reason})
@@ -118,9 +113,9 @@ func WithoutForbiddenPhases(p *experiment.Plan, run experiment.Run, a Admission)
 	if p.Capacity != nil {
 		a.Cluster = protocol.Inspection{}
 	}
-	reduced, omitted := *run.Bound, slices.Clone(run.OmittedPhases)
+	reduced, omitted := *run.Load, slices.Clone(run.Omitted)
 	reduced.Phases = nil
-	for _, phase := range run.Bound.Phases {
+	for _, phase := range run.Load.Phases {
 		effects, _ := (&load.Load{Phases: []load.Phase{phase}}).Effects()
 		forbidden := a.Cluster.Forbidden(effects, p.Allow)
 		overloads := p.Overloads(run, phase)
@@ -134,8 +129,8 @@ func WithoutForbiddenPhases(p *experiment.Plan, run experiment.Run, a Admission)
 			reduced.Phases = append(reduced.Phases, phase)
 		}
 	}
-	if len(omitted) > len(run.OmittedPhases) && slices.ContainsFunc(reduced.Phases, func(p load.Phase) bool { return !p.Warmup }) {
-		run.Bound, run.OmittedPhases = &reduced, omitted
+	if len(omitted) > len(run.Omitted) && slices.ContainsFunc(reduced.Phases, func(p load.Phase) bool { return !p.Warmup }) {
+		run.Load, run.Omitted = &reduced, omitted
 	}
 	return run
 }
@@ -148,7 +143,7 @@ func (a Admission) CheckTargets() error {
 		return nil
 	}
 	run.Nodes = voters
-	return run.RefuseTarget(fmt.Sprintf("has %s behind %s", experiment.Count(voters, "member"), experiment.Count(len(run.Endpoints), "endpoint")))
+	return run.RefuseTarget(fmt.Sprintf("has %s behind %s", format.Count(voters, "member"), format.Count(len(run.Endpoints), "endpoint")))
 }
 
 // Shared says why the cluster is treated as one that other clients use.
@@ -165,6 +160,3 @@ func Consequences(effects []load.Effect) string {
 func JoinEffects(effects []load.Effect) string {
 	return strings.Join(experiment.EffectNames(effects), ",")
 }
-
-// AdviceObserver is an Observer that can show a caveat together with the remedy that it carries.
-type AdviceObserver interface{ Advise(caveat error) }

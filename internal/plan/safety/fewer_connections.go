@@ -50,17 +50,17 @@ func (a Admission) fitsWith(clients, maxThreads int) bool {
 	params := maps.Clone(a.Run.Params)
 	params[paramClients] = strconv.Itoa(clients)
 	params[paramMaxThreads] = strconv.Itoa(maxThreads)
-	l, _, err := a.Run.Parsed.Bind(params)
+	l, _, err := a.Run.Definition.Bind(params)
 	if err != nil {
 		return false
 	}
-	admitted := a.Run.Bound
+	admitted := a.Run.Load
 	l.Clients = min(l.Clients, admitted.Clients) // 0 for a plugin without pools
 	l.SerialSessions = admitted.SerialSessions
 	l.Phases = slices.DeleteFunc(l.Phases, func(p load.Phase) bool {
 		return !slices.ContainsFunc(admitted.Phases, func(other load.Phase) bool { return other.Name == p.Name })
 	})
-	a.Run.Bound = l
+	a.Run.Load = l
 	a.Run.Threads = l.GroupThreads()
 	limit, need := a.Connections()
 	return need+spareConnections <= quota.UsableConnections(limit)

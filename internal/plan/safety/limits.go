@@ -134,10 +134,10 @@ func (a Admission) writer() quota.Writer {
 	if a.compactsHistory() {
 		cost.History = false
 	}
-	return quota.Writer{Load: a.Run.Bound, Threads: a.Run.Threads, Root: driver.Setup{KeyPrefix: a.Terms.KeyPrefix}.Root(), Cost: cost}
+	return quota.Writer{Load: a.Run.Load, Threads: a.Run.Threads, Root: driver.Setup{KeyPrefix: a.Terms.KeyPrefix}.Root(), Cost: cost}
 }
 
-func (a Admission) compactsHistory() bool { return a.Run.Bound.Compacts() && a.Policy().Limit > 0 }
+func (a Admission) compactsHistory() bool { return a.Run.Load.Compacts() && a.Policy().Limit > 0 }
 
 func (a Admission) Reclaim() string {
 	if space := a.Cluster.Space; space != nil && space.Reclaim != "" {
@@ -149,9 +149,9 @@ func (a Admission) Reclaim() string {
 func (a Admission) tooLittleRoom(runs int, need float64, adds bool) string {
 	who := "a run needs"
 	if runs > 1 && adds {
-		who = "the " + experiment.Count(runs, "run") + " need"
+		who = "the " + format.Count(runs, "run") + " need"
 	} else if a.Sides() > 1 {
-		who = "the " + experiment.Count(a.Sides(), "run") + " of a round need"
+		who = "the " + format.Count(a.Sides(), "run") + " of a round need"
 	}
 	policy, space := a.Policy(), a.Cluster.Space
 	bound := a.Budget(policy)

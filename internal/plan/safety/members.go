@@ -7,7 +7,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // SizeWarnings returns the caveats about the members of the cluster.
@@ -40,7 +40,7 @@ func (a Admission) HealthWarnings() []record.Warning {
 }
 
 func (a Admission) members() string {
-	endpoints := experiment.Count(len(a.Run.Endpoints), "endpoint")
+	endpoints := format.Count(len(a.Run.Endpoints), "endpoint")
 	if a.Cluster.Voters() == 0 {
 		return fmt.Sprintf("unknown (%s); %s", cmp.Or(a.Cluster.MembersError, "none was reported"), endpoints)
 	}

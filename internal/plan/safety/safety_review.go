@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// SafetyReview describes what an experiment will do to one existing cluster.
-type SafetyReview struct {
+// Review describes what an experiment will do to one existing cluster.
+type Review struct {
 	Cluster string `json:"cluster"`
 	// OtherNames lists the experiment's other names for the cluster. They all share its storage and connections.
 	OtherNames []string `json:"other_names,omitempty"`
@@ -35,14 +35,14 @@ type SafetyReview struct {
 }
 
 // Covers reports whether a run uses the reviewed cluster.
-func (r SafetyReview) Covers(run experiment.Run) bool {
+func (r Review) Covers(run experiment.Run) bool {
 	return r.Cluster == run.Where() || slices.Contains(r.OtherNames, run.Where())
 }
 
-// ReviewSafety summarizes the admissions of all runs on one existing cluster.
-func ReviewSafety(admitted []Admission) SafetyReview {
+// ReviewOf summarizes the admissions of all runs on one existing cluster.
+func ReviewOf(admitted []Admission) Review {
 	first := strictest(admitted)
-	review := SafetyReview{
+	review := Review{
 		Cluster:     first.Run.Where(),
 		Nodes:       first.Cluster.Voters(),
 		Members:     first.members(),
@@ -65,8 +65,8 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	}
 	sessions, duration, untimed := 0, time.Duration(0), false
 	for _, a := range admitted {
-		timed, others := a.Run.Bound.Duration()
-		sessions = max(sessions, a.Sides()*quota.Sessions(a.Run.Bound, a.Run.Threads))
+		timed, others := a.Run.Load.Duration()
+		sessions = max(sessions, a.Sides()*quota.Sessions(a.Run.Load, a.Run.Threads))
 		duration += timed
 		untimed = untimed || others
 	}
@@ -77,12 +77,12 @@ func ReviewSafety(admitted []Admission) SafetyReview {
 	case untimed:
 		lasts += ", plus any phase without a fixed duration"
 	}
-	add(fmt.Sprintf("the load of up to %s may slow them down %s", experiment.Count(sessions, "session"), lasts))
+	add(fmt.Sprintf("the load of up to %s may slow them down %s", format.Count(sessions, "session"), lasts))
 	if risk := first.Resource().MemoryRisk(first.Cluster.Space, first.Terms.NamedLimits); risk != "" {
 		add(risk)
 	}
 	for _, a := range admitted {
-		essential, optional := a.Run.Bound.Effects()
+		essential, optional := a.Run.Load.Effects()
 		for _, e := range slices.Concat(essential, optional) {
 			why := "the cluster holds only benchctl's keys"
 			if slices.Contains(a.Terms.Allow, e) {
@@ -125,7 +125,7 @@ func (a Admission) remains() string {
 func plannedWrites(admitted []Admission) string {
 	var v WriteVolume
 	for _, a := range admitted {
-		v.Add(a.Run.Bound, a.Run.Threads)
+		v.Add(a.Run.Load, a.Run.Threads)
 	}
 	return "only below " + driver.Setup{KeyPrefix: admitted[0].Terms.KeyPrefix}.Root() + "/: " + v.String()
 }

@@ -6,7 +6,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/loadgen/quota"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -61,7 +60,7 @@ func (a Admission) Budget(policy quota.Policy) string {
 	if a.Cluster.WriteCost.History {
 		who = "the whole experiment"
 	} else if a.Sides() > 1 {
-		who = "each round of " + experiment.Count(a.Sides(), "run")
+		who = "each round of " + format.Count(a.Sides(), "run")
 	}
 	text := fmt.Sprintf("%s, so %s keeps to a budget of %s", why, who, format.Size(policy.Budget))
 	switch {
@@ -73,9 +72,6 @@ func (a Admission) Budget(policy quota.Policy) string {
 	}
 	return text
 }
-
-// NoticeObserver is an Observer that summarizes the risks to a cluster's storage. It is called before every run.
-type NoticeObserver interface{ Notify(notice quota.Notice) }
 
 // Spending holds how much of its budget an experiment has spent on each existing cluster.
 type Spending struct {

@@ -5,8 +5,44 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
+
+// extent holds the settings that decide how many runs share a storage budget.
+type extent struct {
+	Threads []int
+	Repeat  int
+}
+
+// storageHeadroom is the preferred multiple of the least storage that the guard accepts. At that
+// minimum, a phase ends after a few operations of each thread.
+const storageHeadroom = 10
+
+// extents returns ever smaller extents, beginning with the spec's own. The last resorts begin with the
+// smallest preferred extent.
+func extents(s experiment.Spec) (preferred, lastResorts []extent) {
+	const usefulThreads = 16
+	e := extent{s.Threads, s.Repeat}
+	capped := func(threads, repeat int) extent {
+		if s.Adaptable.Threads {
+			e.Threads = []int{min(slices.Max(e.Threads), threads)}
+		}
+		if s.Adaptable.Repeat {
+			e.Repeat = min(e.Repeat, repeat)
+		}
+		return e
+	}
+	most := slices.Max(s.Threads)
+	preferred = []extent{e}
+	preferred = append(preferred, capped(most, s.Repeat), capped(most, stats.Enough), capped(usefulThreads, stats.Enough))
+	lastResorts = []extent{e}
+	for threads := usefulThreads; threads > 0; threads /= 2 {
+		lastResorts = append(lastResorts, capped(threads, stats.FewestPaired))
+	}
+	return preferred, lastResorts
+}
 
 // AdaptToExisting fits the [experiment.Adaptable] settings to the size, the connection limit and the storage budget
 // of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
@@ -29,7 +65,7 @@ func adoptSizes(s *experiment.Spec, admitted []Admission) {
 	for _, a := range admitted {
 		nodes := cmp.Or(a.Cluster.Voters(), a.Run.Nodes)
 		largest = max(largest, nodes)
-		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, experiment.Count(nodes, "node")))
+		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, format.Count(nodes, "node")))
 	}
 	s.SetNodes([]int{largest})
 }
@@ -52,7 +88,7 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 		if limiting != "" {
 			fewer := slices.DeleteFunc(slices.Clone(s.Threads), func(n int) bool { return n >= most })
 			s.Threads = slices.Concat(fewer, []int{most})
-			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", experiment.Count(most, "thread"), limiting))
+			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(most, "thread"), limiting))
 		}
 		return
 	}
@@ -65,12 +101,12 @@ func fitStorage(s *experiment.Spec, admitted []Admission) {
 		chosen := largestExtent(*s, cluster)
 		if !slices.Equal(chosen.Threads, s.Threads) {
 			s.Threads = chosen.Threads
-			threads = "only " + experiment.Count(chosen.Threads[0], "thread") + ", "
+			threads = "only " + format.Count(chosen.Threads[0], "thread") + ", "
 			limiting = cluster[0].Run.Store
 		}
 		if chosen.Repeat != s.Repeat {
 			s.Repeat = chosen.Repeat
-			repeats = "at most " + experiment.Count(chosen.Repeat, "repeat") + ", "
+			repeats = "at most " + format.Count(chosen.Repeat, "repeat") + ", "
 			limiting = cluster[0].Run.Store
 		}
 	}
@@ -80,10 +116,10 @@ func fitStorage(s *experiment.Spec, admitted []Admission) {
 }
 
 // largestExtent returns the first extent that fits into a cluster, or the spec's own if none does.
-func largestExtent(s experiment.Spec, cluster []Admission) experiment.Extent {
-	preferred, lastResorts := s.Extents()
+func largestExtent(s experiment.Spec, cluster []Admission) extent {
+	preferred, lastResorts := extents(s)
 	for _, e := range preferred {
-		if fitsStorage(s, cluster, e, experiment.StorageHeadroom) {
+		if fitsStorage(s, cluster, e, storageHeadroom) {
 			return e
 		}
 	}
@@ -97,7 +133,7 @@ func largestExtent(s experiment.Spec, cluster []Admission) experiment.Extent {
 
 // fitsStorage reports whether the guard accepts the writes of an extent, with a multiple of the least
 // space for the phases that can be shortened.
-func fitsStorage(s experiment.Spec, cluster []Admission, e experiment.Extent, headroom float64) bool {
+func fitsStorage(s experiment.Spec, cluster []Admission, e extent, headroom float64) bool {
 	var runs []Admission
 	for _, a := range cluster {
 		if !s.Adaptable.Threads {

@@ -1,4 +1,4 @@
-package executor
+package monitor
 
 import (
 	"fmt"
@@ -13,16 +13,16 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// losses tracks lost nodes. A node is lost if it exits unexpectedly during the load, or is
+// Losses tracks lost nodes. A node is lost if it exits unexpectedly during the load, or is
 // unresponsive after the load. The second check finds hung nodes, and nodes inside the
 // plugin, whose exit is not reported. After a loss, the results describe a smaller cluster
 // than was requested.
-type losses struct {
+type Losses struct {
 	mu     sync.Mutex
 	on     bool // the load is running
 	zero   time.Time
 	phases []phaseStart
-	nodes  []node.Event // first loss event of each node
+	Nodes  []node.Event // first loss event of each node
 }
 
 // phaseStart is a phase and its offset from the run start.
@@ -31,64 +31,66 @@ type phaseStart struct {
 	at   time.Duration
 }
 
-// load records whether the load is running.
-func (l *losses) load(on bool) {
+// SetLoading records whether the load is running.
+func (l *Losses) SetLoading(on bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.on = on
 }
 
-func (l *losses) started(zero time.Time) {
+// Start notes the run start.
+func (l *Losses) Start(zero time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.zero = zero
 }
 
-func (l *losses) phase(name string, at time.Duration) {
+// Phase notes the start of a phase.
+func (l *Losses) Phase(name string, at time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	l.phases = append(l.phases, phaseStart{name, at})
 }
 
-// add records a node's exit and returns the number of lost nodes. The result `counts` is
+// NoteExit records a node's exit and returns the number of lost nodes. The result `counts` is
 // false if the load is not running or the node was already lost.
-func (l *losses) add(e node.Event) (n int, counts bool) {
+func (l *Losses) NoteExit(e node.Event) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	if !l.on || l.known(e.Node) {
 		return 0, false
 	}
-	l.nodes = append(l.nodes, e)
-	return len(l.nodes), true
+	l.Nodes = append(l.Nodes, e)
+	return len(l.Nodes), true
 }
 
-func (l *losses) known(name string) bool {
-	return slices.ContainsFunc(l.nodes, func(e node.Event) bool { return e.Node == name })
+func (l *Losses) known(name string) bool {
+	return slices.ContainsFunc(l.Nodes, func(e node.Event) bool { return e.Node == name })
 }
 
-// noteUnresponsive records nodes that were unresponsive after the load, and returns the number of
+// NoteUnresponsive records nodes that were unresponsive after the load, and returns the number of
 // lost nodes. The result `counts` is false if all the named nodes were already lost.
-func (l *losses) noteUnresponsive(names []string) (n int, counts bool) {
+func (l *Losses) NoteUnresponsive(names []string) (n int, counts bool) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, name := range names {
 		if !l.known(name) {
-			l.nodes, counts = append(l.nodes, node.Event{Node: name}), true
+			l.Nodes, counts = append(l.Nodes, node.Event{Node: name}), true
 		}
 	}
-	return len(l.nodes), counts
+	return len(l.Nodes), counts
 }
 
-// explain adds to a run's failure the first cause that a lost node has logged, and the driver's
+// Explain adds to a run's failure the first cause that a lost node has logged, and the driver's
 // advice if that cause is a full heap. Both arguments may be nil.
-func (l *losses) explain(failure error, heap *driver.Heap) error {
+func (l *Losses) Explain(failure error, heap *driver.Heap) error {
 	l.mu.Lock()
 	defer l.mu.Unlock()
-	i := slices.IndexFunc(l.nodes, func(e node.Event) bool { return e.Cause != "" })
+	i := slices.IndexFunc(l.Nodes, func(e node.Event) bool { return e.Cause != "" })
 	if failure == nil || i < 0 {
 		return failure
 	}
-	lost := l.nodes[i]
+	lost := l.Nodes[i]
 	if !strings.Contains(failure.Error(), lost.Cause) {
 		failure = fmt.Errorf("%w; %s exited: %s", failure, lost.Node, lost.Cause)
 	}
@@ -98,12 +100,12 @@ func (l *losses) explain(failure error, heap *driver.Heap) error {
 	return failure
 }
 
-// warnings reports each lost node.
-func (l *losses) warnings() []record.Warning {
+// Warnings reports each lost node.
+func (l *Losses) Warnings() []record.Warning {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	var warnings []record.Warning
-	for _, e := range l.nodes {
+	for _, e := range l.Nodes {
 		if e.Kind == "" {
 			warnings = append(warnings, warning.NodeUnresponsive.New(warning.Node(e.Node)))
 			continue
@@ -117,7 +119,7 @@ func (l *losses) warnings() []record.Warning {
 
 // phaseAt returns the name of the phase that was running at the given time, and the offset
 // into that phase. For a time before the load, the name is empty.
-func (l *losses) phaseAt(at time.Time) (name string, offset time.Duration) {
+func (l *Losses) phaseAt(at time.Time) (name string, offset time.Duration) {
 	if l.zero.IsZero() || at.Before(l.zero) || len(l.phases) == 0 {
 		return "", 0
 	}

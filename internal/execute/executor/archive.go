@@ -1,4 +1,4 @@
-package monitor
+package executor
 
 import (
 	"context"
@@ -54,8 +54,8 @@ type WarningWriter interface {
 	AddWarnings(warnings ...record.Warning) error
 }
 
-// Warn archives warnings under the name of their run. It drops errors: see RunWriter.
-func Warn(into RunWriter, run experiment.Run, warnings ...record.Warning) {
+// warnOfRun archives warnings under the name of their run. It drops errors: see RunWriter.
+func warnOfRun(into RunWriter, run experiment.Run, warnings ...record.Warning) {
 	if len(warnings) == 0 {
 		return
 	}
@@ -69,3 +69,24 @@ func Warn(into RunWriter, run experiment.Run, warnings ...record.Warning) {
 	}
 	_ = into.Warn(warning.Texts(named)...)
 }
+
+// PhaseValueWriter is a RunWriter that archives values that are measured once per phase.
+// With other writers, runs have no such values.
+type PhaseValueWriter interface {
+	// PhaseValue stores a value, replacing any earlier one of the same phase and name.
+	PhaseValue(v record.PhaseValue) error
+}
+
+// writePhaseValue archives a value of a phase. It drops errors: see RunWriter.
+func writePhaseValue(into RunWriter, v record.PhaseValue) {
+	if w, ok := into.(PhaseValueWriter); ok {
+		_ = w.PhaseValue(v)
+	}
+}
+
+// profileWriter is a RunWriter that archives profiles.
+type profileWriter interface {
+	Profile(p record.Profile) error
+}
+
+func (r *running) warn(warnings ...record.Warning) { warnOfRun(r.writer, r.run, warnings...) }

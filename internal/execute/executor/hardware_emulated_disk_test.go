@@ -1,4 +1,4 @@
-package experiment
+package executor
 
 import (
 	"slices"
@@ -35,7 +35,7 @@ func TestSyncWarnings(t *testing.T) {
 			l = hardware.Latencies{Disk: c.disk}
 		}
 		var got []*warning.Kind
-		for _, w := range SyncWarnings(l, syncs, c.missed, c.unsynced) {
+		for _, w := range syncWarnings(l, syncs, c.missed, c.unsynced) {
 			got = append(got, warning.Lookup(w.Code))
 		}
 		if !slices.Equal(got, c.want) {

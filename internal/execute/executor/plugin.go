@@ -1,4 +1,4 @@
-package experiment
+package executor
 
 import (
 	"context"
@@ -68,4 +68,14 @@ type Loader interface {
 	// Operate runs a maintenance operation on the node at endpoint, or on the whole store
 	// if endpoint is empty.
 	Operate(ctx context.Context, setup driver.Setup, what driver.Capability, endpoint string) error
+}
+
+// StoreOpener is a Provisioner that can open the store and close it again.
+type StoreOpener interface {
+	OpenOnce(ctx context.Context, setup driver.Setup) error
+}
+
+// Inspector is a Preparer that can examine an existing cluster.
+type Inspector interface {
+	Inspect(ctx context.Context, setup driver.Setup, otherData bool) (protocol.Inspection, error)
 }
