@@ -304,11 +304,11 @@ func (s Scorecard) HTML() (template.HTML, error) {
 	}
 	var b strings.Builder
 	err := scorecardTemplate.Execute(&b, struct {
-		Lead                         string
-		Columns                      []scorecard.Column
-		Span                         int
-		Groups                       []scoreGroupView
-		Legend, Warnings, WriteNotes []string
+		Lead                    string
+		Columns                 []scorecard.Column
+		Span                    int
+		Groups                  []scoreGroupView
+		Legend, Warnings, Notes []string
 	}{lead, columns, len(s.Columns) + 1, groups, legend, s.warnings(), notes})
 	return template.HTML(b.String()), err
 }
