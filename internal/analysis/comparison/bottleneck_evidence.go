@@ -116,9 +116,6 @@ func (r *Run) overloadedIn(phase string) bool {
 	return slices.ContainsFunc(r.WarningDetails, fellBehind) || hardware.Saturated(r.evidenceOf(phase, metric.CPUBusy))
 }
 
-// DataInMemory reports whether some node kept its data on a filesystem in memory.
-func (r *Run) DataInMemory() bool { return r.Warned(warning.DataInMemory.Code).Code != "" }
-
 // HasEvidence reports whether some run has per-phase values, which large archives mostly lack.
 func (l *Workload) HasEvidence() bool {
 	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.evidence != nil })
@@ -141,17 +138,3 @@ func (l *Workload) SaturatesCores() bool {
 	}
 	return 2*limited >= all
 }
-
-func (l *Workload) MostNodes() int {
-	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
-}
-
-// Warned returns the run's first warning with one of the codes, or the zero Warning.
-func (r *Run) Warned(codes ...string) record.Warning {
-	if i := slices.IndexFunc(r.WarningDetails, func(w record.Warning) bool { return slices.Contains(codes, w.Code) }); i >= 0 {
-		return r.WarningDetails[i]
-	}
-	return record.Warning{}
-}
-
-func (r *Run) FilledDataDir() bool { return r.Warned(warning.DataDirFull.Code).Code != "" }

@@ -1,12 +1,14 @@
 package comparison
 
 import (
+	"fmt"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -66,6 +68,7 @@ func (c *Comparison) Refs() string {
 	return strings.Join(refs, ", ")
 }
 
+// HasBothSides reports whether some workload has runs on both sides. `side` maps a run's ID to its side.
 func (c *Comparison) HasBothSides(side func(run int64) int) bool {
 	return slices.ContainsFunc(c.Workloads, func(l *Workload) bool {
 		return slices.ContainsFunc(l.Runs, func(r *Run) bool { return side(r.ID) != side(l.Runs[0].ID) })
@@ -105,29 +108,16 @@ func (c *Comparison) Experiments() []int64 {
 	return slices.Compact(ids)
 }
 
-// LostNodes reports whether a compared run lost a node. Nothing is ranked in that case.
-func (l *Workload) LostNodes() bool {
-	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
-}
+// Significance is the significance level: the accepted false positive rate.
+const Significance = 1 - stats.Confidence
 
-// TargetResult is the result of one absolute target for one series. It passes only if every
-// run of the series meets the target.
-type TargetResult struct {
-	Workload string      `json:"workload"` // name@version
-	Series   string      `json:"series"`
-	Target   string      `json:"target"`
-	Result   string      `json:"result"` // TargetPass, TargetFail or TargetNotJudged
-	Metric   string      `json:"metric"`
-	Unit     metric.Unit `json:"unit"`
-	Limit    float64     `json:"limit"`
-	Worst    *float64    `json:"worst,omitempty"`    // the worst value in any run; nil if there is none
-	AtLeast  bool        `json:"at_least,omitempty"` // Worst is a lower bound, such as the ceiling of a rate search
-	Where    string      `json:"where,omitempty"`    // the phase, group and operation that had the worst value
-	Runs     int         `json:"runs"`
-	Met      int         `json:"met"`              // the number of runs that met the target
-	Reason   string      `json:"reason,omitempty"` // why a run has no value, or was not judged
-
-	Remedy   string  `json:"-"` // if the target was not judged
-	Judged   *[]*Run `json:"-"` // a pointer, which keeps the type comparable
-	Required string  `json:"-"` // the target in words, if the user required it rather than the workload
+// WhyEmpty explains why there is nothing to compare.
+func (c *Comparison) WhyEmpty() string {
+	switch {
+	case c.LeftOut != "":
+		return c.LeftOut
+	case c.Selected == 1:
+		return "the selected run is not complete: `benchctl runs` shows its state"
+	}
+	return fmt.Sprintf("none of the %s is complete: `benchctl runs` shows their states", format.Count(c.Selected, "selected run"))
 }

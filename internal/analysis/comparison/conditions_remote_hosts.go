@@ -26,6 +26,7 @@ type remoteSource interface {
 // WithoutControllers is a Source in which the key `machine` of a remote run matches only the number of its hosts.
 type WithoutControllers struct{ Source }
 
+// Values is like [Source.Values], but gives the key "controller" the value of the key "machine".
 func (s WithoutControllers) Values(ctx context.Context, keys []string, take func(run int64, values []string)) error {
 	machine := slices.Index(keys, "machine")
 	controller := slices.Index(keys, "controller")
@@ -37,6 +38,7 @@ func (s WithoutControllers) Values(ctx context.Context, keys []string, take func
 	})
 }
 
+// HasRemoteNodes reports whether a setup places a node on a host other than the controller.
 func HasRemoteNodes(s *driver.Setup) bool {
 	return slices.ContainsFunc(s.NodeHosts, func(name string) bool { return name != selection.OnNetwork && name != testbed.Controller })
 }

@@ -42,6 +42,7 @@ func labelledTime(label string, d time.Duration) string {
 // round-trip times. It returns "" if no run is known to have used a remote host.
 func (l *Workload) RemoteMachines() string { return DescribeRemoteMachines(l.Runs) }
 
+// DescribeRemoteMachines describes in one line the remote hosts on which the runs had their nodes and their load.
 func DescribeRemoteMachines(runs []*Run) string {
 	remote := slices.DeleteFunc(slices.Clone(runs), func(r *Run) bool { return r.Bed == nil })
 	m := remoteMachinesOf(remote)

@@ -240,10 +240,10 @@ func median(faults []record.Fault, figure func(record.Fault) (float64, bool)) fl
 	return (values[(len(values)-1)/2] + values[len(values)/2]) / 2
 }
 
-// FaultRowsOf returns one synthetic row for each run in rows that had the given kind of fault. Fault
-// metrics are computed from such rows.
+// FaultRowsOf returns the [FaultRows] of the runs that the rows belong to.
 func FaultRowsOf(rows []*Row, of Part) []*Row { return FaultRows(RunsOf(rows), of) }
 
+// FaultRows returns one synthetic row for each run that had the given kind of fault. Fault metrics are computed from such rows.
 func FaultRows(runs []*Run, of Part) []*Row {
 	var rows []*Row
 	for _, r := range runs {

@@ -18,6 +18,7 @@ import (
 // removingActions take a node out of its cluster until benchctl brings it back.
 var removingActions = []load.Action{load.Kill, load.Stop, load.Pause, load.Power, load.Partition, load.ReplaceMember}
 
+// NoFailover reports whether the run's cluster has no failover: see [published.NoFailover].
 func (r *Run) NoFailover() bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) }
 
 // NeededLeader reports whether writes resumed only after benchctl had begun to bring the leader back. A

@@ -50,6 +50,7 @@ func (r *Run) noteTimeout(f record.Failure) {
 	}
 }
 
+// OutageSettings returns the settings and timeouts that can explain the length of the run's outages.
 func (r *Run) OutageSettings() OutageSettings {
 	return OutageSettings{r.Guarantees.FailureDetection, r.Setup.Timeout, r.TimedOut, r.recipeTimedOut}
 }

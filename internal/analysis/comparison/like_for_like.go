@@ -18,6 +18,7 @@ const DifferentTransports = "different transports"
 // Usage is the set of guarantees that operations depend on.
 type Usage = sample.Dependency
 
+// The guarantees that an operation can depend on.
 const (
 	UsesWrites = sample.OnWrites
 	UsesReads  = sample.OnReads
@@ -43,7 +44,7 @@ func UsageOfLoad(l *load.Load) (used Usage) {
 	return used
 }
 
-// usages caches usageOf, which is needed for every summary of an archive.
+// usages caches UsageOf, which is needed for every summary of an archive.
 type usages map[string]Usage
 
 func (u usages) of(op string) Usage {
@@ -116,9 +117,10 @@ type Conditions struct {
 	Promises                []string // sorted
 	Drivers                 []string // nil for a setup that is only declared
 	Unknown, Unsettled      bool
-	InProcess, Sockets, TLS bool // sockets means without TLS
+	InProcess, Sockets, TLS bool // Sockets means without TLS
 }
 
+// Add includes the transport and guarantees of a run.
 func (c *Conditions) Add(r *Run) {
 	if i, found := slices.BinarySearch(c.Promises, r.Promise); !found {
 		c.Promises = slices.Insert(c.Promises, i, r.Promise)
@@ -149,3 +151,28 @@ func Incomparable(guarantees, transports bool) string {
 	}
 	return ""
 }
+
+// DeclaredSetup is a setup with the guarantees that its plugin declares.
+type DeclaredSetup struct {
+	Setup      driver.Setup
+	Guarantees driver.Guarantees
+}
+
+// Incomparable returns UnequalGuarantees or DifferentTransports if the two setups would not be
+// ranked on a workload that reads and writes, and otherwise "".
+func (d DeclaredSetup) Incomparable(other DeclaredSetup) string {
+	return Incomparable(d.Conditions().Differ(other.Conditions()))
+}
+
+// Conditions returns the conditions that the setup would have in a workload that reads and writes.
+func (d DeclaredSetup) Conditions() (c Conditions) {
+	guarantees := d.Guarantees.Of(d.Setup)
+	var r Run
+	r.Setup, r.Guarantees = &d.Setup, &guarantees
+	r.Promise, r.known = r.usedGuarantees(UsesWrites | UsesReads)
+	c.Add(&r)
+	return c
+}
+
+// InProcess reports whether the store is called inside the load generator, without a network.
+func (d DeclaredSetup) InProcess() bool { return (&Run{Guarantees: &d.Guarantees}).InProcess() }

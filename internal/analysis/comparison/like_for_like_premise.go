@@ -14,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
-	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -102,6 +101,7 @@ func (r *Run) lockStorage(op sample.Op, part Part) driver.LockStorage {
 	return ""
 }
 
+// IsAboutPremise reports whether a caveat warns of results with unequal premises.
 func IsAboutPremise(c Caveat) bool { return warning.UnequalPremise(c.Code) }
 
 // PremisedResult is a measured result that has a premise.
@@ -217,6 +217,3 @@ func EqualTimeouts(unlike []PremisedResult) map[string]string {
 	}
 	return options
 }
-
-// OfSizing reports whether a run belongs to a sizing experiment.
-func (r *Run) OfSizing() bool { return r.Params[ramp.Param] != "" }

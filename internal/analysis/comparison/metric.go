@@ -14,14 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
-// fast": the better of the two is the subject, and the factor is at least 1. It also returns the
-// ratio in that direction.
-func (m Metric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
-	text, ahead := finding.StateRatio(m.Definition(), r, side, versus)
-	return text, ahead
-}
-
 // Metric is a per-run result by which sides are compared. docs/results/metrics.md lists all metrics.
 type Metric struct {
 	Name   string                     `json:"metric"`
@@ -36,8 +28,8 @@ type Metric struct {
 	Of     func(*Row) (float64, bool) `json:"-"`
 }
 
-// AllMetrics are the registry's metrics that sides can be compared by.
-var AllMetrics = func() (all []Metric) {
+// allMetrics are the registry's metrics that sides can be compared by.
+var allMetrics = func() (all []Metric) {
 	for _, m := range metric.All() {
 		if !m.AnswerOnly {
 			all = append(all, MetricFromRegistry(m))
@@ -46,6 +38,7 @@ var AllMetrics = func() (all []Metric) {
 	return all
 }()
 
+// MetricFromRegistry returns a metric of the registry in the form that computes its value from a row.
 func MetricFromRegistry(m metric.Metric) Metric {
 	of := func(r *Row) (float64, bool) {
 		return m.Value(metric.Input{Summary: r.Summary, Run: r.Run.Run, Offered: r.Offered, Costs: r.Costs, Values: r.PhaseValues})
@@ -91,7 +84,7 @@ func (m Metric) Order(a, b float64) int { return metric.Order(m.Better, a, b) }
 // Metrics returns the metrics by which runs of the workload are compared: the default ones,
 // its `answers`, and those requested in difference.Needs.Metrics.
 func (l *Workload) Metrics() []Metric {
-	return append(slices.DeleteFunc(slices.Clone(AllMetrics), func(m Metric) bool {
+	return append(slices.DeleteFunc(slices.Clone(allMetrics), func(m Metric) bool {
 		return !m.Always && !l.Answers.Has(workload.Figure(m.Name)) && !slices.Contains(l.Requested, m.Name)
 	}), l.requestedServerMetrics()...)
 }
@@ -103,8 +96,8 @@ func FindMetric(name string) (Metric, bool) {
 	if found.Server != nil {
 		return MetricFromRegistry(found), true
 	}
-	if i := slices.IndexFunc(AllMetrics, func(m Metric) bool { return m.Name == found.Name }); i >= 0 {
-		return AllMetrics[i], true
+	if i := slices.IndexFunc(allMetrics, func(m Metric) bool { return m.Name == found.Name }); i >= 0 {
+		return allMetrics[i], true
 	}
 	return Metric{}, false
 }
@@ -128,6 +121,7 @@ func ParseMetrics(list string) ([]string, error) {
 	return names, nil
 }
 
+// DescribeUnknownMetric returns the error message for a name that is no metric, with a suggestion and the valid names.
 func DescribeUnknownMetric(name string) string {
 	meant := spelling.Meant(name, append(MetricNames(), metric.ServerNames(metric.Bundled())...))
 	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s, %s", name, meant, strings.Join(MetricNames(), ", "), metric.ServerHint)
@@ -151,7 +145,7 @@ func (m Metric) Repeats(rows []*Row, block func(*Run) int) (values []stats.Value
 	return m.RepeatsAt(rows, func(i int) int { return block(rows[i].Run) })
 }
 
-// RepeatsAt is like repeats, and `block` receives the index of a row.
+// RepeatsAt is like [Metric.Repeats], and `block` receives the index of a row.
 func (m Metric) RepeatsAt(rows []*Row, block func(int) int) (values []stats.Value, some bool) {
 	all, some := m.Each(rows, func(i int, value float64) {
 		if values == nil {
@@ -186,6 +180,7 @@ func (m Metric) Each(rows []*Row, take func(row int, value float64)) (all, some 
 	return all, some
 }
 
+// NumbersOf returns the values without their blocks.
 func NumbersOf(values []stats.Value) []float64 {
 	list := make([]float64, len(values))
 	for i, v := range values {
@@ -212,7 +207,7 @@ func (m Metric) Parts(l *Workload) []Part {
 }
 
 // Metrics returns all metrics that sides can be compared by, except server metrics.
-func Metrics() []Metric { return slices.Clone(AllMetrics) }
+func Metrics() []Metric { return slices.Clone(allMetrics) }
 
 // ServerMetrics returns the usual statistic of each server metric of the bundled drivers.
 func ServerMetrics() (all []Metric) {
@@ -224,9 +219,17 @@ func ServerMetrics() (all []Metric) {
 
 // MetricNames returns the names of [Metrics].
 func MetricNames() []string {
-	names := make([]string, len(AllMetrics))
-	for i, m := range AllMetrics {
+	names := make([]string, len(allMetrics))
+	for i, m := range allMetrics {
 		names[i] = m.Name
 	}
 	return names
+}
+
+// Lead states the ratio of `side` to `versus` in the form of a summary, such as "etcd is 1.38× as
+// fast": the better of the two is the subject, and the factor is at least 1. It also returns the
+// ratio in that direction.
+func (m Metric) Lead(r finding.Ratio, side, versus string) (string, finding.Ratio) {
+	text, ahead := finding.StateRatio(m.Definition(), r, side, versus)
+	return text, ahead
 }

@@ -66,6 +66,7 @@ func (r Reservation) Against(other Reservation) string {
 	return JoinOptions(r.option, other.option)
 }
 
+// JoinOptions returns the distinct options that are not empty, sorted and separated by commas. It modifies its argument.
 func JoinOptions(options ...string) string {
 	options = slices.DeleteFunc(options, func(option string) bool { return option == "" })
 	slices.Sort(options)

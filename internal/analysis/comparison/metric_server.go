@@ -162,6 +162,7 @@ func (s *ServerMetricValues) WithoutHarmless(name string, invalid []record.Warni
 	return slices.DeleteFunc(invalid, func(w record.Warning) bool { return IsInterference(w.Code) })
 }
 
+// Caveats warns of the counters that include the cost of scrapes. The receiver may be nil.
 func (s *ServerMetricValues) Caveats() []Caveat {
 	if s == nil || len(s.Uncorrected) == 0 {
 		return nil

@@ -2,9 +2,13 @@ package comparison
 
 import (
 	"context"
+	"maps"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/history"
+	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -51,4 +55,72 @@ type Archived struct {
 	Name string
 	// Selection, if set, selects this archive's runs instead of the expression for both archives.
 	Selection *selection.Expression
+}
+
+// ReadScopes finds the experiments that a selection omits on purpose, whatever their command.
+func (m *Measured) ReadScopes(ctx context.Context, from Source, e *selection.Expression) (err error) {
+	m.JobScope, err = history.ScopeOf(ctx, from, e, history.NamesJob)
+	if err != nil {
+		return err
+	}
+	m.SetupScope, err = history.ScopeOf(ctx, from, e, history.NamesSetup)
+	return err
+}
+
+// ExperimentsToRead returns the experiments of the runs, or nil for all if `ids` selects all runs.
+func (m *Measured) ExperimentsToRead(ids []int64) []int64 {
+	if len(ids) == 0 {
+		return nil
+	}
+	experiments := map[int64]bool{}
+	for i := range m.Runs {
+		experiments[m.Runs[i].Experiment] = true
+	}
+	return slices.Collect(maps.Keys(experiments))
+}
+
+// phaseValueSource is a [Source] that has the values that are measured once per phase. With
+// any other source, the metrics that need them have no value.
+type phaseValueSource interface {
+	PhaseValues(ctx context.Context, ids ...int64) ([]record.PhaseValue, error)
+}
+
+// ReadPhaseValues reads the per-phase values of the runs with these ids, or of all runs.
+func (m *Measured) ReadPhaseValues(ctx context.Context, from Source, ids []int64) error {
+	source, ok := from.(phaseValueSource)
+	if !ok {
+		return nil
+	}
+	values, err := source.PhaseValues(ctx, ids...)
+	m.Values = map[int64][]record.PhaseValue{}
+	for _, v := range values {
+		m.Values[v.RunID] = append(m.Values[v.RunID], v)
+	}
+	return err
+}
+
+// ReadImpliedOptions takes the source of the runs, followed by that of a baseline archive if they include its runs.
+func (m *Measured) ReadImpliedOptions(ctx context.Context, from ...Source) (err error) {
+	m.impliedOptions, err = storeoption.Implied(ctx, PlanSources(from), m.Runs)
+	return err
+}
+
+// PlanSources reads experiments from sources whose IDs are offset by multiples of runchoice.BaselineOffset.
+type PlanSources []Source
+
+// Experiments implements [storeoption.Source].
+func (s PlanSources) Experiments(ctx context.Context, ids ...int64) (all []record.Experiment, _ error) {
+	for _, id := range ids {
+		at := min(max(id/runchoice.BaselineOffset, 0), int64(len(s)-1))
+		source, ok := s[at].(storeoption.Source)
+		if !ok {
+			continue
+		}
+		found, err := source.Experiments(ctx, id-at*runchoice.BaselineOffset)
+		if err != nil {
+			return nil, err
+		}
+		all = append(all, found...)
+	}
+	return all, nil
 }

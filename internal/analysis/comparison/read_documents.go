@@ -23,6 +23,7 @@ var (
 	parsedWorkloads = memo.Table[[3]string, *workload.Definition]{Most: 128}
 )
 
+// ParsePlan decodes an archived plan. The result is cached, and must not be modified.
 func ParsePlan(document []byte) ParsedPlan {
 	return parsedPlans.Get(sha256.Sum256(document), func() (p ParsedPlan) {
 		p.Plan, p.Err = design.Decode(document)

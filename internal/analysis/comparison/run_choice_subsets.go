@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
+// SelectedIDs returns a new set with the IDs of the selected runs, complete or not.
 func (c *Comparison) SelectedIDs() map[int64]bool {
 	runs := make(map[int64]bool, len(c.SelectedRuns))
 	for _, r := range c.SelectedRuns {

@@ -101,6 +101,7 @@ func (l *Workload) Undivided() *Workload {
 	return &whole
 }
 
+// BasisFor returns the part of the workload whose runs answer a question.
 func (l *Workload) BasisFor(q runchoice.Question) *Workload {
 	if l.Experiments == nil || !runchoice.AreSettings(q.By) { // sides such as two experiments name their runs themselves
 		return l.Selected()
@@ -220,6 +221,7 @@ func (l *Workload) DescribeExperiments(side func(run int64) int) *survey {
 	return found
 }
 
+// InSessionOrder returns the runs sorted by experiment, and then by start time.
 func InSessionOrder(runs []*Run) []*Run {
 	return slices.SortedStableFunc(slices.Values(runs), func(a, b *Run) int {
 		return cmp.Or(cmp.Compare(a.Experiment, b.Experiment), a.StartedAt.Compare(b.StartedAt))
@@ -304,6 +306,3 @@ func ExperimentsOf(runs []*Run) []int64 {
 	}
 	return slices.Sorted(maps.Keys(found))
 }
-
-// Stores returns the sorted names of the stores that have results.
-func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }

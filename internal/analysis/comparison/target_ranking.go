@@ -5,24 +5,10 @@ import (
 	"maps"
 	"slices"
 
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
-
-// runs returns the runs that the result rests on.
-// JudgedRuns returns the runs on which the target was judged.
-func (r TargetResult) JudgedRuns() []*Run {
-	if r.Judged == nil {
-		return nil
-	}
-	return *r.Judged
-}
-
-func DescribeTarget(t target.Target) string {
-	return finding.StateTarget(t.ScopeText(), t.Metric, t.Limit, t.OrEqual)
-}
 
 // This file lets the targets that the user requires choose the ranking and the lines of charts.
 
@@ -38,6 +24,7 @@ type Requirements struct {
 	Results []TargetResult            // nil until the targets are judged
 }
 
+// All returns the targets of the query and of all experiments. The receiver may be nil.
 func (r *Requirements) All() []target.Target {
 	if r == nil {
 		return nil
@@ -63,6 +50,7 @@ func (r *Requirements) of(runs []*Run) []target.Target {
 	return first
 }
 
+// SameTarget reports whether two targets have the same text.
 func SameTarget(a, b target.Target) bool { return a.String() == b.String() }
 
 // targetLead is the effect of the required targets on one workload.
@@ -186,6 +174,7 @@ func (l *Workload) RanksPart(p Part) bool {
 	return l.Answers.Of(p.Phase, p.Op) && (l.Lead.Figure == "" || l.Lead.ranked[p.Key()])
 }
 
+// RankedParts returns the parts for which [Workload.RanksPart] holds.
 func (l *Workload) RankedParts() []Part {
 	return slices.DeleteFunc(slices.Clone(l.Parts), func(p Part) bool { return !l.RanksPart(p) })
 }
@@ -224,6 +213,7 @@ func (l *Workload) GivenTargets() []string {
 	return TargetTexts(l.Lead.Given)
 }
 
+// TargetTexts returns the text of each target.
 func TargetTexts(targets []target.Target) (texts []string) {
 	for _, t := range targets {
 		texts = append(texts, t.String())

@@ -88,6 +88,7 @@ func RankCaveats(lists ...[]Caveat) []Caveat {
 	return all
 }
 
+// CaveatLines returns each caveat as it is printed: see [Caveat.String].
 func CaveatLines(caveats []Caveat) []string {
 	var all []string
 	for _, c := range caveats {
@@ -96,6 +97,7 @@ func CaveatLines(caveats []Caveat) []string {
 	return all
 }
 
+// CaveatMessages returns the bare message of each caveat.
 func CaveatMessages(caveats []Caveat) []string {
 	var all []string
 	for _, c := range caveats {
@@ -135,6 +137,7 @@ type CorruptRun struct {
 	Archive string // empty unless two archives are compared
 }
 
+// CorruptCaveats warns of the selected runs that could not be read.
 func (m Measured) CorruptCaveats() (caveats []Caveat) {
 	for _, run := range m.Corrupt {
 		caveats = append(caveats, NewCaveat(warning.RunCorrupt.New(warning.String("archive", run.Archive), warning.ID("run", run.ID)))...)
@@ -152,6 +155,7 @@ type SeriesCaveat struct {
 	BySeries map[string][]Affected // by Affected.Series
 }
 
+// IndexCaveats groups the affected results of each caveat by series.
 func IndexCaveats(caveats []Caveat) []SeriesCaveat {
 	all := make([]SeriesCaveat, len(caveats))
 	for i, c := range caveats {

@@ -9,9 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 )
 
-// Significance is the significance level: the accepted false positive rate.
-const Significance = 1 - stats.Confidence
-
 const (
 	driftSeries  = 4   // the minimum number of series; if this many slow down together, they have a common cause
 	driftRepeats = 3   // the minimum number of repeats per series

@@ -141,7 +141,7 @@ func (m *Measured) incomplete(runs []*Run) []Caveat {
 		if run.State == record.Interrupted && run.Verified != record.Violated && run.LostNodes == 0 && wasRepeated(run) {
 			continue
 		}
-		explained := run.KilledForMemory() && run.Verified != record.Violated // see warnMemoryKills
+		explained := run.KilledForMemory() && run.Verified != record.Violated // see WarnMemoryKills
 		if run.State != record.Complete && !m.compares(run) && !explained {
 			counts[run.State]++
 			n++
@@ -202,18 +202,7 @@ func WarnMemoryKills(runs []*Run) []Caveat {
 	return NewCaveat(warning.RunsOutOfMemory.New(warning.String("kills", strings.Join(kills, "; "))))
 }
 
-// MemoryKills returns the message of warnMemoryKills for the selected runs, or "".
+// MemoryKills returns the message of WarnMemoryKills for the selected runs, or "".
 func (c *Comparison) MemoryKills() string {
 	return strings.Join(CaveatMessages(WarnMemoryKills(c.SelectedRuns)), "")
-}
-
-// WhyEmpty explains why there is nothing to compare.
-func (c *Comparison) WhyEmpty() string {
-	switch {
-	case c.LeftOut != "":
-		return c.LeftOut
-	case c.Selected == 1:
-		return "the selected run is not complete: `benchctl runs` shows its state"
-	}
-	return fmt.Sprintf("none of the %s is complete: `benchctl runs` shows their states", format.Count(c.Selected, "selected run"))
 }

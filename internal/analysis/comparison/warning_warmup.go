@@ -19,6 +19,7 @@ type steadySource interface {
 	Unsettled(ctx context.Context, ids ...int64) (map[int64]bool, error)
 }
 
+// ReadUnsettled reads which runs were not measured at steady state, if the source knows that.
 func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) (err error) {
 	if s, ok := from.(steadySource); ok {
 		m.Unsettled, err = s.Unsettled(ctx, ids...)
@@ -26,6 +27,7 @@ func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) 
 	return err
 }
 
+// CountUnsettled counts the runs that were not measured at steady state.
 func CountUnsettled(runs []*Run) (n int) {
 	for _, r := range runs {
 		if r.Unsettled {

@@ -14,40 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.
-func (l *Workload) CountsOneOf(total Part) bool {
-	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != total.Phase || p.Group != total.Group })
-	return len(parts) > 1 && len(CountedParts(parts)) == 1
-}
-
-// PhaseTotals returns Totals(l.Rows).
-func (l *Workload) PhaseTotals() []*Row {
-	if l.totals == nil {
-		return Totals(l.Rows)
-	}
-	return l.totals
-}
-
-// SoleOperationIn returns the part of a phase with one ranked operation, or else a part for the whole phase.
-func (l *Workload) SoleOperationIn(phase string) Part {
-	parts := slices.DeleteFunc(slices.Clone(l.RankedParts()), func(p Part) bool { return p.Phase != phase })
-	if len(parts) == 1 {
-		return parts[0]
-	}
-	return Part{Phase: phase}
-}
-
-// SharedSize returns the node and thread counts that all runs share.
-func (l *Workload) SharedSize() (size finding.Position) {
-	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
-		key := finding.MatrixKeys[dim]
-		if value := l.Runs[0].Value(key); value != "0" && !selection.Varies(l.Runs, key) {
-			size[dim] = value
-		}
-	}
-	return size
-}
-
 // Workload holds the results of one workload version. Results of different versions are not
 // comparable.
 type Workload struct {
@@ -90,7 +56,7 @@ type Workload struct {
 	InHistoryGate bool        `json:"-"`
 	NoScaling     bool        `json:"-"` // see difference.Needs.NoScaling
 	namesake      bool        // another workload has the same name and version
-	united        string      // the joined references of merged workloads; see unite
+	united        string      // the joined references of merged workloads
 
 	Definition *workload.Definition `json:"-"` // nil if it cannot be parsed
 
@@ -142,6 +108,7 @@ func (l *Workload) Executed() []Part {
 // Counted returns the parts that [Totals] adds up.
 func (l *Workload) Counted() []Part { return CountedParts(l.Executed()) }
 
+// CountedParts returns the parts whose operations count towards a total.
 func CountedParts(parts []Part) []Part {
 	return metric.CountedOps(parts, func(p Part) string { return p.Op })
 }
@@ -174,3 +141,59 @@ func (l *Workload) Mixed() bool { return len(l.Executed()) > 1 && len(l.Phases) 
 
 // IsWatchDelivery reports whether op is a watch delivery, which no thread executes.
 func IsWatchDelivery(op string) bool { return op == sample.OpWatch.String() }
+
+// LostNodes reports whether a compared run lost a node. Nothing is ranked in that case.
+func (l *Workload) LostNodes() bool {
+	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.LostNodes > 0 })
+}
+
+// RunIDs returns the IDs of the compared runs.
+func (l *Workload) RunIDs() []int64 {
+	ids := make([]int64, len(l.Runs))
+	for i, r := range l.Runs {
+		ids[i] = r.ID
+	}
+	return ids
+}
+
+// Stores returns the sorted names of the stores that have results.
+func (l *Workload) Stores() []string { return (&Comparison{Workloads: []*Workload{l}}).Stores() }
+
+// MostNodes returns the largest node count of the compared runs, of which there must be one.
+func (l *Workload) MostNodes() int {
+	return slices.MaxFunc(l.Runs, func(a, b *Run) int { return a.Nodes - b.Nodes }).Nodes
+}
+
+// CountsOneOf reports whether the total of a phase or client group counts only one of its several operations.
+func (l *Workload) CountsOneOf(total Part) bool {
+	parts := slices.DeleteFunc(l.Executed(), func(p Part) bool { return p.Phase != total.Phase || p.Group != total.Group })
+	return len(parts) > 1 && len(CountedParts(parts)) == 1
+}
+
+// PhaseTotals returns Totals(l.Rows).
+func (l *Workload) PhaseTotals() []*Row {
+	if l.totals == nil {
+		return Totals(l.Rows)
+	}
+	return l.totals
+}
+
+// SoleOperationIn returns the part of a phase with one ranked operation, or else a part for the whole phase.
+func (l *Workload) SoleOperationIn(phase string) Part {
+	parts := slices.DeleteFunc(slices.Clone(l.RankedParts()), func(p Part) bool { return p.Phase != phase })
+	if len(parts) == 1 {
+		return parts[0]
+	}
+	return Part{Phase: phase}
+}
+
+// SharedSize returns the node and thread counts that all runs share.
+func (l *Workload) SharedSize() (size finding.Position) {
+	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
+		key := finding.MatrixKeys[dim]
+		if value := l.Runs[0].Value(key); value != "0" && !selection.Varies(l.Runs, key) {
+			size[dim] = value
+		}
+	}
+	return size
+}

@@ -16,6 +16,7 @@ type SideRows struct {
 	under  comparison.Conditions
 }
 
+// Add appends a row, and the block that it was measured in.
 func (s *SideRows) Add(r *comparison.Row, block int32) {
 	if len(s.Rows) == 0 || r.Unsettled || s.Rows[len(s.Rows)-1].Configured() != r.Configured() {
 		s.under.Add(r.Run)
@@ -214,7 +215,7 @@ func SidesIn(all []cases, series int32, part comparison.Part, byPhase bool) []Si
 	return nil
 }
 
-// sidesOf is like sidesIn, for a row of the tables.
+// sidesOf is like SidesIn, for a row of the tables.
 func (x *caseIndex) sidesOf(all []cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
 	if x.Rows == nil {
 		return SidesIn(all, int32(row), part, byPhase)

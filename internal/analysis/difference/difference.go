@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"math"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -172,7 +173,7 @@ type Cell struct {
 
 	untilHeadline bool         // the adaptive experiment is not a gate
 	ratios        *roundRatios // nil unless such an experiment has enough rounds for a verdict
-	onlyRound     *roundRatios // set if it planned a side for one round: see lendNoise
+	onlyRound     *roundRatios // set if it planned a side for one round: see LendNoise
 }
 
 // MarshalJSON adds the adjusted p-value if it is known.
@@ -206,7 +207,7 @@ func compareSides(l *comparison.Workload, sides []*Side, asked []string) *Differ
 	return compareSidesIn(l, l.Metrics(), sides, asked)
 }
 
-// compareSidesIn is like differ, for the given metrics.
+// compareSidesIn is like compareSides, for the given metrics.
 func compareSidesIn(l *comparison.Workload, metrics []comparison.Metric, sides []*Side, asked []string) *Differences {
 	d := tabulate(l, metrics, sides, asked)
 	own := l.Attribute(comparison.RankCaveats(
@@ -253,6 +254,7 @@ func tabulate(l *comparison.Workload, metrics []comparison.Metric, sides []*Side
 	return d
 }
 
+// CountRuns counts the runs of all sides.
 func CountRuns(sides []*Side) (n int) {
 	for _, s := range sides {
 		n += len(s.RunList)
@@ -391,6 +393,7 @@ func (c Compared) InvalidWarnings() (invalid, sharedLoad []record.Warning) {
 // Runs returns the runs of the baseline and of the cell's side.
 func (c Compared) Runs() []*comparison.Run { return slices.Concat(c.RunsOf(0), c.RunsOf(c.Side)) }
 
+// RunsOf returns the runs behind one side's value in the cell's row.
 func (c Compared) RunsOf(side int) []*comparison.Run { return comparison.RunsOf(c.RowsOf(side)) }
 
 // RowsOf returns the results of a side's runs in the cell's row.
@@ -399,4 +402,19 @@ func (c Compared) RowsOf(side int) []*comparison.Row {
 		return nil
 	}
 	return c.Row.Samples[side].Rows
+}
+
+// Part returns the phase, client group and operation of the row.
+func (c *Cells) Part() comparison.Part {
+	return comparison.Part{Phase: c.Phase, Group: c.Group, Op: c.Op}
+}
+
+// StoreVersion returns the product and version of a side's servers.
+func (s *Side) StoreVersion() string {
+	var versions []string
+	for _, r := range s.RunList {
+		versions = append(versions, cmp.Or(r.StoreVersion, r.Store))
+	}
+	slices.Sort(versions)
+	return strings.Join(slices.Compact(versions), " or ")
 }

@@ -1,10 +1,8 @@
 package difference
 
 import (
-	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -66,6 +64,7 @@ func (k Criteria) Tests(all []*Differences) (tests []ThresholdTest) {
 	return tests
 }
 
+// Covers reports whether the test applies to the workload of the differences.
 func (t ThresholdTest) Covers(d *Differences) bool { return t.Ref == "" || t.Ref == d.Ref }
 
 // Shares reports whether a cell counts towards the gate's correction. New failures of an
@@ -103,12 +102,27 @@ func IsClearLoss(t comparison.Threshold, c Compared) bool {
 	return c.Outcome == finding.Differs && t.Limit().ClearlyExceededBy(d.Effect, d.Low, d.High)
 }
 
-// StoreVersion returns the product and version of a side's servers.
-func (s *Side) StoreVersion() string {
-	var versions []string
-	for _, r := range s.RunList {
-		versions = append(versions, cmp.Or(r.StoreVersion, r.Store))
+// LevelOf returns the significance level of a cell in a gate with the given level.
+func (t ThresholdTest) LevelOf(c Compared, level float64) float64 {
+	if weight, has := t.weights[c.ratios]; has {
+		return min(weight*level, comparison.Significance)
 	}
-	slices.Sort(versions)
-	return strings.Join(slices.Compact(versions), " or ")
+	if t.Shares(c) {
+		return level
+	}
+	return comparison.Significance
+}
+
+// GateLevel returns the significance level of the two-sided intervals of a gate.
+func GateLevel(tests []ThresholdTest) float64 {
+	count := 0
+	for _, t := range tests {
+		count += t.unneeded
+		for _, c := range t.Cells {
+			if t.Shares(c) {
+				count++
+			}
+		}
+	}
+	return judge.Level(count)
 }

@@ -9,6 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
 )
 
+// This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
+
 // EndsOfExperiments returns for each run when the last run of its experiment started.
 func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
 	ends := make(map[*comparison.Run]time.Time, len(runs))
@@ -20,66 +22,6 @@ func EndsOfExperiments(runs []*comparison.Run) map[*comparison.Run]time.Time {
 		}
 	}
 	return ends
-}
-
-// This file lets a gate compare the newest build with the baseline, whichever other builds the sides have.
-
-// Originals returns the ID in the baseline's archive of each run that the candidate shares with it.
-func Originals(c *comparison.Comparison) map[int64]int64 {
-	baseline := map[string]*comparison.Run{}
-	for _, r := range c.SelectedRuns {
-		if ArchiveSideOf(r.ID) == 0 && r.UID != "" {
-			baseline[r.UID] = r
-		}
-	}
-	originals := map[int64]int64{}
-	for _, r := range c.SelectedRuns {
-		original := baseline[r.UID]
-		// Imported rows without a time can be equal by chance.
-		if ArchiveSideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
-			originals[r.ID] = original.ID
-		}
-	}
-	return originals
-}
-
-// CopiedRuns returns both IDs of each run that two archives share, if the candidate has measured one of
-// the baseline's benchmarks since. Such a run is no evidence for the newer build.
-func CopiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]bool {
-	workloads := map[string]bool{}
-	for _, r := range c.SelectedRuns {
-		if ArchiveSideOf(r.ID) == 0 && r.UID != "" {
-			workloads[r.Workload] = true
-		}
-	}
-	var shared, own []*comparison.Run
-	for _, r := range c.SelectedRuns {
-		switch {
-		case ArchiveSideOf(r.ID) == 0:
-		case originals[r.ID] != 0:
-			shared = append(shared, r)
-		case workloads[r.Workload]:
-			own = append(own, r)
-		}
-	}
-	if len(own) == 0 {
-		return nil
-	}
-	ends := EndsOfExperiments(slices.Concat(shared, own))
-	order := func(a, b *comparison.Run) int { return OlderFirst(ends, a, b) }
-	newest := slices.MaxFunc(own, order)
-	repeated := map[*comparison.Run]bool{}
-	for _, r := range own {
-		repeated[r.Configured()] = true
-	}
-	copied := map[int64]bool{}
-	for _, r := range shared {
-		if age := order(r, newest); age < 0 || age == 0 && repeated[r.Configured()] {
-			copied[r.ID] = true
-			copied[originals[r.ID]] = true
-		}
-	}
-	return copied
 }
 
 // OlderFirst orders runs by their experiments, whose ends are those of [EndsOfExperiments].

@@ -11,13 +11,11 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-const ErrorRate = metric.ErrorRate
-
 // DefaultErrorRate applies to every operation for which a gate has no threshold on the error
 // rate, because latency and resource usage look better when requests fail.
 var DefaultErrorRate = comparison.Threshold{
-	Text:    fmt.Sprintf("%s>+%gpp", ErrorRate, 100*judge.DefaultErrorIncrease),
-	Metric:  ErrorRate,
+	Text:    fmt.Sprintf("%s>+%gpp", metric.ErrorRate, 100*judge.DefaultErrorIncrease),
+	Metric:  metric.ErrorRate,
 	Share:   judge.DefaultErrorIncrease,
 	Points:  true,
 	Implied: true,
@@ -35,7 +33,7 @@ func defaultErrorTest(d *Differences, given []comparison.Threshold) ThresholdTes
 	for i, s := range d.Sides {
 		sides[i] = &Side{Name: s.Name, RunList: s.RunList, label: s.label}
 	}
-	m, _ := comparison.FindMetric(ErrorRate)
+	m, _ := comparison.FindMetric(metric.ErrorRate)
 	for _, c := range tabulate(d.Workload, []comparison.Metric{m}, sides, d.By).Compared() {
 		switch {
 		case slices.ContainsFunc(given, func(t comparison.Threshold) bool { return Applies(t, c) && !math.Signbit(t.Share) }):
@@ -51,6 +49,7 @@ func defaultErrorTest(d *Differences, given []comparison.Threshold) ThresholdTes
 // FailureCount counts the operations of several runs.
 type FailureCount struct{ Failed, Total int64 }
 
+// Rate returns the fraction of operations that failed, or 0 if there were none.
 func (f FailureCount) Rate() float64 { return float64(f.Failed) / float64(max(f.Total, 1)) }
 
 func (f FailureCount) String() string { return metric.Fraction.Format(f.Rate()) }
@@ -58,6 +57,7 @@ func (f FailureCount) String() string { return metric.Fraction.Format(f.Rate()) 
 // failures counts the operations of one side of the cell's row.
 func (c Compared) failures(side int) FailureCount { return CountFailures(c.RowsOf(side)) }
 
+// CountFailures sums the failed and attempted operations of the rows that state their errors.
 func CountFailures(rows []*comparison.Row) (f FailureCount) {
 	for _, r := range rows {
 		if !r.ErrorsUnknown() {
@@ -73,7 +73,7 @@ var UnstatedErrors = "the import does not state how many of its requests failed 
 
 // WhyUnstated returns [UnstatedErrors] if that is why one of the rows lacks the metric, or else "".
 func WhyUnstated(m comparison.Metric, rows []*comparison.Row) string {
-	if m.Name == ErrorRate && slices.ContainsFunc(rows, (*comparison.Row).ErrorsUnknown) {
+	if m.Name == metric.ErrorRate && slices.ContainsFunc(rows, (*comparison.Row).ErrorsUnknown) {
 		return UnstatedErrors
 	}
 	return ""

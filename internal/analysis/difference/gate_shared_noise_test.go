@@ -62,7 +62,7 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 	rarelyProved := func(n counts) bool { return n.proved <= trials*5/100 }
 	rarelyRed := func(n counts) bool { return n.red <= trials*5/100 }
 	alwaysRed := func(n counts) bool { return n.red == trials }
-	halved := ratioIn(comparisontest.MainRow, 0.5)
+	halved := ratioIn(mainRow, 0.5)
 	withinThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.95)}, focusedRows))
 	atThreshold := focusedRound(slices.Repeat([]float64{math.Log(0.9)}, focusedRows))
 	for name, c := range map[string]struct {
@@ -82,7 +82,7 @@ func TestLawAGateSeesWhatTheReportSees(t *testing.T) {
 		"the single node loses 90 %":   {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.1)}, found},
 		"the single node is halved":    {gatedSuite{rounds: 3, truth: ratioIn(onceRow, 0.5)}, sometimesFound},
 		"threshold":                    {gatedSuite{rounds: 3, truth: atThreshold}, rarelyProved},
-		"threshold, noisy main row":    {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{comparisontest.MainRow}}, rarelyProved},
+		"threshold, noisy main row":    {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{mainRow}}, rarelyProved},
 		"threshold, noisy short row":   {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{shortRow}}, rarelyProved},
 		"threshold, noisy single node": {gatedSuite{rounds: 3, truth: atThreshold, noisy: []int{onceRow}}, rarelyProved},
 		"the same with six rounds":     {gatedSuite{rounds: 6, truth: atThreshold, noisy: []int{onceRow}}, rarelyProved},

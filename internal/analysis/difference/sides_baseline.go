@@ -2,7 +2,6 @@ package difference
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"regexp"
 	"slices"
@@ -10,27 +9,13 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/runchoice"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file has the rule that chooses a baseline, for every output. docs/reference/selections.md states it.
 
+// SetupKey is the key of the label that names a run's setup.
 const SetupKey = selection.LabelPrefix + selection.SetupLabel
-
-func ReadUserOrder(m *comparison.Measured, ctx context.Context, from comparison.Source, ids []int64) error {
-	source, ok := from.(storeoption.Source)
-	if !ok {
-		return nil
-	}
-	experiments, err := source.Experiments(ctx, m.ExperimentsToRead(ids)...)
-	m.UserOrder.Experiments = make(map[int64]record.Experiment, len(experiments))
-	for _, e := range experiments {
-		m.UserOrder.Experiments[e.ID] = e
-	}
-	return err
-}
 
 // SideOrder compares the sides that some keys define, each given by one of its runs. The least is the baseline, unless
 // one is requested. For each key, the order of the selection comes first, then the setup that an experiment lists

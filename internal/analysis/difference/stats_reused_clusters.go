@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
+// ClustersOf returns the IDs of the runs' clusters. It includes 0 if a run had a cluster to itself.
 func ClustersOf(runs []*comparison.Run) map[int64]bool {
 	clusters := map[int64]bool{}
 	for _, r := range runs {
@@ -56,5 +57,6 @@ func (d *Differences) tooFewClusters() []comparison.Caveat {
 	if len(names) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.FewClusters.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", "))), comparison.Everything)
+	w := warning.FewClusters.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", ")))
+	return comparison.NewCaveat(w, comparison.Everything)
 }

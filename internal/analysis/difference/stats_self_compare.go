@@ -34,7 +34,7 @@ func CompareWithSelf(c *comparison.Comparison) (all []Alarms, tooFew int) {
 				tooFew++
 				continue
 			}
-			for _, m := range comparison.AllMetrics {
+			for _, m := range comparison.Metrics() {
 				if !m.Phase && m.Always {
 					all = append(all, alarms(l, s, m)...)
 				}

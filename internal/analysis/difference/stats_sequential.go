@@ -163,7 +163,8 @@ func (d *Differences) uncorrectedStopping() []comparison.Caveat {
 	if len(names) == 0 {
 		return nil
 	}
-	return comparison.NewCaveat(warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", "))), comparison.Everything)
+	w := warning.UncorrectedStopping.New(warning.String("baseline", d.Label(0)), warning.String("sides", format.JoinFew(names, ", ")))
+	return comparison.NewCaveat(w, comparison.Everything)
 }
 
 // Stopping returns the sequential test from which all primary results come, or nil.

@@ -147,7 +147,7 @@ func LendNoise(lenders, borrowers []Compared) {
 	}
 }
 
-// ShareNoiseInTables applies shareNoise to each side of each table.
+// ShareNoiseInTables applies [ShareNoise] to each side of each table.
 func ShareNoiseInTables(cells []Compared) {
 	type column struct {
 		table *Table
@@ -163,6 +163,7 @@ func ShareNoiseInTables(cells []Compared) {
 	}
 }
 
+// HasRoundRatios reports whether a cell is judged by its ratios in each round, and can therefore share its noise.
 func HasRoundRatios(c Compared) bool { return c.ratios != nil }
 
 // JudgeLeaders judges a table so that the probability of a false leader anywhere is at most
@@ -179,6 +180,7 @@ func JudgeLeaders(main, others []Compared) (tests int) {
 	return tests + judgeTogether(others, share*comparison.Significance, stats.Hochberg)
 }
 
+// MostLooks returns the largest number of looks that any of the cells with round ratios allows for, and at least 1.
 func MostLooks(cells []Compared) int {
 	looks := 1
 	for _, c := range cells {

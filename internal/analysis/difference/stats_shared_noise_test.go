@@ -20,6 +20,9 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
+// mainRow is the row of the main setup's writes.
+const mainRow = 8
+
 // leadsOf returns b's lead in each row.
 func leadsOf(s *summary.Summary) (leads []finding.Ratio) {
 	for _, setup := range s.Findings.Claim.(finding.Setups).All {
@@ -69,7 +72,7 @@ func TestClearDataNameTheLeaderOfEveryRow(t *testing.T) {
 			}
 		}
 		if rounds == 4 && !s.Findings.Precise(0.1) {
-			t.Errorf("the headline is not precise: %+v", leadsOf(s)[comparisontest.MainRow:])
+			t.Errorf("the headline is not precise: %+v", leadsOf(s)[mainRow:])
 		}
 	}
 }
@@ -190,7 +193,7 @@ func TestErrorRatesWithSharedNoise(t *testing.T) {
 				}
 			}
 			all := stat.Mean(covered[:], nil)
-			headline := stat.Mean(covered[comparisontest.MainRow:], nil)
+			headline := stat.Mean(covered[mainRow:], nil)
 			t.Logf("coverage %.3f, of the headline %.3f, of the worst row %.3f; a false leader for identical stores %.3f, for identical reads %.3f",
 				all, headline, slices.Min(covered[:]), falseLeaders[0], falseLeaders[1])
 			if min(all, headline) < 0.93 || slices.Max(falseLeaders[:]) > 0.05 {

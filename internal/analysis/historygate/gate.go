@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -181,7 +182,7 @@ func (g *historyGate) tests() (tests []lineTest, idle []comparison.Threshold) {
 			if !l.gated() {
 				continue
 			}
-			implied := l.Metric.Name == difference.ErrorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-history.FewestInLevel):], anyFailed)
+			implied := l.Metric.Name == metric.ErrorRate && slices.ContainsFunc(l.rows[max(0, len(l.rows)-history.FewestInLevel):], anyFailed)
 			for _, t := range g.criteria.Thresholds {
 				if t.Metric == l.Metric.Name && t.Covers(comparison.Part(l.Part)) {
 					tests = append(tests, lineTest{line: l, threshold: t})

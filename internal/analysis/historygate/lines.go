@@ -111,7 +111,7 @@ func historySubjects(loads []*comparison.Workload, failing bool) (all []lineSubj
 	for _, l := range slices.Backward(loads) {
 		l = l.WithOwnMetrics() // a chart must show the changes that the history lists
 		of := l.Metrics()
-		if m, _ := comparison.FindMetric(difference.ErrorRate); failing {
+		if m, _ := comparison.FindMetric(metric.ErrorRate); failing {
 			of = append(of, m)
 		}
 		for _, m := range of {
@@ -172,7 +172,7 @@ func (l *MeasuredLine) Rows(point int) []*comparison.Row { return l.rows[point] 
 // whyInvalid returns the message of a warning that voids the value at a point, or "". Failed operations
 // do not void the metrics that measure them, and interference cancels in the ratio to a baseline.
 func (l *MeasuredLine) whyInvalid(point int) string {
-	ofFailures := l.Metric.Name == difference.ErrorRate || l.Measure.Fault
+	ofFailures := l.Metric.Name == metric.ErrorRate || l.Measure.Fault
 	for _, r := range l.rows[point] {
 		for _, w := range r.ArchivedVoiding(comparison.Part(l.Part)) {
 			if l.Relative || l.Fixed {

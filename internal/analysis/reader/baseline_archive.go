@@ -21,14 +21,16 @@ import (
 
 // AgainstArchive applies an expression to two archives, and compares the runs selected in `from`
 // with the runs selected in `baseline`. It also compares the metrics named in the criteria.
-func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from comparison.Archived, e *selection.Expression) ([]*difference.Differences, *comparison.Comparison, error) {
+func AgainstArchive(ctx context.Context, k difference.Criteria, baseline, from comparison.Archived,
+	e *selection.Expression,
+) ([]*difference.Differences, *comparison.Comparison, error) {
 	var both [2]comparison.Measured
 	var missing []selection.Missing
 	for i, archive := range []comparison.Archived{baseline, from} {
 		ids, lacking, err := Find(ctx, archive, cmp.Or(archive.Selection, e))
 		if err == nil {
 			both[i].Latency = true
-			err = read(ctx, &both[i], archive.Source, k.Needs(), ids) // unwrap: Archived does not implement Lenient
+			err = read(ctx, &both[i], archive.Source, k.Needs(), ids) // unwrap: Archived does not implement lenientSource
 		}
 		for n := range both[i].Corrupt {
 			both[i].Corrupt[n].Archive = archive.Name
@@ -122,8 +124,8 @@ func keepStoredValues(ctx context.Context, m *comparison.Measured, from comparis
 
 // forGateAgainst is [difference.ForGate] for two archives.
 func forGateAgainst(c *comparison.Comparison) *comparison.Comparison {
-	originals := difference.Originals(c)
-	copied := difference.CopiedRuns(c, originals)
+	originals := originalsOf(c)
+	copied := copiedRuns(c, originals)
 	c = difference.ForGate(c, nil, func(run int64) int {
 		if copied[run] && difference.ArchiveSideOf(run) > 0 {
 			return 2 // so that it adds no repeats to a newer result
@@ -217,4 +219,62 @@ func joined[K comparable, T any](a, b map[K]T) map[K]T {
 	maps.Copy(all, a)
 	maps.Copy(all, b)
 	return all
+}
+
+// originalsOf returns the ID in the baseline's archive of each run that the candidate shares with it.
+func originalsOf(c *comparison.Comparison) map[int64]int64 {
+	baseline := map[string]*comparison.Run{}
+	for _, r := range c.SelectedRuns {
+		if difference.ArchiveSideOf(r.ID) == 0 && r.UID != "" {
+			baseline[r.UID] = r
+		}
+	}
+	originals := map[int64]int64{}
+	for _, r := range c.SelectedRuns {
+		original := baseline[r.UID]
+		// Imported rows without a time can be equal by chance.
+		if difference.ArchiveSideOf(r.ID) > 0 && original != nil && original.StartedAt.Equal(r.StartedAt) {
+			originals[r.ID] = original.ID
+		}
+	}
+	return originals
+}
+
+// copiedRuns returns both IDs of each run that two archives share, if the candidate has measured one of
+// the baseline's benchmarks since. Such a run is no evidence for the newer build.
+func copiedRuns(c *comparison.Comparison, originals map[int64]int64) map[int64]bool {
+	workloads := map[string]bool{}
+	for _, r := range c.SelectedRuns {
+		if difference.ArchiveSideOf(r.ID) == 0 && r.UID != "" {
+			workloads[r.Workload] = true
+		}
+	}
+	var shared, own []*comparison.Run
+	for _, r := range c.SelectedRuns {
+		switch {
+		case difference.ArchiveSideOf(r.ID) == 0:
+		case originals[r.ID] != 0:
+			shared = append(shared, r)
+		case workloads[r.Workload]:
+			own = append(own, r)
+		}
+	}
+	if len(own) == 0 {
+		return nil
+	}
+	ends := difference.EndsOfExperiments(slices.Concat(shared, own))
+	order := func(a, b *comparison.Run) int { return difference.OlderFirst(ends, a, b) }
+	newest := slices.MaxFunc(own, order)
+	repeated := map[*comparison.Run]bool{}
+	for _, r := range own {
+		repeated[r.Configured()] = true
+	}
+	copied := map[int64]bool{}
+	for _, r := range shared {
+		if age := order(r, newest); age < 0 || age == 0 && repeated[r.Configured()] {
+			copied[r.ID] = true
+			copied[originals[r.ID]] = true
+		}
+	}
+	return copied
 }

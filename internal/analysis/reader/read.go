@@ -2,9 +2,8 @@ package reader
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strings"
+	"strconv"
 
 	"golang.org/x/sync/errgroup"
 
@@ -16,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/archive/imported"
+	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -26,90 +26,6 @@ import (
 // lenientSource is a Source that skips corrupt runs instead of failing.
 type lenientSource interface {
 	LeftOut() []int64 // the runs skipped so far
-}
-
-// NoRuns is the error for a selection that matches no run.
-type NoRuns struct {
-	Selection string
-	In        string // the archive's name, if two are compared
-	Of        int    // the number of runs in the archive
-	Missing   []selection.Missing
-	Alone     []string // terms that match no run even on their own
-}
-
-func (e *NoRuns) Error() string {
-	if e.Of == 0 {
-		return "there are no runs"
-	}
-	return fmt.Sprintf("no run of %d matches %q", e.Of, e.Selection)
-}
-
-// Find returns the ids of the runs that an expression selects, in ascending order, or nil
-// if it selects all runs. It also returns the terms whose values occur in no run. A run is
-// selected if any of its operations is selected.
-func Find(ctx context.Context, from comparison.Source, e *selection.Expression) ([]int64, []selection.Missing, error) {
-	if len(e.Keys()) == 0 && e.Last() == 0 && e.Match(nil) { // NOT * has no key either
-		return nil, nil, nil
-	}
-	if ids := findRecent(ctx, from, e); ids != nil {
-		return ids, nil, nil
-	}
-	seen := e.Seen()
-	ids, runs, err := matching(ctx, from, e, seen)
-	missing := seen.Missing()
-	switch {
-	case err != nil:
-		return nil, nil, err
-	case len(ids) == 0:
-		none := &NoRuns{Selection: e.String(), Of: runs, Missing: missing}
-		for _, term := range e.Terms() {
-			some, _, err := matching(ctx, from, term, term.Seen())
-			if err != nil {
-				return nil, nil, err
-			}
-			if len(some) == 0 {
-				none.Alone = append(none.Alone, term.String())
-			}
-		}
-		return nil, nil, none
-	}
-	if n := e.Last(); n > 0 && n < len(ids) {
-		if ids, err = newestOf(ctx, from, ids, n); err != nil {
-			return nil, nil, err
-		}
-	}
-	if len(ids) == runs {
-		return nil, missing, nil
-	}
-	return ids, missing, nil
-}
-
-// newestOf returns the ids of the n most recently started runs, in ascending order. It uses
-// start times because the ids of imported runs are not chronological.
-func newestOf(ctx context.Context, from comparison.Source, ids []int64, n int) ([]int64, error) {
-	began := map[int64]string{} // sortable timestamps
-	err := from.Values(ctx, []string{selection.Started}, func(run int64, values []string) { began[run] = values[0] })
-	slices.SortStableFunc(ids, func(a, b int64) int { return strings.Compare(began[a], began[b]) })
-	newest := ids[len(ids)-n:]
-	slices.Sort(newest)
-	return newest, err
-}
-
-// matching returns the ids of the runs that an expression matches, and the total number of
-// runs. It records all values in `seen`.
-func matching(ctx context.Context, from comparison.Source, e *selection.Expression, seen *selection.Seen) (ids []int64, runs int, err error) {
-	last := int64(0)
-	match := e.Matcher()
-	err = from.Values(ctx, runchoice.ArchiveKeys(e), func(run int64, values []string) {
-		if run != last {
-			runs, last = runs+1, run
-		}
-		seen.Add(values)
-		if (len(ids) == 0 || ids[len(ids)-1] != run) && match(values) {
-			ids = append(ids, run)
-		}
-	})
-	return ids, runs, err
 }
 
 // Select compares the runs that an expression selects.
@@ -167,7 +83,7 @@ func rowsOf(e *selection.Expression) func(*comparison.Row) bool {
 		for i, key := range keys {
 			values[i] = r.Value(key)
 		}
-		return match(values) || comparison.MatchesOtherVersion(r.Run, keys, values, match)
+		return match(values) || matchesOtherVersion(r.Run, keys, values, match)
 	}
 }
 
@@ -270,7 +186,7 @@ func complete(ctx context.Context, m *comparison.Measured, from comparison.Sourc
 	if err != nil {
 		return err
 	}
-	err = difference.ReadUserOrder(m, ctx, from, ids)
+	err = readUserOrder(ctx, m, from, ids)
 	if err != nil {
 		return err
 	}
@@ -281,7 +197,7 @@ func complete(ctx context.Context, m *comparison.Measured, from comparison.Sourc
 	if err := readDesigns(ctx, m, from, ids, workloads); err != nil {
 		return err
 	}
-	if err := difference.ReadRequired(m, ctx, from, needs, ids); err != nil {
+	if err := readRequired(ctx, m, from, needs, ids); err != nil {
 		return err
 	}
 	used := map[string]bool{}
@@ -371,7 +287,7 @@ func compare(m *comparison.Measured, needs difference.Needs) (*comparison.Compar
 	}
 	for _, l := range c.Workloads {
 		if d := m.Definitions[l.SHA256]; d != nil {
-			l.Params = comparison.ParamsOf(d)
+			l.Params = paramsOf(d)
 		}
 	}
 	return c, nil
@@ -396,4 +312,35 @@ func readRenamings(ctx context.Context, m *comparison.Measured, from comparison.
 		}
 	}
 	return err
+}
+
+// SingleRun computes the comparison of a single run, whether or not it completed.
+func SingleRun(ctx context.Context, from comparison.Source, run int64, needs difference.Needs) (*comparison.Comparison, error) {
+	of := comparison.Measured{Latency: needs.Latency, Incomplete: true}
+	if err := read(ctx, &of, from, needs, []int64{run}); err != nil {
+		return nil, err
+	}
+	return compare(&of, needs)
+}
+
+// matchesOtherVersion reports whether a run is a bundled published result whose values match
+// under any workload version that it applies to. It overwrites the version in `values`.
+func matchesOtherVersion(r *comparison.Run, keys, values []string, match func([]string) bool) bool {
+	result, ok := published.MatchOf(r.Run)
+	if !ok {
+		return false
+	}
+	at := slices.Index(keys, "workload-version")
+	return at >= 0 && slices.ContainsFunc(result.Versions(), func(version int) bool {
+		values[at] = strconv.Itoa(version)
+		return match(values)
+	})
+}
+
+func paramsOf(d *workload.Definition) map[string]comparison.Param {
+	params := map[string]comparison.Param{}
+	for _, p := range d.Params {
+		params[p.Name] = comparison.Param{Help: p.Help, Unit: p.Unit}
+	}
+	return params
 }

@@ -194,7 +194,7 @@ func (r *Run) ExpectsFailures(name RowName, targets []target.Target) bool {
 	}
 	return slices.ContainsFunc(targets, func(t target.Target) bool {
 		scope, err := t.Resolve(r.Clients)
-		return t.Metric.Name == difference.ErrorRate && err == nil && (scope.Op == "" || scope.Op == name.op) &&
+		return t.Metric.Name == metric.ErrorRate && err == nil && (scope.Op == "" || scope.Op == name.op) &&
 			slices.ContainsFunc(scope.Clients, func(c target.Clients) bool { return c.Phase == name.Phase && c.Group == name.group })
 	})
 }
@@ -260,7 +260,7 @@ func (r *Run) total(m metric.Metric, clients []target.Clients, op string) Value 
 	for _, c := range clients {
 		run.Threads += c.Threads
 		for _, s := range r.rows(c, op) {
-			if m.Name == difference.ErrorRate && metric.ErrorsUnknown(&run, &s) {
+			if m.Name == metric.ErrorRate && metric.ErrorsUnknown(&run, &s) {
 				return Value{missing: difference.UnstatedErrors}
 			}
 			if op != "" { // a total counts any operation that the target names

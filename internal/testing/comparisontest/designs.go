@@ -14,17 +14,6 @@ func RepeatUntilHeadline(m *comparison.Measured, budget time.Duration, repeats i
 	}
 }
 
-// Shorten marks a run as shorter than the main setup's, and as the only one of its combination if `once` is set.
-func Shorten(m *comparison.Measured, run int64, to time.Duration, once bool) {
-	d := m.Designs[run]
-	d.MeasureFor = to
-	d.Once = once
-	if once {
-		d.Adaptive = 1
-	}
-	m.Designs[run] = d
-}
-
 // Skip marks the runs of a workload as those of a plan that skips it on a store.
 func Skip(m *comparison.Measured, workload, store string) {
 	m.Designs = map[int64]comparison.RunDesign{}

@@ -33,6 +33,7 @@ func Blocks(repeats int, factor float64, change ...func(*Record)) []Record {
 	return records
 }
 
+// DifferencesBy divides records into sides by some keys, and tests their differences.
 func DifferencesBy(t *testing.T, records []Record, keys ...string) []*difference.Differences {
 	t.Helper()
 	all, err := difference.By(Compare(t, records).Comparison, keys, "")

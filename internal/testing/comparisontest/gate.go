@@ -4,10 +4,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 )
 
+// GateOf compares the stores, and applies a threshold to each workload of the records and to those in `moreRefs`.
 func GateOf(t *testing.T, records []Record, threshold string, moreRefs ...string) *gate.Gate {
 	t.Helper()
 	parsed, err := difference.ParseThreshold(threshold)
@@ -24,7 +27,36 @@ func GateOf(t *testing.T, records []Record, threshold string, moreRefs ...string
 	return gate.Of(difference.Criteria{ByWorkload: thresholds}, all)
 }
 
+// CheckThresholds applies thresholds to differences, and returns the gate's checks and its error.
 func CheckThresholds(all []*difference.Differences, thresholds []comparison.Threshold) ([]difference.Checked, error) {
 	g := gate.Of(difference.Criteria{Thresholds: thresholds}, all)
 	return g.Checked, g.Err()
+}
+
+// VerdictByStore returns the verdict of the threshold throughput<-10% on the stores of a comparison.
+func VerdictByStore(t *testing.T, c *conclusion.Comparison) *verdict.Verdict {
+	t.Helper()
+	threshold, err := difference.ParseThreshold("throughput<-10%")
+	if err != nil {
+		t.Fatal(err)
+	}
+	k := difference.Criteria{Thresholds: []comparison.Threshold{threshold}}
+	all, err := k.Split(c.Comparison, []string{"store"}, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return verdict.Judgement{Comparison: c.Comparison, Differences: all, Gate: gate.Of(k, all)}.Verdict()
+}
+
+// Thresholds parses thresholds, which must be valid.
+func Thresholds(t *testing.T, texts ...string) (all []comparison.Threshold) {
+	t.Helper()
+	for _, text := range texts {
+		threshold, err := difference.ParseThreshold(text)
+		if err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, threshold)
+	}
+	return all
 }

@@ -25,8 +25,10 @@ type Nightly struct {
 	Plant func(night int, r *Record)
 }
 
+// FirstNight is the start time of the first experiment of a [Nightly].
 var FirstNight = time.Date(2026, 11, 1, 2, 0, 0, 0, time.UTC)
 
+// Records returns the runs of all nights.
 func (n Nightly) Records() (all []Record) {
 	rng, run := rand.New(rand.NewPCG(n.Seed, 44)), int64(0)
 	if n.Noise == nil {
@@ -60,11 +62,13 @@ func (n Nightly) Records() (all []Record) {
 	return all
 }
 
+// History returns the history of all nights, judged by some thresholds.
 func (n Nightly) History(t *testing.T, thresholds ...string) *historygate.History {
 	t.Helper()
 	return HistoryOf(t, Measured(t, n.Records()), difference.Criteria{}, thresholds...)
 }
 
+// HistoryOf returns the history of some runs, judged by the criteria and by further thresholds.
 func HistoryOf(t *testing.T, m comparison.Measured, k difference.Criteria, thresholds ...string) *historygate.History {
 	t.Helper()
 	for _, text := range thresholds {
@@ -81,6 +85,7 @@ func HistoryOf(t *testing.T, m comparison.Measured, k difference.Criteria, thres
 	return h
 }
 
+// SlowTail multiplies a record's p99 latency.
 func SlowTail(r *Record, factor float64) {
 	r.P99 = time.Duration(float64(r.P99) * factor)
 }

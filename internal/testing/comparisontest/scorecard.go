@@ -57,3 +57,11 @@ func DescribeRow(t *testing.T, card *scorecard.Scorecard, name string) (cells st
 	t.Fatalf("no row %q in %+v", name, card.Rows)
 	return "", row
 }
+
+// WithFirstWorkload returns runs of another workload, because a scorecard needs two.
+func WithFirstWorkload(stores ...string) (runs ScoredRuns) {
+	for _, store := range stores {
+		runs.Add("first", store, 50)
+	}
+	return runs
+}

@@ -1,0 +1,83 @@
+package comparison
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// Param describes a workload parameter.
+type Param struct {
+	Help string        `json:"help,omitempty"`
+	Unit workload.Unit `json:"unit,omitempty"`
+}
+
+// OnScale returns the number that a value of a key stands for, if the key is a parameter
+// with a scale. The values of such a parameter can mix names and numbers.
+func (l *Workload) OnScale(key, value string) (float64, bool) {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	if !isParam || l.Definition == nil || l.Definition.ParamScale(name) == "" {
+		return 0, false
+	}
+	return l.Definition.ParamNumber(name, value)
+}
+
+// Order is like [selection.Order], but orders the values of a parameter by its scale. In a chart or a report,
+// the order in which the user listed stores, versions and labels comes first.
+func (l *Workload) Order(keys, a, b []string) int {
+	return l.OrderAs(storename.SidesOf(l.Runs), keys, a, b)
+}
+
+// OrderAs is like [Workload.Order], but values that the user typed keep the order in `typed`.
+func (l *Workload) OrderAs(typed storename.Sides, keys, a, b []string) int {
+	for i, key := range keys {
+		if a[i] == b[i] {
+			continue
+		}
+		x, _ := l.OnScale(key, a[i])
+		y, _ := l.OnScale(key, b[i])
+		if order := cmp.Or(typed.Compare(key, a[i], b[i]), cmp.Compare(x, y), selection.Order(keys[i:i+1], a[i:], b[i:])); order != 0 {
+			return order
+		}
+	}
+	return 0
+}
+
+// SetsOfferedLoad reports whether a key is a parameter whose values in the workload's runs
+// offer different loads. Series that differ in it are points of a curve, not competitors.
+func (l *Workload) SetsOfferedLoad(key string) bool {
+	name, isParam := strings.CutPrefix(key, selection.ParamPrefix)
+	if !isParam || l.Definition == nil {
+		return false
+	}
+	var loads [][]float64
+	for _, value := range selection.ValuesOf(l.Runs, key) {
+		params := map[string]string{}
+		maps.Copy(params, l.Runs[0].Params)
+		params[name] = value
+		if bound, _, err := l.Definition.Bind(params); err == nil {
+			loads = append(loads, offeredLoad(bound))
+		}
+	}
+	return len(slices.CompactFunc(loads, slices.Equal)) > 1
+}
+
+// offeredLoad lists the numbers that fix a load regardless of the store's speed: its live
+// clients, and the rates of its measured open loops.
+func offeredLoad(l *load.Load) []float64 {
+	numbers := []float64{float64(l.LiveClients())}
+	for _, phase := range l.Phases {
+		for _, own := range phase.Each() {
+			if !own.Warmup && !own.Searches() && own.Rate > 0 {
+				numbers = append(numbers, own.Rate, own.RateTo)
+			}
+		}
+	}
+	return numbers
+}

@@ -1,0 +1,124 @@
+package difference
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/model/stats"
+)
+
+// Criteria configure how differences are judged.
+type Criteria struct {
+	Margin float64 // for equivalence, as a fraction; 0 means that of a sequential experiment, or stats.DefaultMargin
+	// Thresholds apply to all workloads, and ByWorkload to one workload (name@version) each.
+	// [Criteria.Judge] gives their results the same intervals as [gate.Of].
+	Thresholds []comparison.Threshold
+	ByWorkload map[string][]comparison.Threshold
+	// Accept names the differences between the sides despite which thresholds are judged:
+	// durability, held-by, reads or transport.
+	Accept []string
+	// FailOnInconclusive makes an inconclusive result fail the gate.
+	FailOnInconclusive bool
+	// Metrics lists metrics to compare in addition to the default metrics and those named
+	// in the thresholds.
+	Metrics []string
+	// Targets lead the conclusions and charts: see [Needs.Targets].
+	Targets []string
+	// Nightly makes a history choose its runs as a gate does, even without thresholds.
+	Nightly bool
+	// FromLeader makes the leading store the baseline of the default sides, as in a ranking.
+	FromLeader bool
+}
+
+// WithMargin returns the criteria for a margin such as "5%". Empty text selects the
+// default margin.
+func WithMargin(text string) (Criteria, error) {
+	if text == "" {
+		return Criteria{}, nil
+	}
+	margin, err := stats.ParseMargin(text)
+	if err != nil {
+		return Criteria{}, fmt.Errorf("invalid margin: %w", err)
+	}
+	return Criteria{Margin: margin}, nil
+}
+
+// Needs returns the data required to judge sides by the criteria. `keys`, if given, are
+// the keys that define the sides.
+func (k Criteria) Needs(keys ...string) Needs {
+	names := slices.Clone(k.Metrics)
+	for _, t := range slices.Concat(k.Thresholds, slices.Concat(slices.Collect(maps.Values(k.ByWorkload))...)) {
+		names = append(names, t.Metric)
+	}
+	needs := SideNeedsBy(keys...)
+	needs.Gated = len(k.Thresholds) > 0
+	needs.Metrics = strings.Join(names, ",")
+	needs.Targets = strings.Join(k.Targets, "\n")
+	return needs
+}
+
+// Split splits each workload into sides by the given keys, as [By] does, or else by
+// its [Contrast] key. It judges the differences by the criteria.
+func (k Criteria) Split(c *comparison.Comparison, keys []string, base string) (all []*Differences, err error) {
+	if base == "" && len(keys) > 0 && len(k.Thresholds) > 0 {
+		base, err = listedBaseline(c, keys)
+		if err != nil {
+			return nil, err
+		}
+	}
+	if len(keys) == 0 {
+		all, err = contrasts(c, base, k.FromLeader)
+	} else {
+		all, err = By(c, keys, base)
+	}
+	k.Judge(all)
+	return all, err
+}
+
+// Judge sets the interval and the verdict of every difference, and returns the number of tests.
+//
+// The results that have a threshold are one family of tests, the primary metric of each
+// workload is another, and its other metrics are a third. Secondary metrics therefore cannot
+// make the primary metric or a threshold less sensitive.
+func (k Criteria) Judge(all []*Differences) (tests int) {
+	for _, d := range all {
+		d.Margin = cmp.Or(k.Margin, d.plannedMargin(), stats.DefaultMargin)
+		d.askedMargin, d.Gated = k.Margin, len(k.Thresholds) > 0
+		if d.Gated || len(k.ByWorkload[d.Ref]) > 0 {
+			d.ignorePremises()
+		}
+		ShareNoiseInTables(d.Compared())
+	}
+	thresholds, gated := k.Tests(all), map[*Cell]bool{}
+	level := GateLevel(thresholds)
+	for _, t := range thresholds {
+		for _, c := range t.Cells {
+			c.Table.LimitedBy(t.Threshold)
+			if t.Threshold.Implied || gated[c.Cell] {
+				continue
+			}
+			gated[c.Cell] = true
+			c.hasThreshold = true
+			c.Adjusted = math.NaN()
+			tested := c.ConcludeGated(t.Threshold, t.LevelOf(c, level))
+			if c.Difference.Enough {
+				c.Adjusted = min(1, c.Difference.P*comparison.Significance/tested)
+				tests++
+			}
+		}
+	}
+	for _, d := range all {
+		tests += JudgeUngated(slices.DeleteFunc(d.Compared(), func(c Compared) bool { return gated[c.Cell] }))
+	}
+	return tests
+}
+
+// Unaccepted returns the differing aspects that the user has not accepted.
+func (k Criteria) Unaccepted(differing []string) []string {
+	return slices.DeleteFunc(slices.Clone(differing), func(aspect string) bool { return slices.Contains(k.Accept, aspect) })
+}
