@@ -6,13 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/app/exchange"
-	"github.com/benchctl/benchctl/internal/cli/archivecmd"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/workload"
-	"github.com/benchctl/benchctl/workloads"
 )
 
 const backedUpWorkload = `name: mine
@@ -51,31 +46,4 @@ func TestAPartialBackupWarnsOfAnotherExperimentsWorkloadText(t *testing.T) {
 	}
 	expectWarning(file, "experiment:3", true)
 	expectWarning(file, "experiment:1", false)
-}
-
-func TestOnlyAUsersOwnProseIsWarnedOf(t *testing.T) {
-	t.Parallel()
-	shipped, err := workloads.Find("lock")
-	orFatal(t, err)
-	archived := func(text string) record.Workload {
-		d, err := workload.Parse("w.yaml", []byte(text))
-		orFatal(t, err)
-		return exchange.LoadOf(d)
-	}
-	for name, c := range map[string]struct {
-		workload record.Workload
-		warns    bool
-	}{
-		"shipped":          {exchange.LoadOf(shipped), false},
-		"a commented copy": {archived(string(shipped.Text()) + "# ExampleBank\n"), true},
-		"no prose":         {archived(backedUpWorkload), false},
-		"a comment":        {archived(backedUpWorkload + "# ExampleBank\n"), true},
-		"a description":    {archived(backedUpWorkload + "description: ExampleBank\n"), true},
-		"unreadable":       {record.Workload{Name: "mine", Version: 1, Source: "{"}, true},
-		"an import's":      {record.Workload{Name: "kv", Source: "# The load of another tool\n"}, false},
-	} {
-		if got := archivecmd.IsUsersWorkload(c.workload) && archivecmd.HasProse(c.workload); got != c.warns {
-			t.Errorf("%s: got %t, want %t", name, got, c.warns)
-		}
-	}
 }

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	terminalpkg "github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/plugins/memory"
 )
@@ -84,7 +84,7 @@ func BenchmarkVerdicts(b *testing.B) {
 	spreads := map[string][]float64{}
 	for experiment := 1; b.Loop(); experiment++ {
 		run("run", filepath.Join(dir, "twins.yaml"), "--seed", fmt.Sprint(experiment))
-		var document terminalpkg.Differences
+		var document terminal.Differences
 		if err := json.Unmarshal(run("compare", "--by", "label.setup", "--vs", "one", "--json", fmt.Sprintf("experiment:%d", experiment)), &document); err != nil {
 			b.Fatal(err)
 		}

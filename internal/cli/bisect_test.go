@@ -13,7 +13,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/testing/gittest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -244,9 +243,9 @@ func TestBisectDefaults(t *testing.T) {
 		warmup  string
 		paired  bool
 	}{
-		{"compact-under-load", runcmd.OpenLoopThreads, runcmd.BisectWarmup, false},
+		{"compact-under-load", 64, "500ms", false},
 		{"compact-under-load --threads 10 --warmup 2s", 10, "2s", false},
-		{"read-write", 10, runcmd.BisectWarmup, true},
+		{"read-write", 10, "500ms", true},
 	} {
 		args := append([]string{"bisect", "--store", "etcd", "--binaries", list, "--dry-run", "--json"}, strings.Fields(c.args)...)
 		var plan bisect.Plan

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"testing"
 
@@ -16,28 +15,9 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/deploy/conformance"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/safety"
 	"github.com/benchctl/benchctl/workloads"
 )
-
-func TestConsentFromFlags(t *testing.T) {
-	for name, c := range map[string]struct {
-		flags runcmd.RunFlags
-		want  []load.Effect
-	}{
-		"none":                 {},
-		"allow":                {runcmd.RunFlags{Allow: []string{"snapshot", "compact"}}, []load.Effect{load.EffectCompaction, load.EffectSnapshot}},
-		"fault":                {runcmd.RunFlags{Faults: []string{"compact@1s"}}, []load.Effect{load.EffectCompaction}},
-		"faults with a target": {runcmd.RunFlags{Faults: []string{"defragment:any@1s move-leader@2s"}}, []load.Effect{load.EffectDefragmentation, load.EffectLeaderTransfer}},
-		"another fault":        {runcmd.RunFlags{Faults: []string{"delay=5ms:any@1s+1s"}}, nil},
-	} {
-		var terms design.Terms
-		if err := c.flags.ApplyConsent(&terms); err != nil || !slices.Equal(terms.Allow, c.want) {
-			t.Errorf("%s: allowed %v (%v), want %v", name, terms.Allow, err, c.want)
-		}
-	}
-}
 
 // consentCluster runs commands on a cluster that the test has started.
 type consentCluster struct {
@@ -91,7 +71,7 @@ func (c *consentCluster) compacts(act func()) bool {
 func (c *consentCluster) checkCompaction(args ...string) conformance.Verdict {
 	c.t.Helper()
 	s := c.exits(cmdenv.ExitDone, append([]string{"plugin", "check", c.store, "--endpoints", c.endpoints[0], "--case", "compact-history", "--json"}, args...)...)
-	var all []runcmd.Checked
+	var all []runcmd.CheckDocument
 	orFatal(c.t, json.Unmarshal(s.stdout.Bytes(), &all))
 	return all[0].Results[0].Verdict
 }

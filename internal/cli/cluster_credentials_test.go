@@ -144,7 +144,7 @@ func TestKubeAPIServerKeepsServing(t *testing.T) {
 	})
 	defer watch.Close()
 
-	command := regexp.MustCompile(`(?s)benchctl (run --store etcd --endpoints https://.*?)\n\n`).FindStringSubmatch(page(t, "guides/own-cluster.md"))[1]
+	command := regexp.MustCompile(`(?s)benchctl (run --store etcd --endpoints https://.*?)\n\n`).FindStringSubmatch(docPage(t, "guides/own-cluster.md"))[1]
 	const pki = "/etc/kubernetes/pki/etcd/"
 	command = strings.NewReplacer("\\\n", "", "https://127.0.0.1:2379", c.address, pki+"ca.crt", files.CA,
 		pki+"healthcheck-client.crt", files.Certificate, pki+"healthcheck-client.key", files.Key).Replace(command)

@@ -32,7 +32,7 @@ func TestNamedClustersAreStores(t *testing.T) {
 			continue
 		}
 		var stores []string
-		for _, run := range tried.Plan.Runs {
+		for _, run := range tried.plan.Runs {
 			stores = append(stores, fmt.Sprint(run.Store, " ", run.Endpoints, " ", run.Options))
 		}
 		slices.Sort(stores)

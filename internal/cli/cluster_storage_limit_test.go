@@ -1,41 +1,14 @@
 package cli
 
 import (
-	"maps"
 	"strings"
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
-	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
 // ampleStorage raises the budget of every store.
 const ampleStorage = "quota-backend-bytes=2.5g,heap=4.25g,used-heap=0,memory-limit=8g,max_file_store=2.5g,used-max_file_store=0,unused-memory=2g,unused-disk=2g"
-
-func TestNamedStorageLimits(t *testing.T) {
-	for text, want := range map[string]map[string]int64{
-		"quota-backend-bytes=67108864":      {"quota-backend-bytes": 64 << 20},
-		"quota-backend-bytes=6.7108864e+07": {"quota-backend-bytes": 64 << 20},
-		"heap=1g, used-heap=2048K":          {"heap": 1 << 30, "used-heap": 2 << 20},
-		"maxmemory=64mb,used-maxmemory=0":   {"maxmemory": 64e6, "used-maxmemory": 1},
-		"unused-memory=1.5Gi":               {"unused-memory": 3 << 29},
-		"heap=SIZE":                         nil,
-		"heap=1g,used-heap=235182":          nil,
-		"heap=0":                            nil,
-		"heap=-1g":                          nil,
-		"heap=":                             nil,
-		"heap=1g,2g":                        nil,
-		"heap=1g,heap=2g":                   nil,
-		"disk=1g":                           nil,
-	} {
-		var terms design.Terms
-		err := (&runcmd.RunFlags{StorageLimit: text}).ApplyConsent(&terms)
-		if !maps.Equal(terms.NamedLimits, want) || (err == nil) != (want != nil) {
-			t.Errorf("%s: %v, %v; want %v", text, terms.NamedLimits, err, want)
-		}
-	}
-}
 
 // TestFreeSpaceOfTheMachineDoesNoHarm gives servers with a small limit the sizes that df and free
 // print on a large machine. Consul and kine have no limit that they could publish.

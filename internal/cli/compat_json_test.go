@@ -21,11 +21,10 @@ import (
 	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/archivecmd"
-	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/reportcmd"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
-	terminalpkg "github.com/benchctl/benchctl/internal/view/terminal"
+	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
 var recordRelease = flag.Bool("record-release", false, "write the JSON baselines of the newest release to "+compatDir)
@@ -156,11 +155,11 @@ func TestCompatJSONTypes(t *testing.T) {
 	t.Parallel()
 	documents := map[string][]byte{}
 	for commands, document := range map[string]any{
-		"run, runs, show":                      new(terminalpkg.Document),
+		"run, runs, show":                      new(terminal.Document),
 		"show, .runs[].setup":                  new(driver.Setup),
-		"run --dry-run":                        new(terminalpkg.Plan),
-		"compare, and report as its .compared": new(terminalpkg.Differences),
-		"compare --self":                       new(terminalpkg.Self),
+		"run --dry-run":                        new(terminal.Plan),
+		"compare, and report as its .compared": new(terminal.Differences),
+		"compare --self":                       new(terminal.Self),
 		"archive info":                         new(archive.Info),
 		"archive verify":                       new(archive.Verification),
 		"archive verify --repair, .repaired":   new(archive.Repaired),
@@ -172,14 +171,14 @@ func TestCompatJSONTypes(t *testing.T) {
 		"workload diff":                        new(runcmd.DiffDocument),
 		"workload show":                        new(runcmd.WorkloadDocument),
 		"plugin list":                          new([]runcmd.PluginDocument),
-		"plugin describe":                      new(cmdenv.Described),
-		"plugin check":                         new([]runcmd.Checked),
+		"plugin describe":                      new(runcmd.DescriptionDocument),
+		"plugin check":                         new([]runcmd.CheckDocument),
 		"hosts clean":                          new([]runcmd.RemovedDocument),
 		"explain":                              new([]reportcmd.Explanation),
 		"report, .scorecard":                   new(scorecard.Scorecard),
 		"suite list":                           new([]runcmd.SuiteDocument),
-		"report":                               new(terminalpkg.Results),
-		"history":                              new(terminalpkg.History),
+		"report":                               new(terminal.Results),
+		"history":                              new(terminal.History),
 		"bisect":                               new(bisect.Result),
 		"bisect --dry-run":                     new(bisect.Plan),
 		"experiments":                          new(reportcmd.ExperimentsDocument),

@@ -6,53 +6,55 @@ import (
 
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
 )
 
-// argumentCompletions returns the completions of positional arguments, by command path.
-func argumentCompletions(a *cmdenv.App) map[string]cmdenv.Completion {
-	definitions := cmdenv.OrFiles(cmdenv.CompleteFirstArg(cmdenv.ShippedWorkloads), cmdenv.CompleteFirstArg(cmdenv.Files("yaml", "yml")))
-	return map[string]cmdenv.Completion{
+// completer has the completions that need the archive or the plugins.
+type completer struct{ *cmdenv.App }
+
+// ofArguments returns the completions of positional arguments, by command path.
+func (c completer) ofArguments() map[string]cobra.CompletionFunc {
+	definitions := orFiles(completeFirstArg(completeWorkloads), completeFirstArg(completeFiles("yaml", "yml")))
+	return map[string]cobra.CompletionFunc{
 		"benchctl run":             definitions,
 		"benchctl bisect":          definitions,
 		"benchctl workload show":   definitions,
 		"benchctl workload check":  definitions,
-		"benchctl experiments":     a.SelectWords,
-		"benchctl runs":            a.SelectWords,
-		"benchctl report":          a.SelectWords,
-		"benchctl compare":         a.SelectWords,
-		"benchctl history":         a.SelectWords,
-		"benchctl plot":            a.PlotWords,
-		"benchctl export":          a.SelectWords,
-		"benchctl show":            cmdenv.CompleteFirstArg(a.RunNumbers),
-		"benchctl plugin describe": cmdenv.CompleteFirstArg(a.Stores),
-		"benchctl plugin check":    cmdenv.CompleteUnused(a.Stores),
-		"benchctl plugin lock":     cmdenv.CompleteUnused(a.Stores),
-		"benchctl plugin install":  cmdenv.CompleteFirstArg(cmdenv.Files()),
-		"benchctl import":          cmdenv.Files(),
-		"benchctl suite run":       runcmd.SuiteArguments,
-		"benchctl suite show":      cmdenv.CompleteFirstArg(cmdenv.Words(suites.Names()...)),
-		"benchctl workload diff":   cmdenv.OrFiles(cmdenv.ShippedWorkloads, cmdenv.Files("yaml", "yml")),
-		"benchctl explain":         cmdenv.CompleteFirstArg(reportcmd.WarningCodes),
+		"benchctl experiments":     c.selection,
+		"benchctl runs":            c.selection,
+		"benchctl report":          c.selection,
+		"benchctl compare":         c.selection,
+		"benchctl history":         c.selection,
+		"benchctl plot":            c.plot,
+		"benchctl export":          c.selection,
+		"benchctl show":            completeFirstArg(c.runs),
+		"benchctl plugin describe": completeFirstArg(c.stores),
+		"benchctl plugin check":    completeUnused(c.stores),
+		"benchctl plugin lock":     completeUnused(c.stores),
+		"benchctl plugin install":  completeFirstArg(completeFiles()),
+		"benchctl import":          completeFiles(),
+		"benchctl suite run":       completeSuite,
+		"benchctl suite show":      completeFirstArg(completeWords(suites.Names()...)),
+		"benchctl workload diff":   orFiles(completeWorkloads, completeFiles("yaml", "yml")),
+		"benchctl explain":         completeFirstArg(completeWarningCodes),
 		"benchctl help":            completeHelp,
-		"benchctl archive merge":   cmdenv.Files("db"),
-		"benchctl archive backup":  a.BackupWords,
-		"benchctl archive prune":   a.SelectWords,
-		"benchctl archive remove":  a.SelectWords,
+		"benchctl archive merge":   completeFiles("db"),
+		"benchctl archive backup":  c.backup,
+		"benchctl archive prune":   c.selection,
+		"benchctl archive remove":  c.selection,
 	}
 }
 
 // complete registers the completions of all commands' flags and arguments.
 func complete(a *cmdenv.App, root *cobra.Command) {
-	flags, arguments := a.FlagCompletions(), argumentCompletions(a)
+	c := completer{a}
+	flags, arguments := c.ofFlags(), c.ofArguments()
 	var visit func(cmd *cobra.Command)
 	visit = func(cmd *cobra.Command) {
 		if cmd.ValidArgsFunction = arguments[cmd.CommandPath()]; cmd.ValidArgsFunction == nil {
-			cmd.ValidArgsFunction = cmdenv.Nothing
+			cmd.ValidArgsFunction = cobra.NoFileCompletions
 		}
 		register := func(flag *pflag.Flag) {
-			complete, own := cmdenv.OwnCompletions[cmd.CommandPath()+" --"+flag.Name]
+			complete, own := ownCompletions[cmd.CommandPath()+" --"+flag.Name]
 			if !own {
 				complete = flags[flag.Name]
 			}

@@ -92,8 +92,8 @@ func TestOnlyPathArgumentsCompleteFiles(t *testing.T) {
 
 func TestCompletionOffersExistingValues(t *testing.T) {
 	testenv.Slow(t)
-	defer func(before time.Duration) { cmdenv.DescribeWithin = before }(cmdenv.DescribeWithin)
-	cmdenv.DescribeWithin = time.Minute // the test machine may be busy
+	defer func(before time.Duration) { describeWithin = before }(describeWithin)
+	describeWithin = time.Minute // the test machine may be busy
 	dir := t.TempDir()
 	s := shell{dir, append(os.Environ(), "BENCHCTL_ARCHIVE=a.db", "TMPDIR="+dir)}
 	s.must(t, "benchctl run --store memory --nodes 1 --threads 1,3 --duration 20ms --warmup 20ms --label host=x1 --label 'rack=a b' --env GOGC=150")

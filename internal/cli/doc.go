@@ -1,27 +1,18 @@
-// Benchctl benchmarks coordination stores. It runs versioned workloads against real
-// clusters, records every operation in one archive and charts the results.
+// Package cli is benchctl's command line. It has the root command, the help, shell completion, and the
+// errors and suggestions for a wrong command line. Start at [Main], and at newRoot, which lists the commands.
 //
-// # Map of the files
+// The commands are in runcmd, reportcmd and archivecmd, which do not import each other. All of them build on
+// cmdenv, and the first two show their results through present.
 //
-// The name of a file begins with its command, as in archivecmd/merge.go for `archive merge`, or with one
-// of these topics:
-//
-//   - cluster: existing clusters, with --endpoints and the safety review
-//   - flags: flags that several commands share
-//   - gate: the flags and notes of thresholds and targets
-//   - hint: the remedies and commands that messages suggest
-//   - main: the process, the root command and the exit codes
-//   - output: terminals, escaping and written files
-//   - select: SELECT arguments and their shorthand
-//   - usage: errors and suggestions for a wrong command line
-//
-// These topics have only tests:
+// The end-to-end tests of all commands are here, and the testscript tests are in testdata. The name of a
+// test file begins with its command, or with a topic such as:
 //
 //   - bench: benchmarks of benchctl itself
+//   - cluster: existing clusters, with --endpoints and the safety review
 //   - compat: the files, flags and jobs of earlier releases
 //   - docs: the manual's commands, excerpts and images
 //   - fault: fault injection, failover and recovery
+//   - gate: thresholds and targets
 //   - harness: the helpers, drivers and servers that tests share
-//
-// `suite run` and `bisect` share the flags and much of the code of `run`. The testscript tests are in testdata.
+//   - hint: the remedies and commands that messages suggest
 package cli

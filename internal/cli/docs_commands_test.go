@@ -19,7 +19,6 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
@@ -142,8 +141,8 @@ func documentedShell(t *testing.T) shell {
 		}
 	}
 	example := regexp.MustCompile("(?s)```yaml\n(.*?)```")
-	experiment := example.FindStringSubmatch(page(t, "measuring/experiments.md"))
-	gates := example.FindAllStringSubmatch(page(t, "guides/regressions.md"), -1)
+	experiment := example.FindStringSubmatch(docPage(t, "measuring/experiments.md"))
+	gates := example.FindAllStringSubmatch(docPage(t, "guides/regressions.md"), -1)
 	server := filepath.Join(dir, "bin", "benchctl-plugin-etcd") // any existing executable will do
 	builds := regexp.MustCompile(`/opt/[a-z/-]+`).ReplaceAllString(gates[0][1], server)
 	if err := os.Symlink(server, filepath.Join(dir, "doozerd")); err != nil { // a placeholder that is never started
@@ -162,9 +161,9 @@ func documentedShell(t *testing.T) shell {
 		t.Fatal(err)
 	}
 	for name, content := range map[string]string{
-		"puts.yaml":       page(t, "examples/puts.yaml"),
-		"twins.yaml":      page(t, "examples/twins.yaml"),
-		"slowdown.yaml":   page(t, "examples/slowdown.yaml"),
+		"puts.yaml":       docPage(t, "examples/puts.yaml"),
+		"twins.yaml":      docPage(t, "examples/twins.yaml"),
+		"slowdown.yaml":   docPage(t, "examples/slowdown.yaml"),
 		"locks.yaml":      experiment[1],
 		"mine.yaml":       string(mine),
 		"results.csv":     "store,op,throughput\netcd,set,100\n",
@@ -257,7 +256,7 @@ func (s shell) try(t *testing.T, line string) {
 	case readersCluster.MatchString(line): // never executed, because a real cluster may answer there
 		s.synopsis(t, line)
 	case strings.Contains(line, "history accept"), strings.Contains(line, "history withdraw"): // need a failing gate
-		_, stderr, code, err := s.run(strings.Replace(line, "--reason "+reportcmd.ReasonPlaceholder, "--reason intended", 1))
+		_, stderr, code, err := s.run(strings.Replace(line, "--reason REASON", "--reason intended", 1))
 		if err != nil || code != cmdenv.ExitDone && !strings.Contains(stderr, "nothing to ") && !strings.Contains(stderr, "there is no acceptance") {
 			t.Errorf("exits with %d, %v:\n%s", code, err, stderr)
 		}

@@ -10,11 +10,13 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver/drivertest"
-	"github.com/benchctl/benchctl/internal/cli/archivecmd"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/plugins/zookeeper"
 )
+
+// demoLink is the symbolic link that `make demo` leaves.
+const demoLink = "benchctl-demo.db"
 
 // newcomerShell returns a shell in a directory that has the Makefile, and a script as bin/benchctl.
 // The script can call the real program as $REAL.
@@ -55,7 +57,7 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	testenv.NeedProgram(t, testenv.Etcd, "/usr/bin/etcd")
 	needNamespaces(t)
 	needSeccomp(t)
-	text := page(t, "../README.md")
+	text := docPage(t, "../README.md")
 	// Fewer setups and shorter timeouts save time, and the tests have a plugin named mystore already.
 	adapt := strings.NewReplacer(
 		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
@@ -112,11 +114,11 @@ func TestTheDemoLeavesOtherFilesAlone(t *testing.T) {
 	const own = "benchctl.db demo/benchctl.db demo/report/index.html"
 	s.must(t, "mkdir -p demo/report && echo mine | tee "+own)
 	s.must(t, makeDemo+" && "+makeDemo)
-	if got := s.must(t, "readlink "+archivecmd.DemoLink); got != "demo-3/benchctl.db\n" {
+	if got := s.must(t, "readlink "+demoLink); got != "demo-3/benchctl.db\n" {
 		t.Errorf("the link leads to %s", got)
 	}
-	s.must(t, "rm "+archivecmd.DemoLink+" && echo mine > "+archivecmd.DemoLink+" && "+makeDemo+" && make clean")
-	if got := s.must(t, "cat "+own+" "+archivecmd.DemoLink); got != strings.Repeat("mine\n", 4) {
+	s.must(t, "rm "+demoLink+" && echo mine > "+demoLink+" && "+makeDemo+" && make clean")
+	if got := s.must(t, "cat "+own+" "+demoLink); got != strings.Repeat("mine\n", 4) {
 		t.Errorf("the user's files hold:\n%s", got)
 	}
 }
@@ -133,7 +135,7 @@ func TestTheDemoAnswersBeforeItBuildsTheOtherPlugins(t *testing.T) {
 func TestOnlyQueriesReadTheDemo(t *testing.T) {
 	t.Parallel()
 	s := newcomerShell(t, `exec "$REAL" "$@"`)
-	orFatal(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, archivecmd.DemoLink)))
+	orFatal(t, os.Symlink(unpackArchive(t, "archives/invented-nights.db.gz"), filepath.Join(s.dir, demoLink)))
 	for line, want := range map[string]int{
 		"benchctl history":                           cmdenv.ExitDone,
 		"benchctl history --fail-on 'p99>+90%'":      cmdenv.ExitArchive,

@@ -49,7 +49,7 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 	} {
 		t.Run(c.page, func(t *testing.T) {
 			printed := screenOf(t, unpackArchive(t, c.archive), strings.Fields(c.command)...)
-			excerpts := quotedOutput.FindAllStringSubmatch(page(t, "guides/"+c.page), -1)
+			excerpts := quotedOutput.FindAllStringSubmatch(docPage(t, "guides/"+c.page), -1)
 			if len(excerpts) <= c.excerpt {
 				t.Fatal("the page quotes no output")
 			}

@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
-func page(t *testing.T, path string) string {
+func docPage(t *testing.T, path string) string {
 	t.Helper()
 	text, err := os.ReadFile(testenv.Path("docs/" + path))
 	if err != nil {
@@ -27,7 +27,7 @@ func page(t *testing.T, path string) string {
 // `<!-- /NAME -->`. Each row lists some features, and then the stores that lack them.
 func exceptions(t *testing.T, path, name string) (stores []string, lacking map[string][]string) {
 	t.Helper()
-	table := regexp.MustCompile(`(?s)<!-- ` + name + `: (\S+) -->\n.*?--- \|\n(.*?)<!-- /` + name + ` -->`).FindStringSubmatch(page(t, path))
+	table := regexp.MustCompile(`(?s)<!-- ` + name + `: (\S+) -->\n.*?--- \|\n(.*?)<!-- /` + name + ` -->`).FindStringSubmatch(docPage(t, path))
 	if table == nil {
 		t.Fatalf("%s has no table of %s", path, name)
 	}
@@ -67,7 +67,7 @@ func TestDocumentedFunctionTable(t *testing.T) {
 
 // TestDocsListEveryConformanceCase compares the documented table of cases with the suite.
 func TestDocsListEveryConformanceCase(t *testing.T) {
-	_, table, _ := strings.Cut(page(t, "plugins.md"), "| case | what it proves |")
+	_, table, _ := strings.Cut(docPage(t, "plugins.md"), "| case | what it proves |")
 	table, _, _ = strings.Cut(table, "\n\n")
 	var listed []string
 	for _, row := range regexp.MustCompile(`(?m)^\| ([a-z][a-z, -]*) \|`).FindAllStringSubmatch(table, -1) {
@@ -80,7 +80,7 @@ func TestDocsListEveryConformanceCase(t *testing.T) {
 
 // TestDocsMentionEveryFlag checks that the user docs mention every flag in --help.
 func TestDocsMentionEveryFlag(t *testing.T) {
-	text := page(t, "reference/commands.md") + page(t, "reference/behaviour.md")
+	text := docPage(t, "reference/commands.md") + docPage(t, "reference/behaviour.md")
 	usage := regexp.MustCompile(`(?m)^ +(?:-(\w), )?--([a-z-]+)`)
 	flags := 0
 	var look func(cmd *cobra.Command)

@@ -22,7 +22,7 @@ func TestTutorials(t *testing.T) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			needs(t)
-			followTutorial(t, page(t, path))
+			followTutorial(t, docPage(t, path))
 		})
 	}
 }

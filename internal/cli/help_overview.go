@@ -159,7 +159,7 @@ func completeHelp(cmd *cobra.Command, args []string, begun string) ([]string, co
 	if err != nil || len(left) > 0 {
 		return nil, cobra.ShellCompDirectiveNoFileComp
 	}
-	return cmdenv.WithPrefix(helpSubjects(of), begun), cobra.ShellCompDirectiveNoFileComp
+	return withPrefix(helpSubjects(of), begun), cobra.ShellCompDirectiveNoFileComp
 }
 
 // helpSubjects returns the words that may follow a command's path after `benchctl help`.
@@ -178,19 +178,19 @@ func helpSubjects(of *cobra.Command) []string {
 // name, it lists the suites.
 func briefSuiteHelp(cmd *cobra.Command) string {
 	thorough, _ := cmd.Flags().GetBool("thorough") // the flag exists
-	suite, spec, err := cmdenv.FindSuite(cmd.Flags().Arg(0), thorough)
+	suite, spec, err := runcmd.FindSuite(cmd.Flags().Arg(0), thorough)
 	if err != nil {
-		return runcmd.DescribeSuites(cmd)
+		return describeSuites(cmd)
 	}
 	_, _ = suite.SetWorkload(&spec, cmd.Flags().Args()[1:], catalog.Catalog{}) // an unknown workload leaves the suite's own
 	command := cmd.CommandPath() + " " + suite.Name
-	guide := runcmd.SuiteGuides[suite.Name]
+	guide := suiteGuides[suite.Name]
 	var b strings.Builder
 	cmdenv.WriteHelpRow(&b, suite.Ref()+": ", spec.Summary+".")
 	fmt.Fprintf(&b, "\nUsage and example:\n  %s %s\n", command, strings.Join(slices.Concat(suite.Arguments(), []string{"[flags]"}), " "))
 	fmt.Fprintf(&b, "  %s %s\n", command, guide.Example)
 	var parameters, rest strings.Builder
-	settings := runcmd.WriteSuiteParameters(&parameters, spec)
+	settings := writeSuiteParameters(&parameters, spec)
 	if suite.MixedWorkload != "" && cmd.Flags().NArg() == 1 {
 		cmdenv.WriteHelpRow(&rest, fmt.Sprintf("  %-18s  ", suites.MixParam), "measure one mix with this percentage of reads instead")
 	}

@@ -56,7 +56,7 @@ func TestEveryRunFlagHasAHeading(t *testing.T) {
 
 func TestHelpAndDocsListEveryExitCode(t *testing.T) {
 	help := helpOf(t, "help", "exit-codes")
-	_, table, _ := strings.Cut(page(t, "reference/behaviour.md"), "## Exit codes")
+	_, table, _ := strings.Cut(docPage(t, "reference/behaviour.md"), "## Exit codes")
 	for _, code := range []int{cmdenv.ExitDone, cmdenv.ExitFailed, cmdenv.ExitUsage, cmdenv.ExitPlugin, cmdenv.ExitWorkload, cmdenv.ExitArchive, cmdenv.ExitThreshold, cmdenv.ExitViolated, cmdenv.ExitInterrupted} {
 		if !strings.Contains(help, fmt.Sprintf("\n  %d ", code)) {
 			t.Errorf("benchctl help exit-codes does not list exit code %d", code)
@@ -163,9 +163,13 @@ func writeFlags(b *strings.Builder, cmd *cobra.Command, homes map[string]*cobra.
 		}
 		entries = append(entries, own)
 	}
+	flagsOfRun := 0
+	for _, heading := range runcmd.RunFlagHeadings {
+		flagsOfRun += len(strings.Fields(heading.Flags))
+	}
 	for _, link := range slices.Sorted(maps.Keys(shared)) {
 		names := strings.Join(shared[link], ", ")
-		if len(shared[link]) == len(runcmd.RunFlagNames()) {
+		if len(shared[link]) == flagsOfRun {
 			names = "all other flags"
 		}
 		entries = append(entries, fmt.Sprintf("- %s: as in %s\n", names, link))

@@ -225,7 +225,7 @@ func TestOtherTextIsNoAdvice(t *testing.T) {
 // TestFixedAdviceParses covers the advice that no script may happen to print.
 func TestFixedAdviceParses(t *testing.T) {
 	texts := slices.Clone(cmdenv.Remedies[:])
-	for _, text := range cmdenv.Wanted {
+	for _, text := range argumentAdvice {
 		texts = append(texts, text)
 	}
 	for _, code := range warning.Codes() {

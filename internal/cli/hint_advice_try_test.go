@@ -11,11 +11,12 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
+	"github.com/benchctl/benchctl/internal/cli/reportcmd"
 	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -109,11 +110,11 @@ func tryFlags(after []string, flags string) error {
 	return err
 }
 
-func checkFlagNames(t cmdenv.Trial, words []string) error {
+func checkFlagNames(t trial, words []string) error {
 	for _, word := range words {
 		name, _, _ := strings.Cut(word, "=")
-		if strings.HasPrefix(name, "--") && t.Cmd.Flag(name[2:]) == nil {
-			return fmt.Errorf("%s has no flag %s", t.Cmd.CommandPath(), name)
+		if strings.HasPrefix(name, "--") && t.cmd.Flag(name[2:]) == nil {
+			return fmt.Errorf("%s has no flag %s", t.cmd.CommandPath(), name)
 		}
 	}
 	return nil
@@ -121,16 +122,16 @@ func checkFlagNames(t cmdenv.Trial, words []string) error {
 
 // parseAdvice parses a suggested command. It is not `complete` if it has placeholders, or only names a
 // command. Then only its names are checked.
-func parseAdvice(args []string) (t cmdenv.Trial, complete bool, err error) {
+func parseAdvice(args []string) (t trial, complete bool, err error) {
 	t, err = tryArguments(args, os.Getenv)
 	line := strings.Join(args, " ")
-	if !t.Cmd.HasParent() || t.Cmd.HasSubCommands() && t.Cmd.Annotations[cmdenv.Selects] == "" {
+	if !t.cmd.HasParent() || t.cmd.HasSubCommands() && t.cmd.Annotations[cmdenv.Selects] == "" {
 		if !slices.Contains(args, "--help") {
 			return t, false, errors.New("there is no such command")
 		}
 	}
 	named, _, _ := strings.Cut("benchctl "+line, " --archive ")
-	if hasPlaceholder(line) || named == t.Cmd.CommandPath() {
+	if hasPlaceholder(line) || named == t.cmd.CommandPath() {
 		return t, false, checkFlagNames(t, args)
 	}
 	return t, true, err
@@ -151,12 +152,12 @@ var (
 // tryCommand executes a command if that is safe, does a dry run of a local experiment, and only parses anything else.
 func tryCommand(args []string, isExample bool) error {
 	t, complete, err := parseAdvice(args)
-	if err != nil || !complete || t.Cmd.Flags().Changed("help") {
+	if err != nil || !complete || t.cmd.Flags().Changed("help") {
 		return err
 	}
-	name := strings.TrimPrefix(t.Cmd.CommandPath(), "benchctl ")
-	given := t.Cmd.Flags().Changed
-	words := t.Cmd.Flags().Args()
+	name := strings.TrimPrefix(t.cmd.CommandPath(), "benchctl ")
+	given := t.cmd.Flags().Changed
+	words := t.cmd.Flags().Args()
 	if slices.Contains(args, "--") || slices.Contains(words, "-") || given("repair") { // no flag can be added, it reads input, or it deletes
 		return nil
 	}
@@ -167,7 +168,7 @@ func tryCommand(args []string, isExample bool) error {
 	defer os.RemoveAll(scratch)
 	accepted := []int{cmdenv.ExitDone, cmdenv.ExitThreshold, cmdenv.ExitViolated}
 	switch {
-	case t.App.SpecSources[t.Cmd] != nil:
+	case t.app.SpecSources[t.cmd] != nil:
 		local, err := staysLocal(t)
 		if err != nil || !local {
 			return err
@@ -184,7 +185,7 @@ func tryCommand(args []string, isExample bool) error {
 		args = append(args, "--output", filepath.Join(scratch, scratchOutput(t)))
 	case slices.Contains(archiveWriters, name):
 		copied := filepath.Join(scratch, "copy.db")
-		if err := copyArchiveFiles(t.App.ArchivePath, copied); err != nil {
+		if err := copyArchiveFiles(t.app.ArchivePath, copied); err != nil {
 			return err
 		}
 		args = append(args, "--archive", copied)
@@ -208,11 +209,11 @@ func adviceScratch() (string, error) {
 }
 
 // scratchOutput returns a name for the output of a command. The suggested extension chooses the format.
-func scratchOutput(t cmdenv.Trial) string {
+func scratchOutput(t trial) string {
 	switch {
-	case t.Cmd.Flags().Changed("output"):
-		return "output" + filepath.Ext(t.Cmd.Flag("output").Value.String())
-	case t.Cmd.Name() == "plot" && t.Cmd.Flags().Arg(0) != cmdenv.EveryKind:
+	case t.cmd.Flags().Changed("output"):
+		return "output" + filepath.Ext(t.cmd.Flag("output").Value.String())
+	case t.cmd.Name() == "plot" && t.cmd.Flags().Arg(0) != reportcmd.EveryKind:
 		return "output.svg"
 	}
 	return "output"
@@ -255,18 +256,21 @@ func parseSelectionArguments(command string, words []string) error {
 var otherHosts = regexp.MustCompile(`"(endpoints|hosts|node_hosts)":\s*\[\s*"`)
 
 // staysLocal reports whether an experiment names no host and no endpoint. A dry run would contact them.
-func staysLocal(t cmdenv.Trial) (bool, error) {
-	if t.Plan != nil {
-		plan, err := json.Marshal(t.Plan)
+func staysLocal(t trial) (bool, error) {
+	if t.plan != nil {
+		plan, err := json.Marshal(t.plan)
 		return !otherHosts.Match(plan), err
 	}
 	ctx := context.Background()
-	from, err := t.App.OpenQuietly(ctx)
+	from, err := t.app.OpenQuietly(ctx)
 	if err != nil {
 		return false, err
 	}
 	defer from.Close()
-	id := int64(*t.Cmd.Flag("resume").Value.(*runcmd.ExperimentNumber))
+	id, err := strconv.ParseInt(t.cmd.Flag("resume").Value.String(), 10, 64)
+	if err != nil {
+		return false, err
+	}
 	resumed, err := from.Experiment(ctx, id)
 	return !otherHosts.Match(resumed.Plan), err
 }

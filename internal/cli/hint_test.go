@@ -98,8 +98,9 @@ func TestEveryRemedyNamesExistingFlags(t *testing.T) {
 	}
 }
 
-// flagsLeft lists the files and packages below cmd that may mention flags.
+// flagsLeft lists the files and packages that may mention flags.
 var flagsLeft = []string{
+	"internal/cli",
 	"core/plugin/main.go",                 // the plugin's own command line
 	"internal/deploy/launch/lock_file.go", // a lock file names the command that created it
 	"internal/plan/nextcommand",
@@ -119,7 +120,7 @@ var flagsLeft = []string{
 	"internal/testing",
 }
 
-func TestCoreNamesNoFlags(t *testing.T) {
+func TestOnlyTheCommandLineNamesFlags(t *testing.T) {
 	flag := regexp.MustCompile(`(^|[^\w-])--[a-z]`)
 	check := func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {

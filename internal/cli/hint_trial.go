@@ -4,17 +4,27 @@ import (
 	"context"
 	"io"
 
+	"github.com/spf13/cobra"
+
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
+// A trial is a command line that was parsed but not executed. It shows whether advice would work.
+type trial struct {
+	app  *cmdenv.App
+	cmd  *cobra.Command
+	spec *experiment.Spec // nil unless the command starts a new experiment
+	plan *experiment.Plan // nil unless that experiment is valid
+}
+
 // tryArguments parses a command line with a new command tree, and plans its experiment if it has one.
 // It starts no plugin and contacts no host.
-func tryArguments(args []string, getenv func(string) string) (cmdenv.Trial, error) {
+func tryArguments(args []string, getenv func(string) string) (trial, error) {
 	root, a := newRoot(cmdenv.Environment{Args: args, Stdout: io.Discard, Stderr: io.Discard, Getenv: getenv})
 	cmd, rest, err := root.Find(a.Args)
-	t := cmdenv.Trial{App: a, Cmd: cmd}
+	t := trial{app: a, cmd: cmd}
 	if err != nil {
 		return t, err
 	}
@@ -37,7 +47,7 @@ func tryArguments(args []string, getenv func(string) string) (cmdenv.Trial, erro
 	if err != nil {
 		return t, err
 	}
-	t.Spec = &spec
-	t.Plan, err = experiment.NewPlan(spec)
+	t.spec = &spec
+	t.plan, err = experiment.NewPlan(spec)
 	return t, err
 }

@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -38,7 +38,7 @@ func TestReportOfSeveralExperimentsHasTheSlideOverTime(t *testing.T) {
 	orFatal(t, err)
 	defer from.Close()
 	archiveOutput(t, file, "plot", "answers", "experiment:7", "-o", filepath.Join(dir, "seventh.svg"))
-	id, err := reportcmd.ExperimentOfCharts(t.Context(), from, dir, []string{"slides/over-time.svg", "seventh.svg"})
+	id, err := present.ExperimentOfCharts(t.Context(), from, dir, []string{"slides/over-time.svg", "seventh.svg"})
 	if id != 7 || err != nil {
 		t.Errorf("the charts are of experiment %d (%v)", id, err)
 	}

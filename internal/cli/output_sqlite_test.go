@@ -63,8 +63,8 @@ func TestNoWriterReplacesAnSQLiteFile(t *testing.T) {
 		refused = append(refused, at("unreadable"))
 	}
 	writers := map[string]func(string) error{
-		"create":        func(path string) error { return cmdenv.Create(path, text("new")) },
-		"stream":        func(path string) error { return cmdenv.Stream(path, text("new")) },
+		"create":        func(path string) error { return cmdenv.Create(path, writeNew) },
+		"stream":        func(path string) error { return cmdenv.Stream(path, writeNew) },
 		"checkWritable": func(path string) error { return cmdenv.CheckWritable("--plot", path) },
 	}
 	for name, write := range writers {
@@ -129,4 +129,9 @@ func TestNoCommandReplacesAnArchive(t *testing.T) {
 	}
 	archiveOutput(t, source, "archive", "backup", "--replace", at("copy.db"))
 	archiveOutput(t, source, "plot", "--from", at("chart.svg"))
+}
+
+func writeNew(w io.Writer) error {
+	_, err := io.WriteString(w, "new")
+	return err
 }

@@ -15,8 +15,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 )
 
-// terminal opens a pseudo-terminal. Output written to `tty` can be read from `screen`.
-func terminal(t *testing.T) (screen, tty *os.File) {
+// openTerminal opens a pseudo-terminal. Output written to `tty` can be read from `screen`.
+func openTerminal(t *testing.T) (screen, tty *os.File) {
 	t.Helper()
 	screen, err := os.OpenFile("/dev/ptmx", os.O_RDWR|unix.O_NOCTTY, 0)
 	if err != nil {
@@ -38,7 +38,7 @@ func terminal(t *testing.T) (screen, tty *os.File) {
 }
 
 func TestTheStatusFitsTheTerminal(t *testing.T) {
-	screen, tty := terminal(t)
+	screen, tty := openTerminal(t)
 	c := cmdenv.NewConsole(cmdenv.NewText(tty))
 	shown := func(columns uint16, status string) string {
 		if err := unix.IoctlSetWinsize(int(screen.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: columns}); err != nil {
@@ -80,7 +80,7 @@ func TestTheStatusFitsTheTerminal(t *testing.T) {
 }
 
 func TestTheBarPrecedesEveryStatusUntilItIsCleared(t *testing.T) {
-	screen, tty := terminal(t)
+	screen, tty := openTerminal(t)
 	c := cmdenv.NewConsole(cmdenv.NewText(tty))
 	expectShown := func(want string) {
 		t.Helper()
@@ -105,7 +105,7 @@ func TestTheBarPrecedesEveryStatusUntilItIsCleared(t *testing.T) {
 // runOnTerminal is like [shell.run], with a small terminal as standard output.
 func (s shell) runOnTerminal(t *testing.T, line string) (stdout, stderr string, code int, err error) {
 	t.Helper()
-	screen, tty := terminal(t)
+	screen, tty := openTerminal(t)
 	orFatal(t, unix.IoctlSetWinsize(int(screen.Fd()), unix.TIOCSWINSZ, &unix.Winsize{Row: 24, Col: cmdenv.UsualWidth}))
 	shown := make(chan []byte)
 	go func() {
@@ -123,7 +123,7 @@ func TestARemovalNeedsAYesFromATerminal(t *testing.T) {
 	s.importPuts(t, 1, 1000)
 	const remove = "benchctl archive remove experiment:1"
 	s.expectExit(t, "echo y | "+remove, cmdenv.ExitUsage)
-	screen, tty := terminal(t)
+	screen, tty := openTerminal(t)
 	for _, no := range []string{"\n", "n\n", "\x04"} {
 		fmt.Fprint(screen, no)
 		s.expectExit(t, remove+" < "+tty.Name(), cmdenv.ExitFailed)
@@ -138,7 +138,7 @@ func TestAPruneAsksOnlyAtATerminal(t *testing.T) {
 	file := filepath.Join(s.dir, "benchctl.db")
 	orFatal(t, os.Rename(releaseArchive(t, "9202f77"), file))
 	runs := plainRows(t, file, "select distinct run_id from chunks")
-	screen, tty := terminal(t)
+	screen, tty := openTerminal(t)
 	atTerminal := " < " + tty.Name()
 	pruned := 0
 	for _, step := range []struct {

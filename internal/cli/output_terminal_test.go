@@ -7,8 +7,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -76,21 +74,6 @@ func TestOneFlagOrAFormatForProgramsGivesEverything(t *testing.T) {
 		"history --all", "history --format markdown", "experiments --all", "experiments --json"} {
 		if s.mustOnTerminal(t, "benchctl "+command) != s.mustOnTerminal(t, "LINES=10000 benchctl "+command) {
 			t.Errorf("%s depends on the height of the screen", command)
-		}
-	}
-}
-
-func TestANarrowRunListShowsFailures(t *testing.T) {
-	lines := []record.Line{
-		{ID: 1, Store: "zookeeper", Nodes: 1, Threads: 1, Workload: "create-set-delete", State: record.Complete, Errors: 77},
-		{ID: 2, Store: "raftembed", Nodes: 3, Threads: 9, Workload: "partition-minority", State: record.Interrupted, Verified: record.Violated},
-	}
-	var out strings.Builder
-	orFatal(t, reportcmd.NarrowRunTable(lines, cmdenv.UsualWidth).Write(cmdenv.ScreenOutput{Output: cmdenv.NewText(&out)}))
-	expectFits(t, "runs", out.String(), 4)
-	for _, want := range []string{"77", string(record.Interrupted), string(record.Violated)} {
-		if !strings.Contains(out.String(), want) {
-			t.Errorf("the list lacks %q:\n%s", want, &out)
 		}
 	}
 }

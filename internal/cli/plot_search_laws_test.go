@@ -24,7 +24,7 @@ func drawnCharts(t *testing.T, file, selection string, some ...plot.Kind) map[st
 	from, err := a.ReadArchive(ctx)
 	orFatal(t, err)
 	defer from.Close()
-	runs, err := reportcmd.SelectChartRuns(a, ctx, from, chart.Provenance{Selection: selection}, "", plot.NeedsOf(some...))
+	runs, err := reportcmd.SelectChartRuns(ctx, a, from, chart.Provenance{Selection: selection}, "", plot.NeedsOf(some...))
 	orFatal(t, err)
 	orFatal(t, runs.Read(ctx))
 	figures := map[string]chart.Figure{}

@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -45,20 +44,5 @@ func TestNewPluginWorkflow(t *testing.T) {
 		if _, stderr, code, err := s.run(line); err != nil || code != cmdenv.ExitUsage || strings.TrimSpace(stderr) != "benchctl: "+want {
 			t.Errorf("%s\nexits with %d, %v:\n%s\nwant %s", line, code, err, stderr, want)
 		}
-	}
-}
-
-func TestNewPluginPrefersTheInstalledSource(t *testing.T) {
-	t.Parallel()
-	prefix := t.TempDir()
-	executable, installed := filepath.Join(prefix, "bin/benchctl"), filepath.Join(prefix, "share/benchctl/source")
-	checkout := testenv.Path(".")
-	if found, err := runcmd.FindSource(executable); found != checkout {
-		t.Errorf("without an installed source: %q, %v", found, err)
-	}
-	orFatal(t, os.MkdirAll(installed, 0o700))
-	orFatal(t, os.WriteFile(filepath.Join(installed, "go.mod"), []byte("module github.com/benchctl/benchctl\n"), 0o600))
-	if found, err := runcmd.FindSource(executable); found != installed {
-		t.Errorf("with an installed source: %q, %v", found, err)
 	}
 }

@@ -28,7 +28,7 @@ import (
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/internal/view/deck"
-	pagepkg "github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/page"
 )
 
 //go:embed testdata/axe/axe.min.js
@@ -83,10 +83,10 @@ func reportOfStores(t *testing.T, stores []string, moreWorkloads ...string) stri
 		t.Fatal(err)
 	}
 	drawn := deck.Drawing{From: &comparisontest.Detailed{}}
-	made, err := pagepkg.New(pagepkg.Review{
+	made, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Archive: "a.db", Command: "benchctl report -o " + strings.Repeat("folder/", 30),
 		Experiments: []record.Experiment{{ID: 7, Seed: 42, Command: "benchctl run --store etcd"}},
-		Draw: func(l *conclusion.Workload, suffix string) ([]pagepkg.Figure, error) {
+		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
 			return drawn.Workload(t.Context(), l, suffix)
 		},
 	})

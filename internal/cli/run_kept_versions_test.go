@@ -110,7 +110,7 @@ func TestTheFingerprintKnowsTheFlagsOfRun(t *testing.T) {
 	t.Parallel()
 	parsed, err := tryArguments([]string{"suite", "run", "--help"}, func(string) string { return "" })
 	orFatal(t, err)
-	parsed.Cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+	parsed.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
 		written := "--" + flag.Name
 		if flag.NoOptDefVal == "" {
 			written += " value"

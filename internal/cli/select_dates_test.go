@@ -10,6 +10,7 @@ import (
 	_ "time/tzdata"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/reportcmd"
 )
 
 // The variables that set the date and the time zone of a benchctl in a test.
@@ -22,7 +23,7 @@ const (
 // is old and the zone is UTC.
 func fixCalendar() {
 	today, _ := time.Parse(time.DateOnly, os.Getenv(todayVariable))
-	cmdenv.AgeClock = func() time.Time { return today }
+	reportcmd.AgeClock = func() time.Time { return today }
 	zone, err := time.LoadLocation(os.Getenv(zoneVariable))
 	if err != nil {
 		panic(err)

@@ -15,7 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -72,7 +72,7 @@ func (r pastReport) ranked() (sides []string) {
 func (s shell) expectDrawn(t *testing.T, arguments string, runs int) string {
 	t.Helper()
 	said := s.must(t, "benchctl plot "+arguments+" -o chart.svg 2>&1")
-	p, err := reportcmd.ReadChart(filepath.Join(s.dir, "chart.svg"))
+	p, err := present.ReadChart(filepath.Join(s.dir, "chart.svg"))
 	orFatal(t, err)
 	if len(p.Runs) != runs || !strings.Contains(s.must(t, "cat chart.svg"), fmt.Sprintf("%d runs", runs)) {
 		t.Errorf("plot %s has %d runs, want %d", arguments, len(p.Runs), runs)

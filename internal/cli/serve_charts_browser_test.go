@@ -13,7 +13,7 @@ import (
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/chromedp"
 
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 )
 
 func TestAChartByClicking(t *testing.T) {
@@ -40,10 +40,10 @@ func TestAChartByClicking(t *testing.T) {
 
 		file := filepath.Join(dir, kind+".png")
 		eventually(t, "the download", func() bool {
-			_, err := reportcmd.ReadChart(file)
+			_, err := present.ReadChart(file)
 			return err == nil
 		})
-		drawn, err := reportcmd.ReadChart(file)
+		drawn, err := present.ReadChart(file)
 		orFatal(t, err)
 		store := evaluated[string](ctx, t, `document.querySelector("#store-0").value`)
 		ofOneExperiment := strings.HasPrefix(drawn.Selection, "experiment:")

@@ -7,7 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 )
 
 // served starts the web UI for an archive and returns its URL.
@@ -19,7 +19,7 @@ func served(t testing.TB, file string) string {
 	if err != nil {
 		t.Fatal(err)
 	}
-	shown, err := reportcmd.ShowRun(a, t.Context(), from, "127.0.0.1:0")
+	shown, err := present.StartWebUI(t.Context(), a, from, "127.0.0.1:0")
 	if err != nil {
 		t.Fatal(err)
 	}

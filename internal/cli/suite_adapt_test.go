@@ -2,7 +2,6 @@ package cli
 
 import (
 	"fmt"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -10,14 +9,13 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 	"github.com/benchctl/benchctl/workloads"
 )
 
-func tryComparison(args string) (cmdenv.Trial, error) {
+func tryComparison(args string) (trial, error) {
 	return tryArguments(strings.Fields("suite run compare-stores "+args), os.Getenv)
 }
 
@@ -33,11 +31,11 @@ func TestComparisonPlansEveryWorkload(t *testing.T) {
 				t.Errorf("%s %s: %v", d.Name, flags, err)
 				continue
 			}
-			said := got.Plan.Suite.Adapted
-			if got.Plan.Paired == strings.Contains(fmt.Sprint(said), "unpaired") {
-				t.Errorf("%s %s: paired is %t, but the suite says %q", d.Name, flags, got.Plan.Paired, said)
+			said := got.plan.Suite.Adapted
+			if got.plan.Paired == strings.Contains(fmt.Sprint(said), "unpaired") {
+				t.Errorf("%s %s: paired is %t, but the suite says %q", d.Name, flags, got.plan.Paired, said)
 			}
-			if again := got.Spec.Adapt(); !slices.Equal(again.Suite.Adapted, said) || !slices.Equal(again.Threads, got.Spec.Threads) {
+			if again := got.spec.Adapt(); !slices.Equal(again.Suite.Adapted, said) || !slices.Equal(again.Threads, got.spec.Threads) {
 				t.Errorf("%s %s: adapting twice gives %q, and once %q", d.Name, flags, again.Suite.Adapted, said)
 			}
 		}
@@ -80,21 +78,13 @@ func TestComparisonAdaptsOnlyItsDefaults(t *testing.T) {
 			}
 			continue
 		}
-		got := fmt.Sprint("paired ", tried.Spec.Threads)
-		if !tried.Plan.Paired {
+		got := fmt.Sprint("paired ", tried.spec.Threads)
+		if !tried.plan.Paired {
 			got = "un" + got
 		}
 		if got != want {
 			t.Errorf("%s: %s, want %s", args, got, want)
 		}
-	}
-}
-
-func TestSplitEndpoints(t *testing.T) {
-	stores, got := runcmd.SplitEndpoints([]string{"a=x:1", "http://x:2/?k=v", "b=y:1", "a=x:3"})
-	want := map[string][]string{"a": {"x:1", "http://x:2/?k=v", "x:3"}, "b": {"y:1"}}
-	if !slices.Equal(stores, []string{"a", "b"}) || !maps.EqualFunc(got, want, slices.Equal) {
-		t.Errorf("got %v and %v", stores, got)
 	}
 }
 
@@ -124,8 +114,8 @@ func TestComparisonOfRunningServers(t *testing.T) {
 func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {
 	tried, err := tryComparison("--endpoints a=x:1,a=y:1")
 	orFatal(t, err)
-	expectMentions(t, fmt.Sprint(tried.Plan.Suite.Adapted), "one cluster", "--endpoints a/old=URL")
-	if got := tried.Plan.Runs[0].Endpoints; len(got) != 2 {
+	expectMentions(t, fmt.Sprint(tried.plan.Suite.Adapted), "one cluster", "--endpoints a/old=URL")
+	if got := tried.plan.Runs[0].Endpoints; len(got) != 2 {
 		t.Errorf("the cluster has the endpoints %q", got)
 	}
 }
@@ -139,7 +129,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 	} {
 		tried, err := tryComparison("dbtester " + flags)
 		orFatal(t, err)
-		if got := tried.Plan.Runs[0].Load.WarmsUpUntilSteady(); got != want {
+		if got := tried.plan.Runs[0].Load.WarmsUpUntilSteady(); got != want {
 			t.Errorf("%q: warm-up is %t, want %t", flags, got, want)
 		}
 	}
@@ -148,7 +138,7 @@ func TestRunningClusterGetsOnlyARequestedWarmUp(t *testing.T) {
 func TestSingleNodeKeepsChosenThreads(t *testing.T) {
 	tried, err := tryComparison("create-set-delete --threads 10,40")
 	orFatal(t, err)
-	if !slices.ContainsFunc(tried.Plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && r.Threads == 10 }) {
+	if !slices.ContainsFunc(tried.plan.Runs, func(r experiment.Run) bool { return r.Nodes == 1 && r.Threads == 10 }) {
 		t.Error("one node does not run with 10 threads")
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
@@ -61,7 +62,7 @@ func runModelledSuite(t *testing.T, name string, stores map[string]storeModel, f
 			t.Fatalf("exit code %d:\n%s", code, &stderr)
 		}
 	})
-	newest, _, err := cmdenv.FindSuite(name, false)
+	newest, _, err := runcmd.FindSuite(name, false)
 	orFatal(t, err)
 	expectMentions(t, string(archiveOutput(t, archive, "sql", "select plan ->> '$.suite.ref' from experiments")), newest.Ref())
 	if !slices.Contains(flags, "--archive") && !expectShortAnswer(t, archive, "1") {

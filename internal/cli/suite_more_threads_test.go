@@ -16,7 +16,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/machine"
 	"github.com/benchctl/benchctl/internal/deploy/node"
@@ -24,8 +23,6 @@ import (
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/design"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 
@@ -243,12 +240,6 @@ func TestWhenTheSuiteMayAddThreads(t *testing.T) {
 		if got := strings.Contains(stdout, "goes on with more"); got != want {
 			t.Errorf("%s: announces more threads: %v", command, got)
 		}
-	}
-
-	spec := experiment.Spec{Adaptable: &experiment.Adaptable{Threads: true}}
-	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{Run: design.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: design.Run{Endpoints: []string{"model"}}}}}
-	if runcmd.ContinuableSpec(plan, spec) != nil {
-		t.Error("the suite may add threads on an existing cluster")
 	}
 }
 

@@ -35,22 +35,22 @@ func TestSuiteRunHasEveryFlagOfRun(t *testing.T) {
 	orFatal(t, err)
 	suite, err := tryArguments(strings.Fields("suite run compare-stores --notes --kube-image agent --server-metrics=false --verify none"), os.Getenv)
 	orFatal(t, err)
-	plain.Cmd.Flags().VisitAll(func(flag *pflag.Flag) {
-		if same := suite.Cmd.Flag(flag.Name); same == nil || same.Usage != flag.Usage {
+	plain.cmd.Flags().VisitAll(func(flag *pflag.Flag) {
+		if same := suite.cmd.Flag(flag.Name); same == nil || same.Usage != flag.Usage {
 			t.Errorf("suite run lacks --%s", flag.Name)
 		}
 	})
-	if !suite.App.AllNotes || suite.App.Kube.Image != "agent" || !suite.Plan.Runs[0].NoServerMetrics {
+	if !suite.app.AllNotes || suite.app.Kube.Image != "agent" || !suite.plan.Runs[0].NoServerMetrics {
 		t.Error("a flag has no effect")
 	}
-	if got := suite.Plan.Suite.Overridden; !slices.Equal(got, []string{"verify", "server-metrics"}) {
+	if got := suite.plan.Suite.Overridden; !slices.Equal(got, []string{"verify", "server-metrics"}) {
 		t.Errorf("the report mentions %v", got)
 	}
 }
 
 func TestEverySuiteHasItsOwnHelp(t *testing.T) {
 	for _, name := range suites.Names() {
-		suite, spec, err := cmdenv.FindSuite(name, false)
+		suite, spec, err := runcmd.FindSuite(name, false)
 		orFatal(t, err)
 		help := helpOf(t, "suite", "run", name, "-h")
 		expectFits(t, name, help, 30)
@@ -65,7 +65,7 @@ func TestEverySuiteHasItsOwnHelp(t *testing.T) {
 				t.Errorf("the help lacks %q:\n%s", want, help)
 			}
 		}
-		example := strings.ReplaceAll(runcmd.SuiteGuides[name].Example, "'", "")
+		example := strings.ReplaceAll(suiteGuides[name].Example, "'", "")
 		_, err = tryArguments(strings.Fields("suite run "+suite.Ref()+" "+example), os.Getenv)
 		if example == "" || err != nil {
 			t.Errorf("the example %q of %s: %v", example, name, err)

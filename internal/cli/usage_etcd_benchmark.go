@@ -75,7 +75,7 @@ func translateBenchmarkFlags(a *cmdenv.App, cmd *cobra.Command) string {
 	var advice []string
 	for _, f := range benchmarkFlags {
 		value, given := values[f.name]
-		if without.Spec == nil {
+		if without.spec == nil {
 			f.tried = nil // no trial can tell the replacements apart
 		}
 		if given {

@@ -35,7 +35,7 @@ func TestFlagsOfEtcdsBenchmarkAreTranslated(t *testing.T) {
 
 func TestTheManualListsTheFlagsOfEtcdsBenchmark(t *testing.T) {
 	t.Parallel()
-	text := page(t, "stores/etcd.md")
+	text := docPage(t, "stores/etcd.md")
 	for _, f := range benchmarkFlags {
 		if !strings.Contains(text, "| `--"+f.name) || !strings.Contains(text, "| "+f.instead+" |") {
 			t.Errorf("the table lacks --%s: %s", f.name, f.instead)

@@ -10,13 +10,14 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/text/escape"
 )
 
 // flagError turns an error of the flag parser into a usage error.
 func flagError(cmd *cobra.Command, err error) error {
 	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok && invalid.GetValue() == "" {
-		return cmdenv.EmptyFlagError(invalid.GetFlag().Name)
+		return emptyFlagError(invalid.GetFlag().Name)
 	}
 	return cmdenv.Usagef("%v%s: see `%s --help`", err, flagMeant(cmd, err), cmd.CommandPath())
 }
@@ -74,7 +75,7 @@ func explainFlagError(a *cmdenv.App, cmd *cobra.Command, err error) error {
 		}
 		given, options = append(given, name), append(options, option+"="+strings.ReplaceAll(value, ",", `\,`))
 	}
-	described := a.DescribeAll(cmd.Context(), []string{store})
+	described := runcmd.DescribePlugins(cmd.Context(), a, []string{store})
 	for i, option := range options {
 		if len(described) == 1 && !slices.ContainsFunc(described[0].Options, func(o driver.Option) bool { return strings.HasPrefix(option, o.Name+"=") }) {
 			return flagError(cmd, err)

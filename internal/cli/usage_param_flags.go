@@ -45,7 +45,7 @@ func paramsAsFlags(a *cmdenv.App, cmd *cobra.Command) string {
 		takes := func(w experiment.Workload) bool { return w.Definition.Takes(name) }
 		for _, args := range [][]string{positional, slices.Concat(positional, []string{"--param", setting})} { // a parameter can choose a suite's workload
 			t, _ := tryArguments(args, a.Getenv) // the command may lack other flags that it needs
-			if t.Spec != nil && slices.ContainsFunc(t.Spec.Workloads, takes) {
+			if t.spec != nil && slices.ContainsFunc(t.spec.Workloads, takes) {
 				flags = append(flags, "--param "+escape.Shell(setting))
 				break
 			}

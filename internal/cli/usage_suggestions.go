@@ -46,11 +46,11 @@ func canonicalArguments(a *cmdenv.App, root *cobra.Command, args []string) []str
 		return args
 	}
 	if flags["store"] == nil {
-		args = storesAsFlag(a, args, words[first:], takesWorkload && flags[cmdenv.WorkloadFlag] == nil)
+		args = storesAsFlag(a, args, words[first:], takesWorkload && flags[runcmd.WorkloadFlag] == nil)
 	}
 	words, flags = scanArguments(cmd, args)
-	if takesWorkload && len(words) == first && len(flags[cmdenv.WorkloadFlag]) == 1 {
-		return flagAsArgument(args, flags[cmdenv.WorkloadFlag][0], words[first-1]+1)
+	if takesWorkload && len(words) == first && len(flags[runcmd.WorkloadFlag]) == 1 {
+		return flagAsArgument(args, flags[runcmd.WorkloadFlag][0], words[first-1]+1)
 	}
 	return args
 }

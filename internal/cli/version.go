@@ -29,7 +29,7 @@ func versionCommand(a *cmdenv.App) *cobra.Command {
 				Modified bool   `json:"modified"`
 			}{cmdenv.BuildVersion(), protocol.Version, archive.Schema, runtime.Version(), build.Commit, build.Modified}
 			if asJSON {
-				return json.NewEncoder(a.Json).Encode(v)
+				return json.NewEncoder(a.JSON).Encode(v)
 			}
 			fmt.Fprintf(a.Stdout, "benchctl %s, plugin protocol %d, archive schema %d, %s, commit %s\n",
 				v.Version, v.Protocol, v.Schema, v.Go, build.DescribeCommit())

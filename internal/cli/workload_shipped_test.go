@@ -167,7 +167,7 @@ func (s *started) expectVerified() {
 func TestDocumentedWorkloadsRun(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
-	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(page(t, "guides/writing-workloads.md"), -1)
+	blocks := regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(docPage(t, "guides/writing-workloads.md"), -1)
 	if len(blocks) < 6 {
 		t.Fatalf("the page has only %d examples", len(blocks))
 	}

@@ -35,8 +35,8 @@ const (
 
 // Formats lists each format with the kinds of data that it supports.
 var Formats = []struct {
-	headingName Format
-	Of          []Of
+	Name Format
+	Of   []Of
 }{
 	{Benchfmt, []Of{Summaries}},
 	{CSV, []Of{Summaries, Seconds, Samples, ServerPhases, ServerSeconds}},
@@ -63,8 +63,8 @@ var ErrFormat = errors.New("format")
 func (f Format) Check(of Of) error {
 	var names []string
 	for _, known := range Formats {
-		names = append(names, string(known.headingName))
-		if known.headingName != f {
+		names = append(names, string(known.Name))
+		if known.Name != f {
 			continue
 		}
 		if slices.Contains(known.Of, of) {

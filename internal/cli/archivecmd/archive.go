@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// Archive returns the command `benchctl archive`, with its subcommands.
 func Archive(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "archive", Short: "Inspect and maintain the archive"}
 	cmd.AddCommand(infoCommand(a), verifyCommand(a), upgradeCommand(a), mergeCommand(a), backupCommand(a))
@@ -37,12 +38,12 @@ func infoCommand(a *cmdenv.App) *cobra.Command {
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, info)
+				return terminal.WriteJSON(a.JSON, info)
 			}
 			return printInfo(a, info)
 		},
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 

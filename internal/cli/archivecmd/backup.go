@@ -59,7 +59,7 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 			a.WarnOfLostLog(from)
 			var choice experimentChoice
 			if len(args) > 1 {
-				choice, err = wholeExperiments(a, cmd.Context(), from, args[1:], strictDates)
+				choice, err = wholeExperiments(cmd.Context(), a, from, args[1:], strictDates)
 				if err != nil {
 					return err
 				}
@@ -82,7 +82,7 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 				line.Status("writing %s", args[0])
 				err = from.BackupExperiments(cmd.Context(), args[0], replace, choice.whole, func(into *archive.Archive) error {
 					line.Clear()
-					return completeBackup(a, cmd.Context(), into)
+					return completeBackup(cmd.Context(), a, into)
 				})
 			} else {
 				err = from.Backup(cmd.Context(), args[0], replace, func(done, total int) {
@@ -109,7 +109,7 @@ prevents a run from being listed; ` + "`benchctl archive verify`" + ` checks the
 // warnOfInheritedText warns of the user's own text among workloads that another experiment may have archived.
 func warnOfInheritedText(a *cmdenv.App, file string, inherited []record.Workload) {
 	for _, w := range inherited {
-		if IsUsersWorkload(w) && HasProse(w) {
+		if isUsersWorkload(w) && hasProse(w) {
 			a.PrintWarning(fmt.Sprintf("the summary and comments of workload %s@%d may come from an omitted or removed experiment; "+
 				"before you pass the backup on, read them with `benchctl sql --archive %s --format csv 'select source from workloads'`",
 				w.Name, w.Version, escape.Shell(file)))
@@ -117,8 +117,8 @@ func warnOfInheritedText(a *cmdenv.App, file string, inherited []record.Workload
 	}
 }
 
-// IsUsersWorkload compares texts, because a commented copy of a shipped workload has the same hash.
-func IsUsersWorkload(w record.Workload) bool {
+// isUsersWorkload compares texts, because a commented copy of a shipped workload has the same hash.
+func isUsersWorkload(w record.Workload) bool {
 	isPlaceholder := w.Version == 0 // of an import
 	isPublished := slices.ContainsFunc(published.Sets, func(set published.Set) bool { return set.Definition == w.Source })
 	if isPlaceholder || isPublished {
@@ -128,8 +128,8 @@ func IsUsersWorkload(w record.Workload) bool {
 	return err != nil || string(shipped.Text()) != w.Source
 }
 
-// HasProse reports whether a workload may have comments or descriptions, which its hash does not cover.
-func HasProse(w record.Workload) bool {
+// hasProse reports whether a workload may have comments or descriptions, which its hash does not cover.
+func hasProse(w record.Workload) bool {
 	d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
 	if err != nil || strings.Contains(w.Source, "#") {
 		return true
@@ -140,7 +140,7 @@ func HasProse(w record.Workload) bool {
 
 // completeBackup derives the tables of a partial backup. It also verifies the runs, because their originals
 // may be removed next.
-func completeBackup(a *cmdenv.App, ctx context.Context, backup *archive.Archive) error {
+func completeBackup(ctx context.Context, a *cmdenv.App, backup *archive.Archive) error {
 	found, err := backup.Verify(ctx, nil)
 	if err != nil {
 		return err

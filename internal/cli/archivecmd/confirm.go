@@ -21,7 +21,7 @@ func canAsk(in io.Reader) bool {
 
 // confirm asks a question on standard error, because standard output may be redirected. Unless the answer is yes,
 // it returns an error with the text `declined`.
-func confirm(a *cmdenv.App, ctx context.Context, in io.Reader, question, declined string) error {
+func confirm(ctx context.Context, a *cmdenv.App, in io.Reader, question, declined string) error {
 	fmt.Fprint(a.Stderr, question, " [y/N] ")
 	answers := make(chan string, 1)
 	go func() { // a blocked read must not delay Ctrl-C

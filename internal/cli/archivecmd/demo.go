@@ -12,8 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 )
 
-// DemoLink is the symbolic link to its newest archive that `make demo` leaves.
-const DemoLink = "benchctl-demo.db"
+// demoLink is the symbolic link to its newest archive that `make demo` leaves.
+const demoLink = "benchctl-demo.db"
 
 // demoReaders lists the top-level commands that may use the demo's archive. None writes to it.
 var demoReaders = []string{"compare", "experiments", "export", "history", "plot", "report", "runs", "serve", "show", "sql"}
@@ -30,7 +30,7 @@ func FallBackToDemo(a *cmdenv.App, cmd *cobra.Command) {
 	if _, err := os.Lstat(cmdenv.DefaultArchive); !errors.Is(err, fs.ErrNotExist) {
 		return
 	}
-	target, err := os.Readlink(DemoLink)
+	target, err := os.Readlink(demoLink)
 	if err != nil || !cmdenv.AreFiles([]string{target}) {
 		return
 	}

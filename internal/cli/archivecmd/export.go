@@ -25,13 +25,23 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
+// ExportFormats returns the values of --format.
+func ExportFormats() []string {
+	var names []string
+	for _, f := range exchange.Formats {
+		names = append(names, string(f.Name))
+	}
+	return names
+}
+
+// Export returns the command `benchctl export`.
 func Export(a *cmdenv.App) *cobra.Command {
 	var as, of, output string
 	var warmups bool
 	var metrics []string
 	cmd := &cobra.Command{
 		Use:   "export [SELECT] --format FORMAT [-o FILE|DIR]",
-		Short: "Export runs as " + strings.Join(cmdenv.ExportFormats(), ", "),
+		Short: "Export runs as " + strings.Join(ExportFormats(), ", "),
 		Long: `Stream runs from the archive in a format that other programs read.
 
   benchfmt     input for benchstat: one line per operation of a run
@@ -58,7 +68,7 @@ docs/format/export.md lists the columns and units.`,
 				as = strings.TrimPrefix(filepath.Ext(output), ".")
 			}
 			if as == "" {
-				return cmdenv.Usagef("name the format with --format: %s", strings.Join(cmdenv.ExportFormats(), ", "))
+				return cmdenv.Usagef("name the format with --format: %s", strings.Join(ExportFormats(), ", "))
 			}
 			names, err := cmdenv.ParseMetrics(metrics)
 			if err != nil {
@@ -88,7 +98,7 @@ docs/format/export.md lists the columns and units.`,
 		},
 	}
 	cmdenv.MetricFlag(cmd, &metrics, "with --format benchfmt, also write")
-	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(cmdenv.ExportFormats(), ", ")+" (default: from the extension of FILE)")
+	cmd.Flags().StringVar(&as, "format", "", "output `FORMAT`: "+strings.Join(ExportFormats(), ", ")+" (default: from the extension of FILE)")
 	cmd.Flags().StringVar(&of, "of", string(exchange.Summaries),
 		"the `DATA` to export: summaries (a row per phase and type of operation), seconds (per thread and second), "+
 			"samples (per executed operation), server-phases (server metrics per phase) or server-seconds (server metrics over time)")

@@ -25,12 +25,23 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
+// adviseMerge completes the error for an archive that was given as a file to import.
+func adviseMerge(a *cmdenv.App, file string, err error) error {
+	given, givenErr := os.Stat(file)
+	own, ownErr := os.Stat(a.ArchivePath)
+	if givenErr == nil && ownErr == nil && os.SameFile(given, own) {
+		return fmt.Errorf("%s is the archive that the import would write to, so its runs are already there", file)
+	}
+	return fmt.Errorf("%w: to add an archive's runs, use `benchctl archive merge %s%s`", err, escape.Shell(file), a.ArchiveFlag())
+}
+
 // importFlags say how to read the files of an import.
 type importFlags struct {
 	format, source  string
 	columns, values []string
 }
 
+// Import returns the command `benchctl import`.
 func Import(a *cmdenv.App) *cobra.Command {
 	var f importFlags
 	var asJSON, dryRun bool
@@ -59,18 +70,18 @@ gives the commands that replace the earlier import.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			defer cmdenv.LimitHeap()()
 			defer cmdenv.CollectRarely()()
-			runs, err := readImport(a, cmd.Context(), args, f)
+			runs, err := readImport(cmd.Context(), a, args, f)
 			if err != nil {
 				return err
 			}
-			err = recognizeStored(a, cmd.Context(), args, runs)
+			err = recognizeStored(cmd.Context(), a, args, runs)
 			if err != nil {
 				return err
 			}
 			if dryRun {
-				return previewImport(a, cmd.Context(), args, runs, asJSON)
+				return previewImport(cmd.Context(), a, args, runs, asJSON)
 			}
-			into, err := WriteArchive(a, cmd.Context(), func(old *archive.Archive) error {
+			into, err := a.WriteArchive(cmd.Context(), func(old *archive.Archive) error {
 				return old.CheckWorkloads(cmd.Context(), workloadsOf(runs)...)
 			})
 			if err != nil {
@@ -81,7 +92,7 @@ gives the commands that replace the earlier import.`,
 			if err != nil {
 				return err
 			}
-			overlap, err := a.FindOverlap(cmd.Context(), into.Archive, args, runs)
+			overlap, err := findOverlap(cmd.Context(), a, into.Archive, args, runs)
 			if err != nil {
 				return err
 			}
@@ -90,7 +101,7 @@ gives the commands that replace the earlier import.`,
 				return err
 			}
 			if len(ids) > 0 {
-				err = adviseReplacing(a, cmd.Context(), into.Archive, overlap, ids)
+				err = adviseReplacing(cmd.Context(), a, into.Archive, overlap, ids)
 			}
 			if err != nil {
 				return err
@@ -107,7 +118,7 @@ gives the commands that replace the earlier import.`,
 				Invalid: invalid,
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, imported)
+				return terminal.WriteJSON(a.JSON, imported)
 			}
 			fmt.Fprintln(a.Stdout, imported.String()+skippedClause(runs))
 			return nil
@@ -119,7 +130,7 @@ gives the commands that replace the earlier import.`,
 	cmd.Flags().StringArrayVar(&f.columns, "column", nil, "read a column as `HEADING=MEANING`, such as tail=p99:ms, size=param.size or host=ignore; "+
 		"'*=ignore' ignores all other unknown columns")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "show the first rows as they would be stored, and change nothing")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -157,7 +168,7 @@ func (i Imported) String() string {
 }
 
 // readImport reads the runs of files, or of a bundled set of published results.
-func readImport(a *cmdenv.App, ctx context.Context, files []string, f importFlags) ([]archive.External, error) {
+func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlags) ([]archive.External, error) {
 	as := exchange.Format(f.format)
 	source := f.source
 	set, known := published.Find(source)
@@ -185,7 +196,7 @@ func readImport(a *cmdenv.App, ctx context.Context, files []string, f importFlag
 	if err := f.applyTo(importer); err != nil {
 		return nil, err
 	}
-	if err := readKnownNames(a, ctx, archived, importer); err != nil {
+	if err := readKnownNames(ctx, a, archived, importer); err != nil {
 		return nil, err
 	}
 	if len(files) == 0 {
@@ -194,7 +205,7 @@ func readImport(a *cmdenv.App, ctx context.Context, files []string, f importFlag
 	for _, file := range files {
 		err := addImportFile(importer, file, as, source)
 		if errors.Is(err, exchange.ErrIsArchive) {
-			return nil, a.AdviseMerge(file, err)
+			return nil, adviseMerge(a, file, err)
 		}
 		if err != nil {
 			return nil, err
@@ -293,7 +304,7 @@ func addImportFile(importer *exchange.Importer, file string, as exchange.Format,
 
 // readKnownNames collects the archive's workloads by name@version, and passes the
 // archive's names to the importer. It does nothing if there is no archive yet.
-func readKnownNames(a *cmdenv.App, ctx context.Context, archived map[string]record.Workload, importer *exchange.Importer) error {
+func readKnownNames(ctx context.Context, a *cmdenv.App, archived map[string]record.Workload, importer *exchange.Importer) error {
 	from, err := a.ReadArchive(ctx)
 	if errors.Is(err, archive.ErrMissing) {
 		return nil

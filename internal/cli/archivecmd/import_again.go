@@ -16,8 +16,18 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
+// findOverlap must be called before the runs are stored.
+func findOverlap(ctx context.Context, a *cmdenv.App, from *archive.Archive, files []string, runs []archive.External) (exchange.Overlap, error) {
+	overlap, err := exchange.Reimport{Command: a.Command(), Files: files, Runs: runs}.Overlap(ctx, from)
+	if errors.Is(err, archive.ErrDamaged) {
+		tables.WriteNotes(a.Stderr, "!", []string{"cannot tell whether these results were imported before: " + err.Error()})
+		return exchange.Overlap{}, nil
+	}
+	return overlap, err
+}
+
 // recognizeStored marks the runs that the archive has with fewer values, so that the import skips them.
-func recognizeStored(a *cmdenv.App, ctx context.Context, files []string, runs []archive.External) error {
+func recognizeStored(ctx context.Context, a *cmdenv.App, files []string, runs []archive.External) error {
 	from, err := a.ReadArchive(ctx)
 	if errors.Is(err, archive.ErrMissing) {
 		return nil
@@ -39,7 +49,7 @@ func recognizeStored(a *cmdenv.App, ctx context.Context, files []string, runs []
 }
 
 // adviseReplacing prints the commands that replace earlier imports. `added` has the new runs, and is empty in a dry run.
-func adviseReplacing(a *cmdenv.App, ctx context.Context, from *archive.Archive, o exchange.Overlap, added []int64) error {
+func adviseReplacing(ctx context.Context, a *cmdenv.App, from *archive.Archive, o exchange.Overlap, added []int64) error {
 	if o.Doubled == 0 {
 		return nil
 	}

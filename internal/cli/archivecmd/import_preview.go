@@ -27,7 +27,7 @@ type ImportPreview struct {
 }
 
 // previewImport prints the first rows as they would be stored.
-func previewImport(a *cmdenv.App, ctx context.Context, files []string, runs []archive.External, asJSON bool) error {
+func previewImport(ctx context.Context, a *cmdenv.App, files []string, runs []archive.External, asJSON bool) error {
 	preview := ImportPreview{Archive: a.ArchivePath, Read: len(runs), KnownIn: []int64{}}
 	from, err := a.ReadArchive(ctx)
 	if err != nil && !errors.Is(err, archive.ErrMissing) {
@@ -40,11 +40,11 @@ func previewImport(a *cmdenv.App, ctx context.Context, files []string, runs []ar
 			return err
 		}
 		preview.KnownIn = append(preview.KnownIn, holders...)
-		overlap, err := a.FindOverlap(ctx, from, files, runs)
+		overlap, err := findOverlap(ctx, a, from, files, runs)
 		if err != nil {
 			return err
 		}
-		err = adviseReplacing(a, ctx, from, overlap, nil)
+		err = adviseReplacing(ctx, a, from, overlap, nil)
 		if err != nil {
 			return err
 		}
@@ -61,7 +61,7 @@ func previewImport(a *cmdenv.App, ctx context.Context, files []string, runs []ar
 		}
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.Json, preview)
+		return terminal.WriteJSON(a.JSON, preview)
 	}
 	if err := previewTable(preview.Rows).Write(a.Stdout); err != nil {
 		return err

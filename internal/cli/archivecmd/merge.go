@@ -20,6 +20,15 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// lockReporter returns a callback that reports when the command waits for a locked archive.
+func lockReporter(a *cmdenv.App, line *cmdenv.Console) func(locked bool) {
+	return func(locked bool) {
+		if locked {
+			fmt.Fprintf(line, "archive %s is locked by another program: waiting until it is free\n", a.ArchivePath)
+		}
+	}
+}
+
 func mergeCommand(a *cmdenv.App) *cobra.Command {
 	var dryRun, asJSON bool
 	options := archive.MergeOptions{Shorten: shortenLevels}
@@ -42,7 +51,7 @@ recognized.`,
   benchctl archive merge release.db new.db --archive all.db`,
 		Args: cobra.MinimumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			others, err := openSources(a, cmd.Context(), args)
+			others, err := openSources(cmd.Context(), a, args)
 			defer func() {
 				// Close in reverse: if a file was opened twice, only the first handle knows whether to remove the side files.
 				for _, other := range slices.Backward(others) {
@@ -54,9 +63,9 @@ recognized.`,
 			}
 			var merged []archive.Merged
 			if dryRun {
-				merged, err = previewMerge(a, cmd.Context(), others, options)
+				merged, err = previewMerge(cmd.Context(), a, others, options)
 			} else {
-				merged, err = merge(a, cmd.Context(), others, options)
+				merged, err = merge(cmd.Context(), a, others, options)
 			}
 			if err != nil {
 				printRemoved(a, merged, dryRun) // a resumed merge would not repeat what was already restored
@@ -64,7 +73,7 @@ recognized.`,
 				return err
 			}
 			if asJSON {
-				err = terminal.WriteJSON(a.Json, merged)
+				err = terminal.WriteJSON(a.JSON, merged)
 			} else {
 				if dryRun {
 					fmt.Fprintf(a.Stdout, "dry run: would merge into %s:\n\n", a.ArchivePath)
@@ -82,12 +91,12 @@ recognized.`,
 	}
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report what would be merged, and change nothing")
 	cmd.Flags().BoolVar(&options.SkipRemoved, "skip-removed", false, "skip the experiments, samples and notes that were deleted from the target")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
 // openSources opens all source archives before the destination is modified.
-func openSources(a *cmdenv.App, ctx context.Context, paths []string) ([]*archive.Archive, error) {
+func openSources(ctx context.Context, a *cmdenv.App, paths []string) ([]*archive.Archive, error) {
 	into, _ := os.Stat(a.ArchivePath)
 	var others []*archive.Archive
 	for _, path := range paths {
@@ -108,7 +117,7 @@ func openSources(a *cmdenv.App, ctx context.Context, paths []string) ([]*archive
 }
 
 // previewMerge performs a dry run of the merge. The destination need not exist.
-func previewMerge(a *cmdenv.App, ctx context.Context, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
+func previewMerge(ctx context.Context, a *cmdenv.App, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
 	if err := archive.CheckWritable(ctx, a.ArchivePath); err != nil {
 		return nil, err
 	}
@@ -124,8 +133,8 @@ func previewMerge(a *cmdenv.App, ctx context.Context, others []*archive.Archive,
 }
 
 // merge also returns what it has merged before an error.
-func merge(a *cmdenv.App, ctx context.Context, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
-	into, err := WriteArchive(a, ctx, func(old *archive.Archive) error {
+func merge(ctx context.Context, a *cmdenv.App, others []*archive.Archive, options archive.MergeOptions) ([]archive.Merged, error) {
+	into, err := a.WriteArchive(ctx, func(old *archive.Archive) error {
 		_, err := archive.Lacking(ctx, old, others...)
 		return err
 	})
@@ -135,7 +144,7 @@ func merge(a *cmdenv.App, ctx context.Context, others []*archive.Archive, option
 	defer into.Close()
 	line := cmdenv.NewConsole(a.Stderr)
 	defer line.Clear()
-	into.OnLock(a.LockReporter(line))
+	into.OnLock(lockReporter(a, line))
 	var all []archive.Merged
 	for _, other := range others {
 		merged, err := into.Merge(ctx, other, options, func(done, total int) {

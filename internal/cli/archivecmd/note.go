@@ -36,23 +36,23 @@ before a TEXT that begins with a hyphen.`,
 			if err != nil {
 				return cmdenv.Usagef("%w", err)
 			}
-			return setNote(a, cmd.Context(), id, text)
+			return setNote(cmd.Context(), a, id, text)
 		},
 	}
 }
 
 // setNote prints the note that it replaces, because the archive does not keep it.
-func setNote(a *cmdenv.App, ctx context.Context, id int64, text string) error {
-	earlier, err := readNote(a, ctx, id) // opening for writing would create or upgrade the archive
+func setNote(ctx context.Context, a *cmdenv.App, id int64, text string) error {
+	earlier, err := readNote(ctx, a, id) // opening for writing would create or upgrade the archive
 	if err != nil || earlier == text {
 		return err
 	}
-	into, err := WriteArchive(a, ctx, nil)
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		return err
 	}
 	defer into.Close()
-	into.OnLock(a.LockReporter(cmdenv.NewConsole(a.Stderr)))
+	into.OnLock(lockReporter(a, cmdenv.NewConsole(a.Stderr)))
 	err = into.SetNote(ctx, id, text)
 	if err == nil && earlier != "" {
 		fmt.Fprintf(a.Stdout, "the note of experiment %d was: %s\n", id, earlier)
@@ -60,7 +60,7 @@ func setNote(a *cmdenv.App, ctx context.Context, id int64, text string) error {
 	return err
 }
 
-func readNote(a *cmdenv.App, ctx context.Context, id int64) (string, error) {
+func readNote(ctx context.Context, a *cmdenv.App, id int64) (string, error) {
 	from, err := a.OpenQuietly(ctx)
 	if err != nil {
 		return "", err

@@ -14,9 +14,18 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
+
+func warnOfUnusedSpace(a *cmdenv.App, p archive.Pruned) {
+	if p.Unused > 0 {
+		note := format.Size(p.Unused) + " could not be freed because a run is in progress: " +
+			"later runs will reuse the space, or the next prune or removal frees it"
+		tables.WriteNotes(a.Stderr, "!", []string{note})
+	}
+}
 
 func pruneCommand(a *cmdenv.App) *cobra.Command {
 	var olderThan string
@@ -54,23 +63,23 @@ selects the runs. Nothing is deleted if a negated term matches no run.`,
 				return err
 			}
 			defer from.Close()
-			pruned, err := prunable(a, cmd.Context(), from, args, before)
+			pruned, err := prunable(cmd.Context(), a, from, args, before)
 			if err != nil {
 				return err
 			}
 			if !dryRun && !yes && len(pruned.Runs) > 0 && canAsk(cmd.InOrStdin()) {
-				err = confirmPrune(a, cmd.Context(), cmd.InOrStdin(), pruned)
+				err = confirmPrune(cmd.Context(), a, cmd.InOrStdin(), pruned)
 				if err != nil {
 					return err
 				}
 			}
 			if !dryRun {
-				if pruned, err = prune(a, cmd.Context(), pruned); err != nil {
+				if pruned, err = prune(cmd.Context(), a, pruned); err != nil {
 					return err
 				}
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, pruned)
+				return terminal.WriteJSON(a.JSON, pruned)
 			}
 			printPruned(a, pruned, dryRun)
 			return nil
@@ -80,11 +89,11 @@ selects the runs. Nothing is deleted if a negated term matches no run.`,
 		"prune only runs that started more than `AGE` ago, in hours, days or weeks, such as 36h, 90d or 26w (six months)")
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask at a terminal")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "report how much would be deleted, and change nothing")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
-func prunable(a *cmdenv.App, ctx context.Context, from *archive.Archive, words []string, before time.Time) (archive.Pruned, error) {
+func prunable(ctx context.Context, a *cmdenv.App, from *archive.Archive, words []string, before time.Time) (archive.Pruned, error) {
 	expression, err := cmdenv.Selected(ctx, from, words)
 	if err != nil {
 		return archive.Pruned{}, err
@@ -97,7 +106,7 @@ func prunable(a *cmdenv.App, ctx context.Context, from *archive.Archive, words [
 		term, err := selection.Parse(m.Text)
 		return !expression.Excludes(m) || err == nil && namesException(term)
 	})
-	err = rejectUnmatched(ctx, from, expression, negated, func(condition *selection.Expression) (bool, error) {
+	err = cmdenv.RejectUnmatched(ctx, from, expression, negated, func(condition *selection.Expression) (bool, error) {
 		if namesException(condition) {
 			return true, nil
 		}
@@ -123,24 +132,24 @@ func namesException(condition *selection.Expression) bool {
 	return len(keys) == 1 && slices.ContainsFunc(exceptions[keys[0]], func(value string) bool { return condition.Match([]string{value}) })
 }
 
-func confirmPrune(a *cmdenv.App, ctx context.Context, in io.Reader, p archive.Pruned) error {
+func confirmPrune(ctx context.Context, a *cmdenv.App, in io.Reader, p archive.Pruned) error {
 	err := archive.CheckWritable(ctx, a.ArchivePath)
 	if err != nil {
 		return err
 	}
 	fmt.Fprintf(a.Stderr, "This drops %s (%s).\n", describePruned(p), nameNumbers("run", p.Runs))
-	return confirm(a, ctx, in, fmt.Sprintf("Drop them from %s for good?", a.ArchivePath), "nothing was dropped")
+	return confirm(ctx, a, in, fmt.Sprintf("Drop them from %s for good?", a.ArchivePath), "nothing was dropped")
 }
 
-func prune(a *cmdenv.App, ctx context.Context, what archive.Pruned) (archive.Pruned, error) {
-	into, err := WriteArchive(a, ctx, nil)
+func prune(ctx context.Context, a *cmdenv.App, what archive.Pruned) (archive.Pruned, error) {
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		return what, err
 	}
 	defer into.Close()
 	line := cmdenv.NewConsole(a.Stderr)
 	defer line.Clear()
-	into.OnLock(a.LockReporter(line))
+	into.OnLock(lockReporter(a, line))
 	return into.Prune(ctx, what, func(doing string, done, total int) {
 		line.Status("%s: %s of %s", doing, format.Integer(done), format.Integer(total))
 	})
@@ -167,5 +176,5 @@ func printPruned(a *cmdenv.App, p archive.Pruned, dryRun bool) {
 	if p.Freed > 0 {
 		fmt.Fprintf(a.Stdout, "%s is smaller by %s\n", a.ArchivePath, format.Size(p.Freed))
 	}
-	a.WarnOfUnusedSpace(p)
+	warnOfUnusedSpace(a, p)
 }

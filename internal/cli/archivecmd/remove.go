@@ -14,6 +14,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
@@ -23,6 +24,20 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
+
+// This file adjusts accepted changes to the removal of experiments.
+
+// acceptancesWithout takes the experiments' results out of the kept acceptances, and returns those that it changed.
+func acceptancesWithout(kept []record.Acceptance, h *results.History, experiments []int64) (shortened []record.Acceptance) {
+	for i, a := range kept {
+		left := history.AcceptedResultsWithout(h.Series, a, experiments)
+		if left < a.Results {
+			kept[i].Results = left
+			shortened = append(shortened, kept[i])
+		}
+	}
+	return shortened
+}
 
 // Removal is the JSON output of `archive remove`.
 type Removal struct {
@@ -58,27 +73,27 @@ is kept.`,
 		Args:        cobra.MinimumNArgs(1),
 		Annotations: map[string]string{cmdenv.Selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
-			r, err := planRemoval(a, cmd.Context(), args)
+			r, err := planRemoval(cmd.Context(), a, args)
 			if err != nil {
 				return err
 			}
 			deletes := !dryRun && len(r.Experiments) > 0
 			switch {
 			case deletes && !yes:
-				err = confirmRemoval(a, cmd.Context(), cmd.InOrStdin(), r)
+				err = confirmRemoval(cmd.Context(), a, cmd.InOrStdin(), r)
 			case asJSON || len(r.Experiments) == 0:
 				tables.WriteNotes(a.Stderr, "!", r.warnings)
 			default:
 				err = printRemoval(a, a.Stdout, r)
 			}
 			if err == nil && deletes {
-				err = remove(a, cmd.Context(), r)
+				err = remove(cmd.Context(), a, r)
 			}
 			switch {
 			case err != nil:
 				return err
 			case asJSON:
-				return terminal.WriteJSON(a.Json, r)
+				return terminal.WriteJSON(a.JSON, r)
 			case dryRun:
 				fmt.Fprintln(a.Stdout, "would remove", r.amount())
 			default:
@@ -92,17 +107,17 @@ is kept.`,
 	}
 	cmd.Flags().BoolVar(&yes, "yes", false, "do not ask")
 	cmd.Flags().BoolVar(&dryRun, "dry-run", false, "list what would be deleted, and change nothing")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
-func planRemoval(a *cmdenv.App, ctx context.Context, words []string) (*Removal, error) {
+func planRemoval(ctx context.Context, a *cmdenv.App, words []string) (*Removal, error) {
 	from, err := a.OpenQuietly(ctx) // skipping corrupt runs could make a part of an experiment look whole
 	if err != nil {
 		return nil, err
 	}
 	defer from.Close()
-	choice, err := wholeExperiments(a, ctx, from, words, retentionDates)
+	choice, err := wholeExperiments(ctx, a, from, words, retentionDates)
 	if err != nil {
 		return nil, err
 	}
@@ -212,7 +227,7 @@ func (r *Removal) shortenAcceptances(ctx context.Context, from *archive.Archive,
 	if err != nil {
 		return fmt.Errorf("read the accepted levels: %w", err)
 	}
-	r.Shortened = append(r.Shortened, ShortenAcceptances(r.plan.Kept, h, experiments)...)
+	r.Shortened = append(r.Shortened, acceptancesWithout(r.plan.Kept, h, experiments)...)
 	return nil
 }
 
@@ -224,7 +239,7 @@ func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
 		}
 		return lines
 	}
-	err := cmdenv.DescribedExperiments(r.Experiments, a.Screen().Width(), a.CompleteCommands, describe).Write(out)
+	err := cmdenv.ExperimentTable(r.Experiments, a.Screen().Width(), a.CompleteCommands, describe).Write(out)
 	var notes []string
 	for _, one := range r.Withdrawn {
 		notes = append(notes, fmt.Sprintf("this withdraws acceptance %s for these runs' series: %s", one.ID, one.Reason))
@@ -239,7 +254,7 @@ func printRemoval(a *cmdenv.App, out io.Writer, r *Removal) error {
 }
 
 // confirmRemoval prints the list together with the question, because standard output may be redirected.
-func confirmRemoval(a *cmdenv.App, ctx context.Context, in io.Reader, r *Removal) error {
+func confirmRemoval(ctx context.Context, a *cmdenv.App, in io.Reader, r *Removal) error {
 	err := errors.Join(archive.CheckWritable(ctx, a.ArchivePath), printRemoval(a, a.Stderr, r))
 	if err != nil {
 		return err
@@ -247,17 +262,17 @@ func confirmRemoval(a *cmdenv.App, ctx context.Context, in io.Reader, r *Removal
 	if !canAsk(in) {
 		return cmdenv.Usagef("nothing was removed, because there is no terminal to ask on: add --yes to remove %s", r.amount())
 	}
-	return confirm(a, ctx, in, fmt.Sprintf("Remove %s from %s for good?", r.amount(), a.ArchivePath), "nothing was removed")
+	return confirm(ctx, a, in, fmt.Sprintf("Remove %s from %s for good?", r.amount(), a.ArchivePath), "nothing was removed")
 }
 
-func remove(a *cmdenv.App, ctx context.Context, r *Removal) error {
-	into, err := WriteArchive(a, ctx, nil)
+func remove(ctx context.Context, a *cmdenv.App, r *Removal) error {
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		return err
 	}
 	defer into.Close()
 	line := cmdenv.NewConsole(a.Stderr)
-	into.OnLock(a.LockReporter(line))
+	into.OnLock(lockReporter(a, line))
 	before, err := os.Stat(a.ArchivePath)
 	if err != nil {
 		return err
@@ -273,7 +288,7 @@ func remove(a *cmdenv.App, ctx context.Context, r *Removal) error {
 	if err != nil { // the experiments are gone, so the command has succeeded
 		a.PrintWarning("the disk space was not returned, but later runs will reuse it: " + err.Error())
 	}
-	a.WarnOfUnusedSpace(shrunk)
+	warnOfUnusedSpace(a, shrunk)
 	after, err := os.Stat(a.ArchivePath) // shrunk.Freed includes the removal's own log
 	if err == nil {
 		r.Freed = max(before.Size()-after.Size(), 0)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"slices"
 	"strings"
 	"time"
@@ -17,6 +18,18 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// rowsOutput returns the output stream for a format.
+func rowsOutput(a *cmdenv.App, format string) io.Writer {
+	switch format {
+	case "json":
+		return cmdenv.StoppingWriter{Output: a.JSON}
+	case "csv":
+		return cmdenv.StoppingWriter{Output: a.Data}
+	}
+	return cmdenv.StoppingWriter{Output: a.Stdout}
+}
+
+// SQL returns the command `benchctl sql`.
 func SQL(a *cmdenv.App) *cobra.Command {
 	format, asJSON := "table", false
 	var timeout time.Duration
@@ -78,7 +91,7 @@ docs/format/archive.md.`,
 			}
 			ctx, stop := machine.WithMemory(ctx, most)
 			defer stop()
-			err = printQuery(a, ctx, from, query, format)
+			err = printQuery(ctx, a, from, query, format)
 			switch {
 			case err != nil && errors.Is(context.Cause(ctx), machine.ErrMemory):
 				return tooLargeError(most)
@@ -97,7 +110,7 @@ docs/format/archive.md.`,
 }
 
 // printQuery runs a query and prints its result.
-func printQuery(a *cmdenv.App, ctx context.Context, from *archive.Archive, query, format string) error {
+func printQuery(ctx context.Context, a *cmdenv.App, from *archive.Archive, query, format string) error {
 	rows, err := from.Query(ctx, query)
 	if err != nil {
 		return err
@@ -106,7 +119,7 @@ func printQuery(a *cmdenv.App, ctx context.Context, from *archive.Archive, query
 	if rows.Warning != "" {
 		a.PrintWarning(rows.Warning)
 	}
-	err = terminal.WriteRows(a.RowsOutput(format), rows, format)
+	err = terminal.WriteRows(rowsOutput(a, format), rows, format)
 	if errors.Is(err, cmdenv.ErrGone) {
 		return nil // cmdenv.App.Printed reports a real write error
 	}

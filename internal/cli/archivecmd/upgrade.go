@@ -1,7 +1,6 @@
 package archivecmd
 
 import (
-	"context"
 	"fmt"
 
 	"github.com/spf13/cobra"
@@ -12,41 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
-
-// writtenArchive is an archive that a command has opened for writing.
-type writtenArchive struct {
-	*archive.Archive
-	updateDerived func()
-}
-
-// Close first brings the tables leads and sizings up to date. Any command can leave them outdated, even
-// one that fails, because opening the archive migrates it and finishes the runs of a killed process.
-func (w *writtenArchive) Close() error {
-	w.updateDerived()
-	return w.Archive.Close()
-}
-
-// WriteArchive opens the archive for writing, creates it if necessary, and reports a
-// schema upgrade.
-//
-// Older releases cannot use an upgraded archive, so a rejected command must not cause an
-// upgrade. If the archive needs an upgrade, writeArchive first opens it read-only and
-// passes it to `preflight`, which returns any error that the command would hit later.
-// `preflight` is nil if the caller has already checked everything.
-func WriteArchive(a *cmdenv.App, ctx context.Context, preflight func(old *archive.Archive) error) (*writtenArchive, error) {
-	if preflight != nil {
-		if err := a.BeforeUpgrade(ctx, preflight); err != nil {
-			return nil, err
-		}
-	}
-	into, err := archive.Open(ctx, a.ArchivePath)
-	if err != nil {
-		return nil, err
-	}
-	a.ReportUpgrade(into.Changes().From)
-	a.WarnOfLostLog(into)
-	return &writtenArchive{into, func() { results.UpdateDerived(context.WithoutCancel(ctx), into, a.PrintWarning) }}, nil
-}
 
 func upgradeCommand(a *cmdenv.App) *cobra.Command {
 	var asJSON bool
@@ -69,7 +33,7 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 			if err := from.Close(); err != nil {
 				return err
 			}
-			into, err := WriteArchive(a, cmd.Context(), nil)
+			into, err := a.WriteArchive(cmd.Context(), nil)
 			if err != nil {
 				return err
 			}
@@ -79,7 +43,7 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, struct {
+				return terminal.WriteJSON(a.JSON, struct {
 					Archive  string  `json:"archive"`
 					Schema   int64   `json:"schema"`
 					Finished []int64 `json:"finished"` // runs that were marked as interrupted
@@ -93,6 +57,6 @@ This command also rebuilds the SQL tables leads and sizings from the runs.`,
 			return nil
 		},
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }

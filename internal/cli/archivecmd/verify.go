@@ -11,9 +11,21 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload"
 )
+
+func printVerification(a *cmdenv.App, found archive.Verification) {
+	for _, problem := range found.Problems {
+		fmt.Fprintln(a.Stdout, problem)
+	}
+	if len(found.Problems) == 0 {
+		fmt.Fprintf(a.Stdout, "%s is intact: %s, %s, %s\n", a.ArchivePath,
+			format.Count(int(found.Runs), "run"), format.Count(int(found.Chunks), "chunk"), format.Count(int(found.Samples), "sample"))
+	}
+	tables.WriteNotes(a.Stdout, "·", found.Notes)
+}
 
 func verifyCommand(a *cmdenv.App) *cobra.Command {
 	var asJSON, repair bool
@@ -36,7 +48,7 @@ the archive's name plus .damaged, such as benchctl.db.damaged.`,
 			progress := func(done, total int64) {
 				line.Status("checked %s of %s chunks", format.Integer(done), format.Integer(total))
 			}
-			found, err := verified(a, cmd.Context(), progress)
+			found, err := verified(cmd.Context(), a, progress)
 			line.Clear()
 			if err != nil {
 				return err
@@ -48,21 +60,21 @@ the archive's name plus .damaged, such as benchctl.db.damaged.`,
 				line.Clear()
 				if err != nil {
 					if !asJSON {
-						a.PrintVerification(found)
+						printVerification(a, found)
 					}
 					return err
 				}
 				repaired, damaged = &done, nil
 				a.ReportUpgrade(done.From)
-				deriveAfterRepair(a, cmd.Context())
+				deriveAfterRepair(cmd.Context(), a)
 			}
 			if asJSON {
-				return errors.Join(terminal.WriteJSON(a.Json, struct {
+				return errors.Join(terminal.WriteJSON(a.JSON, struct {
 					archive.Verification
 					Repaired *archive.Repaired `json:"repaired,omitempty"`
 				}{found, repaired}), damaged)
 			}
-			a.PrintVerification(found)
+			printVerification(a, found)
 			if repaired != nil {
 				printRepaired(a, *repaired)
 			}
@@ -70,13 +82,13 @@ the archive's name plus .damaged, such as benchctl.db.damaged.`,
 		},
 	}
 	cmd.Flags().BoolVar(&repair, "repair", false, "remove corrupt runs, and keep the original archive with the suffix .damaged")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
 // deriveAfterRepair fills the tables leads and sizings, which a repair does not copy.
-func deriveAfterRepair(a *cmdenv.App, ctx context.Context) {
-	into, err := WriteArchive(a, ctx, nil)
+func deriveAfterRepair(ctx context.Context, a *cmdenv.App) {
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		a.PrintWarning("the SQL tables leads and sizings are empty: " + err.Error())
 		return
@@ -84,7 +96,7 @@ func deriveAfterRepair(a *cmdenv.App, ctx context.Context) {
 	into.Close() // which fills them
 }
 
-func verified(a *cmdenv.App, ctx context.Context, progress func(done, total int64)) (archive.Verification, error) {
+func verified(ctx context.Context, a *cmdenv.App, progress func(done, total int64)) (archive.Verification, error) {
 	from, err := a.OpenQuietly(ctx)
 	if err != nil {
 		return archive.Verification{}, err

@@ -36,8 +36,8 @@ func MetricsHelp() string {
 	return strings.Join(lines, "\n")
 }
 
-// metricNames lists the metrics for completion.
-func metricNames() []string {
+// MetricNames lists the metrics for completion.
+func MetricNames() []string {
 	names := comparison.MetricNames()
 	for _, m := range comparison.ServerMetrics() {
 		names = append(names, m.Name)

@@ -47,7 +47,8 @@ var Remedies = [usererr.Count]string{
 	usererr.LongerRuns: "lengthen the runs with --duration, or follow a metric that needs fewer operations, as with --metric throughput",
 	usererr.InspectRun: "`benchctl show RUN` gives the cause; if operations timed out, raise --timeout; " +
 		"to find where operations began to fail, pass --metric error-rate",
-	usererr.WorkingEnd:     "if operations timed out, allow more time with --timeout; otherwise read `benchctl show RUN`, and choose an end whose runs complete",
+	usererr.WorkingEnd: "if operations timed out, allow more time with --timeout; " +
+		"otherwise read `benchctl show RUN`, and choose an end whose runs complete",
 	usererr.FreshBisection: "remove the cause and pass --fresh, or choose another --metric",
 
 	usererr.CreateArchive:        "run `benchctl run` first, or choose an archive with --archive",

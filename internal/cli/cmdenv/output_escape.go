@@ -87,7 +87,7 @@ func (o *Output) failure() error {
 // ErrGone is the error for an output that accepts no more data.
 var ErrGone = errors.New("the output is closed")
 
-// StoppingWriter is an output whose Write returns errGone after a write error, so that the
+// StoppingWriter is an output whose Write returns ErrGone after a write error, so that the
 // producer stops.
 type StoppingWriter struct{ *Output }
 

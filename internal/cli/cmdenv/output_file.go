@@ -59,7 +59,7 @@ func replace(path string, content []byte) error {
 	}
 	err = renamed(target, write)
 	if errors.Is(err, errBeside) {
-		return WriteOver(target, content)
+		return writeOver(target, content)
 	}
 	return err
 }
@@ -99,10 +99,10 @@ func renamed(target string, write func(io.Writer) error) error {
 	return nil
 }
 
-// WriteOver overwrites a file in place, for when no temporary file can be created. If the
+// writeOver overwrites a file in place, for when no temporary file can be created. If the
 // write fails, it restores the old content. It truncates last, so that the space for the
 // old content stays allocated.
-func WriteOver(path string, content []byte) error {
+func writeOver(path string, content []byte) error {
 	f, err := os.OpenFile(path, os.O_RDWR, 0)
 	if err != nil {
 		return unwrapped(err)

@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
-	"strings"
 	"sync"
 	"time"
 
@@ -14,16 +12,10 @@ import (
 	"golang.org/x/term"
 )
 
-// BisectAgain returns the current command line without --fresh.
-func (a *App) BisectAgain() string {
-	again := *a
-	again.Args = slices.DeleteFunc(slices.Clone(a.Args), func(arg string) bool { return arg == "--fresh" || strings.HasPrefix(arg, "--fresh=") })
-	return again.Command()
-}
-
 // LineSet holds the lines that have been printed, because each step would repeat them.
 type LineSet struct{ lines sync.Map }
 
+// Once shows a line unless the set has it, and adds it to the set.
 func (s *LineSet) Once(line string, show func(string)) {
 	if _, shown := s.lines.LoadOrStore(line, true); !shown {
 		show(line)
@@ -45,6 +37,7 @@ type Console struct {
 	Notices  LineSet     // shared by all experiments of a command
 }
 
+// NewConsole returns a console that writes to an output. It has a status line only on a terminal.
 func NewConsole(text *Output) *Console {
 	c := &Console{text: text}
 	if f, ok := text.out.(*os.File); ok && term.IsTerminal(int(f.Fd())) {

@@ -6,7 +6,6 @@ import (
 	"math"
 	"strconv"
 
-	"github.com/spf13/cobra"
 	"golang.org/x/term"
 
 	"github.com/benchctl/benchctl/internal/view/document"
@@ -69,16 +68,19 @@ func (a *App) TerminalWidth() int {
 type ScreenOutput struct {
 	*Output
 	app          *App
-	DefaultWidth int // applies if the output has no width; 0 means usualWidth
+	DefaultWidth int // applies if the output has no width; 0 means UsualWidth
 	height       int
 }
 
 var _ document.Page = ScreenOutput{}
 
+// Width returns the number of columns that text must fit.
 func (s ScreenOutput) Width() int { return cmp.Or(s.Columns, s.DefaultWidth, UsualWidth) }
 
+// Height returns the number of lines that an answer may have, or 0 if there is no limit.
 func (s ScreenOutput) Height() int { return s.height }
 
+// CompleteCommands calls [App.CompleteCommands].
 func (s ScreenOutput) CompleteCommands(text string) string { return s.app.CompleteCommands(text) }
 
 // Screen returns the output for the result of runs. It has a width even in a file or a pipe, because a
@@ -98,9 +100,4 @@ func (a *App) Page(whole bool) ScreenOutput {
 		page.height = max(UsualHeight, cmp.Or(a.sizeVariable("LINES"), height)) - forNotes
 	}
 	return page
-}
-
-// AllFlag adds the flag that turns off the shortening of a list.
-func AllFlag(cmd *cobra.Command, all *bool) {
-	cmd.Flags().BoolVar(all, "all", false, "print the whole list on a terminal too, instead of the part that fits")
 }

@@ -61,12 +61,12 @@ func (a *App) WarnOfUnmatched(ctx context.Context, from *archive.Archive, missin
 			notes = append(notes, fmt.Sprintf("other values that match no run: %d", len(missing)-most))
 			break
 		}
-		notes = append(notes, DescribeUnmatched(ctx, from, m))
+		notes = append(notes, describeUnmatched(ctx, from, m))
 	}
 	tables.WriteNotes(a.Stderr, "!", notes)
 }
 
-func DescribeUnmatched(ctx context.Context, from *archive.Archive, m selection.Missing) string {
+func describeUnmatched(ctx context.Context, from *archive.Archive, m selection.Missing) string {
 	text := m.Text + " matches no run"
 	word := suggestTerm(ctx, from, m)
 	if word != "" {

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -23,6 +24,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
+// Compare returns the command `benchctl compare`.
 func Compare(a *cmdenv.App) *cobra.Command {
 	var by, versus, baseline, layout, margin string
 	var metrics []string
@@ -90,7 +92,7 @@ which an operation was due, and service time from the time at which it started.
 			case self && (hasSideFlags || hasGateFlags || hasResultFlags):
 				return cmdenv.Usagef("--self cannot be used with other comparison flags, except --json")
 			case self:
-				return compareSelf(a, cmd.Context(), args, asJSON)
+				return compareSelf(cmd.Context(), a, args, asJSON)
 			case baseline != "" && by != "":
 				return cmdenv.Usagef("--baseline cannot be used with --by: --baseline compares two archives, --by compares runs within one")
 			case len(require) > 0 && (baseline != "" || len(failOn) > 0):
@@ -115,7 +117,7 @@ which an operation was due, and service time from the time at which it started.
 			// A gate must name its sides, so that an empty variable in a script cannot make it pass.
 			if by == "" && baseline == "" && len(failOn)+len(require) == 0 && meansOneExperiment(args) {
 				by = "store"
-				args, err = experimentWithStores(a, cmd.Context(), args)
+				args, err = experimentWithStores(cmd.Context(), a, args)
 				if err != nil {
 					return err
 				}
@@ -126,7 +128,7 @@ which an operation was due, and service time from the time at which it started.
 			}
 			q := results.Query{Versus: versus, Criteria: criteria, Explain: explain, Require: require}
 			q.OverTime = !explain && len(metrics)+len(require) == 0 // these flags ask about runs
-			return compare(a, cmd.Context(), q, sides.Selections, compareFlags{cmp.Or(by, sides.ListKey), baseline, layout, asJSON})
+			return compare(cmd.Context(), a, q, sides.Selections, compareFlags{cmp.Or(by, sides.ListKey), baseline, layout, asJSON})
 		},
 	}
 	cmd.Flags().StringVar(&by, "by", "", "group the runs by `KEY`, or by several keys separated by commas")
@@ -142,7 +144,7 @@ which an operation was due, and service time from the time at which it started.
 	cmdenv.MarginFlag(cmd, &margin)
 	cmdenv.MetricFlag(cmd, &metrics, "also compare")
 	a.NotesFlag(cmd)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -153,7 +155,7 @@ func meansOneExperiment(args []string) bool {
 }
 
 // experimentWithStores selects an experiment, by default the newest. It rejects one that has a single store.
-func experimentWithStores(a *cmdenv.App, ctx context.Context, args []string) ([]string, error) {
+func experimentWithStores(ctx context.Context, a *cmdenv.App, args []string) ([]string, error) {
 	from, err := a.OpenQuietly(ctx)
 	if err != nil {
 		return nil, err
@@ -185,7 +187,7 @@ type compareFlags struct {
 }
 
 // compare compares two selections, two archives, or the groups of one selection.
-func compare(a *cmdenv.App, ctx context.Context, q results.Query, args []string, f compareFlags) error {
+func compare(ctx context.Context, a *cmdenv.App, q results.Query, args []string, f compareFlags) error {
 	from, err := a.ReadArchive(ctx)
 	if err != nil {
 		return err
@@ -193,7 +195,7 @@ func compare(a *cmdenv.App, ctx context.Context, q results.Query, args []string,
 	defer from.Close()
 	switch {
 	case f.baseline != "":
-		if q.Baseline, err = openBaseline(a, ctx, f.baseline); err != nil {
+		if q.Baseline, err = openBaseline(ctx, a, f.baseline); err != nil {
 			return err
 		}
 		defer q.Baseline.Close()
@@ -227,8 +229,8 @@ func compare(a *cmdenv.App, ctx context.Context, q results.Query, args []string,
 	}
 	a.WarnOfUnmatched(ctx, from, r.Missing)
 	a.WarnOfAbsentMetrics(r.Differences, q.Criteria.Metrics)
-	cmdenv.NoteAge(r.Verdict, r.Until)
-	err = printComparison(a, ctx, from, q, r, f)
+	noteAge(r.Verdict, r.Until)
+	err = printComparison(ctx, a, from, q, r, f)
 	if err != nil {
 		return err
 	}
@@ -253,19 +255,19 @@ func withoutResults(r *results.Result) error {
 	return fmt.Errorf("%w: %s", results.ErrRegression, strings.Join(slices.Compact(exceeded), ", "))
 }
 
-func printComparison(a *cmdenv.App, ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, f compareFlags) error {
+func printComparison(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, f compareFlags) error {
 	if f.asJSON {
 		err := r.AddSearches(ctx, from, q)
 		if err != nil {
 			return err
 		}
-		return terminal.WriteJSON(a.Json, terminal.NewDifferences(r.Differences, r.ForJSON()))
+		return terminal.WriteJSON(a.JSON, terminal.NewDifferences(r.Differences, r.ForJSON()))
 	}
-	choice, err := a.Lead(ctx, from, q, r, a.Stdout, f.layout)
+	choice, err := lead(ctx, a, from, q, r, a.Stdout, f.layout)
 	if err != nil {
 		return err
 	}
-	terminal, err := TerminalFor(a, ctx, from, q, r, choice)
+	terminal, err := present.TerminalFor(ctx, a, from, q, r, choice)
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ func (e *noBaseline) Error() string {
 func (e *noBaseline) Unwrap() error { return e.error }
 
 // openBaseline opens the archive of --baseline.
-func openBaseline(a *cmdenv.App, ctx context.Context, file string) (*archive.Archive, error) {
+func openBaseline(ctx context.Context, a *cmdenv.App, file string) (*archive.Archive, error) {
 	if cmdenv.SameFile(file, a.ArchivePath) {
 		return nil, cmdenv.Usagef("--baseline %s is the archive itself: choose a different archive to compare with --archive", file)
 	}

@@ -12,7 +12,7 @@ import (
 )
 
 // compareSelf runs an A/A test, which compares identical runs with each other.
-func compareSelf(a *cmdenv.App, ctx context.Context, words []string, asJSON bool) error {
+func compareSelf(ctx context.Context, a *cmdenv.App, words []string, asJSON bool) error {
 	sides, err := a.ExpandSides(ctx, words, true, false)
 	if err != nil {
 		return err
@@ -39,7 +39,7 @@ func compareSelf(a *cmdenv.App, ctx context.Context, words []string, asJSON bool
 		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf("skipped %d series with fewer than %d runs", tooFew, difference.FewestForSelf)})
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.Json, terminal.Self{Version: terminal.DocumentVersion, Selection: c.Selection, Alarms: all})
+		return terminal.WriteJSON(a.JSON, terminal.Self{Version: terminal.DocumentVersion, Selection: c.Selection, Alarms: all})
 	}
 	return tables.PrintFalsePositives(a.Stdout, all, c)
 }

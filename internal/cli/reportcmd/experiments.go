@@ -24,6 +24,7 @@ type ExperimentsDocument struct {
 	*results.Listing
 }
 
+// Experiments returns the command `benchctl experiments`.
 func Experiments(a *cmdenv.App) *cobra.Command {
 	var all, asJSON bool
 	cmd := &cobra.Command{
@@ -66,7 +67,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 			}
 			a.WarnOfUnmatched(cmd.Context(), from, list.Missing)
 			if asJSON {
-				err = terminal.WriteJSON(a.Json, ExperimentsDocument{terminal.DocumentVersion, a.ArchivePath, list})
+				err = terminal.WriteJSON(a.JSON, ExperimentsDocument{terminal.DocumentVersion, a.ArchivePath, list})
 			} else {
 				page := a.Page(all || expression.Last() > 0)
 				page.DefaultWidth = cmdenv.UsualWidth // an entry has several lines anyway
@@ -80,7 +81,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 		},
 	}
 	cmdenv.AllFlag(cmd, &all)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -88,7 +89,7 @@ A terminal shows as many of the 20 newest experiments as fit, unless you pass
 func printExperiments(page cmdenv.ScreenOutput, list []results.Listed) ([]results.Listed, error) {
 	for ; ; list = list[1:] {
 		var text strings.Builder
-		err := ExperimentTable(list, page.Width(), page.CompleteCommands).Write(&text)
+		err := experimentTable(list, page.Width(), page.CompleteCommands).Write(&text)
 		if err != nil {
 			return nil, err
 		}
@@ -99,7 +100,7 @@ func printExperiments(page cmdenv.ScreenOutput, list []results.Listed) ([]result
 	}
 }
 
-// ExperimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
-func ExperimentTable(list []results.Listed, width int, complete func(string) string) tables.Table {
-	return cmdenv.DescribedExperiments(list, width, complete, cmdenv.DescribeExperiment)
+// experimentTable returns the list as a table whose last column wraps to fit. `complete` is applied to its text.
+func experimentTable(list []results.Listed, width int, complete func(string) string) tables.Table {
+	return cmdenv.ExperimentTable(list, width, complete, cmdenv.DescribeExperiment)
 }

@@ -14,10 +14,10 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// RemedyFlags lists the flags of `run` that apply a warning's remedy. The warning
+// remedyFlags lists the flags of `run` that apply a warning's remedy. The warning
 // catalogue describes remedies without naming flags, because only this package knows the
 // flags.
-var RemedyFlags = map[*warning.Kind][]string{
+var remedyFlags = map[*warning.Kind][]string{
 	warning.BackgroundOrStoreLoad: {"--hosts"},
 	warning.CPUSteal:              {"--paired"},
 	warning.DataInMemory:          {"--data-dir", "--log-dir"},
@@ -63,7 +63,7 @@ type Explanation struct {
 func explanationOf(k *warning.Kind) Explanation {
 	e := Explanation{
 		Code: k.Code, Scope: k.Scope, Severities: []record.Severity{k.Severity}, Meaning: k.Meaning, Effect: k.Effect, Remedy: k.Remedy,
-		Flags: RemedyFlags[k], severity: string(k.Severity),
+		Flags: remedyFlags[k], severity: string(k.Severity),
 	}
 	raise := func(to record.Severity, from float64) {
 		if from > 0 {
@@ -85,6 +85,7 @@ func (e Explanation) fields() [][2]string {
 	return [][2]string{{"Severity", e.severity}, {"Scope", string(e.Scope)}, {"Meaning", e.Meaning}, {"Effect", e.Effect}, {"Remedy", remedy}}
 }
 
+// Explain returns the command `benchctl explain`.
 func Explain(a *cmdenv.App) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -106,7 +107,7 @@ A warning ends with its severity and code, such as [note: cpu-steal]. The severi
 			return explain(a, args[0], asJSON)
 		},
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -117,7 +118,7 @@ func explain(a *cmdenv.App, code string, asJSON bool) error {
 	}
 	e := explanationOf(kind)
 	if asJSON {
-		return json.NewEncoder(a.Json).Encode(e)
+		return json.NewEncoder(a.JSON).Encode(e)
 	}
 	fmt.Fprintf(a.Stdout, "%s\n\n", e.Code)
 	for _, field := range e.fields() {
@@ -138,11 +139,7 @@ func listWarnings(a *cmdenv.App, asJSON bool) error {
 		all, t.Rows = append(all, e), append(t.Rows, []string{code, string(e.Scope), strings.Join(severities, ", ")})
 	}
 	if asJSON {
-		return json.NewEncoder(a.Json).Encode(all)
+		return json.NewEncoder(a.JSON).Encode(all)
 	}
 	return t.Write(a.Stdout)
-}
-
-func WarningCodes(_ *cobra.Command, _ []string, begun string) ([]string, cobra.ShellCompDirective) {
-	return cmdenv.WithPrefix(warning.Codes(), begun), cobra.ShellCompDirectiveNoFileComp
 }

@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// History returns the command `benchctl history`, with its subcommands.
 func History(a *cmdenv.App) *cobra.Command {
 	var layout, margin string
 	var metrics, failOn, accept []string
@@ -57,7 +58,7 @@ ratio to that setup.`,
 				return err
 			}
 			criteria.FailOnInconclusive = strict
-			return history(a, cmd.Context(), args, criteria, layout, all, asJSON)
+			return history(cmd.Context(), a, args, criteria, layout, all, asJSON)
 		},
 	}
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "exit with code 6 while the newest results are clearly worse, and beyond `THRESHOLD` (repeatable)")
@@ -68,12 +69,12 @@ ratio to that setup.`,
 	cmdenv.MetricFlag(cmd, &metrics, "also search")
 	cmdenv.AllFlag(cmd, &all)
 	a.NotesFlag(cmd)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	cmd.AddCommand(acceptCommand(a), withdrawCommand(a))
 	return cmd
 }
 
-func readHistory(a *cmdenv.App, ctx context.Context, words []string, criteria difference.Criteria, withSearches bool) (*results.History, error) {
+func readHistory(ctx context.Context, a *cmdenv.App, words []string, criteria difference.Criteria, withSearches bool) (*results.History, error) {
 	from, err := a.ReadArchive(ctx)
 	if err != nil {
 		return nil, err
@@ -94,12 +95,12 @@ func readHistory(a *cmdenv.App, ctx context.Context, words []string, criteria di
 	return h, nil
 }
 
-func history(a *cmdenv.App, ctx context.Context, words []string, criteria difference.Criteria, layout string, all, asJSON bool) error {
-	h, err := readHistory(a, ctx, words, criteria, asJSON)
+func history(ctx context.Context, a *cmdenv.App, words []string, criteria difference.Criteria, layout string, all, asJSON bool) error {
+	h, err := readHistory(ctx, a, words, criteria, asJSON)
 	if err != nil {
 		return err
 	}
-	cmdenv.NoteAge(h.Verdict, h.Until)
+	noteAge(h.Verdict, h.Until)
 	setAcceptCommands(a, h.History, criteria)
 	for _, c := range h.Changes {
 		if c.ExtraMetric != "" {
@@ -114,7 +115,7 @@ func history(a *cmdenv.App, ctx context.Context, words []string, criteria differ
 	}
 	switch document := terminal.NewHistory(h.History); {
 	case asJSON:
-		err = terminal.WriteJSON(a.Json, document)
+		err = terminal.WriteJSON(a.JSON, document)
 	case layout == "markdown":
 		err = t.MarkdownHistory(a.Stdout, document)
 	default:

@@ -11,7 +11,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
-	"github.com/benchctl/benchctl/internal/cli/archivecmd"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/escape"
@@ -19,8 +18,8 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// ReasonPlaceholder stands for the reason in the commands that a gate prints.
-const ReasonPlaceholder = "REASON"
+// reasonPlaceholder stands for the reason in the commands that a gate prints.
+const reasonPlaceholder = "REASON"
 
 func acceptCommand(a *cmdenv.App) *cobra.Command {
 	var reason string
@@ -45,7 +44,7 @@ The acceptance is stored in the archive, and history lists it with its ID.`,
 		Annotations: map[string]string{cmdenv.Selects: "yes"},
 		RunE: func(cmd *cobra.Command, args []string) error {
 			reason = strings.TrimSpace(reason)
-			if reason == "" || reason == ReasonPlaceholder {
+			if reason == "" || reason == reasonPlaceholder {
 				return cmdenv.Usagef("say why the change is acceptable with --reason")
 			}
 			if retire == (len(failOn) > 0) {
@@ -55,7 +54,7 @@ The acceptance is stored in the archive, and history lists it with its ID.`,
 			if err != nil {
 				return err
 			}
-			return acceptChanges(a, cmd.Context(), args, criteria, reason, retire)
+			return acceptChanges(cmd.Context(), a, args, criteria, reason, retire)
 		},
 	}
 	cmd.Flags().StringArrayVar(&failOn, "fail-on", nil, "accept the results that are beyond `THRESHOLD` (repeatable)")
@@ -65,9 +64,9 @@ The acceptance is stored in the archive, and history lists it with its ID.`,
 	return cmd
 }
 
-func acceptChanges(a *cmdenv.App, ctx context.Context, words []string, criteria difference.Criteria, reason string, retire bool) error {
+func acceptChanges(ctx context.Context, a *cmdenv.App, words []string, criteria difference.Criteria, reason string, retire bool) error {
 	criteria.Nightly = true
-	h, err := readHistory(a, ctx, words, criteria, false)
+	h, err := readHistory(ctx, a, words, criteria, false)
 	if err != nil {
 		return err
 	}
@@ -86,7 +85,7 @@ func acceptChanges(a *cmdenv.App, ctx context.Context, words []string, criteria 
 	for _, p := range proposed {
 		rows, subjects = append(rows, p.Acceptance), append(subjects, p.Subject)
 	}
-	into, err := archivecmd.WriteArchive(a, ctx, nil)
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -109,11 +108,11 @@ again. benchctl history prints the ID of each acceptance.`,
 		Example:           "  benchctl history withdraw 5f3a9c01",
 		Args:              cobra.ExactArgs(1),
 		ValidArgsFunction: cobra.NoFileCompletions,
-		RunE:              func(cmd *cobra.Command, args []string) error { return withdraw(a, cmd.Context(), args[0]) },
+		RunE:              func(cmd *cobra.Command, args []string) error { return withdraw(cmd.Context(), a, args[0]) },
 	}
 }
 
-func withdraw(a *cmdenv.App, ctx context.Context, id string) error {
+func withdraw(ctx context.Context, a *cmdenv.App, id string) error {
 	from, err := a.ReadArchive(ctx) // opening for writing would create a missing archive
 	if err != nil {
 		return err
@@ -125,7 +124,7 @@ func withdraw(a *cmdenv.App, ctx context.Context, id string) error {
 	if !slices.ContainsFunc(all, func(one record.Acceptance) bool { return one.ID == id }) {
 		return cmdenv.Usagef("there is no acceptance %q: the notes of `benchctl history` give the IDs", id)
 	}
-	into, err := archivecmd.WriteArchive(a, ctx, nil)
+	into, err := a.WriteArchive(ctx, nil)
 	if err != nil {
 		return err
 	}
@@ -142,7 +141,7 @@ func setAcceptCommands(a *cmdenv.App, h *historygate.History, criteria differenc
 	if h.Selection != "" {
 		command += " " + escape.Shell(h.Selection)
 	}
-	end := a.ArchiveFlag() + " --reason " + ReasonPlaceholder
+	end := a.ArchiveFlag() + " --reason " + reasonPlaceholder
 	if len(h.Absent) > 0 && h.Verdict != nil {
 		h.RetireCommand = command + " --retire" + end
 	}

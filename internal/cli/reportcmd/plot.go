@@ -9,15 +9,14 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
-	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -26,11 +25,12 @@ import (
 type plotFlags struct {
 	output, from, format            string
 	look                            chartStyle
-	options                         plotpkg.Options
+	options                         plot.Options
 	metrics, serverMetrics, require []string
 	names                           []string
 }
 
+// Plot returns the command `benchctl plot`.
 func Plot(a *cmdenv.App) *cobra.Command {
 	var f plotFlags
 	cmd := &cobra.Command{
@@ -42,7 +42,7 @@ func Plot(a *cmdenv.App) *cobra.Command {
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
 If it has several workloads, the chart shows the experiment that a report begins
 with, or else the workload that has all named stores and to which KIND applies.
-` + cmdenv.SidesHelp + `
+` + sidesHelp + `
 
 ` + "`plot all`" + ` draws every chart that applies to the runs into the directory DIR, and
 explains why it skipped the others.
@@ -74,18 +74,18 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 			switch {
 			case f.from != "" && len(args) > 0:
 				return cmdenv.Usagef("--from %s already determines the chart kind and the runs: remove %q", f.from, strings.Join(args, " "))
-			case f.from == "" && args[0] == cmdenv.EveryKind:
+			case f.from == "" && args[0] == EveryKind:
 				return plotAll(a, cmd, strings.Join(args[1:], " "), &f)
 			case f.format != "":
 				return cmdenv.Usagef("--format applies only to `benchctl plot all`: for one chart, the file extension sets the format")
 			case f.from == "":
-				return plot(a, cmd, chart.Provenance{Kind: args[0], Selection: strings.Join(args[1:], " ")}, &f)
+				return plotRuns(a, cmd, chart.Provenance{Kind: args[0], Selection: strings.Join(args[1:], " ")}, &f)
 			}
 			drawn, err := f.restore(cmd.Flags())
 			if err != nil {
 				return err
 			}
-			return plot(a, cmd, drawn, &f)
+			return plotRuns(a, cmd, drawn, &f)
 		},
 	}
 	cmd.Flags().StringVarP(&f.output, "output", "o", "",
@@ -116,13 +116,13 @@ changes that other flags make. Without -o, it overwrites CHART.`,
 		"for latency, add the measured time of one write and fsync on the nodes' disk, and show median latencies "+
 			"as multiples of it")
 	cmd.Flags().BoolVar(&f.options.Brief, "brief", false, "draw only the main setup")
-	cmdenv.NameFlag(cmd, &f.names)
+	nameFlag(cmd, &f.names)
 	f.look.flags(cmd.Flags())
 	return cmd
 }
 
-// plot draws one chart. `asked` has its kind and selection or, with --from, all that the file records.
-func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlags) error {
+// plotRuns draws one chart. `asked` has its kind and selection or, with --from, all that the file records.
+func plotRuns(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlags) error {
 	ctx := cmd.Context()
 	given := cmd.Flags().Changed
 	chosen, needs, err := f.chart(asked, given)
@@ -133,7 +133,7 @@ func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlag
 	if err != nil {
 		return err
 	}
-	file := cmp.Or(f.output, defaultPlotFile(asked.Kind))
+	file := cmp.Or(f.output, present.DefaultPlotFile(asked.Kind))
 	err = cmdenv.CheckOutput("-o", f.output)
 	if err != nil {
 		return err
@@ -152,18 +152,18 @@ func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlag
 		if err != nil {
 			return err
 		}
-		AddProvenance(&figure, asked.Selection, f.look.given(given))
+		present.AddProvenance(&figure, asked.Selection, f.look.given(given))
 		if asked.Picture != 0 {
 			return redrawPart(a, figure, asked, file, format, theme)
 		}
-		_, err = WritePictures(a, a.WriterFor(f.output), figure, file, format, theme)
+		_, err = present.WritePictures(a, a.WriterFor(f.output), figure, file, format, theme)
 		return err
 	}
-	runs, err := SelectChartRuns(a, ctx, from, asked, f.from, needs)
+	runs, err := SelectChartRuns(ctx, a, from, asked, f.from, needs)
 	if err != nil {
 		return err
 	}
-	ctx, err = a.WithSides(ctx, from, runs.Expression, f.names, runs.IDs, asked.Options)
+	ctx, err = withSides(ctx, a, from, runs.Expression, f.names, runs.IDs, asked.Options)
 	if err != nil {
 		return err
 	}
@@ -181,7 +181,7 @@ func plot(a *cmdenv.App, cmd *cobra.Command, asked chart.Provenance, f *plotFlag
 }
 
 // chart checks the flags of a kind, and returns the chart to draw and the data that it needs.
-func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) (chosen plotpkg.Chosen, needs difference.Needs, err error) {
+func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) (chosen plot.Chosen, needs difference.Needs, err error) {
 	chosen, known := plotting.FindKind(asked.Kind)
 	if !known {
 		return chosen, needs, unknownKind(asked.Kind)
@@ -203,18 +203,9 @@ func (f *plotFlags) chart(asked chart.Provenance, given func(flag string) bool) 
 	return chosen, needs, nil
 }
 
-// JudgedWorkload returns the only workload of a comparison, with the verdict of its gate.
-func JudgedWorkload(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (*conclusion.Workload, error) {
-	l, err := plotting.OnlyWorkload(c)
-	if err != nil {
-		return nil, err
-	}
-	return l, cmdenv.AsRequireError(results.JudgeGates(ctx, from, c))
-}
-
 // SelectChartRuns finds the selected runs or, when a chart file is redrawn, the runs recorded in that file.
-func SelectChartRuns(a *cmdenv.App,
-	ctx context.Context, from *archive.Archive, of chart.Provenance, file string, needs difference.Needs,
+func SelectChartRuns(
+	ctx context.Context, a *cmdenv.App, from *archive.Archive, of chart.Provenance, file string, needs difference.Needs,
 ) (*plotting.Runs, error) {
 	expression, err := cmdenv.Selected(ctx, from, []string{of.Selection})
 	if err != nil {

@@ -15,10 +15,14 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
+
+// EveryKind is the KIND argument that selects all charts.
+const EveryKind = "all"
 
 // forOneChart lists the flags that `plot all` does not accept.
 var forOneChart = []string{"title", "x-log", "y-log", "y-range"}
@@ -28,12 +32,12 @@ var forOneChart = []string{"title", "x-log", "y-log", "y-range"}
 func plotAll(a *cmdenv.App, cmd *cobra.Command, selection string, f *plotFlags) error {
 	ctx := cmd.Context()
 	given := cmd.Flags().Changed
-	if err := checkKindFlags(plotpkg.Kind{Name: cmdenv.EveryKind, Flags: []string{"brief"}}, given); err != nil {
+	if err := checkKindFlags(plot.Kind{Name: EveryKind, Flags: []string{"brief"}}, given); err != nil {
 		return err
 	}
 	for _, flag := range forOneChart {
 		if given(flag) {
-			return cmdenv.Usagef("--%s applies only to a single chart, not to %s", flag, cmdenv.EveryKind)
+			return cmdenv.Usagef("--%s applies only to a single chart, not to %s", flag, EveryKind)
 		}
 	}
 	dir := cmp.Or(f.output, "charts")
@@ -53,11 +57,11 @@ func plotAll(a *cmdenv.App, cmd *cobra.Command, selection string, f *plotFlags) 
 		return err
 	}
 	defer from.Close()
-	needs := plotpkg.NeedsOf(plotpkg.All...)
+	needs := plot.NeedsOf(plot.All...)
 	needs.Targets = strings.Join(f.require, "\n")
-	runs, err := SelectChartRuns(a, ctx, from, chart.Provenance{Selection: selection}, "", needs)
+	runs, err := SelectChartRuns(ctx, a, from, chart.Provenance{Selection: selection}, "", needs)
 	if err == nil {
-		ctx, err = a.WithSides(ctx, from, runs.Expression, f.names, runs.IDs, nil)
+		ctx, err = withSides(ctx, a, from, runs.Expression, f.names, runs.IDs, nil)
 	}
 	if err == nil {
 		err = a.ExplainNoRuns(ctx, from, cmdenv.AsRequireError(runs.Read(ctx)))
@@ -69,25 +73,25 @@ func plotAll(a *cmdenv.App, cmd *cobra.Command, selection string, f *plotFlags) 
 	if err != nil {
 		return fmt.Errorf("create the chart directory: %w", err)
 	}
-	options := plotpkg.Options{Selection: runs.Expression.String(), Brief: f.options.Brief}
-	return drawAll(a, ctx, runs, options, func(name string, figure chart.Figure) (string, error) {
-		AddProvenance(&figure, selection, f.look.given(given))
-		return WritePictures(a, a.WriteOwn, figure, filepath.Join(dir, name+"."+string(picture)), picture, theme)
+	options := plot.Options{Selection: runs.Expression.String(), Brief: f.options.Brief}
+	return drawAll(ctx, a, runs, options, func(name string, figure chart.Figure) (string, error) {
+		present.AddProvenance(&figure, selection, f.look.given(given))
+		return present.WritePictures(a, a.WriteOwn, figure, filepath.Join(dir, name+"."+string(picture)), picture, theme)
 	})
 }
 
 // drawAll passes the chart of each kind that applies to `write`, and then prints each note once.
-func drawAll(a *cmdenv.App,
-	ctx context.Context, runs *plotting.Runs, options plotpkg.Options,
+func drawAll(
+	ctx context.Context, a *cmdenv.App, runs *plotting.Runs, options plot.Options,
 	write func(kind string, figure chart.Figure) (file string, err error),
 ) error {
 	var warnings, omissions []string
 	var load *conclusion.Workload
 	omitting := map[string][]string{} // the kinds that each omission applies to
 	drawn := map[string]string{}      // the file of each kind
-	for _, kind := range plotpkg.All {
+	for _, kind := range plot.All {
 		var file string
-		notes, err := runs.Draw(ctx, plotpkg.Chosen{Kind: kind, Options: options}, func(figure chart.Figure) (err error) {
+		notes, err := runs.Draw(ctx, plot.Chosen{Kind: kind, Options: options}, func(figure chart.Figure) (err error) {
 			file, err = write(kind.Name, figure)
 			return err
 		})
@@ -129,8 +133,8 @@ func drawAll(a *cmdenv.App,
 // first charts of its report.
 func firstToShow(load *conclusion.Workload, drawn map[string]string) (files []string) {
 	const most = 4
-	fitting, _ := plotpkg.Fitting(load)
-	for _, chosen := range append([]plotpkg.Chosen{{Kind: fitting}}, plotpkg.ForPage(load)...) {
+	fitting, _ := plot.Fitting(load)
+	for _, chosen := range append([]plot.Chosen{{Kind: fitting}}, plot.ForPage(load)...) {
 		if file := drawn[chosen.Name]; file != "" && len(files) < most && !slices.Contains(files, file) {
 			files = append(files, file)
 		}

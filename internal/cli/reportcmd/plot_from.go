@@ -11,10 +11,11 @@ import (
 
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -23,7 +24,7 @@ import (
 
 // restore reads the chart that --from names, and completes the flags from it.
 func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
-	drawn, err := ReadChart(f.from)
+	drawn, err := present.ReadChart(f.from)
 	if err != nil {
 		return drawn, err
 	}
@@ -43,11 +44,11 @@ func redrawPart(a *cmdenv.App, figure chart.Figure, drawn chart.Provenance, file
 	}
 	parts := figure.Pictures()
 	if drawn.Picture <= len(parts) {
-		_, err := draw(a, cmdenv.WriteNamed, parts[drawn.Picture-1], file, format, look)
+		_, err := present.DrawPicture(a, cmdenv.WriteNamed, parts[drawn.Picture-1], file, format, look)
 		return err
 	}
 	nearest := min(drawn.Picture, len(parts))
-	_, whole, err := drawWhole(a, cmdenv.WriteNamed, figure, parts[nearest-1], file, format, look)
+	_, whole, err := present.DrawWhole(a, cmdenv.WriteNamed, figure, parts[nearest-1], file, format, look)
 	if err != nil {
 		return err
 	}
@@ -68,7 +69,7 @@ func restoreFlags(flags *pflag.FlagSet, options map[string]string) error {
 			continue
 		}
 		known := name == "require" || slices.Contains(lookFlags, name) ||
-			slices.ContainsFunc(plotpkg.All, func(k plotpkg.Kind) bool { return slices.Contains(k.Flags, name) })
+			slices.ContainsFunc(plot.All, func(k plot.Kind) bool { return slices.Contains(k.Flags, name) })
 		if !known {
 			return cmdenv.Usagef("the chart was drawn with option %q, which this version of benchctl does not support", name)
 		}

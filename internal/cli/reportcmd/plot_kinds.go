@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/spelling"
-	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
 // mainKinds lists the kinds that the help shows first.
@@ -25,11 +25,11 @@ func kindsHelp() string {
 	}
 	b.WriteString("The main kinds are:\n\n")
 	for _, name := range mainKinds {
-		kind, _ := plotpkg.Find(name)
+		kind, _ := plot.Find(name)
 		list(name, kind.Help)
 	}
 	b.WriteString("\nThe other kinds are:\n\n")
-	for _, kind := range plotpkg.All {
+	for _, kind := range plot.All {
 		if !slices.Contains(mainKinds, kind.Name) {
 			list(kind.Name, kind.Help)
 		}
@@ -42,8 +42,8 @@ func kindsHelp() string {
 }
 
 // checkKindFlags rejects flags that apply only to other kinds of chart.
-func checkKindFlags(kind plotpkg.Kind, given func(flag string) bool) error {
-	for _, other := range plotpkg.All {
+func checkKindFlags(kind plot.Kind, given func(flag string) bool) error {
+	for _, other := range plot.All {
 		for _, flag := range other.Flags {
 			if given(flag) && !slices.Contains(kind.Flags, flag) {
 				return cmdenv.Usagef("--%s applies only to %s, not to %s", flag, kindsWith(flag), kind.Name)
@@ -56,7 +56,7 @@ func checkKindFlags(kind plotpkg.Kind, given func(flag string) bool) error {
 // kindsWith names the kinds that take a flag.
 func kindsWith(flag string) string {
 	var names []string
-	for _, k := range plotpkg.All {
+	for _, k := range plot.All {
 		if slices.Contains(k.Flags, flag) {
 			names = append(names, k.Name)
 		}

@@ -1,37 +1,16 @@
 package reportcmd
 
 import (
-	"cmp"
-	"fmt"
-	"os"
 	"strconv"
 	"strings"
 
 	"github.com/spf13/pflag"
 
-	"github.com/benchctl/benchctl/internal/cli/buildinfo"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/view/chart"
-	"github.com/benchctl/benchctl/internal/workload/selection"
 )
-
-// PresetFlag adds the flag that selects a preset.
-func PresetFlag(flags *pflag.FlagSet, preset *string) {
-	flags.StringVar(preset, "preset", "", "size the chart and its text for `USE`: slide (16:9, 1280x720) or column (of a document)")
-}
-
-// WithPreset returns the named preset, or the theme if the name is empty.
-func WithPreset(theme chart.Theme, name string) (chart.Theme, error) {
-	if name == "" {
-		return theme, nil
-	}
-	preset, ok := cmdenv.Presets[name]
-	if !ok {
-		return theme, cmdenv.Usagef("invalid --preset %q: want slide or column", name)
-	}
-	return preset, nil
-}
 
 // chartStyle holds the flags that control a chart's appearance.
 type chartStyle struct {
@@ -43,7 +22,7 @@ type chartStyle struct {
 var lookFlags = []string{"preset", "theme", "dark", "size", "title", "x-log", "y-log", "y-range"}
 
 func (l *chartStyle) flags(flags *pflag.FlagSet) {
-	PresetFlag(flags, &l.preset)
+	present.PresetFlag(flags, &l.preset)
 	flags.StringVar(&l.theme, "theme", "slide", "chart `THEME` if there is no --preset: slide or page")
 	flags.BoolVar(&l.dark, "dark", false, "use a dark background")
 	flags.StringVar(&l.size, "size", "", "chart size in points, as `WIDTHxHEIGHT`, such as 1280x720; a PNG has two pixels per point")
@@ -61,11 +40,11 @@ var (
 
 // chartTheme returns the theme that the flags select.
 func (l *chartStyle) chartTheme() (chart.Theme, error) {
-	theme, ok := cmdenv.Themes[l.theme]
+	theme, ok := present.Themes[l.theme]
 	if !ok {
 		return theme, cmdenv.Usagef("invalid --theme %q: want slide or page", l.theme)
 	}
-	theme, err := WithPreset(theme, l.preset)
+	theme, err := present.WithPreset(theme, l.preset)
 	if err != nil {
 		return theme, err
 	}
@@ -114,39 +93,4 @@ func (l *chartStyle) given(given func(flag string) bool) map[string]string {
 		}
 	}
 	return values
-}
-
-// program returns the name and version that are recorded in generated files.
-func program() string {
-	return "benchctl " + cmdenv.BuildVersion() + ", commit " + cmp.Or(buildinfo.Read().Commit, "unknown")
-}
-
-// AddProvenance adds the program version, the selection and the appearance flags to a figure's
-// provenance.
-func AddProvenance(figure *chart.Figure, selected string, look map[string]string) {
-	if expression, err := selection.Parse(selected); err == nil {
-		selected = expression.String() // without the secrets in labels
-	}
-	p := &figure.Provenance
-	p.Program, p.Selection = program(), selected
-	for name, value := range look {
-		if p.Options == nil {
-			p.Options = map[string]string{}
-		}
-		p.Options[name] = value
-	}
-}
-
-// ReadChart reads the provenance recorded in a chart file.
-func ReadChart(path string) (chart.Provenance, error) {
-	file, err := os.Open(path)
-	if err != nil {
-		return chart.Provenance{}, fmt.Errorf("read the chart: %w", err)
-	}
-	defer file.Close()
-	p, err := chart.ReadProvenance(file)
-	if err != nil {
-		return p, fmt.Errorf("%s: %w", path, err)
-	}
-	return p, nil
 }

@@ -26,6 +26,7 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
+// Profile returns the command `benchctl profile`.
 func Profile(a *cmdenv.App) *cobra.Command {
 	var dir string
 	cmd := &cobra.Command{

@@ -4,8 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
+	"io"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -13,14 +12,26 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/escape"
-	"github.com/benchctl/benchctl/internal/view/deck"
-	"github.com/benchctl/benchctl/internal/view/page"
-	plotpkg "github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/document"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// lead arranges a result for its answer, and says what the chosen runs lack.
+func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, w io.Writer, layout string) (results.Choice, error) {
+	a.NoteOtherBuilds(ctx, from, q.Selection, q.Other)
+	choice, err := r.Lead(ctx, from, q)
+	if err == nil && layout == "markdown" && len(choice.Missing) > 0 {
+		return choice, document.Document{document.Warnings(choice.Missing...), document.Margin{}}.Write(w, document.Markdown)
+	}
+	tables.WriteNotes(w, "!", choice.Missing)
+	return choice, err
+}
+
+// Report returns the command `benchctl report`.
 func Report(a *cmdenv.App) *cobra.Command {
 	var output, title, versus, margin, layout string
 	var metrics, require, sideNames []string
@@ -37,7 +48,7 @@ With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 
 SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all complete runs.
-` + cmdenv.SidesHelp,
+` + sidesHelp,
 		Example: `  benchctl report
   benchctl report zookeeper,etcd threads:10 --name zookeeper=Today -o review
   benchctl report workload:create-set-delete --vs etcd -o review`,
@@ -77,7 +88,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			if len(names) > 0 && asJSON {
 				return cmdenv.Usagef("--metric cannot be used with --json: use `benchctl export --format jsonl`, or `benchctl compare --by KEY --json`")
 			}
-			ctx, err := a.WithSides(cmd.Context(), from, expression, sideNames, nil, nil)
+			ctx, err := withSides(cmd.Context(), a, from, expression, sideNames, nil, nil)
 			if err != nil {
 				return err
 			}
@@ -91,7 +102,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			}
 			q.Criteria.Metrics = names
 			if output != "" || asJSON {
-				q.Needs = plotpkg.NeedsOf(plotpkg.All...)
+				q.Needs = plot.NeedsOf(plot.All...)
 			}
 			q.Needs.Metrics = strings.Join(names, ",")
 			r, err := results.Of(cmd.Context(), from, q)
@@ -101,9 +112,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			a.WarnOfUnmatched(cmd.Context(), from, r.Missing)
 			var choice results.Choice
 			if output != "" {
-				choice, err = a.Lead(cmd.Context(), from, q, r, a.Stderr, layout)
+				choice, err = lead(cmd.Context(), a, from, q, r, a.Stderr, layout)
 			} else if !asJSON {
-				choice, err = a.Lead(cmd.Context(), from, q, r, a.Stdout, layout)
+				choice, err = lead(cmd.Context(), a, from, q, r, a.Stdout, layout)
 			}
 			switch {
 			case err != nil:
@@ -111,14 +122,14 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.WhyEmpty())
 			case output != "":
-				err = WriteReport(a, cmd.Context(), from, output, title, margin, q, r, choice.Missing)
+				err = present.WriteReport(cmd.Context(), a, from, output, title, margin, q, r, choice.Missing)
 			case asJSON:
-				err = terminal.WriteJSON(a.Json, terminal.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
+				err = terminal.WriteJSON(a.JSON, terminal.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
 			default:
 				if len(args) > 0 && asksForOwnAnswers(r) {
 					r.Review = nil
 				}
-				err = printReport(a, cmd.Context(), from, q, r, choice, layout)
+				err = printReport(cmd.Context(), a, from, q, r, choice, layout)
 			}
 			if err != nil {
 				return errors.Join(r.Err(), err) // a missed target keeps its exit code
@@ -135,10 +146,10 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	cmdenv.FormatFlag(cmd, &layout)
 	cmdenv.MarginFlag(cmd, &margin)
 	cmdenv.MetricFlag(cmd, &metrics, "also show")
-	cmdenv.NameFlag(cmd, &sideNames)
+	nameFlag(cmd, &sideNames)
 	a.NotesFlag(cmd)
 	cmdenv.RequireFlag(cmd.Flags(), &require)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -155,9 +166,9 @@ func asksForOwnAnswers(r *results.Result) bool {
 }
 
 // printReport prints a comparison as text or as Markdown.
-func printReport(a *cmdenv.App, ctx context.Context, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice, layout string) error {
+func printReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Query, r *results.Result, choice results.Choice, layout string) error {
 	c := r.Comparison
-	terminal, err := TerminalFor(a, ctx, from, q, r, choice)
+	terminal, err := present.TerminalFor(ctx, a, from, q, r, choice)
 	if err != nil {
 		return err
 	}
@@ -169,117 +180,4 @@ func printReport(a *cmdenv.App, ctx context.Context, from *archive.Archive, q re
 		page.DefaultWidth = cmdenv.UsualWidth // as `run` printed it
 	}
 	return terminal.PrintWithTargets(page, c)
-}
-
-// WriteReport writes the report and its charts to a directory. The page opens with the `missing` sentences.
-func WriteReport(a *cmdenv.App, ctx context.Context, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result, missing []string) error {
-	c := r.Comparison
-	metrics := strings.Join(q.Criteria.Metrics, ",")
-	drawing := &deck.Drawing{
-		From:       from,
-		Program:    program(),
-		Selection:  c.Selection,
-		Versus:     q.Versus,
-		Margin:     margin,
-		Metric:     metrics,
-		Say:        cmdenv.Hinted,
-		WithSlides: true,
-	}
-	again := reportAgain(a, dir, title, q.Versus, margin, metrics, c.Selection, q.Require)
-	for _, rename := range storename.SidesFrom(ctx).Renames {
-		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
-	}
-	asked := deck.Asked{Title: title, Versus: q.Versus, Archive: a.ArchivePath, Command: again}
-	page, err := deck.Page(ctx, from, c, r.Differences, asked, drawing)
-	if err != nil {
-		return err
-	}
-	page.Lead = strings.Join(append(missing, page.Lead), " ")
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		return fmt.Errorf("create the report directory: %w", err)
-	}
-	out := reportDirectory{app: a, dir: dir}
-	addresses := map[string]string{}
-	for _, file := range append(chartFiles(page), drawing.SlideFiles()...) {
-		if file.Content == nil {
-			out.omitted = append(out.omitted, filepath.Join(dir, file.Name))
-			continue
-		}
-		addresses[file.Name], err = out.write(file.Name, file.Write)
-		if err != nil {
-			return err
-		}
-	}
-	noteMissingSlides(a, c)
-	for _, reason := range drawing.MissingSlides() {
-		fmt.Fprintln(a.Stderr, reason)
-	}
-	relink(page, addresses)
-	page.Deck = addresses[page.Deck]
-	markdown, err := out.write("report.md", page.WriteMarkdown)
-	if err != nil {
-		return err
-	}
-	index, err := out.write("index.html", page.WriteHTML)
-	if err != nil {
-		return err
-	}
-	fmt.Fprintln(a.Stderr, "wrote", filepath.Join(dir, index))
-	if page.Deck != "" {
-		fmt.Fprintln(a.Stderr, "wrote", filepath.Join(dir, page.Deck))
-	}
-	out.noteFileName(map[string]string{".pdf": page.Deck, ".html": index, ".md": markdown})
-	return out.removeOutdated()
-}
-
-// chartFiles returns the files of the charts that a page shows.
-func chartFiles(page page.Page) (files []deck.SlideFile) {
-	for _, section := range page.Sections {
-		if section.Figure != nil {
-			files = append(files, deck.SlideFile{Name: section.Figure.File, Content: section.Figure.SVG})
-		}
-	}
-	return files
-}
-
-// relink points a page at the addresses that its charts and slides were written to.
-func relink(page page.Page, addresses map[string]string) {
-	for _, section := range page.Sections {
-		if section.Figure != nil {
-			section.Figure.File = addresses[section.Figure.File]
-		}
-		if section.Conclusion == nil {
-			continue
-		}
-		for i := range section.Conclusion.Slides {
-			slide := &section.Conclusion.Slides[i]
-			slide.PNG = addresses[slide.PNG]
-			slide.SVG = addresses[slide.SVG]
-		}
-	}
-}
-
-// reportAgain returns the command line that reproduces a report.
-func reportAgain(a *cmdenv.App, dir, title, versus, margin, metrics, selection string, require []string) string {
-	words := []string{"benchctl", "report"}
-	if selection != "" {
-		words = append(words, escape.Shell(selection))
-	}
-	words = append(words, "-o", escape.Shell(dir))
-	if title != "" {
-		words = append(words, "--title", escape.Shell(title))
-	}
-	if versus != "" {
-		words = append(words, "--vs", escape.Shell(versus))
-	}
-	if margin != "" {
-		words = append(words, "--margin", escape.Shell(margin))
-	}
-	if metrics != "" {
-		words = append(words, "--metric", escape.Shell(metrics))
-	}
-	for _, target := range require {
-		words = append(words, "--require", escape.Shell(target))
-	}
-	return strings.Join(append(words, "--archive", escape.Shell(a.ArchivePath)), " ")
 }

@@ -13,6 +13,14 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// printAccounts prints the details of runs as JSON.
+func printAccounts(a *cmdenv.App, accounts []record.Account) error {
+	return terminal.WriteJSON(a.JSON, terminal.Document{
+		Version: terminal.DocumentVersion, Archive: a.ArchivePath, Runs: accounts,
+	})
+}
+
+// Runs returns the command `benchctl runs`.
 func Runs(a *cmdenv.App) *cobra.Command {
 	var all, asJSON bool
 	cmd := &cobra.Command{
@@ -66,7 +74,7 @@ pass --all. It omits the date, labels, changed options and the workload last.`,
 				if len(accounts) == 0 {
 					return a.ExplainNoRuns(cmd.Context(), from, &reader.NoRuns{})
 				}
-				return a.WriteJSON(accounts)
+				return printAccounts(a, accounts)
 			}
 			lines, err := from.RunList(cmd.Context(), ids...)
 			if err != nil {
@@ -90,7 +98,7 @@ pass --all. It omits the date, labels, changed options and the workload last.`,
 		},
 	}
 	cmdenv.AllFlag(cmd, &all)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 

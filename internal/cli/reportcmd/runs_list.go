@@ -29,7 +29,7 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 		shown = append(shown, line)
 		shown = shown[max(0, len(shown)-most):]
 	}
-	table := NarrowRunTable(shown, page.Width())
+	table := narrowRunTable(shown, page.Width())
 	if err := table.Write(page); err != nil {
 		return err
 	}
@@ -41,8 +41,8 @@ func printNewestRuns(a *cmdenv.App, lines iter.Seq[record.Line], wanted int) err
 	return nil
 }
 
-// NarrowRunTable keeps the most important columns of a run list that fit a width.
-func NarrowRunTable(lines []record.Line, width int) tables.Table {
+// narrowRunTable keeps the most important columns of a run list that fit a width.
+func narrowRunTable(lines []record.Line, width int) tables.Table {
 	const gap = 2
 	t := terminal.RunsTable(lines)
 	// An import may state no options, which would make every option of its store seem to vary.

@@ -2,8 +2,10 @@ package reportcmd
 
 import (
 	"slices"
+	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -23,11 +25,31 @@ func TestANarrowRunListKeepsWhatTellsRunsApart(t *testing.T) {
 	after.Options = map[string]string{"election": "1s", "batch": "1"}
 	imported := record.Line{ID: 3, Store: "etcd", Nodes: 1, Threads: 10, Workload: "cache", State: record.Complete, Origin: "imported"}
 	var got []string
-	for _, column := range NarrowRunTable([]record.Line{before, after, imported}, cmdenv.UsualWidth).Columns {
+	for _, column := range narrowRunTable([]record.Line{before, after, imported}, cmdenv.UsualWidth).Columns {
 		got = append(got, column.Name)
 	}
 	want := []string{"run", "started", "store", "workload", "ops/s", "origin", "batch", "label.config"}
 	if !slices.Equal(got, want) {
 		t.Errorf("the columns are %q, want %q", got, want)
+	}
+}
+
+func TestANarrowRunListShowsFailures(t *testing.T) {
+	lines := []record.Line{
+		{ID: 1, Store: "zookeeper", Nodes: 1, Threads: 1, Workload: "create-set-delete", State: record.Complete, Errors: 77},
+		{ID: 2, Store: "raftembed", Nodes: 3, Threads: 9, Workload: "partition-minority", State: record.Interrupted, Verified: record.Violated},
+	}
+	var out strings.Builder
+	if err := narrowRunTable(lines, cmdenv.UsualWidth).Write(cmdenv.ScreenOutput{Output: cmdenv.NewText(&out)}); err != nil {
+		t.Fatal(err)
+	}
+	lineIsWide := func(line string) bool { return utf8.RuneCountInString(line) > cmdenv.UsualWidth }
+	if strings.Count(out.String(), "\n") > 4 || slices.ContainsFunc(strings.Split(out.String(), "\n"), lineIsWide) {
+		t.Errorf("the list does not fit in 4 lines of %d columns:\n%s", cmdenv.UsualWidth, &out)
+	}
+	for _, want := range []string{"77", string(record.Interrupted), string(record.Violated)} {
+		if !strings.Contains(out.String(), want) {
+			t.Errorf("the list lacks %q:\n%s", want, &out)
+		}
 	}
 }

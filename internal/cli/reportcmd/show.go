@@ -10,12 +10,13 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
-	"github.com/benchctl/benchctl/internal/cli/archivecmd"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/runcmd"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// Show returns the command `benchctl show`.
 func Show(a *cmdenv.App) *cobra.Command {
 	var asJSON bool
 	cmd := &cobra.Command{
@@ -38,7 +39,7 @@ func Show(a *cmdenv.App) *cobra.Command {
 			}
 			defer from.Close()
 			if isExperiment {
-				return showExperiment(a, cmd.Context(), from, args[0], asJSON)
+				return showExperiment(cmd.Context(), a, from, args[0], asJSON)
 			}
 			if id == cmdenv.Newest {
 				if id, _, err = from.Newest(cmd.Context()); err != nil {
@@ -56,18 +57,18 @@ func Show(a *cmdenv.App) *cobra.Command {
 				warnOfUnsummarized(a, id)
 			}
 			if asJSON {
-				return a.WriteJSON([]record.Account{account})
+				return printAccounts(a, []record.Account{account})
 			}
 			return terminal.ShowRun(a.Stdout, account)
 		},
 	}
 	a.NotesFlag(cmd)
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
 // showExperiment prints the answer of `report`, or the JSON of `run`. A missed target is no error, as for a single run.
-func showExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, term string, asJSON bool) error {
+func showExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, term string, asJSON bool) error {
 	expanded, err := a.Expand(ctx, false, term)
 	if err != nil {
 		return err
@@ -76,7 +77,7 @@ func showExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, t
 	if err != nil {
 		return err
 	}
-	ids, err := archivecmd.ExperimentsByNumber(a, ctx, from, expression)
+	ids, err := cmdenv.ExperimentsByNumber(ctx, a, from, expression)
 	if err != nil {
 		return err
 	}
@@ -86,14 +87,14 @@ func showExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, t
 		return a.ExplainNoRuns(ctx, from, err)
 	}
 	if asJSON {
-		return WriteExperiment(a, ctx, from, ids[0], r.Comparison, nil)
+		return runcmd.WriteExperiment(ctx, a, from, ids[0], r.Comparison, nil)
 	}
 	if len(r.Workloads) == 0 {
 		return fmt.Errorf("there are no results to show: %s", r.WhyEmpty())
 	}
-	choice, err := a.Lead(ctx, from, q, r, a.Stdout, "text")
+	choice, err := lead(ctx, a, from, q, r, a.Stdout, "text")
 	if err != nil {
 		return err
 	}
-	return printReport(a, ctx, from, q, r, choice, "text")
+	return printReport(ctx, a, from, q, r, choice, "text")
 }

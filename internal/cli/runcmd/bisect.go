@@ -6,15 +6,16 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
-	bisectpkg "github.com/benchctl/benchctl/internal/app/bisect"
+	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
@@ -24,6 +25,14 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// bisectAgain returns the current command line without --fresh.
+func bisectAgain(a *cmdenv.App) string {
+	again := *a
+	again.Args = slices.DeleteFunc(slices.Clone(a.Args), func(arg string) bool { return arg == "--fresh" || strings.HasPrefix(arg, "--fresh=") })
+	return again.Command()
+}
+
+// Bisect returns the command `benchctl bisect`.
 func Bisect(a *cmdenv.App) *cobra.Command {
 	f := &bisectFlags{}
 	cmd := &cobra.Command{
@@ -42,28 +51,28 @@ The exit code is 6 if the bad end is significantly worse than the good end.`,
   benchctl bisect read-write --store etcd --binaries old/etcd,new/etcd --metric 'set p50'`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			f.archived = archivedWorkloads(a, cmd.Context())
+			f.archived = archivedWorkloads(cmd.Context(), a)
 			request, err := f.request(args[0], cmd.Flags().Changed)
 			if err != nil {
 				return err
 			}
 			noteOrigins(a, f.archived, request.Spec.Workloads)
-			return bisect(a, cmd.Context(), f, request)
+			return runBisection(cmd.Context(), a, f, request)
 		},
 	}
 	f.registerBisect(cmd)
-	a.RegisterKube(cmd.Flags())
+	registerKube(a, cmd.Flags())
 	return cmd
 }
 
-// bisect runs a bisection and prints its result, or prints its plan in a dry run.
-func bisect(a *cmdenv.App, ctx context.Context, f *bisectFlags, request bisectpkg.Request) (err error) {
-	x, shown := newExecution(a, &f.RunFlags), &cmdenv.LineSet{}
+// runBisection runs a bisection and prints its result, or prints its plan in a dry run.
+func runBisection(ctx context.Context, a *cmdenv.App, f *bisectFlags, request bisect.Request) (err error) {
+	x, shown := newExecution(a, &f.runFlags), &cmdenv.LineSet{}
 	warn := x.runner.Warn
 	x.runner.Warn = func(text string) { shown.Once(text, warn) }
 	x.runner.Observe = func(ctx context.Context, job *runner.Job) (executor.Observer, error) {
 		_, err := x.observe(ctx, job)
-		p := NewProgress(x.console, job.Plan, a.ArchivePath)
+		p := newProgress(x.console, job.Plan, a.ArchivePath)
 		p.verbose = a.Verbose
 		return stepProgress{p, shown}, err
 	}
@@ -75,7 +84,7 @@ func bisect(a *cmdenv.App, ctx context.Context, f *bisectFlags, request bisectpk
 	request.Resuming = func(steps int) {
 		fmt.Fprintf(x.console, "resuming from %s in %s; pass --fresh to start again\n", format.Count(steps, "step"), a.ArchivePath)
 	}
-	b, err := bisectpkg.Prepare(ctx, x.runner, request)
+	b, err := bisect.Prepare(ctx, x.runner, request)
 	if errors.Is(err, runner.ErrRejected) {
 		return &cmdenv.UsageError{Err: f.attributeToFlag(request.Spec, err)}
 	} else if err != nil {
@@ -94,7 +103,7 @@ func bisect(a *cmdenv.App, ctx context.Context, f *bisectFlags, request bisectpk
 	}
 	err = errors.Join(err, printBisection(a, result, f), plotBisection(a, result, f))
 	if result.Resumable() {
-		fmt.Fprintln(a.Stderr, "to resume:", a.BisectAgain())
+		fmt.Fprintln(a.Stderr, "to resume:", bisectAgain(a))
 	}
 	if ctx.Err() != nil {
 		return err
@@ -102,24 +111,24 @@ func bisect(a *cmdenv.App, ctx context.Context, f *bisectFlags, request bisectpk
 	return errors.Join(result.Err(), err)
 }
 
-func printBisectionPlan(a *cmdenv.App, plan bisectpkg.Plan, asJSON bool) error {
+func printBisectionPlan(a *cmdenv.App, plan bisect.Plan, asJSON bool) error {
 	if asJSON {
-		return terminal.WriteJSON(a.Json, plan)
+		return terminal.WriteJSON(a.JSON, plan)
 	}
 	total := time.Duration(float64(plan.FewestRuns) * plan.RunSeconds * float64(time.Second))
-	takes := "about " + Roughly(total) + " plus the builds"
+	takes := "about " + roughly(total) + " plus the builds"
 	if plan.DurationUnknown {
-		takes = UnknownDuration
+		takes = unknownDuration
 	}
 	fmt.Fprintf(a.Stdout, "%s\na large change needs %s, %s; a small one needs more\n", plan, format.Count(plan.FewestRuns, "run"), takes)
 	tables.WriteNotes(a.Stdout, "·", plan.Notes)
 	return nil
 }
 
-func printBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) error {
+func printBisection(a *cmdenv.App, result *bisect.Result, f *bisectFlags) error {
 	switch {
 	case f.asJSON:
-		return terminal.WriteJSON(a.Json, result)
+		return terminal.WriteJSON(a.JSON, result)
 	case f.layout == "markdown":
 		return result.WriteMarkdown(a.Stdout)
 	}
@@ -127,7 +136,7 @@ func printBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) err
 }
 
 // plotBisection writes the chart, unless nothing was measured.
-func plotBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) error {
+func plotBisection(a *cmdenv.App, result *bisect.Result, f *bisectFlags) error {
 	figure, err := result.Figure()
 	if errors.Is(err, chart.ErrEmpty) {
 		return nil
@@ -135,13 +144,13 @@ func plotBisection(a *cmdenv.App, result *bisectpkg.Result, f *bisectFlags) erro
 		return err
 	}
 	file := cmp.Or(f.plot, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-bisect-"+result.ID+".svg")
-	theme, badPreset := reportcmd.WithPreset(chart.Slide, f.preset)
+	theme, badPreset := present.WithPreset(chart.Slide, f.preset)
 	picture, badFormat := chart.ParseFormat(file)
 	if err := errors.Join(badPreset, badFormat); err != nil {
 		return err
 	}
-	reportcmd.AddProvenance(&figure, "label."+bisectpkg.Label+":"+result.ID, nil)
-	_, err = reportcmd.WritePictures(a, a.WriterFor(f.plot), figure, file, picture, theme)
+	present.AddProvenance(&figure, "label."+bisect.Label+":"+result.ID, nil)
+	_, err = present.WritePictures(a, a.WriterFor(f.plot), figure, file, picture, theme)
 	return err
 }
 
@@ -166,14 +175,14 @@ func (p stepProgress) RunEnded(run experiment.Run, id int64, state record.State,
 	}
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.TimeLeft.End(time.Now(), state == record.Complete)
+	p.timeLeft.end(time.Now(), state == record.Complete)
 }
 
 func (p stepProgress) Left(what string) { p.shown.Once(what, p.progress.Left) }
 
 // bisectionResumed returns how to continue the bisection of which a plan is a step, or "".
 func bisectionResumed(plan *experiment.Plan) string {
-	if id := plan.Labels[bisectpkg.Label]; id != "" {
+	if id := plan.Labels[bisect.Label]; id != "" {
 		return fmt.Sprintf("this experiment is one step of bisection %s: to continue the bisection, run its `benchctl bisect` command again", id)
 	}
 	return ""

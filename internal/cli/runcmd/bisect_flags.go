@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/analysis/difference"
-	bisectpkg "github.com/benchctl/benchctl/internal/app/bisect"
+	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -27,10 +27,10 @@ var bisectRunFlags = append(dimension.Keys(),
 var bisectUsage = map[string]string{
 	"store":   "the store's `NAME`; its driver must have an option named binary, which selects the server's executable",
 	"nodes":   "the cluster `SIZE` (default 1)",
-	"threads": "the thread `COUNT` (default 10, or " + strconv.Itoa(OpenLoopThreads) + " for an open loop)",
+	"threads": "the thread `COUNT` (default 10, or " + strconv.Itoa(openLoopThreads) + " for an open loop)",
 	"param":   "set a workload parameter, as `KEY=VALUE` (repeatable)",
 	"option":  "set a driver option, as `STORE.KEY=VALUE` (repeatable)",
-	"warmup":  "short for --param warmup=`DURATION` (default " + BisectWarmup + " if the workload's warm-up is automatic)",
+	"warmup":  "short for --param warmup=`DURATION` (default " + bisectWarmup + " if the workload's warm-up is automatic)",
 	"paired":  "measure the commits that are being compared in alternating slices (default: on if the workload allows it)",
 	"dry-run": "print the plan, and build and run nothing",
 	"plot":    "write the chart to `FILE` (default: named after the archive and the search's ID, as in benchctl-bisect-ID.svg)",
@@ -38,15 +38,15 @@ var bisectUsage = map[string]string{
 
 // The defaults in which a bisection differs from `run`.
 const (
-	// BisectWarmup is short because there are many runs, and fixed so that all commits get the same.
-	BisectWarmup = "500ms"
-	// OpenLoopThreads lets an open loop keep its rate while the store stalls.
-	OpenLoopThreads = 64
+	// bisectWarmup is short because there are many runs, and fixed so that all commits get the same.
+	bisectWarmup = "500ms"
+	// openLoopThreads lets an open loop keep its rate while the store stalls.
+	openLoopThreads = 64
 )
 
 // bisectFlags holds the flags of `bisect`.
 type bisectFlags struct {
-	RunFlags
+	runFlags
 	repo, good, bad, build, binary string
 	binaries                       []string
 	metric, layout                 string
@@ -55,7 +55,7 @@ type bisectFlags struct {
 
 func (f *bisectFlags) registerBisect(cmd *cobra.Command) {
 	flags, run := cmd.Flags(), &cobra.Command{}
-	f.Register(run)
+	f.register(run)
 	for _, name := range bisectRunFlags {
 		flag := run.Flags().Lookup(name)
 		if usage, own := bisectUsage[name]; own {
@@ -83,7 +83,7 @@ func (f *bisectFlags) registerBisect(cmd *cobra.Command) {
 }
 
 // request checks the flags and builds the request.
-func (f *bisectFlags) request(ref string, given func(flag string) bool) (r bisectpkg.Request, err error) {
+func (f *bisectFlags) request(ref string, given func(flag string) bool) (r bisect.Request, err error) {
 	if err := f.checkSource(given); err != nil {
 		return r, err
 	}
@@ -112,7 +112,7 @@ func (f *bisectFlags) request(ref string, given func(flag string) bool) (r bisec
 		return r, err
 	}
 	applyBisectDefaults(&spec, given("threads"))
-	return bisectpkg.Request{
+	return bisect.Request{
 		Spec: spec, PairIfPossible: !given("paired"), Metric: f.metric, Budget: f.budget, Fresh: f.fresh, FailOnInconclusive: f.strict,
 		Repository: f.repo, Good: f.good, Bad: f.bad, Build: f.build, Binary: f.binary, Binaries: f.binaries,
 	}, nil
@@ -164,11 +164,11 @@ func applyBisectDefaults(spec *experiment.Spec, threadsGiven bool) {
 		return // planning reports it
 	}
 	if w.Params["warmup"] == nil && strings.HasPrefix(params["warmup"], "auto") {
-		w.Params["warmup"] = []string{BisectWarmup}
+		w.Params["warmup"] = []string{bisectWarmup}
 	}
 	// With a rate per thread, more threads would be another load.
 	open := func(p load.Phase) bool { return !p.Warmup && p.Rate > 0 && p.Per != load.PerThread }
 	if !threadsGiven && slices.Equal(spec.Threads, experiment.Defaults().Threads) && slices.ContainsFunc(bound.Phases, open) {
-		spec.Threads = []int{OpenLoopThreads}
+		spec.Threads = []int{openLoopThreads}
 	}
 }

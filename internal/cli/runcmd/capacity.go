@@ -14,7 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -24,7 +24,7 @@ import (
 )
 
 // applyAxes applies --raise and --axis.
-func (f *RunFlags) applyAxes(spec *experiment.Spec, given func(flag string) bool) error {
+func (f *runFlags) applyAxes(spec *experiment.Spec, given func(flag string) bool) error {
 	if given("raise") {
 		if spec.Capacity != nil || len(spec.Workloads) > 1 {
 			return cmdenv.Usagef("--raise needs a single workload that has no `raise`")
@@ -43,7 +43,7 @@ func (f *RunFlags) applyAxes(spec *experiment.Spec, given func(flag string) bool
 }
 
 // drawCapacities writes a chart of each axis that has results, in the directory of the report.
-func drawCapacities(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, reportFile string) error {
+func drawCapacities(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, reportFile string) error {
 	if r.Compared == 0 {
 		return nil
 	}
@@ -68,9 +68,9 @@ func drawCapacities(a *cmdenv.App, ctx context.Context, from *archive.Archive, r
 			l.Verdict = r.Verdict
 			figure, err := sweep.Make(l, plot.Options{Over: selection.ParamPrefix + axis.Param})
 			if err == nil {
-				reportcmd.AddProvenance(&figure, "", map[string]string{})
+				present.AddProvenance(&figure, "", map[string]string{})
 				file := strings.TrimSuffix(reportFile, filepath.Ext(reportFile)) + "-" + format.FileName(axis.Name) + ".svg"
-				_, err = reportcmd.WritePictures(a, a.WriteOwn, figure, file, chart.SVG, chart.Slide)
+				_, err = present.WritePictures(a, a.WriteOwn, figure, file, chart.SVG, chart.Slide)
 			}
 			if _, empty := errors.AsType[*plotting.EmptyError](err); !empty {
 				errs = append(errs, err)

@@ -24,7 +24,7 @@ import (
 
 // cleanFlags holds the flags of `clean`.
 type cleanFlags struct {
-	cmdenv.SetupFlags
+	setupFlags
 	store  string
 	prefix string
 	host   string
@@ -38,8 +38,9 @@ type CleanedRun struct {
 	Removed bool `json:"removed"`
 }
 
+// Clean returns the command `benchctl clean`.
 func Clean(a *cmdenv.App) *cobra.Command {
-	f := &cleanFlags{SetupFlags: cmdenv.SetupFlags{Nodes: 1, Reads: string(driver.Linearizable)}}
+	f := &cleanFlags{setupFlags: setupFlags{nodes: 1, reads: string(driver.Linearizable)}}
 	cmd := &cobra.Command{
 		Use:   "clean [DIRECTORY…]",
 		Short: "List or remove the keys that dead runs left on an existing cluster",
@@ -59,40 +60,40 @@ the state unknown. It is removed only if you name it as DIRECTORY.
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return launcher.AsUsage(clean(a, cmd.Context(), f, args))
+			return launcher.AsUsage(clean(cmd.Context(), a, f, args))
 		},
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.store, "store", "", "`NAME` of the cluster's store")
-	flags.StringSliceVar(&f.Endpoints, "endpoints", nil, "`URLS` of the existing cluster")
-	flags.StringArrayVar(&f.Options, "option", nil, "set a driver option, as `STORE.KEY=VALUE` (repeatable)")
-	cmdenv.RegisterEnv(flags, &f.Env)
-	cmdenv.RegisterKeyPrefix(flags, &f.prefix)
+	flags.StringSliceVar(&f.endpoints, "endpoints", nil, "`URLS` of the existing cluster")
+	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE` (repeatable)")
+	registerEnv(flags, &f.env)
+	registerKeyPrefix(flags, &f.prefix)
 	flags.BoolVar(&f.remove, "remove", false, "remove the keys and leases of the dead runs, or of the named directories")
 	flags.StringVar(&f.host, "hosts", experiment.Local, "connect to the cluster from this `HOST`, such as ssh:load or kube:1")
-	a.RegisterKube(flags)
-	cmdenv.JsonFlag(cmd, &f.asJSON)
+	registerKube(a, flags)
+	cmdenv.JSONFlag(cmd, &f.asJSON)
 	return cmd
 }
 
-func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) error {
-	if f.store == "" || len(f.Endpoints) == 0 {
+func clean(ctx context.Context, a *cmdenv.App, f *cleanFlags, named []string) error {
+	if f.store == "" || len(f.endpoints) == 0 {
 		return cmdenv.Usagef("clean needs --store and --endpoints")
 	}
-	if err := f.Read(1); err != nil {
+	if err := f.read(1); err != nil {
 		return err
 	}
-	root, err := cmdenv.ParseKeyPrefix(f.prefix)
+	root, err := parseKeyPrefix(f.prefix)
 	if err != nil {
 		return err
 	}
-	pool := host.Pool{Reach: launcher.Reacher{Search: a.Plugins().Search, Kube: a.Kube}.Reach}
+	pool := host.Pool{Reach: launcher.Reacher{Search: pluginLauncher(a).Search, Kube: a.Kube}.Reach}
 	defer pool.Close() //nolint:errcheck // a lost host cleans up after itself
-	from, err := reachOneHost(a.WithHostNotes(ctx), &pool, f.host)
+	from, err := reachOneHost(withHostNotes(ctx, a), &pool, f.host)
 	if err != nil {
 		return err
 	}
-	plugin, err := a.Plugins().Start(ctx, from, f.store, f.Variables)
+	plugin, err := pluginLauncher(a).Start(ctx, from, f.store, f.variables)
 	if err != nil {
 		return err
 	}
@@ -101,7 +102,7 @@ func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) er
 	if err != nil {
 		return err
 	}
-	setup, err := f.Of(description, experiment.Defaults().Timeout)
+	setup, err := f.of(description, experiment.Defaults().Timeout)
 	if err != nil {
 		return err
 	}
@@ -115,7 +116,7 @@ func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) er
 	if setup.Bool(driver.OptionSkipVerify) {
 		tables.WriteNotes(a.Stderr, "!", []string{warning.Line(warning.TLSUnverified.New())})
 	}
-	found, err := findLeftovers(a, ctx, plugin.Client, setup, named)
+	found, err := findLeftovers(ctx, a, plugin.Client, setup, named)
 	if err != nil {
 		return err
 	}
@@ -145,7 +146,7 @@ func clean(a *cmdenv.App, ctx context.Context, f *cleanFlags, named []string) er
 		runs[i].Removed = true
 	}
 	if f.asJSON {
-		return terminal.WriteJSON(a.Json, struct {
+		return terminal.WriteJSON(a.JSON, struct {
 			Version int          `json:"version"`
 			Runs    []CleanedRun `json:"runs"`
 		}{terminal.DocumentVersion, runs})
@@ -173,7 +174,7 @@ func reachOneHost(ctx context.Context, pool *host.Pool, name string) (host.Host,
 }
 
 // findLeftovers returns the named runs, or all runs, with their states.
-func findLeftovers(a *cmdenv.App, ctx context.Context, plugin *client.Client, setup driver.Setup, named []string) ([]client.Leftover, error) {
+func findLeftovers(ctx context.Context, a *cmdenv.App, plugin *client.Client, setup driver.Setup, named []string) ([]client.Leftover, error) {
 	reader, hangUp, err := client.ConnectLeftoverReader(ctx, plugin, setup)
 	if err != nil {
 		return nil, err

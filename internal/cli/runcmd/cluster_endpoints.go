@@ -22,9 +22,9 @@ func hasInvalidName(value string) bool {
 	return clusterPrefix.MatchString(value) && !namedEndpoint.MatchString(value)
 }
 
-// SplitEndpoints groups the values of --endpoints by store. STORE=URL begins a store's endpoints, and
+// splitEndpoints groups the values of --endpoints by store. STORE=URL begins a store's endpoints, and
 // those before the first name belong to the store "".
-func SplitEndpoints(values []string) (stores []string, byStore map[string][]string) {
+func splitEndpoints(values []string) (stores []string, byStore map[string][]string) {
 	byStore = map[string][]string{}
 	store := ""
 	for _, value := range values {
@@ -40,8 +40,8 @@ func SplitEndpoints(values []string) (stores []string, byStore map[string][]stri
 }
 
 // applyEndpoints applies --endpoints. Without --store, the stores are those that it names.
-func (f *RunFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given func(flag string) bool) error {
-	named, byStore := SplitEndpoints(f.endpoints)
+func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given func(flag string) bool) error {
+	named, byStore := splitEndpoints(f.endpoints)
 	unnamed := byStore[""] != nil
 	invalid := slices.IndexFunc(f.endpoints, hasInvalidName)
 	switch {

@@ -35,7 +35,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		return err
 	}
 	repeats := repeatsOf(plan)
-	foreseen, known := estimatePower(a, ctx, plan, repeats)
+	foreseen, known := estimatePower(ctx, a, plan, repeats)
 	if phases := crowdedPhases(runs); len(phases) > 0 && plan.Suite == nil { // a suite does not report recovery time
 		tables.WriteNotes(a.Stderr, "!", []string{fmt.Sprintf(
 			"recovery time cannot be measured for some faults in %s: "+
@@ -43,8 +43,8 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 			strings.Join(phases, ", "), format.ExactDuration(recovery.Before), format.ExactDuration(recovery.After))})
 	}
 	tables.WriteNotes(a.Stderr, "!", omittedPhases(runs))
-	expected := ExpectedRuns(plan, job.Runs)
-	total := TotalEstimate(plan, expected)
+	expected := expectedRuns(plan, job.Runs)
+	total := totalEstimate(plan, expected)
 	if f.asJSON {
 		document := terminal.Plan{
 			Version: terminal.DocumentVersion, Name: plan.Name, Experiment: resumed, Workload: strings.Join(plan.Workloads(), ", "),
@@ -57,7 +57,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 		if known {
 			document.Foresight = &foreseen
 		}
-		return terminal.WriteJSON(a.Json, struct {
+		return terminal.WriteJSON(a.JSON, struct {
 			terminal.Plan
 			Clusters      []safety.Review `json:"existing_clusters,omitempty"`
 			MayAddThreads bool            `json:"may_add_threads,omitempty"`
@@ -89,7 +89,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	if rule := describeStoppingRule(plan); rule != "" {
 		fmt.Fprintln(a.Stdout, rule)
 	}
-	if least := DescribeLeastTime(plan, job.Runs); least != "" {
+	if least := describeLeastTime(plan, job.Runs); least != "" {
 		fmt.Fprintln(a.Stdout, least)
 	}
 	if x.continuable != nil {

@@ -17,7 +17,7 @@ import (
 
 // estimatePower estimates the plan's minimum detectable effect from similar archived runs. It
 // returns false if there are no similar runs or the archive cannot be read.
-func estimatePower(a *cmdenv.App, ctx context.Context, plan *experiment.Plan, repeats int) (difference.Foresight, bool) {
+func estimatePower(ctx context.Context, a *cmdenv.App, plan *experiment.Plan, repeats int) (difference.Foresight, bool) {
 	if repeats < stats.FewestEach || plan.StopsEarly() && !plan.Kind().Sequential { // the budget, not the plan, limits its repeats
 		return difference.Foresight{}, false
 	}
@@ -50,7 +50,7 @@ func matchesArchived(p experiment.Run, r *comparison.Run) bool {
 		}
 	}
 	for _, d := range dimension.All {
-		if cmdenv.RunDimensions.Value(&p, d) != d.Of(r.Setup) {
+		if runDimensions.Value(&p, d) != d.Of(r.Setup) {
 			return false
 		}
 	}

@@ -9,7 +9,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -53,7 +52,7 @@ func dimensionColumns() (columns []planColumn) {
 	for _, d := range dimension.All {
 		columns = append(columns, planColumn{
 			Column: tables.Column{Name: strings.ReplaceAll(d.Key, "-", " "), Right: d.Numeric},
-			cell:   func(r experiment.Run) string { return strings.Join(cmdenv.RunDimensions.List(&r, d), " ") },
+			cell:   func(r experiment.Run) string { return strings.Join(runDimensions.List(&r, d), " ") },
 		})
 	}
 	return columns
@@ -89,9 +88,9 @@ type combination struct {
 	takes experiment.RunEstimate
 }
 
-// CombinationsOf returns the columns that describe a combination of settings, and the runs'
+// combinationsOf returns the columns that describe a combination of settings, and the runs'
 // combinations in ascending order.
-func CombinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (columns []tables.Column, all []combination) {
+func combinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (columns []tables.Column, all []combination) {
 	t := planTable(runs)
 	var kept []int
 	var names []string
@@ -120,7 +119,7 @@ func CombinationsOf(runs []experiment.Run, estimates []experiment.RunEstimate) (
 // printCombinations prints a row for each combination of settings or, if there are too many, a
 // line for each setting.
 func printCombinations(w io.Writer, runs []experiment.Run, estimates []experiment.RunEstimate) error {
-	columns, all := CombinationsOf(runs, estimates)
+	columns, all := combinationsOf(runs, estimates)
 	if len(all) > maxCombinationRows {
 		fmt.Fprintf(w, "%s of:\n", format.Count(len(all), "combination"))
 		printSettings(w, runs)
@@ -130,7 +129,7 @@ func printCombinations(w io.Writer, runs []experiment.Run, estimates []experimen
 	for _, c := range all {
 		takes := "unknown"
 		if c.takes.Known() {
-			takes = Roughly(c.takes.Typical)
+			takes = roughly(c.takes.Typical)
 		}
 		t.Rows = append(t.Rows, append(c.cells, strconv.Itoa(c.runs), takes))
 	}
@@ -180,8 +179,8 @@ func printSettings(w io.Writer, runs []experiment.Run) {
 	}
 }
 
-// Roughly formats an estimated duration with no more precision than it has.
-func Roughly(d time.Duration) string {
+// roughly formats an estimated duration with no more precision than it has.
+func roughly(d time.Duration) string {
 	switch {
 	case d > 0 && d < 100*time.Second:
 		return fmt.Sprintf("%.0f s", max(d, time.Second).Round(time.Second).Seconds())

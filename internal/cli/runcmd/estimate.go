@@ -15,10 +15,10 @@ import (
 
 // This file says how long a plan takes, for the dry run and for the progress display.
 
-const UnknownDuration = "duration unknown"
+const unknownDuration = "duration unknown"
 
-// TotalEstimate adds up the estimates of a plan's runs. Only a capacity search cuts a run short for its budget.
-func TotalEstimate(plan *experiment.Plan, runs []experiment.Run) (total experiment.RunEstimate) {
+// totalEstimate adds up the estimates of a plan's runs. Only a capacity search cuts a run short for its budget.
+func totalEstimate(plan *experiment.Plan, runs []experiment.Run) (total experiment.RunEstimate) {
 	for _, e := range plan.Estimates(runs) {
 		total = total.Add(e)
 	}
@@ -50,8 +50,8 @@ func awaitsFirstRepeat(plan *experiment.Plan, needed []experiment.Run) bool {
 	return (plan.Budget > 0 || plan.Adaptive()) && len(needed) > 0 && needed[0].Repeat == 0
 }
 
-// ExpectedRuns returns those of the needed runs that the plan's budget will allow.
-func ExpectedRuns(plan *experiment.Plan, needed []experiment.Run) []experiment.Run {
+// expectedRuns returns those of the needed runs that the plan's budget will allow.
+func expectedRuns(plan *experiment.Plan, needed []experiment.Run) []experiment.Run {
 	if !awaitsFirstRepeat(plan, needed) {
 		return needed
 	}
@@ -80,7 +80,7 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 		case plan.Adaptive():
 			next = next[:1]
 		default:
-			next = FirstRepeats(next, next[0].Repeat+1)
+			next = firstRepeats(next, next[0].Repeat+1)
 		}
 		for _, run := range next {
 			end := now.Add(takes[run.Position])
@@ -93,37 +93,37 @@ func simulateBudget(plan *experiment.Plan, pending []experiment.Run, decided boo
 	}
 }
 
-// FirstRepeats returns those of some runs that belong to the first n repeats.
-func FirstRepeats(runs []experiment.Run, n int) []experiment.Run {
+// firstRepeats returns those of some runs that belong to the first n repeats.
+func firstRepeats(runs []experiment.Run, n int) []experiment.Run {
 	return slices.DeleteFunc(slices.Clone(runs), func(r experiment.Run) bool { return r.Repeat >= n })
 }
 
-// DescribeDuration says how long the expected runs of a plan will take, if that can be known.
-func DescribeDuration(plan *experiment.Plan, total experiment.RunEstimate) string {
+// describeDuration says how long the expected runs of a plan will take, if that can be known.
+func describeDuration(plan *experiment.Plan, total experiment.RunEstimate) string {
 	switch {
 	case total.Known() && plan.StopsEarly() && !plan.Kind().Grows:
-		return "up to about " + Roughly(total.Typical)
+		return "up to about " + roughly(total.Typical)
 	case total.Known():
-		return "about " + Roughly(total.Typical)
+		return "about " + roughly(total.Typical)
 	case budgetOf(plan) >= total.Typical && budgetOf(plan) > 0:
-		return "up to about " + Roughly(budgetOf(plan))
+		return "up to about " + roughly(budgetOf(plan))
 	}
-	return UnknownDuration
+	return unknownDuration
 }
 
 // describePlannedRuns says how many runs are about to be executed, and how long they will take.
 func describePlannedRuns(plan *experiment.Plan, needed []experiment.Run) string {
-	expected := ExpectedRuns(plan, needed)
+	expected := expectedRuns(plan, needed)
 	count := atMost(plan) + formatRunCount(len(needed), len(plan.Runs))
 	if plan.Kind().Grows && len(plan.Runs) > 1 {
 		count = fmt.Sprintf("probably %d of at most %s", len(expected), format.Count(len(plan.Runs), "run"))
 	}
-	return count + ", " + DescribeDuration(plan, TotalEstimate(plan, expected))
+	return count + ", " + describeDuration(plan, totalEstimate(plan, expected))
 }
 
-// DescribeLeastTime says how long a plan with a budget needs for a verdict, or returns "". If the budget is
+// describeLeastTime says how long a plan with a budget needs for a verdict, or returns "". If the budget is
 // too small for that, it names one that is enough.
-func DescribeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
+func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	if !awaitsFirstRepeat(plan, needed) {
 		return ""
 	}
@@ -132,19 +132,19 @@ func DescribeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 		fewest = stats.FirstLookEach
 	}
 	fewest = min(fewest, repeatsOf(plan))
-	required := FirstRepeats(plan.Runs, fewest)
-	least := TotalEstimate(plan, required)
+	required := firstRepeats(plan.Runs, fewest)
+	least := totalEstimate(plan, required)
 	if !least.Known() {
 		return ""
 	}
-	text := fmt.Sprintf("it needs about %s for %s", Roughly(least.Typical), format.Count(fewest, "repeat"))
+	text := fmt.Sprintf("it needs about %s for %s", roughly(least.Typical), format.Count(fewest, "repeat"))
 	allowed := simulateBudget(plan, plan.Runs, false)
 	switch {
-	case len(FirstRepeats(allowed, fewest)) < len(required):
+	case len(firstRepeats(allowed, fewest)) < len(required):
 		enough := design.BudgetFor(fewest, slowestRepeat(plan, required))
 		return text + ", and will probably stop before that: use --budget " + format.ExactDuration(enough)
 	case len(allowed) > len(required):
-		return text + ", and up to " + Roughly(plan.Estimate(allowed)) + " if it goes on"
+		return text + ", and up to " + roughly(plan.Estimate(allowed)) + " if it goes on"
 	}
 	return ""
 }
@@ -161,7 +161,7 @@ func slowestRepeat(plan *experiment.Plan, runs []experiment.Run) (slowest time.D
 // describeWarmUps says which automatic warm-ups will probably reach their maximum, and how long the
 // needed runs take if all do. It returns "" if there is nothing to add to the estimate.
 func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
-	expected := ExpectedRuns(plan, needed)
+	expected := expectedRuns(plan, needed)
 	var stores, lines []string
 	for i, e := range plan.Estimates(expected) {
 		if e.FullWarmUp && !slices.Contains(stores, expected[i].Store) {
@@ -171,9 +171,9 @@ func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
 	if len(stores) > 0 {
 		lines = append(lines, "the warm-up will probably reach its maximum on "+strings.Join(stores, ", "))
 	}
-	total := TotalEstimate(plan, expected)
-	longest := Roughly(total.Longest)
-	if budgetOf(plan) == 0 && total.Known() && longest != Roughly(total.Typical) { // a budget is announced as the limit
+	total := totalEstimate(plan, expected)
+	longest := roughly(total.Longest)
+	if budgetOf(plan) == 0 && total.Known() && longest != roughly(total.Typical) { // a budget is announced as the limit
 		lines = append(lines, "it takes up to "+longest+" if every warm-up reaches its maximum")
 	}
 	return strings.Join(lines, "\n")
@@ -181,10 +181,10 @@ func describeWarmUps(plan *experiment.Plan, needed []experiment.Run) string {
 
 // longestDuration returns how long the expected runs take if every automatic warm-up runs to its maximum.
 func longestDuration(plan *experiment.Plan, expected []experiment.Run) time.Duration {
-	total := TotalEstimate(plan, expected)
+	total := totalEstimate(plan, expected)
 	if budgetOf(plan) == 0 {
 		return total.Longest
 	}
-	first := TotalEstimate(plan, FirstRepeats(expected, 1))
+	first := totalEstimate(plan, firstRepeats(expected, 1))
 	return min(total.Longest, max(budgetOf(plan), first.Longest, total.Typical))
 }

@@ -10,7 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/view/tables"
@@ -22,7 +22,7 @@ var KeysOnCluster atomic.Pointer[cmdenv.Console]
 // execution shows the progress and the result of an experiment.
 type execution struct {
 	*cmdenv.App
-	flags       *RunFlags
+	flags       *runFlags
 	runner      runner.Runner
 	console     *cmdenv.Console
 	stopServing func()
@@ -31,10 +31,10 @@ type execution struct {
 	continuable *experiment.Spec // see continuableSpec
 }
 
-func newExecution(a *cmdenv.App, f *RunFlags) *execution {
+func newExecution(a *cmdenv.App, f *runFlags) *execution {
 	x := &execution{App: a, flags: f, console: cmdenv.NewConsole(a.Stderr), stopServing: func() {}}
 	x.runner = runner.Runner{
-		Archive: a.ArchivePath, Command: a.Command(), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube, Log: a.Logger(x.console),
+		Archive: a.ArchivePath, Command: a.Command(), Getenv: a.Getenv, Locked: f.locked, Kube: a.Kube, Log: pluginLogger(a, x.console),
 		Warn:     func(text string) { tables.WriteNotes(x.console, "!", []string{text}) },
 		Note:     func(text string) { fmt.Fprintln(x.console, text) },
 		Status:   func(text string) { x.console.Status("%s", text) },
@@ -45,7 +45,7 @@ func newExecution(a *cmdenv.App, f *RunFlags) *execution {
 }
 
 // run executes a new experiment.
-func run(a *cmdenv.App, ctx context.Context, f *RunFlags, spec experiment.Spec) error {
+func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec) error {
 	if err := checkReport(a, spec.Terms, f); err != nil {
 		return err
 	}
@@ -58,7 +58,7 @@ func run(a *cmdenv.App, ctx context.Context, f *RunFlags, spec experiment.Spec) 
 		return err
 	}
 	defer job.Close()
-	x.continuable = ContinuableSpec(job.Plan, spec)
+	x.continuable = continuableSpec(job.Plan, spec)
 	return x.execute(ctx, job)
 }
 
@@ -68,7 +68,7 @@ func (x *execution) execute(ctx context.Context, job *runner.Job) error {
 		return x.dryRun(ctx, job)
 	}
 	if x.flags.serve != "" { // a rejected command must not upgrade the archive
-		listener, err := reportcmd.ListenAt(ctx, x.flags.serve)
+		listener, err := present.Listen(ctx, x.flags.serve)
 		if err == nil {
 			err = listener.Close()
 		}
@@ -115,13 +115,13 @@ func (x *execution) observe(ctx context.Context, job *runner.Job) (executor.Obse
 	into := job.Archive()
 	x.ReportUpgrade(into.Changes().From)
 	x.WarnOfLostLog(into)
-	warnOfLookAlikeLabels(x.App, ctx, into, job.Plan.Labels)
-	stop, err := reportcmd.ServeDuringRun(x.App, ctx, x.flags.serve)
+	warnOfLookAlikeLabels(ctx, x.App, into, job.Plan.Labels)
+	stop, err := serveDuringRun(ctx, x.App, x.flags.serve)
 	if err != nil {
 		return nil, err
 	}
 	x.stopServing = stop
-	observer := NewProgress(x.console, job.Plan, x.ArchivePath)
+	observer := newProgress(x.console, job.Plan, x.ArchivePath)
 	observer.verbose = x.Verbose
 	observer.showThroughputs(ctx, into)
 	into.OnLock(observer.locked)
@@ -133,7 +133,7 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 	x = x.onArchive(result.Archive)
 	if result.Result != nil && x.showsResults(ctx, result) {
 		reading := context.WithoutCancel(ctx) // print the results even after an interrupt
-		err = printConclusion(x.App, reading, job.Archive(), result.Result, result.Finished, x.flags.asJSON)
+		err = printConclusion(reading, x.App, job.Archive(), result.Result, result.Finished, x.flags.asJSON)
 	}
 	err = errors.Join(err, x.writeResults(ctx, job, result))
 	if len(job.Runs) > 0 {
@@ -180,13 +180,13 @@ func (x *execution) writeResults(ctx context.Context, job *runner.Job, result *r
 	from := job.Archive()
 	reading := context.WithoutCancel(ctx)
 	if result.Result != nil {
-		err = writeFiles(x.App, reading, from, result.Result, result.Finished, f)
+		err = writeFiles(reading, x.App, from, result.Result, result.Finished, f)
 	}
 	if len(job.Runs) == 0 {
 		return err
 	}
 	if f.plot != "" && outcome.Complete > 0 {
-		err = errors.Join(err, plotExperiment(x.App, reading, from, outcome.Experiment, f.plot, f.preset))
+		err = errors.Join(err, plotExperiment(reading, x.App, from, outcome.Experiment, f.plot, f.preset))
 	}
-	return errors.Join(err, writeHistories(x.App, reading, from, outcome.Experiment))
+	return errors.Join(err, writeHistories(reading, x.App, from, outcome.Experiment))
 }

@@ -9,19 +9,19 @@ import (
 
 	"github.com/benchctl/benchctl/internal/app/catalog"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// RunFlags holds the flags of `run` and `suite run`.
-type RunFlags struct {
+// runFlags holds the flags of `run` and `suite run`.
+type runFlags struct {
 	stores       []string
 	nodes        []int
 	threads      []int
 	hosts        []string
 	params       []string
-	Faults       []string
+	faults       []string
 	accept       []string
 	given        map[string]param // parsed from --param, --duration, --warmup and --fault
 	options      []string
@@ -29,8 +29,8 @@ type RunFlags struct {
 	env          []string
 	endpoints    []string
 	keyPrefix    string
-	Allow        []string
-	StorageLimit string
+	allow        []string
+	storageLimit string
 	freeSpace    string
 	connections  int
 	repeat       int
@@ -49,7 +49,7 @@ type RunFlags struct {
 	timeout      time.Duration
 	ready        time.Duration
 	verify       string
-	dimensions   cmdenv.DimensionFlags
+	dimensions   dimensionFlags
 	hardware     []string
 	dataDir      string
 	keepData     bool
@@ -68,18 +68,18 @@ type RunFlags struct {
 	archived     *catalog.Archived
 }
 
-func (f *RunFlags) Register(cmd *cobra.Command) {
+func (f *runFlags) register(cmd *cobra.Command) {
 	defaults := experiment.Defaults()
 	setup := defaults.Setups[0]
 	flags := cmd.Flags()
 	flags.StringSliceVar(&f.stores, "store", []string{"raftembed"}, "`NAMES` of the stores to benchmark")
-	flags.String(cmdenv.WorkloadFlag, "", "the same as the argument `WORKLOAD`")
+	flags.String(WorkloadFlag, "", "the same as the argument `WORKLOAD`")
 	flags.IntSliceVar(&f.nodes, "nodes", setup.Nodes, "cluster `SIZES` to deploy for each store; the default adapts to the sizes that the stores support")
 	flags.IntSliceVar(&f.threads, "threads", defaults.Threads, "thread `COUNTS`")
 	flags.StringSliceVar(&f.hosts, "hosts", []string{experiment.Local},
 		"run a load generator on each of these `HOSTS` and divide the threads among them; local is this machine")
 	flags.StringArrayVar(&f.params, "param", nil, "set a workload parameter, as `KEY=VALUE,...`; each value gets its own runs (repeatable)")
-	flags.StringArrayVar(&f.Faults, "fault", nil,
+	flags.StringArrayVar(&f.faults, "fault", nil,
 		"inject a fault in each measured phase, as `ACTION:TARGET@TIME`, "+
 			"such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; "+
 			"kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
@@ -106,9 +106,9 @@ func (f *RunFlags) Register(cmd *cobra.Command) {
 	flags.StringSliceVar(&f.endpoints, "endpoints", nil,
 		"use the existing cluster at these `URLS` instead of deploying one; with several stores, write STORE=URL,... for each one that is running; "+
 			"STORE/NAME=URL,... names one of several clusters of a store")
-	cmdenv.RegisterKeyPrefix(flags, &f.keyPrefix)
-	cmdenv.RegisterAllow(flags, &f.Allow)
-	flags.StringVar(&f.StorageLimit, "storage-limit", "",
+	registerKeyPrefix(flags, &f.keyPrefix)
+	registerAllow(flags, &f.allow)
+	flags.StringVar(&f.storageLimit, "storage-limit", "",
 		"state a limit that an existing cluster does not publish, as `NAME=SIZE` pairs such as quota-backend-bytes=2GiB "+
 			"(see docs/guides/own-cluster.md); a SIZE without a name can only make benchctl write less "+
 			"(default: a published limit that is not on memory, or else a small budget)")
@@ -116,10 +116,10 @@ func (f *RunFlags) Register(cmd *cobra.Command) {
 	flags.IntVar(&f.connections, "connection-limit", 0,
 		"state that each server of an existing cluster accepts `N` connections, if it does not publish its limit; "+
 			"benchctl uses at most three quarters of N (default: the store's default limit)")
-	f.dimensions = cmdenv.RegisterDimensions(flags)
+	f.dimensions = registerDimensions(flags)
 	flags.StringSliceVar(&f.hardware, "hardware", nil,
 		"set --disk and --distance together, from the presets with these `NAMES`: local, cloud, slow-cloud, three-zones (see docs/guides/hardware.md)")
-	cmdenv.RegisterEnv(flags, &f.env)
+	registerEnv(flags, &f.env)
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
 	flags.StringVar(&f.warmup, "warmup", "",
@@ -134,7 +134,7 @@ func (f *RunFlags) Register(cmd *cobra.Command) {
 	flags.BoolVar(&f.keepData, "keep-data", false, "do not delete the nodes' data and logs after a run")
 	flags.BoolVar(&f.reuse, "reuse-clusters", false,
 		"deploy each store once for all runs with the same deployment settings instead of once per run; idle clusters still use some resources")
-	flags.Var((*ExperimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
+	flags.Var((*experimentNumber)(&f.resume), "resume", "execute the missing runs of `EXPERIMENT` (a number or \"last\")")
 	flags.BoolVar(&f.trustPlan, "trust-plan", false,
 		"with --resume, use the files, programs and endpoints that the archived experiment names, "+
 			"although it last ran on another machine or before the last reboot")
@@ -143,7 +143,7 @@ func (f *RunFlags) Register(cmd *cobra.Command) {
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
 	flags.StringVar(&f.plot, "plot", "",
 		"write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
-	reportcmd.PresetFlag(flags, &f.preset)
+	present.PresetFlag(flags, &f.preset)
 	flags.BoolVar(&f.metrics, "server-metrics", true,
 		"archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. "+
 			"Unless you pass this flag, the suite sizing reads them only between phases, and compare-stores not at all")
@@ -151,28 +151,29 @@ func (f *RunFlags) Register(cmd *cobra.Command) {
 		"write the Markdown report of a suite, scorecard or gate to `FILE` "+
 			"(default: named after the archive and the experiment, such as benchctl-etcd-release.md); "+
 			"the suite compare-stores writes its HTML report to this directory")
-	flags.StringVar(&f.serve, "serve", "", "show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+reportcmd.Nearby+")")
-	flags.Lookup("serve").NoOptDefVal = reportcmd.Nearby
+	flags.StringVar(&f.serve, "serve", "",
+		"show the runs live in the web UI, as benchctl serve does, at `ADDRESS` (without a value: "+present.DefaultAddress+")")
+	flags.Lookup("serve").NoOptDefVal = present.DefaultAddress
 	flags.BoolVar(&f.asJSON, "json", false, "print the result as JSON (see docs/format/json.md)")
 }
 
-// ExperimentNumber is a flag value: an experiment's number or "last".
-type ExperimentNumber int64
+// experimentNumber is a flag value: an experiment's number or "last".
+type experimentNumber int64
 
-func (n *ExperimentNumber) Set(text string) error {
+func (n *experimentNumber) Set(text string) error {
 	id, err := cmdenv.ParseNumber(text)
 	if err != nil {
 		return errors.New("want an experiment number or \"last\": `benchctl experiments` lists them")
 	}
-	*n = ExperimentNumber(id)
+	*n = experimentNumber(id)
 	return nil
 }
 
-func (n *ExperimentNumber) String() string {
+func (n *experimentNumber) String() string {
 	if *n == 0 {
 		return ""
 	}
 	return strconv.FormatInt(int64(*n), 10)
 }
 
-func (*ExperimentNumber) Type() string { return "EXPERIMENT" }
+func (*experimentNumber) Type() string { return "EXPERIMENT" }

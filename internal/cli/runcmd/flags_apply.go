@@ -22,19 +22,19 @@ import (
 
 // applyDimensions replaces the dimensions of a setup whose flags were given. Named hardware in a
 // flag replaces the latencies in a file, and the other way round.
-func (f *RunFlags) applyDimensions(setup *experiment.Setup, given func(flag string) bool) error {
+func (f *runFlags) applyDimensions(setup *experiment.Setup, given func(flag string) bool) error {
 	for _, d := range dimension.All {
 		if d.Preset && given("hardware") {
-			cmdenv.SetupDimensions.SetList(setup, d, nil)
+			setupDimensions.SetList(setup, d, nil)
 		}
 		if !given(d.Key) {
 			continue
 		}
-		values, err := f.dimensions.Parse(d)
+		values, err := f.dimensions.parse(d)
 		if err != nil {
 			return err
 		}
-		cmdenv.SetupDimensions.SetList(setup, d, values)
+		setupDimensions.SetList(setup, d, values)
 		if d.Preset {
 			setup.Hardware = nil
 		}
@@ -45,14 +45,14 @@ func (f *RunFlags) applyDimensions(setup *experiment.Setup, given func(flag stri
 	return nil
 }
 
-func (f *RunFlags) nodeHosts() []string { return f.dimensions[dimension.NodeHosts]() }
+func (f *runFlags) nodeHosts() []string { return f.dimensions[dimension.NodeHosts]() }
 
-func (f *RunFlags) catalog() catalog.Catalog {
+func (f *runFlags) catalog() catalog.Catalog {
 	return catalog.Catalog{Versions: f.kept.workloads, Archived: f.archived}
 }
 
-// Spec builds an experiment specification from the argument and the flags.
-func (f *RunFlags) Spec(ref string, given func(flag string) bool) (experiment.Spec, error) {
+// spec builds an experiment specification from the argument and the flags.
+func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Spec, error) {
 	spec, fromFile, err := f.catalog().Load(ref)
 	if err != nil {
 		return spec, err
@@ -61,7 +61,7 @@ func (f *RunFlags) Spec(ref string, given func(flag string) bool) (experiment.Sp
 }
 
 // override applies the flags to a specification.
-func (f *RunFlags) override(spec experiment.Spec, fromFile bool, given func(flag string) bool) (_ experiment.Spec, err error) {
+func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag string) bool) (_ experiment.Spec, err error) {
 	for i, store := range f.stores {
 		if f.stores[i], err = input.Name("store", store); err != nil {
 			return spec, cmdenv.Usagef("--store: %w", err)
@@ -125,7 +125,7 @@ func (f *RunFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 }
 
 // applyGate applies the flags that need thresholds.
-func (f *RunFlags) applyGate(spec *experiment.Spec, given func(flag string) bool) error {
+func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool) error {
 	for _, name := range []string{"accept", "budget", "fail-on-inconclusive"} {
 		if given(name) && spec.Gate == nil && (name != "budget" || spec.Capacity == nil && spec.Budget == 0) {
 			return cmdenv.Usagef("--%s needs an experiment with `fail_on`", name)
@@ -176,7 +176,7 @@ func dropWorkloadSettings(all []experiment.Workload, given func(flag string) boo
 }
 
 // applyTerms applies the flags that are the same for all runs.
-func (f *RunFlags) applyTerms(spec *experiment.Spec, given func(flag string) bool) error {
+func (f *runFlags) applyTerms(spec *experiment.Spec, given func(flag string) bool) error {
 	if given("seed") {
 		spec.Seed = f.seed
 	}
@@ -208,7 +208,7 @@ func (f *RunFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 	}
 	if given("key-prefix") {
 		var err error
-		if spec.KeyPrefix, err = cmdenv.ParseKeyPrefix(f.keyPrefix); err != nil {
+		if spec.KeyPrefix, err = parseKeyPrefix(f.keyPrefix); err != nil {
 			return err
 		}
 	}
@@ -235,21 +235,21 @@ func (f *RunFlags) applyTerms(spec *experiment.Spec, given func(flag string) boo
 	}
 	spec.Require = append(spec.Require, f.require...)
 	spec.KeepData, spec.ReuseClusters = f.keepData, f.reuse
-	return f.ApplyConsent(&spec.Terms)
+	return f.applyConsent(&spec.Terms)
 }
 
-// ApplyConsent allows the effects named in --allow, and those of the actions in --fault, and
+// applyConsent allows the effects named in --allow, and those of the actions in --fault, and
 // applies the stated limits. An experiment file cannot give consent, because someone else may
 // have written it.
-func (f *RunFlags) ApplyConsent(terms *design.Terms) error {
-	if strings.Contains(f.StorageLimit, "=") {
-		named, err := quota.ParseNamed(f.StorageLimit)
+func (f *runFlags) applyConsent(terms *design.Terms) error {
+	if strings.Contains(f.storageLimit, "=") {
+		named, err := quota.ParseNamed(f.storageLimit)
 		if err != nil {
 			return cmdenv.Usagef("--storage-limit: %w", err)
 		}
 		terms.NamedLimits = named
-	} else if f.StorageLimit != "" {
-		limit, err := safety.ParseStorageLimit(f.StorageLimit)
+	} else if f.storageLimit != "" {
+		limit, err := safety.ParseStorageLimit(f.storageLimit)
 		if err != nil {
 			return cmdenv.Usagef("--storage-limit: %w", err)
 		}
@@ -266,11 +266,11 @@ func (f *RunFlags) ApplyConsent(terms *design.Terms) error {
 		return cmdenv.Usagef("invalid --connection-limit %d: want 1 to %d", f.connections, math.MaxInt32)
 	}
 	terms.ConnectionLimit = cmp.Or(f.connections, terms.ConnectionLimit)
-	allowed, err := safety.ParseEffects(f.Allow)
+	allowed, err := safety.ParseEffects(f.allow)
 	if err != nil {
 		return cmdenv.Usagef("--allow: %w", err)
 	}
-	for fault := range strings.FieldsSeq(strings.Join(f.Faults, " ")) {
+	for fault := range strings.FieldsSeq(strings.Join(f.faults, " ")) {
 		action := load.Action(fault[:strings.IndexAny(fault+"@", ":=@/")])
 		if needs, _ := action.Needs(); needs.Effect != "" {
 			allowed = append(allowed, needs.Effect)
@@ -292,12 +292,12 @@ func replaceStores(spec *experiment.Spec, stores []string) {
 }
 
 // applySetup applies the setup flags to every setup.
-func (f *RunFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
-	options, err := cmdenv.ParseOptions(f.options)
+func (f *runFlags) applySetup(setups []experiment.Setup, given func(flag string) bool) error {
+	options, err := parseOptions(f.options)
 	if err != nil {
 		return err
 	}
-	env, err := cmdenv.ParseEnv(f.env)
+	env, err := parseEnv(f.env)
 	if err != nil {
 		return err
 	}

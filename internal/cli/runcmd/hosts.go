@@ -6,8 +6,11 @@ import (
 	"fmt"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/deploy/host/agent"
+	"github.com/benchctl/benchctl/internal/deploy/host/kube"
 	"github.com/benchctl/benchctl/internal/deploy/host/ssh"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -15,6 +18,21 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// withHostNotes returns a context in which slow logins and uploads are reported on standard error.
+func withHostNotes(ctx context.Context, a *cmdenv.App) context.Context {
+	return agent.WithUploadMeter(ctx, &agent.UploadMeter{Note: func(line string) { fmt.Fprintln(a.Stderr, line) }})
+}
+
+// registerKube adds the flags that configure Kubernetes hosts such as kube:3.
+func registerKube(a *cmdenv.App, flags *pflag.FlagSet) {
+	flags.StringVar(&a.Kube.Context, "kube-context", "", "the kubeconfig `CONTEXT` for hosts such as kube:3 (default: the current context)")
+	flags.StringVar(&a.Kube.Namespace, "kube-namespace", "", "the `NAMESPACE` of the pods (default: the context's namespace)")
+	flags.StringVar(&a.Kube.Image, "kube-image", "", "the container `IMAGE` of the pods; benchctl uploads its agent if the image lacks it")
+	flags.StringVar(&a.Kube.Patch, "kube-patch", "", "patch the pods' Job with `FILE`, to set limits, tolerations or volumes (see docs/guides/hosts.md)")
+	flags.DurationVar(&a.Kube.Patience, "kube-patience", kube.Patience, "wait up to `DURATION` for pods to be scheduled and to pull their image")
+}
+
+// Hosts returns the command `benchctl hosts`, with its subcommands.
 func Hosts(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "hosts", Short: "Maintain the remote hosts that nodes have run on"}
 	var asJSON bool
@@ -26,9 +44,9 @@ their names. The programs are copied again when needed. Nodes that are running k
 running, but their run can no longer restart them, for example after a fault.`,
 		Example: `  benchctl hosts clean ssh:n1 ssh:n2`,
 		Args:    cobra.MinimumNArgs(1),
-		RunE:    func(cmd *cobra.Command, args []string) error { return cleanHosts(a, cmd.Context(), args, asJSON) },
+		RunE:    func(cmd *cobra.Command, args []string) error { return cleanHosts(cmd.Context(), a, args, asJSON) },
 	}
-	cmdenv.JsonFlag(clean, &asJSON)
+	cmdenv.JSONFlag(clean, &asJSON)
 	cmd.AddCommand(clean)
 	return cmd
 }
@@ -40,7 +58,7 @@ type RemovedDocument struct {
 	Bytes   int64  `json:"bytes"`
 }
 
-func cleanHosts(a *cmdenv.App, ctx context.Context, names []string, asJSON bool) error {
+func cleanHosts(ctx context.Context, a *cmdenv.App, names []string, asJSON bool) error {
 	removed := []RemovedDocument{}
 	t := tables.Table{Columns: []tables.Column{{Name: "host"}, {Name: "removed"}, {Name: "size", Right: true}}}
 	var targets []ssh.Target
@@ -59,7 +77,7 @@ func cleanHosts(a *cmdenv.App, ctx context.Context, names []string, asJSON bool)
 	}
 	var failed error // an unreachable host must not stop the others from being cleaned
 	for i, name := range names {
-		programs, err := ssh.Clean(a.WithHostNotes(ctx), targets[i])
+		programs, err := ssh.Clean(withHostNotes(ctx, a), targets[i])
 		if failed = errors.Join(failed, err); err != nil && ctx.Err() != nil {
 			break
 		}
@@ -72,7 +90,7 @@ func cleanHosts(a *cmdenv.App, ctx context.Context, names []string, asJSON bool)
 	case len(removed) == 0 && failed != nil:
 		return failed
 	case asJSON:
-		return errors.Join(failed, terminal.WriteJSON(a.Json, removed))
+		return errors.Join(failed, terminal.WriteJSON(a.JSON, removed))
 	case len(removed) == 0:
 		fmt.Fprintln(a.Stderr, "there was nothing to remove")
 		return nil

@@ -30,7 +30,7 @@ type keptVersions struct {
 }
 
 // readKeptVersions warns if the archive cannot be read, because the newest versions then apply.
-func readKeptVersions(a *cmdenv.App, ctx context.Context) keptVersions {
+func readKeptVersions(ctx context.Context, a *cmdenv.App) keptVersions {
 	from, err := a.OpenQuietly(ctx)
 	if errors.Is(err, archive.ErrMissing) || err != nil && archive.CheckWritable(ctx, a.ArchivePath) != nil {
 		return keptVersions{} // the first run creates the archive, or reports why it cannot

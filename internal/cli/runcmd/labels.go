@@ -16,7 +16,7 @@ import (
 
 // warnOfLookAlikeLabels warns of new label names that resemble each other or an archived name,
 // such as DISK and disk.
-func warnOfLookAlikeLabels(a *cmdenv.App, ctx context.Context, in *archive.Archive, labels map[string]string) {
+func warnOfLookAlikeLabels(ctx context.Context, a *cmdenv.App, in *archive.Archive, labels map[string]string) {
 	if len(labels) == 0 {
 		return
 	}

@@ -12,7 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -20,8 +20,40 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// WriteExperiment prints all runs of an experiment as JSON.
+func WriteExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64, c *conclusion.Comparison, decisions *terminal.Decisions) error {
+	runs, err := from.RunsOf(ctx, id)
+	if err != nil || len(runs) == 0 {
+		return err
+	}
+	ids := make([]int64, len(runs))
+	for i, run := range runs {
+		ids[i] = run.ID
+	}
+	accounts, err := from.Accounts(ctx, ids...)
+	if err != nil {
+		return err
+	}
+	document := terminal.Document{
+		Version:    terminal.DocumentVersion,
+		Experiment: id,
+		Archive:    a.ArchivePath,
+		Decisions:  decisions,
+		Runs:       accounts,
+		Targets:    c.Targets,
+		Verdict:    c.Verdict,
+	}
+	document.OverTime = c.OverTime
+	for _, l := range c.Workloads {
+		if l.Summary != nil {
+			document.Summary = append(document.Summary, l.Conclusion())
+		}
+	}
+	return terminal.WriteJSON(a.JSON, document)
+}
+
 // printExperiment prints an experiment's results.
-func printExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, asJSON bool) error {
+func printExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, asJSON bool) error {
 	var decisions *terminal.Decisions
 	if r.Deciding != nil {
 		decisions = terminal.NewDecisions(*r.Deciding, r.Decided)
@@ -30,13 +62,13 @@ func printExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 	case r.Selected == 0:
 		return nil // the experiment ended before its first run
 	case asJSON:
-		return reportcmd.WriteExperiment(a, ctx, from, r.Experiment, r.Comparison, decisions)
+		return WriteExperiment(ctx, a, from, r.Experiment, r.Comparison, decisions)
 	}
 	choice, err := r.Lead(ctx, from, results.Query{})
 	if err != nil {
 		return err
 	}
-	terminal, err := reportcmd.TerminalFor(a, ctx, from, results.Query{}, r, choice)
+	terminal, err := present.TerminalFor(ctx, a, from, results.Query{}, r, choice)
 	if err != nil {
 		return err
 	}
@@ -52,8 +84,8 @@ func printExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 
 // plotExperiment draws an experiment's results, choosing the kind of chart by which
 // settings vary.
-func plotExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64, file, preset string) error {
-	theme, err := reportcmd.WithPreset(chart.Slide, preset)
+func plotExperiment(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64, file, preset string) error {
+	theme, err := present.WithPreset(chart.Slide, preset)
 	if err != nil {
 		return err
 	}
@@ -70,7 +102,7 @@ func plotExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, i
 	if len(c.Workloads) == 0 {
 		return fmt.Errorf("there is nothing to draw: %s", c.WhyEmpty())
 	}
-	load, err := reportcmd.JudgedWorkload(ctx, from, c)
+	load, err := present.JudgedWorkload(ctx, from, c)
 	if err != nil {
 		return err
 	}
@@ -83,14 +115,14 @@ func plotExperiment(a *cmdenv.App, ctx context.Context, from *archive.Archive, i
 	if preset != "" {
 		recorded["preset"] = preset
 	}
-	reportcmd.AddProvenance(&figure, "", recorded)
-	_, err = reportcmd.WritePictures(a, cmdenv.WriteNamed, figure, file, picture, theme)
+	present.AddProvenance(&figure, "", recorded)
+	_, err = present.WritePictures(a, cmdenv.WriteNamed, figure, file, picture, theme)
 	return err
 }
 
 // writeHistories writes the evidence for each violation to a file in the archive's
 // directory.
-func writeHistories(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64) error {
+func writeHistories(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64) error {
 	runs, err := from.RunsOf(ctx, id)
 	if err != nil || len(runs) == 0 {
 		return err

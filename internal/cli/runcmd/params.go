@@ -21,7 +21,7 @@ type param struct {
 }
 
 // applyParams sets the values of parameters in all workloads.
-func (f *RunFlags) applyParams(all []experiment.Workload, given func(flag string) bool) error {
+func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string) bool) error {
 	f.given = map[string]param{}
 	for name, value := range map[string]string{"duration": f.duration.String(), "warmup": f.warmup} {
 		if given(name) {
@@ -29,7 +29,7 @@ func (f *RunFlags) applyParams(all []experiment.Workload, given func(flag string
 		}
 	}
 	if given("fault") {
-		f.given[workload.ParamFaults] = param{"--fault", []string{strings.Join(f.Faults, " ")}}
+		f.given[workload.ParamFaults] = param{"--fault", []string{strings.Join(f.faults, " ")}}
 	}
 	for _, p := range f.params {
 		name, values, ok := strings.Cut(p, "=")
@@ -94,7 +94,7 @@ func checkParams(d *workload.Definition, given map[string]param) error {
 
 // attributeToFlag attributes a workload error to the flag that caused it, if a flag did. Without
 // this step, the error would point to a line of the workload definition that is correct.
-func (f *RunFlags) attributeToFlag(spec experiment.Spec, err error) error {
+func (f *runFlags) attributeToFlag(spec experiment.Spec, err error) error {
 	var mistake, same *workload.Error
 	if !errors.As(err, &mistake) {
 		return err

@@ -15,11 +15,12 @@ import (
 	"github.com/benchctl/benchctl/internal/view/terminal"
 )
 
+// Plugin returns the command `benchctl plugin`, with its subcommands.
 func Plugin(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "plugin", Short: "List, describe, check, lock, install and create plugins"}
 	cmd.AddCommand(pluginListCommand(a), pluginLockCommand(a), pluginInstallCommand(a))
 	var asJSON bool
-	var setup cmdenv.SetupFlags
+	var setup setupFlags
 	describe := &cobra.Command{
 		Use:     "describe NAME",
 		Short:   "Show a plugin's capabilities and options, and the guarantees of a setup",
@@ -30,27 +31,27 @@ func Plugin(a *cmdenv.App) *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := setup.Read(1); err != nil {
+			if err := setup.read(1); err != nil {
 				return err
 			}
-			d, err := setup.Ask(cmd.Context(), a.Plugins(), args[0])
+			d, err := setup.ask(cmd.Context(), pluginLauncher(a), args[0])
 			if err != nil {
 				return err
 			}
 			d.Options = experiment.OptionsWithLibraries(d.Description)
 			if asJSON {
-				return terminal.WriteJSON(a.Json, d)
+				return terminal.WriteJSON(a.JSON, d)
 			}
 			return printDescription(a, d, path)
 		},
 	}
-	setup.Register(describe.Flags())
+	setup.register(describe.Flags())
 	describe.Flags().BoolVar(&asJSON, "json", false, "print JSON (see docs/format/json.md)")
 	cmd.AddCommand(describe, checkCommand(a), pluginNewCommand(a))
 	return cmd
 }
 
-func printDescription(a *cmdenv.App, d cmdenv.Described, path string) error {
+func printDescription(a *cmdenv.App, d DescriptionDocument, path string) error {
 	facts := tables.Table{Columns: []tables.Column{{Name: ""}, {Name: ""}}}
 	add := func(name, value string) { facts.Rows = append(facts.Rows, []string{name, value}) }
 	add("plugin", d.Name+" "+d.Version)
@@ -74,7 +75,7 @@ func printDescription(a *cmdenv.App, d cmdenv.Described, path string) error {
 	if len(capabilities) > 0 {
 		add("capabilities", strings.Join(capabilities, ", "))
 	}
-	for _, fact := range d.GuaranteeRows() {
+	for _, fact := range d.guaranteeRows() {
 		add(fact[0], fact[1])
 	}
 	if err := facts.Write(a.Stdout); err != nil {

@@ -31,7 +31,7 @@ import (
 
 // checkFlags holds the flags of `plugin check`.
 type checkFlags struct {
-	cmdenv.SetupFlags
+	setupFlags
 	prefix  string
 	allow   []string
 	cases   []string
@@ -79,13 +79,13 @@ needs a consent that --allow does not give, as for compaction or watches.`,
 				}
 				f.format = "json"
 			}
-			return check(a, cmd.Context(), f, args)
+			return check(cmd.Context(), a, f, args)
 		},
 	}
 	flags := cmd.Flags()
-	f.Register(flags)
-	cmdenv.RegisterKeyPrefix(flags, &f.prefix)
-	cmdenv.RegisterAllow(flags, &f.allow)
+	f.register(flags)
+	registerKeyPrefix(flags, &f.prefix)
+	registerAllow(flags, &f.allow)
 	flags.StringSliceVar(&f.cases, "case", nil, "run only these test `CASES` (see docs/plugins.md)")
 	flags.StringVarP(&f.output, "output", "o", ".", "write visualizations of failures to `DIR`")
 	flags.DurationVar(&f.timeout, "timeout", 5*time.Second, "count an operation as failed after `DURATION`")
@@ -96,8 +96,8 @@ needs a consent that --allow does not give, as for compaction or watches.`,
 	return cmd
 }
 
-// Checked holds the conformance results of one plugin.
-type Checked struct {
+// CheckDocument holds the conformance results of one plugin.
+type CheckDocument struct {
 	Plugin  string               `json:"plugin"`
 	Results []conformance.Result `json:"results"`
 	// Unfilled is nil unless every case ran and none failed.
@@ -106,8 +106,8 @@ type Checked struct {
 	declared comparison.DeclaredSetup
 }
 
-func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) error {
-	if err := f.Read(len(names)); err != nil {
+func check(ctx context.Context, a *cmdenv.App, f *checkFlags, names []string) error {
+	if err := f.read(len(names)); err != nil {
 		return err
 	}
 	switch {
@@ -119,7 +119,7 @@ func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) er
 		return cmdenv.Usagef("--timeout or --ready-timeout: %w", limits.Duration.Exceeded())
 	}
 	var err error
-	if f.prefix, err = cmdenv.ParseKeyPrefix(f.prefix); err != nil {
+	if f.prefix, err = parseKeyPrefix(f.prefix); err != nil {
 		return err
 	}
 	if f.effects, err = safety.ParseEffects(f.allow); err != nil {
@@ -133,12 +133,12 @@ func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) er
 	}
 	console := cmdenv.NewConsole(a.Stderr)
 	defer console.Clear()
-	plugins := launcher.Plugins{Search: launch.NewSearch(a.Getenv), Log: a.Logger(console)}
-	var all []Checked
+	plugins := launcher.Plugins{Search: launch.NewSearch(a.Getenv), Log: pluginLogger(a, console)}
+	var all []CheckDocument
 	failed := 0
 	for _, name := range names {
-		c := Checked{Plugin: name}
-		if err := checkOne(a, ctx, console, plugins, f, &c); err != nil {
+		c := CheckDocument{Plugin: name}
+		if err := checkOne(ctx, a, console, plugins, f, &c); err != nil {
 			return launcher.AsUsage(err)
 		}
 		all = append(all, c)
@@ -147,7 +147,7 @@ func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) er
 	console.Clear()
 	switch f.format {
 	case "json":
-		err = terminal.WriteJSON(a.Json, all)
+		err = terminal.WriteJSON(a.JSON, all)
 	case "markdown":
 		err = functionsTable(all).WriteMarkdown(a.Stdout)
 	default:
@@ -155,7 +155,7 @@ func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) er
 		err = printFunctions(a, functionsTable(all))
 		for _, c := range all {
 			if c.Unfilled != nil {
-				printRivals(a, ctx, plugins, c)
+				printRivals(ctx, a, plugins, c)
 				printUnfilled(a, c)
 			}
 		}
@@ -167,10 +167,10 @@ func check(a *cmdenv.App, ctx context.Context, f *checkFlags, names []string) er
 }
 
 // checkOne deploys a plugin's store, runs the conformance suite against it, and fills in c.
-func checkOne(a *cmdenv.App, ctx context.Context, console *cmdenv.Console, plugins launcher.Plugins, f *checkFlags, c *Checked) error {
+func checkOne(ctx context.Context, a *cmdenv.App, console *cmdenv.Console, plugins launcher.Plugins, f *checkFlags, c *CheckDocument) error {
 	name := c.Plugin
 	console.Status("%s: launching", name)
-	launched, err := plugins.Start(ctx, nil, name, f.Variables)
+	launched, err := plugins.Start(ctx, nil, name, f.variables)
 	if err != nil {
 		return err
 	}
@@ -179,7 +179,7 @@ func checkOne(a *cmdenv.App, ctx context.Context, console *cmdenv.Console, plugi
 	if err != nil {
 		return err
 	}
-	setup, err := f.Fitted(ctx, launched, description).Of(description, f.timeout)
+	setup, err := f.fitted(ctx, launched, description).of(description, f.timeout)
 	if err != nil {
 		return err
 	}
@@ -307,7 +307,7 @@ const notOffered = "not offered"
 
 // functionsTable returns the conformance results with a row per feature and a column per
 // plugin.
-func functionsTable(all []Checked) tables.Table {
+func functionsTable(all []CheckDocument) tables.Table {
 	t := tables.Table{Columns: []tables.Column{{Name: "function"}}}
 	for _, c := range all {
 		t.Columns = append(t.Columns, tables.Column{Name: c.Plugin})

@@ -22,7 +22,7 @@ var rivalStores = []string{"etcd", "zookeeper", "consul", "nats", "redis", "post
 var fairnessOptions = []string{"sync", "sync-interval", "appendfsync", "placement"}
 
 // printRivals says which bundled stores a checked setup can be ranked against, and with which options.
-func printRivals(a *cmdenv.App, ctx context.Context, plugins launcher.Plugins, c Checked) {
+func printRivals(ctx context.Context, a *cmdenv.App, plugins launcher.Plugins, c CheckDocument) {
 	g := c.declared.Guarantees
 	if !g.Known() {
 		fmt.Fprintf(a.Stdout, "\n%s cannot be ranked against any store, because Guarantees.Durability, HeldBy or Reads is not known.\n", c.Plugin)
@@ -53,9 +53,9 @@ func describeRival(ctx context.Context, plugins launcher.Plugins, store string, 
 	}
 	var obstacle string
 	for _, options := range optionVariants(description.Options, subject.Guarantees.Window) {
-		flags := cmdenv.SetupFlags{Nodes: subject.Setup.Nodes, Reads: string(subject.Setup.Reads), ByStore: map[string]map[string]string{store: options}}
+		flags := setupFlags{nodes: subject.Setup.Nodes, reads: string(subject.Setup.Reads), byStore: map[string]map[string]string{store: options}}
 		var rival comparison.DeclaredSetup
-		rival.Setup, err = flags.Of(description, subject.Setup.Timeout)
+		rival.Setup, err = flags.of(description, subject.Setup.Timeout)
 		if err == nil {
 			rival.Guarantees, _, err = launched.Prepare(ctx, rival.Setup)
 		}

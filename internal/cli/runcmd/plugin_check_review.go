@@ -13,7 +13,7 @@ import (
 
 // findUnfilled returns the rows of the review that a checked driver cannot fill in the suites.
 func (f *checkFlags) findUnfilled(ctx context.Context, s drivergaps.Subject) ([]drivergaps.Gap, error) {
-	_, spec, err := cmdenv.FindSuite("sizing", false)
+	_, spec, err := FindSuite("sizing", false)
 	if err != nil {
 		return nil, err
 	}
@@ -23,16 +23,16 @@ func (f *checkFlags) findUnfilled(ctx context.Context, s drivergaps.Subject) ([]
 		return nil, err
 	}
 	s.Deployed = func(nodes int) (driver.Setup, error) {
-		flags := cmdenv.SetupFlags{Nodes: nodes, Variables: f.Variables}
+		flags := setupFlags{nodes: nodes, variables: f.variables}
 		if !s.Setup.External { // the options of an existing cluster do not suit a deployed one
-			flags.ByStore = f.ByStore
+			flags.byStore = f.byStore
 		}
-		return flags.Of(s.Description, f.timeout)
+		return flags.of(s.Description, f.timeout)
 	}
 	return drivergaps.Examine(ctx, s, plan.Runs[0])
 }
 
-func printUnfilled(a *cmdenv.App, c Checked) {
+func printUnfilled(a *cmdenv.App, c CheckDocument) {
 	if len(c.Unfilled) == 0 {
 		return
 	}

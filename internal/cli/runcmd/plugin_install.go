@@ -33,12 +33,12 @@ benchctl looks for plugins.`,
   benchctl plugin install example.com/mystore/cmd/benchctl-plugin-mystore@v1.2.0`,
 		Args: cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			installed, err := install(a, cmd.Context(), args[0], strings.ToLower(sum))
+			installed, err := install(cmd.Context(), a, args[0], strings.ToLower(sum))
 			if err != nil {
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, installed)
+				return terminal.WriteJSON(a.JSON, installed)
 			}
 			fmt.Fprintf(a.Stdout, "installed %s %s as %s\nsha256 %s\n", installed.Plugin, installed.Version, installed.Path, installed.SHA256)
 			if used, err := launch.NewSearch(a.Getenv).Find(installed.Plugin); err == nil && used != installed.Path {
@@ -48,13 +48,13 @@ benchctl looks for plugins.`,
 		},
 	}
 	cmd.Flags().StringVar(&sum, "sha256", "", "reject the binary unless its SHA-256 checksum is `SUM`")
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
 // install checks that a binary works as a plugin and then moves it into the user's plugin
 // directory.
-func install(a *cmdenv.App, ctx context.Context, what, sum string) (PluginDocument, error) {
+func install(ctx context.Context, a *cmdenv.App, what, sum string) (PluginDocument, error) {
 	var none PluginDocument
 	directory := launch.Installed(a.Getenv)
 	if directory == "" {
@@ -68,12 +68,12 @@ func install(a *cmdenv.App, ctx context.Context, what, sum string) (PluginDocume
 		return none, err
 	}
 	defer os.RemoveAll(staging)
-	binary, err := stage(a, ctx, what, staging)
+	binary, err := stage(ctx, a, what, staging)
 	if err != nil {
 		return none, err
 	}
 	name := strings.TrimPrefix(filepath.Base(binary), protocol.BinaryPrefix)
-	staged := listed(a, ctx, launch.Found{Name: name, Path: binary}, nil)
+	staged := listed(ctx, a, launch.Found{Name: name, Path: binary}, nil)
 	switch {
 	case !staged.Usable:
 		return none, fmt.Errorf("%s was not installed, because it is %s", what, strings.ReplaceAll(staged.Summary, binary, what))
@@ -86,7 +86,7 @@ func install(a *cmdenv.App, ctx context.Context, what, sum string) (PluginDocume
 
 // stage puts a plugin binary in a directory, by copying a file or building a Go package,
 // and returns the binary's path.
-func stage(a *cmdenv.App, ctx context.Context, what, directory string) (string, error) {
+func stage(ctx context.Context, a *cmdenv.App, what, directory string) (string, error) {
 	info, err := os.Stat(what)
 	if err == nil && info.Mode().IsRegular() {
 		if !strings.HasPrefix(filepath.Base(what), protocol.BinaryPrefix) {

@@ -51,11 +51,11 @@ func pluginListCommand(a *cmdenv.App) *cobra.Command {
 			}
 			found := []PluginDocument{}
 			for _, f := range launch.NewSearch(a.Getenv).List() {
-				found = append(found, listed(a, cmd.Context(), f, lock))
+				found = append(found, listed(cmd.Context(), a, f, lock))
 			}
 			switch {
 			case asJSON:
-				return terminal.WriteJSON(a.Json, found)
+				return terminal.WriteJSON(a.JSON, found)
 			case len(found) == 0:
 				return fmt.Errorf("no plugins found: put binaries named %sNAME in benchctl's directory, on PATH or in a directory in $BENCHCTL_PLUGIN_PATH",
 					protocol.BinaryPrefix)
@@ -63,18 +63,18 @@ func pluginListCommand(a *cmdenv.App) *cobra.Command {
 			return printPlugins(a.Stdout, found)
 		},
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
 // listed launches a discovered plugin and fetches its description.
-func listed(a *cmdenv.App, ctx context.Context, f launch.Found, lock launch.Lock) PluginDocument {
+func listed(ctx context.Context, a *cmdenv.App, f launch.Found, lock launch.Lock) PluginDocument {
 	p := PluginDocument{Plugin: f.Name, Path: f.Path, Capabilities: []driver.Capability{}}
 	if f.Hidden {
 		p.Summary = "not used: shadowed by another plugin of the same name"
 		return p
 	}
-	launched, err := launch.Launch(ctx, f.Name, f.Path, launch.Options{Log: a.Logger(cmdenv.NewConsole(a.Stderr))})
+	launched, err := launch.Launch(ctx, f.Name, f.Path, launch.Options{Log: pluginLogger(a, cmdenv.NewConsole(a.Stderr))})
 	var d protocol.Description
 	if err == nil {
 		defer launched.Close()
@@ -87,9 +87,9 @@ func listed(a *cmdenv.App, ctx context.Context, f launch.Found, lock launch.Lock
 	p.Version, p.Summary, p.Usable, p.Protocol, p.SHA256 = d.Version, d.Summary, true, d.ProtocolVersion, launched.SHA256()
 	p.Capabilities = append(p.Capabilities, d.Capabilities...)
 	p.Locked = lock.Check(f.Name, p.SHA256) == nil
-	var defaults cmdenv.SetupFlags
-	defaults.Register(&pflag.FlagSet{})
-	prepared, err := defaults.Prepare(ctx, launched, d)
+	var defaults setupFlags
+	defaults.register(&pflag.FlagSet{})
+	prepared, err := defaults.prepare(ctx, launched, d)
 	p.undeployable = prepared.Impossible
 	if refused, ok := errors.AsType[*client.Refused](err); ok {
 		p.undeployable = refused.Reason

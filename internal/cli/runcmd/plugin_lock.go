@@ -63,13 +63,13 @@ rejects any other binary. The file's entries for other plugins are kept.`,
 				return err
 			}
 			if asJSON {
-				return terminal.WriteJSON(a.Json, locked)
+				return terminal.WriteJSON(a.JSON, locked)
 			}
 			fmt.Fprintln(a.Stderr, "wrote", launch.LockFile)
 			return t.Write(a.Stdout)
 		},
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 

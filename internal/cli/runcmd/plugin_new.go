@@ -87,7 +87,7 @@ func required(source string) (version, directory string, err error) {
 		if err != nil {
 			return "", "", err
 		}
-		directory, err = FindSource(executable)
+		directory, err = findSource(executable)
 		return unpublished, directory, err
 	}
 	if !isSource(source) {
@@ -97,9 +97,9 @@ func required(source string) (version, directory string, err error) {
 	return unpublished, directory, err
 }
 
-// FindSource returns the source that a package has installed with the executable, or else the
+// findSource returns the source that a package has installed with the executable, or else the
 // directory in which the executable was built.
-func FindSource(executable string) (string, error) {
+func findSource(executable string) (string, error) {
 	_, file, _, _ := runtime.Caller(0)
 	for _, dir := range []string{filepath.Join(executable, "../../share/benchctl/source"), filepath.Join(file, "../../../..")} {
 		if isSource(dir) {

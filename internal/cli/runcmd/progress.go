@@ -26,11 +26,11 @@ type progress struct {
 	plan    *experiment.Plan
 	archive string                                         // the archive's path
 	verbose bool                                           // print details
-	ReadRun func(id int64) (*comparison.Comparison, error) // nil if throughputs are not shown
+	readRun func(id int64) (*comparison.Comparison, error) // nil if throughputs are not shown
 
 	mu       sync.Mutex
-	TimeLeft TimeLeft
-	bar      ProgressBar
+	timeLeft timeLeft
+	bar      progressBar
 	name     string    // of the current run, in parentheses; empty for a round
 	at       time.Time // when the phase began
 }
@@ -42,13 +42,13 @@ var (
 	_ executor.RoundObserver  = (*progress)(nil)
 )
 
-func NewProgress(c *cmdenv.Console, plan *experiment.Plan, archive string) *progress {
+func newProgress(c *cmdenv.Console, plan *experiment.Plan, archive string) *progress {
 	return &progress{Console: c, plan: plan, archive: archive}
 }
 
 // showThroughputs makes each complete run print its throughput, even if an interrupt follows the run.
 func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) {
-	p.ReadRun = func(id int64) (*comparison.Comparison, error) {
+	p.readRun = func(id int64) (*comparison.Comparison, error) {
 		return reader.SingleRun(context.WithoutCancel(ctx), from, id, difference.Needs{})
 	}
 }
@@ -57,14 +57,14 @@ func (p *progress) showThroughputs(ctx context.Context, from comparison.Source) 
 func (p *progress) showBar(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	runs = ExpectedRuns(p.plan, runs)
-	p.TimeLeft.Plan(runs, p.plan.Estimates(runs))
+	runs = expectedRuns(p.plan, runs)
+	p.timeLeft.plan(runs, p.plan.Estimates(runs))
 	now := time.Now()
 	if budget := budgetOf(p.plan); p.plan.Capacity != nil && budget > 0 {
-		p.TimeLeft.Deadline = now.Add(budget)
+		p.timeLeft.deadline = now.Add(budget)
 	}
-	p.bar = NewProgressBar(now, p.TimeLeft.At(now))
-	p.Animate(p.DrawBar)
+	p.bar = newProgressBar(now, p.timeLeft.at(now))
+	p.Animate(p.drawBar)
 }
 
 func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
@@ -79,7 +79,7 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 	if p.plan.Budget > 0 {
 		fmt.Fprintln(p, describeStoppingRule(p.plan))
 	}
-	if least := DescribeLeastTime(p.plan, runs); least != "" {
+	if least := describeLeastTime(p.plan, runs); least != "" {
 		fmt.Fprintln(p, least)
 	}
 }
@@ -87,7 +87,7 @@ func (p *progress) ExperimentStarted(id int64, runs []experiment.Run) {
 func (p *progress) RunStarted(run experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.TimeLeft.Start(time.Now(), run)
+	p.timeLeft.start(time.Now(), run)
 	p.name = ""
 	if run.String() != "" {
 		p.name = " (" + run.String() + ")"
@@ -97,7 +97,7 @@ func (p *progress) RunStarted(run experiment.Run) {
 func (p *progress) RoundStarted(runs []experiment.Run) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.TimeLeft.Start(time.Now(), runs...)
+	p.timeLeft.start(time.Now(), runs...)
 	p.name = ""
 }
 
@@ -149,12 +149,12 @@ func (p *progress) locked(locked bool) {
 	fmt.Fprintf(p, "archive %s is locked by another program: buffering results in memory until the lock is released\n", p.archive)
 }
 
-// DrawBar returns the start of the status line.
-func (p *progress) DrawBar(columns int) string {
+// drawBar returns the start of the status line.
+func (p *progress) drawBar(columns int) string {
 	p.mu.Lock()
 	defer p.mu.Unlock()
-	p.bar.Advance(time.Now(), &p.TimeLeft)
-	return p.bar.Draw(columns, &p.TimeLeft)
+	p.bar.advance(time.Now(), &p.timeLeft)
+	return p.bar.draw(columns, &p.timeLeft)
 }
 
 // longExperiment is the remaining time from which the permanent progress lines show it.
@@ -165,14 +165,14 @@ func (p *progress) Looked(runs []experiment.Run) {
 	defer p.mu.Unlock()
 	if awaitsFirstRepeat(p.plan, runs) { // the estimate still knows best which further repeats will fit
 		runs = slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool {
-			return run.Position != runs[0].Position && !p.TimeLeft.expects(run)
+			return run.Position != runs[0].Position && !p.timeLeft.expects(run)
 		})
 	}
-	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.TimeLeft.expects(run) })
-	p.TimeLeft.Plan(runs, p.plan.Estimates(runs))
-	if more && !p.TimeLeft.unknown {
+	more := slices.ContainsFunc(runs, func(run experiment.Run) bool { return !p.timeLeft.expects(run) })
+	p.timeLeft.plan(runs, p.plan.Estimates(runs))
+	if more && !p.timeLeft.unknown {
 		now := time.Now()
-		p.bar.Extend(now, p.TimeLeft.At(now))
+		p.bar.extend(now, p.timeLeft.at(now))
 	}
 }
 
@@ -181,16 +181,16 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 	defer p.mu.Unlock()
 	now := time.Now()
 	left := ""
-	last := p.TimeLeft.End(now, state == record.Complete)
+	last := p.timeLeft.end(now, state == record.Complete)
 	if last {
 		p.Status("")
 	}
-	if last && state == record.Complete && p.TimeLeft.At(now) >= longExperiment {
+	if last && state == record.Complete && p.timeLeft.at(now) >= longExperiment {
 		bound := atMost(p.plan)
 		if bound == "" || p.plan.Kind().Grows {
 			bound = "about "
 		}
-		left = fmt.Sprintf("; %s%s left", bound, Roughly(p.TimeLeft.At(now)))
+		left = fmt.Sprintf("; %s%s left", bound, roughly(p.timeLeft.at(now)))
 	}
 	fmt.Fprintln(p, p.describeEnd(run, id, state, took)+left)
 	if failure != nil && state == record.Failed && len(p.plan.Runs) > 1 { // a single run's failure is printed on exit
@@ -202,10 +202,10 @@ func (p *progress) RunEnded(run experiment.Run, id int64, state record.State, to
 func (p *progress) describeEnd(run experiment.Run, id int64, state record.State, took time.Duration) string {
 	title := fmt.Sprintf("run %d of %s%d", run.Position+1, atMost(p.plan), len(p.plan.Runs))
 	full := fmt.Sprintf("%s (archived as %d): %s: %s in %s", title, id, run, state, format.Duration(took))
-	if state != record.Complete || p.ReadRun == nil {
+	if state != record.Complete || p.readRun == nil {
 		return full
 	}
-	archived, err := p.ReadRun(id)
+	archived, err := p.readRun(id)
 	if err != nil {
 		return full + ", but its results cannot be read: " + err.Error()
 	}

@@ -7,16 +7,16 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// TimeLeft predicts when an experiment ends. It scales the estimates of the remaining runs by
+// timeLeft predicts when an experiment ends. It scales the estimates of the remaining runs by
 // the ratio between the actual and the estimated duration of the complete runs. A run whose
 // duration is unknown takes as long as its first repeat, and says nothing about other runs.
-type TimeLeft struct {
+type timeLeft struct {
 	pending   map[int]pendingRun       // by position: the runs of the rounds that have not ended
 	measured  map[string]time.Duration // by combination: replaces an unknown duration
-	Remaining experiment.RunEstimate   // of the pending runs
+	remaining experiment.RunEstimate   // of the pending runs
 	unknown   bool                     // too much of that is guessed
 	prior     time.Duration            // a mean run; it keeps one unusual run from setting the pace
-	Deadline  time.Time                // of a capacity search with a budget; otherwise zero
+	deadline  time.Time                // of a capacity search with a budget; otherwise zero
 
 	expected, took time.Duration // of the complete rounds
 	ended          int           // runs, complete or not
@@ -34,8 +34,8 @@ type pendingRun struct {
 	planned     experiment.RunEstimate
 }
 
-// Plan sets the runs that remain.
-func (t *TimeLeft) Plan(runs []experiment.Run, estimates []experiment.RunEstimate) {
+// plan sets the runs that remain.
+func (t *timeLeft) plan(runs []experiment.Run, estimates []experiment.RunEstimate) {
 	if t.measured == nil {
 		t.measured = map[string]time.Duration{}
 	}
@@ -44,16 +44,16 @@ func (t *TimeLeft) Plan(runs []experiment.Run, estimates []experiment.RunEstimat
 		t.pending[run.Position] = pendingRun{fmt.Sprint(run.String(), run.Workload, run.Params), estimates[i]}
 	}
 	t.sumPending()
-	t.prior = t.Remaining.Typical / time.Duration(max(len(runs), 1))
+	t.prior = t.remaining.Typical / time.Duration(max(len(runs), 1))
 }
 
 // expects reports whether a run is one of those that remain.
-func (t *TimeLeft) expects(run experiment.Run) bool {
+func (t *timeLeft) expects(run experiment.Run) bool {
 	_, pending := t.pending[run.Position]
 	return pending
 }
 
-func (t *TimeLeft) estimate(run pendingRun) experiment.RunEstimate {
+func (t *timeLeft) estimate(run pendingRun) experiment.RunEstimate {
 	if took, ok := t.measured[run.combination]; ok {
 		return experiment.RunEstimate{Typical: took}
 	}
@@ -62,18 +62,18 @@ func (t *TimeLeft) estimate(run pendingRun) experiment.RunEstimate {
 
 // sumPending adds up the remaining runs. It weighs guesses against the planned durations, because
 // they would look negligible next to a run that has taken ten times as long as was guessed.
-func (t *TimeLeft) sumPending() {
-	t.Remaining = experiment.RunEstimate{}
+func (t *timeLeft) sumPending() {
+	t.remaining = experiment.RunEstimate{}
 	var planned time.Duration
 	for _, run := range t.pending {
-		t.Remaining = t.Remaining.Add(t.estimate(run))
+		t.remaining = t.remaining.Add(t.estimate(run))
 		planned += run.planned.Typical
 	}
-	t.unknown = !experiment.RunEstimate{Typical: planned, Guessed: t.Remaining.Guessed}.Known()
+	t.unknown = !experiment.RunEstimate{Typical: planned, Guessed: t.remaining.Guessed}.Known()
 }
 
-// Start notes that a round begins.
-func (t *TimeLeft) Start(now time.Time, runs ...experiment.Run) {
+// start notes that a round begins.
+func (t *timeLeft) start(now time.Time, runs ...experiment.Run) {
 	t.began = now
 	t.runs = runs
 	t.running = len(runs)
@@ -84,8 +84,8 @@ func (t *TimeLeft) Start(now time.Time, runs ...experiment.Run) {
 	}
 }
 
-// End notes that a run has ended, and reports whether it was the last of its round.
-func (t *TimeLeft) End(now time.Time, complete bool) (last bool) {
+// end notes that a run has ended, and reports whether it was the last of its round.
+func (t *timeLeft) end(now time.Time, complete bool) (last bool) {
 	t.failed = t.failed || !complete
 	t.ended++
 	t.running--
@@ -111,17 +111,17 @@ func (t *TimeLeft) End(now time.Time, complete bool) (last bool) {
 	return true
 }
 
-// At returns the time that is left, or 0 if it is unknown.
-func (t *TimeLeft) At(now time.Time) time.Duration {
+// at returns the time that is left, or 0 if it is unknown.
+func (t *timeLeft) at(now time.Time) time.Duration {
 	if t.unknown {
 		return 0
 	}
 	pace := float64(t.took+t.prior+1) / float64(t.expected+t.prior+1)
 	scaled := func(d time.Duration) time.Duration { return time.Duration(pace * float64(d)) }
 	ofRound := max(scaled(t.round.Typical)-now.Sub(t.began), 0)
-	left := ofRound + scaled(t.Remaining.Typical-t.round.Typical)
-	if !t.Deadline.IsZero() {
-		left = min(left, max(t.Deadline.Sub(now), ofRound)) // a budget does not cut a round short
+	left := ofRound + scaled(t.remaining.Typical-t.round.Typical)
+	if !t.deadline.IsZero() {
+		left = min(left, max(t.deadline.Sub(now), ofRound)) // a budget does not cut a round short
 	}
 	return left
 }

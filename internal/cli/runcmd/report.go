@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
@@ -19,7 +19,7 @@ import (
 
 // reportFlag returns the flag that makes a resumed experiment write its report to the same
 // file.
-func (f *RunFlags) reportFlag() string {
+func (f *runFlags) reportFlag() string {
 	if f.report == "" {
 		return ""
 	}
@@ -28,7 +28,7 @@ func (f *RunFlags) reportFlag() string {
 
 // printConclusion prints the results of an experiment. The steps of a search are a result even if it
 // has not ended.
-func printConclusion(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, finished, asJSON bool) error {
+func printConclusion(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, finished, asJSON bool) error {
 	if finished {
 		err := r.AddEarlierExecutions(ctx, from)
 		if err != nil { // an unreadable earlier experiment must not cost this one its answer
@@ -40,11 +40,11 @@ func printConclusion(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 		fmt.Fprintf(a.Stdout, "Provisional result, from the complete %ss:\n\n", stepNoun(r.Plan))
 	}
 	if asJSON || !k.OnePager || !finished && !k.Search {
-		return printExperiment(a, ctx, from, r, asJSON)
+		return printExperiment(ctx, a, from, r, asJSON)
 	}
 	page := onePagerOf(a, r)
 	if !k.Judged && page.Scorecard == nil {
-		return printExperiment(a, ctx, from, r, false)
+		return printExperiment(ctx, a, from, r, false)
 	}
 	if k.Slides {
 		return page.WriteText(a.Screen())
@@ -53,7 +53,7 @@ func printConclusion(a *cmdenv.App, ctx context.Context, from *archive.Archive, 
 }
 
 // writeFiles writes the reports, slides and charts of an experiment.
-func writeFiles(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *results.Result, finished bool, f *RunFlags) (err error) {
+func writeFiles(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, finished bool, f *runFlags) (err error) {
 	k := r.Plan.Kind()
 	file := reportFile(a, r.Plan, f)
 	switch {
@@ -61,11 +61,11 @@ func writeFiles(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *re
 		if k.OnePager && f.report != "" {
 			err = writeOnePager(a, r, f)
 		}
-		return errors.Join(err, writeExperimentReport(a, ctx, from, r.Experiment, reportDirectory(a, r.Plan, f)))
+		return errors.Join(err, writeExperimentReport(ctx, a, from, r.Experiment, reportDirectory(a, r.Plan, f)))
 	case k.Slides, !k.OnePager:
 		return nil
 	case k.Search:
-		return errors.Join(writeOnePager(a, r, f), drawCapacities(a, ctx, from, r, file))
+		return errors.Join(writeOnePager(a, r, f), drawCapacities(ctx, a, from, r, file))
 	case finished, k.Judged && cmdenv.AreFiles([]string{file}): // a pipeline must not post an earlier verdict
 		return writeOnePager(a, r, f)
 	}
@@ -73,7 +73,7 @@ func writeFiles(a *cmdenv.App, ctx context.Context, from *archive.Archive, r *re
 }
 
 // writeExperimentReport writes what `benchctl report ID -o DIR` would.
-func writeExperimentReport(a *cmdenv.App, ctx context.Context, from *archive.Archive, id int64, dir string) error {
+func writeExperimentReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, id int64, dir string) error {
 	own, err := selection.Parse(fmt.Sprintf("experiment:%d", id))
 	if err != nil {
 		return err
@@ -81,7 +81,7 @@ func writeExperimentReport(a *cmdenv.App, ctx context.Context, from *archive.Arc
 	q := results.Query{Selection: own, Contrast: true, Needs: plot.NeedsOf(plot.All...), OverTime: true, Review: true}
 	r, err := results.Of(ctx, from, q)
 	if err == nil {
-		err = reportcmd.KeepEarlierReport(a, ctx, from, dir, id)
+		err = present.KeepEarlierReport(ctx, a, from, dir, id)
 	}
 	if err != nil {
 		return err
@@ -90,10 +90,10 @@ func writeExperimentReport(a *cmdenv.App, ctx context.Context, from *archive.Arc
 		fmt.Fprintln(a.Stderr, "no report and no slides:", r.WhyEmpty())
 		return nil
 	}
-	return reportcmd.WriteReport(a, ctx, from, dir, "", "", q, r, nil)
+	return present.WriteReport(ctx, a, from, dir, "", "", q, r, nil)
 }
 
-func writeOnePager(a *cmdenv.App, r *results.Result, f *RunFlags) error {
+func writeOnePager(a *cmdenv.App, r *results.Result, f *runFlags) error {
 	file := reportFile(a, r.Plan, f)
 	written, err := a.WriterFor(f.report)(file, onePagerOf(a, r).WriteMarkdown)
 	if err != nil {

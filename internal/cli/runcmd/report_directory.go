@@ -2,6 +2,7 @@ package runcmd
 
 import (
 	"cmp"
+	"os"
 	"path/filepath"
 	"strings"
 
@@ -11,13 +12,29 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
+// checkReportDirectory checks that the directory in --report exists, or can be created.
+func checkReportDirectory(dir string) error {
+	if dir == "" {
+		return nil
+	}
+	info, err := os.Stat(dir)
+	switch {
+	case err != nil:
+		return cmdenv.CheckWritable("--report", strings.TrimRight(dir, "/"))
+	case !info.IsDir():
+		return cmdenv.Usagef("--report %s is a file, but the HTML report of this experiment needs a directory", dir)
+	}
+	return cmdenv.CheckWritable("--report", dir+"/index.html")
+}
+
 // checkReport checks that the report can be written, before the runs start.
-func checkReport(a *cmdenv.App, terms design.Terms, f *RunFlags) error {
+func checkReport(a *cmdenv.App, terms design.Terms, f *runFlags) error {
 	switch k := terms.Kind(); {
 	case k.Slides && !k.OnePager:
-		return cmdenv.CheckReportDirectory(f.report)
+		return checkReportDirectory(f.report)
 	case !k.OnePager && f.report != "":
-		return cmdenv.Usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: otherwise use `benchctl report -o DIR`")
+		return cmdenv.Usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: " +
+			"otherwise use `benchctl report -o DIR`")
 	case f.report != "" && filepath.Clean(f.report) == filepath.Clean(a.ArchivePath): // the archive may not exist yet
 		return cmdenv.Usagef("--report %s is the archive: name another file", f.report)
 	}
@@ -25,7 +42,7 @@ func checkReport(a *cmdenv.App, terms design.Terms, f *RunFlags) error {
 }
 
 // reportDirectory returns the directory for an experiment's HTML report and slides.
-func reportDirectory(a *cmdenv.App, plan *experiment.Plan, f *RunFlags) string {
+func reportDirectory(a *cmdenv.App, plan *experiment.Plan, f *runFlags) string {
 	if k := plan.Kind(); k.OnePager { // --report names that page
 		return strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath)) + "-" + format.FileName(k.Listed)
 	}
@@ -33,6 +50,6 @@ func reportDirectory(a *cmdenv.App, plan *experiment.Plan, f *RunFlags) string {
 }
 
 // reportFile returns the file for the report of a gate or scorecard.
-func reportFile(a *cmdenv.App, plan *experiment.Plan, f *RunFlags) string {
+func reportFile(a *cmdenv.App, plan *experiment.Plan, f *runFlags) string {
 	return cmp.Or(f.report, strings.TrimSuffix(a.ArchivePath, filepath.Ext(a.ArchivePath))+"-"+format.FileName(cmp.Or(plan.Name, "capacity"))+".md")
 }

@@ -13,6 +13,11 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
+// resumeCommand returns the command line that resumes an experiment.
+func resumeCommand(a *cmdenv.App, id int64) string {
+	return fmt.Sprintf("benchctl run --resume %d%s", id, a.ArchiveFlag())
+}
+
 // ResumeFlags lists the flags allowed with --resume. Only --repeat changes the plan's runs.
 var ResumeFlags = []string{
 	"resume", "repeat", "allow", "storage-limit", "free-space", "connection-limit", "allow-changed-plugin", "trust-plan", "locked",
@@ -20,6 +25,7 @@ var ResumeFlags = []string{
 	"kube-context", "kube-namespace", "kube-image", "kube-patch", "kube-patience",
 }
 
+// CheckResumeFlags rejects the arguments and flags that cannot be used with --resume.
 func CheckResumeFlags(flags *pflag.FlagSet, args []string) error {
 	if len(args) > 0 {
 		return cmdenv.Usagef("%s cannot be used with --resume: an experiment resumes with its original plan", args[0])
@@ -34,7 +40,7 @@ func CheckResumeFlags(flags *pflag.FlagSet, args []string) error {
 }
 
 // resume executes the missing runs of an experiment, after extending it to --repeat if `extend` is set.
-func resume(a *cmdenv.App, ctx context.Context, f *RunFlags, extend bool) (err error) {
+func resume(ctx context.Context, a *cmdenv.App, f *runFlags, extend bool) (err error) {
 	repeat := 0
 	if extend {
 		if repeat = f.repeat; repeat < 1 {
@@ -42,7 +48,7 @@ func resume(a *cmdenv.App, ctx context.Context, f *RunFlags, extend bool) (err e
 		}
 	}
 	if f.resume == cmdenv.Newest {
-		if f.resume, err = newestExperiment(a, ctx); err != nil {
+		if f.resume, err = newestExperiment(ctx, a); err != nil {
 			return err
 		}
 	}
@@ -52,7 +58,7 @@ func resume(a *cmdenv.App, ctx context.Context, f *RunFlags, extend bool) (err e
 		Repeat:             repeat,
 		TrustPlan:          f.trustPlan,
 		AllowChangedPlugin: f.allowChanged,
-		Amend:              f.ApplyConsent,
+		Amend:              f.applyConsent,
 	})
 	if err != nil {
 		return err
@@ -74,7 +80,7 @@ func resume(a *cmdenv.App, ctx context.Context, f *RunFlags, extend bool) (err e
 	return x.execute(ctx, job)
 }
 
-func newestExperiment(a *cmdenv.App, ctx context.Context) (int64, error) {
+func newestExperiment(ctx context.Context, a *cmdenv.App) (int64, error) {
 	from, err := a.ReadArchive(ctx)
 	if err != nil {
 		return 0, err
@@ -101,6 +107,6 @@ func (x *execution) adviseResume(job *runner.Job, result *runner.Result) {
 		unfinished = result.Remaining+result.Attempts.Missing+result.Attempts.Lost > result.Attempts.OutOfMemory
 	}
 	if unfinished {
-		fmt.Fprintf(x.Stderr, "to resume: %s%s\n", x.ResumeCommand(outcome.Experiment), x.flags.reportFlag())
+		fmt.Fprintf(x.Stderr, "to resume: %s%s\n", resumeCommand(x.App, outcome.Experiment), x.flags.reportFlag())
 	}
 }

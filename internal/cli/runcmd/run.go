@@ -6,13 +6,26 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/reportcmd"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
+// WorkloadOf returns the workload argument, or the default workload.
+func WorkloadOf(args []string) string {
+	if len(args) == 0 {
+		return nextcommand.DefaultWorkload
+	}
+	return args[0]
+}
+
+// WorkloadFlag is another way to write the argument WORKLOAD.
+const WorkloadFlag = "workload"
+
+// Run returns the command `benchctl run`.
 func Run(a *cmdenv.App) *cobra.Command {
-	f := &RunFlags{}
+	f := &runFlags{}
 	cmd := &cobra.Command{
 		Use:   "run [WORKLOAD[@VERSION] | FILE] [STORE...]",
 		Short: "Run a workload or an experiment and archive every operation",
@@ -42,22 +55,22 @@ early, pass a lower number than the one that it was started with.`,
 		Args: cobra.MaximumNArgs(1),
 	}
 	measureWith(a, cmd, f, func(args []string) (experiment.Spec, error) {
-		return f.Spec(cmdenv.WorkloadOf(args), cmd.Flags().Changed)
+		return f.spec(WorkloadOf(args), cmd.Flags().Changed)
 	})
 	return cmd
 }
 
 // measureWith gives a command the flags and the action of `run`. Such commands differ only in where
 // their experiment comes from.
-func measureWith(a *cmdenv.App, cmd *cobra.Command, f *RunFlags, source cmdenv.SpecSource) {
-	f.Register(cmd)
-	a.RegisterKube(cmd.Flags())
+func measureWith(a *cmdenv.App, cmd *cobra.Command, f *runFlags, source cmdenv.SpecSource) {
+	f.register(cmd)
+	registerKube(a, cmd.Flags())
 	a.NotesFlag(cmd)
 	a.SpecSources[cmd] = func(args []string) (experiment.Spec, error) {
 		if err := checkWorkloadFlag(cmd, args); err != nil {
 			return experiment.Spec{}, err
 		}
-		f.archived = archivedWorkloads(a, cmd.Context())
+		f.archived = archivedWorkloads(cmd.Context(), a)
 		return source(args)
 	}
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
@@ -72,14 +85,14 @@ func measureWith(a *cmdenv.App, cmd *cobra.Command, f *RunFlags, source cmdenv.S
 			if err := CheckResumeFlags(cmd.Flags(), args); err != nil {
 				return err
 			}
-			return resume(a, cmd.Context(), f, given("repeat"))
+			return resume(cmd.Context(), a, f, given("repeat"))
 		}
 		for _, name := range []string{"trust-plan", "allow-changed-plugin"} {
 			if given(name) {
 				return cmdenv.Usagef("--%s needs --resume EXPERIMENT", name)
 			}
 		}
-		f.kept = readKeptVersions(a, cmd.Context())
+		f.kept = readKeptVersions(cmd.Context(), a)
 		spec, err := a.SpecSources[cmd](args)
 		if err != nil {
 			return fmt.Errorf("%w%s", err, storeMeant(a, cmd, args))
@@ -88,13 +101,13 @@ func measureWith(a *cmdenv.App, cmd *cobra.Command, f *RunFlags, source cmdenv.S
 			fmt.Fprintln(a.Stderr, note)
 		}
 		noteOrigins(a, f.archived, spec.Workloads)
-		return run(a, cmd.Context(), f, spec)
+		return run(cmd.Context(), a, f, spec)
 	}
 }
 
 // checkPlot checks --preset and --plot before the runs start.
-func (f *RunFlags) checkPlot() error {
-	if _, err := reportcmd.WithPreset(chart.Slide, f.preset); err != nil || f.plot == "" {
+func (f *runFlags) checkPlot() error {
+	if _, err := present.WithPreset(chart.Slide, f.preset); err != nil || f.plot == "" {
 		return err
 	}
 	if err := cmdenv.CheckOutput("--plot", f.plot); err != nil {

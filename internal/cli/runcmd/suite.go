@@ -14,23 +14,38 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// A flagHeading names some flags, which are separated by spaces.
+// FindSuite returns a shipped suite, and the spec of its quick or its thorough form.
+func FindSuite(ref string, thorough bool) (suites.Suite, experiment.Spec, error) {
+	suite, err := suites.Find(ref)
+	if err != nil {
+		return suite, experiment.Spec{}, &cmdenv.UsageError{Err: err}
+	}
+	form := suites.Quick
+	if thorough {
+		form = suites.Thorough
+	}
+	spec, err := suite.Spec(form)
+	return suite, spec, err
+}
+
+// A FlagHeading names some flags, which are separated by spaces.
 type FlagHeading struct{ Title, Flags string }
 
+// RunFlagHeadings groups the flags of `run` for the help.
 var RunFlagHeadings = []FlagHeading{
-	{dimension.ClusterHeading, "store nodes" + cmdenv.DimensionsUnder(dimension.ClusterHeading) +
+	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) +
 		"option env endpoints key-prefix allow free-space storage-limit connection-limit"},
 	{"Workload", "workload threads param duration warmup timeout verify seed"},
 	{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
-	{dimension.HardwareHeading, "hardware" + cmdenv.DimensionsUnder(dimension.HardwareHeading) + "fault"},
+	{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},
 	{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},
 	{"Profiling", "profile"},
-	{dimension.HostsHeading, "hosts" + cmdenv.DimensionsUnder(dimension.HostsHeading) + "kube-context kube-namespace kube-image kube-patch kube-patience"},
+	{dimension.HostsHeading, "hosts" + dimensionsUnder(dimension.HostsHeading) + "kube-context kube-namespace kube-image kube-patch kube-patience"},
 	{"Resuming", "resume trust-plan allow-changed-plugin"},
 	{"Output", "dry-run label report plot preset serve json notes"},
 }
 
-func RunFlagNames() (names []string) {
+func runFlagNames() (names []string) {
 	for _, heading := range RunFlagHeadings {
 		names = append(names, strings.Fields(heading.Flags)...)
 	}
@@ -52,6 +67,7 @@ func changesMeasurement(flag string) bool {
 	return !slices.Contains(ResumeFlags, flag)
 }
 
+// Suite returns the command `benchctl suite`, with its subcommands.
 func Suite(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "suite", Short: "List, show and run the built-in experiments, which end in a one-page report"}
 	var asJSON bool
@@ -61,7 +77,7 @@ func Suite(a *cmdenv.App) *cobra.Command {
 		Args:  cobra.NoArgs,
 		RunE:  func(*cobra.Command, []string) error { return listSuites(a, asJSON) },
 	}
-	cmdenv.JsonFlag(list, &asJSON)
+	cmdenv.JSONFlag(list, &asJSON)
 	var thorough bool
 	show := &cobra.Command{
 		Use:     "show SUITE[@VERSION]",
@@ -69,7 +85,7 @@ func Suite(a *cmdenv.App) *cobra.Command {
 		Example: "  benchctl suite show sizing",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(_ *cobra.Command, args []string) error {
-			_, spec, err := cmdenv.FindSuite(args[0], thorough)
+			_, spec, err := FindSuite(args[0], thorough)
 			if err != nil {
 				return err
 			}
@@ -83,7 +99,7 @@ func Suite(a *cmdenv.App) *cobra.Command {
 }
 
 func suiteRunCommand(a *cmdenv.App) *cobra.Command {
-	f := &RunFlags{}
+	f := &runFlags{}
 	var thorough bool
 	cmd := &cobra.Command{
 		Use:   "run SUITE[@VERSION] [WORKLOAD | BASELINE CANDIDATE]",
@@ -113,7 +129,7 @@ and docs/guides/sizing.md.`,
 		},
 	}
 	measureWith(a, cmd, f, func(args []string) (experiment.Spec, error) {
-		return f.SuiteSpec(resolveSuite(a, args[0], f), thorough, args[1:], cmd.Flags().Changed)
+		return f.suiteSpec(resolveSuite(a, args[0], f), thorough, args[1:], cmd.Flags().Changed)
 	})
 	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
@@ -122,9 +138,9 @@ and docs/guides/sizing.md.`,
 	return cmd
 }
 
-// SuiteSpec returns the experiment of a suite with the flags and its arguments applied.
-func (f *RunFlags) SuiteSpec(ref string, thorough bool, args []string, given func(flag string) bool) (experiment.Spec, error) {
-	suite, spec, err := cmdenv.FindSuite(ref, thorough)
+// suiteSpec returns the experiment of a suite with the flags and its arguments applied.
+func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given func(flag string) bool) (experiment.Spec, error) {
+	suite, spec, err := FindSuite(ref, thorough)
 	switch {
 	case err != nil:
 		return spec, err
@@ -152,17 +168,9 @@ func (f *RunFlags) SuiteSpec(ref string, thorough bool, args []string, given fun
 	if err := suite.SetBinaries(&spec, binaries); err != nil {
 		return spec, &cmdenv.UsageError{Err: err}
 	}
-	spec.Suite.Overridden = slices.DeleteFunc(RunFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
+	spec.Suite.Overridden = slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
 	if suite.Name == nextcommand.ComparisonSuite {
 		spec = f.adapt(spec, given)
 	}
 	return spec, nil
-}
-
-// SuiteArguments completes a suite's name, and then its binaries.
-func SuiteArguments(cmd *cobra.Command, args []string, begun string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return cmdenv.Files()(cmd, args, begun)
-	}
-	return cmdenv.Words(suites.Names()...)(cmd, args, begun)
 }

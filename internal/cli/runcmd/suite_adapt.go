@@ -3,7 +3,7 @@ package runcmd
 import "github.com/benchctl/benchctl/internal/plan/experiment"
 
 // adapt lets a suite change the settings that no flag has chosen, instead of rejecting a command.
-func (f *RunFlags) adapt(spec experiment.Spec, given func(flag string) bool) experiment.Spec {
+func (f *runFlags) adapt(spec experiment.Spec, given func(flag string) bool) experiment.Spec {
 	_, hasDuration := f.given["duration"]
 	spec.DefaultNodes = !given("nodes")
 	spec.Adaptable = &experiment.Adaptable{

@@ -21,7 +21,7 @@ func listSuites(a *cmdenv.App, asJSON bool) error {
 	var documents []SuiteDocument
 	t := tables.Table{Columns: []tables.Column{{Name: "suite"}, {Name: "arguments"}, {Name: "summary"}}}
 	for _, name := range suites.Names() {
-		suite, spec, err := cmdenv.FindSuite(name, false)
+		suite, spec, err := FindSuite(name, false)
 		if err != nil {
 			return err
 		}
@@ -29,7 +29,7 @@ func listSuites(a *cmdenv.App, asJSON bool) error {
 		documents = append(documents, SuiteDocument{suite.Name, suite.Version, spec.Summary, suite.Arguments()})
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.Json, documents)
+		return terminal.WriteJSON(a.JSON, documents)
 	}
 	return t.Write(a.Stdout)
 }

@@ -17,9 +17,9 @@ import (
 // This file lets the suite compare-stores go on with more threads until the stores are at their limit.
 // Each step is a new experiment, and the last one that succeeds gives the answer.
 
-// ContinuableSpec returns the spec from which a plan was made, if its experiment may go on with more
+// continuableSpec returns the spec from which a plan was made, if its experiment may go on with more
 // threads. Otherwise it returns nil.
-func ContinuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Spec {
+func continuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Spec {
 	if spec.Adaptable == nil || !spec.Adaptable.Threads {
 		return nil
 	}
@@ -60,7 +60,7 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 		fmt.Fprintf(x.Stderr, "not going on, because the suite chooses at most %d threads\n", nextcommand.SafeThreads)
 		return nil
 	case left < needed:
-		fmt.Fprintf(x.Stderr, "not going on, because more threads need about %s, and the budget has %s left\n", Roughly(needed), Roughly(left))
+		fmt.Fprintf(x.Stderr, "not going on, because more threads need about %s, and the budget has %s left\n", roughly(needed), roughly(left))
 		return nil
 	}
 	return &continuation{continueSpec(*x.continuable, result.Experiment, threads, left), nextcommand.WithThreads(x.runner.Command, threads)}
@@ -93,7 +93,7 @@ func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.R
 	x.stopServing = func() {}
 	job.Close() // there may be no room for a second set of pods
 
-	fmt.Fprintf(x.Stderr, "going on for at most %s: %s\n", Roughly(next.spec.Budget), next.command)
+	fmt.Fprintf(x.Stderr, "going on for at most %s: %s\n", roughly(next.spec.Budget), next.command)
 	x.began = time.Now()
 	x.runner.Command = next.command
 	job, err = x.runner.Prepare(ctx, next.spec)
@@ -113,7 +113,7 @@ func (x *execution) goOn(ctx context.Context, job *runner.Job, earlier *runner.R
 	if result != nil {
 		x = x.onArchive(result.Archive)
 		earlier.Archive = result.Archive
-		err = errors.Join(err, writeHistories(x.App, context.WithoutCancel(ctx), job.Archive(), result.Outcome.Experiment))
+		err = errors.Join(err, writeHistories(context.WithoutCancel(ctx), x.App, job.Archive(), result.Outcome.Experiment))
 		x.adviseResume(job, result)
 	}
 	return x.fallBack(ctx, earlier, err)
@@ -133,5 +133,5 @@ func (x *execution) printEarlier(ctx context.Context, earlier *runner.Result) er
 		return err
 	}
 	defer from.Close()
-	return printConclusion(x.App, reading, from, earlier.Result, true, x.flags.asJSON)
+	return printConclusion(reading, x.App, from, earlier.Result, true, x.flags.asJSON)
 }

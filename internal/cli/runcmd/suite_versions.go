@@ -16,7 +16,7 @@ import (
 
 // resolveSuite returns the version that a suite's name means: the one that the command last ran if this
 // release has it, or else the newest. It returns any other argument unchanged.
-func resolveSuite(a *cmdenv.App, ref string, f *RunFlags) string {
+func resolveSuite(a *cmdenv.App, ref string, f *runFlags) string {
 	suite, err := suites.Find(ref)
 	if err != nil || ref != suite.Name {
 		return ref

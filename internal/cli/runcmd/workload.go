@@ -19,10 +19,11 @@ import (
 	"github.com/benchctl/benchctl/workloads"
 )
 
+// Workload returns the command `benchctl workload`, with its subcommands.
 func Workload(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{Use: "workload", Short: "List, show, compare and validate workloads"}
 	var stores []string
-	var setup cmdenv.SetupFlags
+	var setup setupFlags
 	var listJSON, showJSON, checkJSON bool
 	format := "table"
 	list := &cobra.Command{
@@ -37,32 +38,32 @@ func Workload(a *cmdenv.App) *cobra.Command {
 				}
 				format = "json"
 			}
-			return listWorkloads(a, cmd.Context(), stores, &setup, format)
+			return listWorkloads(cmd.Context(), a, stores, &setup, format)
 		},
 	}
 	list.Flags().StringSliceVar(&stores, "store", nil,
 		"show whether the stores with these `NAMES` can run each workload, and which features are missing; the other flags choose the setup")
 	list.Flags().StringVar(&format, "format", format, "output `FORMAT`: table, markdown or json")
-	setup.Register(list.Flags())
-	cmdenv.JsonFlag(list, &listJSON)
+	setup.register(list.Flags())
+	cmdenv.JSONFlag(list, &listJSON)
 	show := &cobra.Command{
 		Use:     "show WORKLOAD[@VERSION] | FILE",
 		Short:   "Show a workload's purpose, parameters and source",
 		Example: "  benchctl workload show read-write",
 		Args:    cobra.ExactArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			return showWorkload(a, cmd.Context(), args[0], showJSON)
+			return showWorkload(cmd.Context(), a, args[0], showJSON)
 		},
 	}
-	cmdenv.JsonFlag(show, &showJSON)
+	cmdenv.JSONFlag(show, &showJSON)
 	check := &cobra.Command{
 		Use:     "check FILE",
 		Short:   "Validate a workload or experiment file",
 		Example: "  benchctl workload check mine.yaml",
 		Args:    cobra.ExactArgs(1),
-		RunE:    func(cmd *cobra.Command, args []string) error { return checkFile(a, cmd.Context(), args[0], checkJSON) },
+		RunE:    func(cmd *cobra.Command, args []string) error { return checkFile(cmd.Context(), a, args[0], checkJSON) },
 	}
-	cmdenv.JsonFlag(check, &checkJSON)
+	cmdenv.JSONFlag(check, &checkJSON)
 	var ofExperiments bool
 	schema := &cobra.Command{
 		Use:   "schema",
@@ -73,7 +74,7 @@ func Workload(a *cmdenv.App) *cobra.Command {
 			if ofExperiments {
 				text = experiment.Schema()
 			}
-			_, err := a.Json.Write(text)
+			_, err := a.JSON.Write(text)
 			return err
 		},
 	}
@@ -83,8 +84,8 @@ func Workload(a *cmdenv.App) *cobra.Command {
 }
 
 // checkFile validates a workload or experiment file and prints a summary of it.
-func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) error {
-	spec, fromFile, err := catalog.Catalog{Archived: archivedWorkloads(a, ctx)}.Load(ref)
+func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) error {
+	spec, fromFile, err := catalog.Catalog{Archived: archivedWorkloads(ctx, a)}.Load(ref)
 	if err != nil {
 		return err
 	}
@@ -95,12 +96,12 @@ func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) erro
 			return err
 		}
 		if asJSON {
-			return terminal.WriteJSON(a.Json, documentOf(d))
+			return terminal.WriteJSON(a.JSON, documentOf(d))
 		}
 		fmt.Fprintf(a.Stdout, "%s is valid, sha256 %s\n", d.Ref(), d.SHA256())
 		return nil
 	}
-	joinLibraries(a, ctx, spec)
+	joinLibraries(ctx, a, spec)
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return &cmdenv.UsageError{Err: err}
@@ -110,7 +111,7 @@ func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) erro
 		return err
 	}
 	if asJSON {
-		return terminal.WriteJSON(a.Json, struct {
+		return terminal.WriteJSON(a.JSON, struct {
 			Experiment string `json:"experiment"`
 			Runs       int    `json:"runs"`
 		}{plan.Name, len(plan.Runs)})
@@ -120,14 +121,14 @@ func checkFile(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) erro
 }
 
 // joinLibraries keeps a list of libraries from counting as a sweep. The adapters need not be installed.
-func joinLibraries(a *cmdenv.App, ctx context.Context, spec experiment.Spec) {
+func joinLibraries(ctx context.Context, a *cmdenv.App, spec experiment.Spec) {
 	for _, setup := range spec.Setups {
 		for store, options := range setup.Options {
 			values := options[experiment.LibraryOption]
 			if len(values) < 2 {
 				continue
 			}
-			plugins := a.DescribeAll(ctx, []string{storename.Driver(store)})
+			plugins := DescribePlugins(ctx, a, []string{storename.Driver(store)})
 			if !slices.ContainsFunc(plugins, experiment.LibraryOptionOf) {
 				options[experiment.LibraryOption] = []string{strings.Join(values, ",")}
 			}
@@ -165,14 +166,14 @@ func documentOf(d *workload.Definition) WorkloadDocument {
 	return document
 }
 
-func showWorkload(a *cmdenv.App, ctx context.Context, ref string, asJSON bool) error {
-	found, err := findWorkloads(a, ctx, ref)
+func showWorkload(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) error {
+	found, err := findWorkloads(ctx, a, ref)
 	if err != nil {
 		return err
 	}
 	d := found[0]
 	if asJSON {
-		return terminal.WriteJSON(a.Json, documentOf(d))
+		return terminal.WriteJSON(a.JSON, documentOf(d))
 	}
 	fmt.Fprintln(a.Stdout, d.Ref()+format.If(d.Summary != "", ": "+d.Summary)+format.If(d.Source != "", "\nsource: "+d.Source))
 	fmt.Fprintln(a.Stdout, "sha256:", d.SHA256())

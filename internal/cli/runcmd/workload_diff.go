@@ -23,9 +23,9 @@ files, or WORKLOAD@VERSION of a shipped or archived workload. A dash means that
 the field is not set.`,
 		Example: "  benchctl workload diff kubernetes@1 kubernetes@2",
 		Args:    cobra.ExactArgs(2),
-		RunE:    func(cmd *cobra.Command, args []string) error { return diffWorkloads(a, cmd.Context(), args, asJSON) },
+		RunE:    func(cmd *cobra.Command, args []string) error { return diffWorkloads(cmd.Context(), a, args, asJSON) },
 	}
-	cmdenv.JsonFlag(cmd, &asJSON)
+	cmdenv.JSONFlag(cmd, &asJSON)
 	return cmd
 }
 
@@ -36,15 +36,15 @@ type DiffDocument struct {
 	Changes []workloaddiff.Change `json:"changes"`
 }
 
-func diffWorkloads(a *cmdenv.App, ctx context.Context, refs []string, asJSON bool) error {
-	found, err := findWorkloads(a, ctx, refs...)
+func diffWorkloads(ctx context.Context, a *cmdenv.App, refs []string, asJSON bool) error {
+	found, err := findWorkloads(ctx, a, refs...)
 	if err != nil {
 		return err
 	}
 	before, after := found[0], found[1]
 	changes := workloaddiff.Between(before, after)
 	if asJSON {
-		return terminal.WriteJSON(a.Json, DiffDocument{documentOf(before), documentOf(after), changes})
+		return terminal.WriteJSON(a.JSON, DiffDocument{documentOf(before), documentOf(after), changes})
 	}
 	names := []string{before.Ref(), after.Ref()}
 	if names[0] == names[1] {

@@ -17,11 +17,11 @@ import (
 
 // listWorkloads lists the built-in workloads with their summaries or, if stores are given,
 // with the features that each store does not support.
-func listWorkloads(a *cmdenv.App, ctx context.Context, stores []string, setup *cmdenv.SetupFlags, format string) error {
+func listWorkloads(ctx context.Context, a *cmdenv.App, stores []string, setup *setupFlags, format string) error {
 	if format != "table" && format != "markdown" && format != "json" {
 		return cmdenv.Usagef("invalid --format %q: want table, markdown or json", format)
 	}
-	if err := setup.Read(len(stores)); err != nil {
+	if err := setup.read(len(stores)); err != nil {
 		return err
 	}
 	definitions, err := workloads.All()
@@ -29,9 +29,9 @@ func listWorkloads(a *cmdenv.App, ctx context.Context, stores []string, setup *c
 		return err
 	}
 	t := tables.Table{Columns: []tables.Column{{Name: "workload"}}}
-	var plugins []cmdenv.Described
+	var plugins []DescriptionDocument
 	for _, store := range stores {
-		plugin, err := setup.Ask(ctx, a.Plugins(), store)
+		plugin, err := setup.ask(ctx, pluginLauncher(a), store)
 		if err != nil {
 			return err
 		}
@@ -65,7 +65,7 @@ func listWorkloads(a *cmdenv.App, ctx context.Context, stores []string, setup *c
 		documents = append(documents, document)
 	}
 	if format == "json" {
-		return terminal.WriteJSON(a.Json, documents)
+		return terminal.WriteJSON(a.JSON, documents)
 	}
 	if format == "markdown" {
 		return t.WriteMarkdown(a.Stdout)
@@ -98,7 +98,7 @@ func commonFirst(rows [][]string) (sorted [][]string) {
 }
 
 // lacking lists the operations and faults of a workload that a setup does not support.
-func lacking(l *load.Load, plugin cmdenv.Described) []string {
+func lacking(l *load.Load, plugin DescriptionDocument) []string {
 	missing := []string{}
 	for _, lack := range experiment.Lacking(l, plugin.Description, *plugin.Guarantees) {
 		missing = append(missing, lack.What)

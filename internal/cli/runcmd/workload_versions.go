@@ -16,7 +16,7 @@ import (
 )
 
 // archivedWorkloads returns the workloads of the archive. A missing archive has none.
-func archivedWorkloads(a *cmdenv.App, ctx context.Context) *catalog.Archived {
+func archivedWorkloads(ctx context.Context, a *cmdenv.App) *catalog.Archived {
 	return catalog.NewArchived(a.ArchivePath, func() ([]record.Workload, error) {
 		from, err := a.OpenQuietly(ctx)
 		if errors.Is(err, archive.ErrMissing) {
@@ -47,8 +47,8 @@ func noteOrigins(a *cmdenv.App, archived *catalog.Archived, used []experiment.Wo
 }
 
 // findWorkloads returns the definitions that a command shows, and prints their origins.
-func findWorkloads(a *cmdenv.App, ctx context.Context, refs ...string) (found []*workload.Definition, _ error) {
-	archived := archivedWorkloads(a, ctx)
+func findWorkloads(ctx context.Context, a *cmdenv.App, refs ...string) (found []*workload.Definition, _ error) {
+	archived := archivedWorkloads(ctx, a)
 	var used []experiment.Workload
 	for _, ref := range refs {
 		d, err := catalog.Catalog{Archived: archived}.FindWorkload(ref)

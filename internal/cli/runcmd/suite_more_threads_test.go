@@ -1,0 +1,16 @@
+package runcmd
+
+import (
+	"testing"
+
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+func TestTheSuiteAddsNoThreadsOnAnExistingCluster(t *testing.T) {
+	spec := experiment.Spec{Adaptable: &experiment.Adaptable{Threads: true}}
+	plan := &experiment.Plan{Terms: spec.Terms, Runs: []experiment.Run{{Run: design.Run{NodeHosts: []string{"ssh:n1"}}}, {Run: design.Run{Endpoints: []string{"model"}}}}}
+	if continuableSpec(plan, spec) != nil {
+		t.Error("the suite may add threads on an existing cluster")
+	}
+}
