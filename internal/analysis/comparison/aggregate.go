@@ -306,7 +306,8 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	counted := repeatsOf(l)
 	fewRepeats := counted.warnings(l)
 	mixture := warnPooledExperiments(l)
-	l.Interval, l.FewRepeats, l.Mixture = counted.name(), CaveatLines(fewRepeats), CaveatLines(mixture)
+	l.Interval = counted.name()
+	l.FewRepeats = CaveatLines(fewRepeats)
 	l.computed = slices.Concat(
 		fewRepeats,
 		warnNoRateFound(l),

@@ -119,7 +119,7 @@ func groupsOf(phase string, rows []*Row) (groups []Phase) {
 				offered = append(offered, rate)
 			}
 		}
-		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), Throughput), Offered: stats.Summarize(offered)}
+		p := Phase{Name: phase, Group: of[0].Group, Throughput: Estimate(Totals(of), throughputOf), Offered: stats.Summarize(offered)}
 		p.Slack = slack(p.Offered.Value, of[0].Seconds)
 		groups = append(groups, p)
 	}

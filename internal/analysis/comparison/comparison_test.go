@@ -167,10 +167,10 @@ func TestTotalsAddUpWithinAPhaseOfARun(t *testing.T) {
 	get.Run, later.Run = set.Run, set.Run
 	set.Errors, get.P99, later.Phase = 3, time.Second, "later"
 	got := comparison.Totals(comparisontest.Workload(t, []comparisontest.Record{set, get, later, other}).Rows)
-	if len(got) != 3 || comparison.Throughput(got[0]) != 42 || got[0].Ops != 200 || got[0].Errors != 3 || got[0].Op != "" || got[0].P99NS != 0 {
+	if len(got) != 3 || got[0].Throughput != 42 || got[0].Ops != 200 || got[0].Errors != 3 || got[0].Op != "" || got[0].P99NS != 0 {
 		t.Errorf("%+v", got)
 	}
-	if comparison.Throughput(got[1]) != 5 || comparison.Throughput(got[2]) != 7 {
+	if got[1].Throughput != 5 || got[2].Throughput != 7 {
 		t.Errorf("phases or runs are mixed: %+v", got)
 	}
 }
@@ -179,7 +179,7 @@ func TestOnlyCompleteRunsAndMeasuredPhasesAreCompared(t *testing.T) {
 	failed, warmup, kept := comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 1), comparisontest.NewRecord("a", 1, 1, "set", 7)
 	failed.State, warmup.Warmup, failed.Warnings, kept.Warnings = record.Failed, true, []string{"of the failed one"}, []string{"a warning"}
 	c := comparisontest.Compare(t, []comparisontest.Record{failed, warmup, kept})
-	if c.Selected != 3 || c.Compared != 1 || len(c.Workloads) != 1 || len(c.Workloads[0].Rows) != 1 || comparison.Throughput(c.Workloads[0].Rows[0]) != 7 {
+	if c.Selected != 3 || c.Compared != 1 || len(c.Workloads) != 1 || len(c.Workloads[0].Rows) != 1 || c.Workloads[0].Rows[0].Throughput != 7 {
 		t.Errorf("%+v", c)
 	}
 	if !slices.Equal(c.RunWarnings, []string{"a warning [caution: unclassified]"}) {

@@ -11,8 +11,8 @@ import (
 // Runs on one cluster have the same leader, data and process history, so they are not
 // independent repeats of its setup. They count as one repeat, whose value is their median.
 
-// OnReusedCluster reports whether the row's run belongs to an experiment that reused its cluster.
-func OnReusedCluster(r *Row) bool { return r.Run != nil && r.Cluster != 0 }
+// onReusedCluster reports whether the row's run belongs to an experiment that reused its cluster.
+func onReusedCluster(r *Row) bool { return r.Run != nil && r.Cluster != 0 }
 
 // PerCluster merges the values of each reused cluster into one, except for the clusters in
 // `shared`. runs holds the run of each value.
@@ -52,7 +52,7 @@ func IndependentValues(values []float64, runs []*Run) []float64 {
 
 // countRepeats counts the independent repeats among rows of different runs.
 func countRepeats(rows []*Row) int {
-	if !slices.ContainsFunc(rows, OnReusedCluster) {
+	if !slices.ContainsFunc(rows, onReusedCluster) {
 		return len(rows)
 	}
 	runs := RunsOf(rows)
@@ -67,7 +67,7 @@ func (m Metric) Estimate(rows []*Row) stats.Estimate {
 
 // ReusingRuns returns the run of each of the metric's values, or nil if no cluster was reused.
 func (m Metric) ReusingRuns(rows []*Row) (runs []*Run) {
-	if slices.ContainsFunc(rows, OnReusedCluster) {
+	if slices.ContainsFunc(rows, onReusedCluster) {
 		m.Repeats(rows, func(r *Run) int {
 			runs = append(runs, r)
 			return 0
@@ -81,7 +81,7 @@ func reusedClusters(l *Workload) []Caveat {
 	var names []string
 	var affects []Affected
 	for _, s := range l.Series {
-		if slices.ContainsFunc(s.Rows, OnReusedCluster) && countRepeats(s.Rows) < s.Runs {
+		if slices.ContainsFunc(s.Rows, onReusedCluster) && countRepeats(s.Rows) < s.Runs {
 			names, affects = append(names, s.Name), append(affects, Affected{Series: s.Name})
 		}
 	}
@@ -97,7 +97,7 @@ func (o *Operation) Repeats() [][]int {
 	var repeats [][]int
 	at := map[int64]int{}
 	for i, r := range o.Rows {
-		if OnReusedCluster(r) {
+		if onReusedCluster(r) {
 			if first, seen := at[r.Cluster]; seen {
 				repeats[first] = append(repeats[first], i)
 				continue

@@ -98,7 +98,7 @@ func (s *Series) Operation(of Part) *Operation {
 }
 
 func operation(of Part, rows []*Row, latency bool) Operation {
-	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, Throughput), PerThread: estimatePerThread(rows), Rows: rows}
+	o := Operation{Phase: of.Phase, Group: of.Group, Op: of.Op, Throughput: Estimate(rows, throughputOf), PerThread: estimatePerThread(rows), Rows: rows}
 	for _, r := range rows {
 		o.Ops, o.Errors = o.Ops+r.Ops, o.Errors+r.Errors
 	}
@@ -119,8 +119,8 @@ func (m Metric) IsUncounted(rows []*Row) bool {
 	return slices.ContainsFunc(rows, statesLatency) && m.Definition().NeedsCount()
 }
 
-// Throughput returns the successful operations per second of all threads.
-func Throughput(r *Row) float64 { return r.Throughput }
+// throughputOf returns the successful operations per second of all threads.
+func throughputOf(r *Row) float64 { return r.Throughput }
 
 func countedRows(rows []*Row) []*Row {
 	return metric.CountedOps(rows, func(r *Row) string { return r.Op })
@@ -162,10 +162,10 @@ func Totals(rows []*Row) []*Row {
 	return totals
 }
 
-// totalThroughput is Estimate(Totals(rows), Throughput), without a summary for each total.
+// totalThroughput is Estimate(Totals(rows), throughputOf), without a summary for each total.
 func totalThroughput(rows []*Row) stats.Estimate {
-	if slices.ContainsFunc(rows, OnReusedCluster) {
-		return Estimate(Totals(rows), Throughput)
+	if slices.ContainsFunc(rows, onReusedCluster) {
+		return Estimate(Totals(rows), throughputOf)
 	}
 	rows = countedRows(rows)
 	phases := runPhasesOf(rows)

@@ -16,7 +16,7 @@ func Estimate(rows []*Row, figure func(*Row) float64) stats.Estimate {
 		values[i] = figure(r)
 	}
 	var runs []*Run
-	if slices.ContainsFunc(rows, OnReusedCluster) {
+	if slices.ContainsFunc(rows, onReusedCluster) {
 		for _, r := range rows {
 			runs = append(runs, r.Run)
 		}

@@ -38,7 +38,6 @@ type Workload struct {
 	RunWarnings []string         `json:"run_warnings,omitempty"` // recorded with the runs
 	Caveats     []Caveat         `json:"caveats,omitempty"`      // Warnings and RunWarnings in structured form, the most severe first
 	FewRepeats  []string         `json:"-"`                      // the Warnings about too few repeats
-	Mixture     []string         `json:"-"`                      // the Warnings about pooled experiments
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
 	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`

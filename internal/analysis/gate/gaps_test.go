@@ -6,6 +6,7 @@ import (
 	"slices"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
@@ -41,7 +42,7 @@ func TestAGateExcusesOnlyWhatAStoreCannotRun(t *testing.T) {
 				}
 			}
 			m := comparisontest.Measured(t, slices.Concat(both, extra))
-			comparisontest.Skip(&m, c.workload, c.skippedOn)
+			markSkipped(&m, c.workload, c.skippedOn)
 			compared, err := conclusion.OfRead(reader.Of(m))
 			if err != nil {
 				t.Fatal(err)
@@ -81,5 +82,15 @@ func TestLawAGateOnThreeRounds(t *testing.T) {
 	}
 	if got := count(0.5, 0.1, 1); got[verdict.Regression]+got[verdict.NotJudged] != trials {
 		t.Errorf("one row halved: %v", got)
+	}
+}
+
+// markSkipped marks the runs of a workload as those of a plan that skips it on a store.
+func markSkipped(m *comparison.Measured, workload, store string) {
+	m.Designs = map[int64]comparison.RunDesign{}
+	for _, r := range m.Runs {
+		if r.Workload == workload {
+			m.Designs[r.ID] = comparison.RunDesign{SkippedOn: []string{store}}
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 )
@@ -58,4 +59,12 @@ func SuiteWorkload(t *testing.T, records []Record, rounds int) *conclusion.Workl
 		t.Fatal(err)
 	}
 	return c.Workloads[0]
+}
+
+// RepeatUntilHeadline marks all runs as those of an experiment with a budget and a maximum of repeats.
+func RepeatUntilHeadline(m *comparison.Measured, budget time.Duration, repeats int) {
+	m.Designs = map[int64]comparison.RunDesign{}
+	for _, r := range m.Runs {
+		m.Designs[r.ID] = comparison.RunDesign{Adaptive: repeats, Budget: budget}
+	}
 }
