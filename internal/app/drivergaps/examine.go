@@ -125,7 +125,7 @@ func (f *facts) planFailures(ctx context.Context, s Subject, sizingRun experimen
 	if err != nil {
 		return err
 	}
-	reduced, err := executor.OmitPhases(sizingRun, ctx, s.Description, s.Plugin, setup, ports)
+	reduced, err := executor.OmitPhases(ctx, sizingRun, s.Description, s.Plugin, setup, ports)
 	for _, omitted := range reduced.Omitted {
 		if ramp.RoleOf(omitted.Phase).Silent {
 			f.noSilence = errors.New(omitted.Message)

@@ -87,7 +87,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 			}
 			j.declared[run.Deployment()] = of
 		}
-		run, err = executor.OmitPhases(run, ctx, description, plugin.Nodes, setup, of.ports)
+		run, err = executor.OmitPhases(ctx, run, description, plugin.Nodes, setup, of.ports)
 		if err != nil {
 			return err
 		}
@@ -96,7 +96,7 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if j.Plan.NeedsConsent(run) {
 			side := sides[run.Position]
 			if _, asked := admitted[side]; !asked {
-				admitted[side], err = executor.Admit(j.Plan, ctx, run, description, plugin, setup)
+				admitted[side], err = executor.Admit(ctx, j.Plan, run, description, plugin, setup)
 				if err != nil {
 					return err
 				}
@@ -106,10 +106,10 @@ func (j *Job) checkPlugin(ctx context.Context, runs []experiment.Run) error {
 		if err := run.CheckGuarantees(description, of.guarantees); err != nil {
 			return err
 		}
-		if err := executor.CheckFeatures(j.Plan, ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
+		if err := executor.CheckFeatures(ctx, j.Plan, run, description, plugin.Nodes, setup, of.ports); err != nil {
 			return err
 		}
-		if err := executor.CheckFaults(run, ctx, description, plugin.Nodes, setup, of.ports); err != nil {
+		if err := executor.CheckFaults(ctx, run, description, plugin.Nodes, setup, of.ports); err != nil {
 			return err
 		}
 		if err := executor.CheckReach(j.Plan, run, of.guarantees); err != nil {

@@ -130,5 +130,5 @@ func (j *Job) admit(ctx context.Context, run experiment.Run) (a safety.Admission
 	if err != nil {
 		return a, err
 	}
-	return executor.Admit(j.Plan, ctx, run, description.Of(j.declared[run.Deployment()].guarantees), plugin, setup)
+	return executor.Admit(ctx, j.Plan, run, description.Of(j.declared[run.Deployment()].guarantees), plugin, setup)
 }

@@ -18,7 +18,7 @@ import (
 
 // CheckFaults rejects a run whose faults cannot be injected into the nodes of its setup.
 // It does not start any node. `ports` is the number of ports that each node needs.
-func CheckFaults(r experiment.Run, ctx context.Context, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+func CheckFaults(ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
 	var described []driver.Node
 	describe := func() (err error) {
 		if described == nil && !setup.External && plugin.Has(driver.CapabilityProvision) {

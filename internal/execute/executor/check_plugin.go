@@ -30,14 +30,22 @@ func checkProfile(plugin protocol.Description, setup driver.Setup) error {
 // CheckFeatures rejects a run if the run's plugin does not implement a protocol feature
 // that the run needs. It does not start any node. `ports` is the number of ports that each
 // node needs.
-func CheckFeatures(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+func CheckFeatures(
+	ctx context.Context,
+	p *experiment.Plan,
+	r experiment.Run,
+	plugin protocol.Description,
+	nodes Provisioner,
+	setup driver.Setup,
+	ports int,
+) error {
 	if err := checkLogDir(r, plugin); err != nil {
 		return err
 	}
 	if err := checkLeader(ctx, r, plugin, nodes, setup, ports); err != nil {
 		return err
 	}
-	if err := checkWrapping(p, ctx, r, plugin, nodes, setup, ports); err != nil {
+	if err := checkWrapping(ctx, p, r, plugin, nodes, setup, ports); err != nil {
 		return err
 	}
 	return checkProfile(plugin, setup)

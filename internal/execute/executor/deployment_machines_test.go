@@ -18,7 +18,7 @@ import (
 
 func TestNodesOnHosts(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.DataDir = ""
 		s.Setups = []experiment.Setup{{Nodes: []int{1, 3}, Reads: s.Setups[0].Reads, NodeHosts: []string{"n1", "n2"}}}
 	})
@@ -56,7 +56,7 @@ func TestNodesOnHosts(t *testing.T) {
 // kind instead of by name, so that the notes match across experiments.
 func TestHostNameExpandsToSeveralHosts(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.DataDir = ""
 		s.Setups = []experiment.Setup{{Nodes: []int{2}, Reads: s.Setups[0].Reads, NodeHosts: []string{"three"}}}
 	})
@@ -100,7 +100,7 @@ func (d *disturbed) Activity(context.Context, []string) (machine.Activity, error
 
 func TestRemoteInterferenceIsArchivedAndReported(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.Setups = []experiment.Setup{{Nodes: []int{2}, Reads: s.Setups[0].Reads, NodeHosts: []string{"n1", "n2"}}}
 	})
 	w.Hosts = func(_ context.Context, names []string) (hosts []host.Host, err error) {

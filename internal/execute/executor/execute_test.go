@@ -1,41 +1,28 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"slices"
-	"strings"
-	"testing"
-	"time"
+"context"
+"errors"
+"fmt"
+"slices"
+"strings"
+"testing"
+"time"
 
-	"github.com/google/go-cmp/cmp"
+"github.com/google/go-cmp/cmp"
 
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// planOf returns a plan with one run of store "a" on three nodes. The function `change`
-// can modify the spec first.
-func planOf(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
-	t.Helper()
-	s := spec(t)
-	s.Stores, s.Threads, s.Repeat, s.Setups[0].Nodes = []string{"a"}, []int{1}, 1, []int{3}
-	s.Workloads[0].Params, s.DataDir, s.Timeout = nil, "/data", time.Second
-	change(&s)
-	plan, err := experiment.NewPlan(s)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return plan
-}
 
-func repeated(n int) func(*experiment.Spec) { return func(s *experiment.Spec) { s.Repeat = n } }
 
 func reusing(n int) func(*experiment.Spec) {
 	return func(s *experiment.Spec) { s.Repeat, s.ReuseClusters = n, true }
 }
+
+
 
 func expect(t *testing.T, what, got, want string) {
 	t.Helper()
@@ -44,9 +31,11 @@ func expect(t *testing.T, what, got, want string) {
 	}
 }
 
+
+
 func TestRunFromLaunchToArchive(t *testing.T) {
 	w := newWorld(t)
-	outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+	outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 	if err != nil || outcome != (Outcome{Experiment: 5, Complete: 1}) {
 		t.Errorf("%+v, %v", outcome, err)
 	}
@@ -56,9 +45,11 @@ func TestRunFromLaunchToArchive(t *testing.T) {
 			"close cluster 1, close plugin a, archive end")
 }
 
+
+
 func TestRunsExecuteInOrderOnFreshDeployments(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
+	plan := plantest.Plan(t, func(s *experiment.Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
 	outcome, err := w.Execute(t.Context(), plan)
 	if err != nil || outcome.Complete != 6 {
 		t.Errorf("%+v, %v", outcome, err)
@@ -76,10 +67,12 @@ func TestRunsExecuteInOrderOnFreshDeployments(t *testing.T) {
 	}
 }
 
+
+
 func TestRunMetadataIsArchived(t *testing.T) {
 	w := newWorld(t)
 	w.description.Version, w.description.StoreVersion = "0.9", "1.1"
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.Setups[0].Name, s.Labels = "durable", map[string]string{"purpose": "review"}
 	})
 	if _, err := w.Execute(t.Context(), plan); err != nil {
@@ -104,6 +97,8 @@ func TestRunMetadataIsArchived(t *testing.T) {
 		"show warm-up, show create, show set, show delete, show run 0, archived as 1: complete (<nil>)")
 }
 
+
+
 func TestExternalClusterIsNotDeployed(t *testing.T) {
 	w := newWorld(t)
 	var request protocol.RunRequest
@@ -111,7 +106,7 @@ func TestExternalClusterIsNotDeployed(t *testing.T) {
 		request = r
 		return steady(ctx, r, sink)
 	}
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.Setups[0].Nodes, s.Setups[0].Endpoints = []int{1}, map[string][]string{"a": {"far:1"}}
 		s.ReuseClusters, s.Repeat = true, 2
 	})
@@ -124,6 +119,8 @@ func TestExternalClusterIsNotDeployed(t *testing.T) {
 	}
 }
 
+
+
 func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 	w := newWorld(t)
 	broken := errors.New("the store said no")
@@ -134,7 +131,7 @@ func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 		}
 		return steady(ctx, r, sink)
 	}
-	outcome, err := w.Execute(t.Context(), planOf(t, repeated(4)))
+	outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(4)))
 	if err != nil || outcome.Complete != 2 || outcome.Failed != 2 {
 		t.Errorf("%+v, %v", outcome, err)
 	}
@@ -153,6 +150,8 @@ func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 	expect(t, "logs", strings.Join(logs, ", "), "log of node-1 in cluster 2, log of node-3 in cluster 2")
 	expect(t, "shown", w.asked("show run 1,"), "show run 1, archived as 2: failed (load 2: the store said no)")
 }
+
+
 
 func TestErrorsFailRunOrExperiment(t *testing.T) {
 	cases := map[string]struct {
@@ -184,7 +183,7 @@ func TestErrorsFailRunOrExperiment(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			fault := w.fails(c.call)
-			outcome, err := w.Execute(t.Context(), planOf(t, repeated(2)))
+			outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(2)))
 			if errors.Is(err, fault) != c.ends || c.ends != (err != nil) {
 				t.Errorf("error %v", err)
 			}
@@ -201,16 +200,20 @@ func TestErrorsFailRunOrExperiment(t *testing.T) {
 	}
 }
 
+
+
 func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 	w := newWorld(t)
 	w.description.Ops = nil
-	_, err := w.Execute(t.Context(), planOf(t, repeated(2)))
+	_, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(2)))
 	var refused *experiment.Refused
 	if !errors.As(err, &refused) {
 		t.Errorf("error %v", err)
 	}
 	expect(t, "calls", w.asked("launch", "prepare", "begin run", "close"), "launch a, close plugin a")
 }
+
+
 
 func TestInterruptKeepsMeasurements(t *testing.T) {
 	cases := map[string]struct {
@@ -240,11 +243,11 @@ func TestInterruptKeepsMeasurements(t *testing.T) {
 			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 				return errors.Join(steady(ctx, r, sink), ctx.Err())
 			}
-			change := repeated(3)
+			change := plantest.Repeated(3)
 			if name == "asking a kept cluster" {
 				change = reusing(3)
 			}
-			outcome, err := w.Execute(ctx, planOf(t, change))
+			outcome, err := w.Execute(ctx, plantest.Plan(t, change))
 			if !errors.Is(err, context.Canceled) || outcome.Failed != 0 || outcome.Complete != strings.Count(c.ended, "complete") {
 				t.Errorf("%+v, %v", outcome, err)
 			}
@@ -254,9 +257,11 @@ func TestInterruptKeepsMeasurements(t *testing.T) {
 	}
 }
 
+
+
 func TestResumeExecutesOnlyMissingRuns(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
+	plan := plantest.Plan(t, func(s *experiment.Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
 	earlier := experiment.Earlier{Experiment: 9, Complete: []experiment.Completed{{Position: 4}, {Position: 0}, {Position: 1}}}
 	for i, c := range earlier.Complete {
 		earlier.Complete[i] = experiment.Completed{Position: c.Position, Store: plan.Runs[c.Position].Store, SHA256: w.sha256, Environment: w.machine}
@@ -278,6 +283,8 @@ func TestResumeExecutesOnlyMissingRuns(t *testing.T) {
 	}
 }
 
+
+
 func TestResumingWithAnotherBinaryOrMachine(t *testing.T) {
 	cases := map[string]struct {
 		change  func(*experiment.Earlier)
@@ -295,7 +302,7 @@ func TestResumingWithAnotherBinaryOrMachine(t *testing.T) {
 			w := newWorld(t)
 			earlier := experiment.Earlier{Experiment: 9, Complete: []experiment.Completed{{Position: 0, Store: "a", SHA256: w.sha256, Environment: w.machine}}}
 			c.change(&earlier)
-			_, err := w.Resume(t.Context(), planOf(t, repeated(2)), earlier)
+			_, err := w.Resume(t.Context(), plantest.Plan(t, plantest.Repeated(2)), earlier)
 			var refused *experiment.Refused
 			if errors.As(err, &refused) != c.refused || c.refused != (err != nil) {
 				t.Errorf("error %v", err)
@@ -311,6 +318,8 @@ func TestResumingWithAnotherBinaryOrMachine(t *testing.T) {
 		})
 	}
 }
+
+
 
 func TestAViolationFailsTheRun(t *testing.T) {
 	cases := map[string]struct {
@@ -334,7 +343,7 @@ func TestAViolationFailsTheRun(t *testing.T) {
 				}
 				return steady(ctx, r, sink)
 			}
-			if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+			if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 				t.Fatal(err)
 			}
 			run := w.runs[0]

@@ -45,7 +45,7 @@ func TestRunRemovesItsKeysFromExternalCluster(t *testing.T) {
 			w.Launcher = storageLauncher{w, protocol.Inspection{ // a cluster that causes no warning
 				Members: []driver.Member{{Name: "only"}}, Space: &driver.Space{Limit: 1 << 30}, WriteCost: driver.WriteCost{Copies: 1},
 			}}
-			plan := planOf(t, func(s *experiment.Spec) {
+			plan := plantest.Plan(t, func(s *experiment.Spec) {
 				s.Setups[0].Nodes, s.Setups[0].Endpoints = []int{1}, map[string][]string{"a": {"far:1"}}
 			})
 			if _, err := w.Execute(ctx, plan); err != nil && ctx.Err() == nil {
@@ -69,7 +69,7 @@ func TestASecretIsNotArchived(t *testing.T) {
 		told = r.Setup.Secret
 		return errors.Join(steady(ctx, r, sink), errors.New("wrong password "+told))
 	}
-	if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+	if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 		t.Fatal(err)
 	}
 	run := w.runs[0]

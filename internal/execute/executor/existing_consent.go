@@ -24,10 +24,17 @@ import (
 //
 // The plan remembers the identity that the cluster reports. If it names several clusters, admit a run on
 // each before the first one starts, so that all names of one cluster share its resources from the start.
-func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, description protocol.Description, plugin Plugin, setup driver.Setup) (safety.Admission, error) {
+func Admit(
+	ctx context.Context,
+	p *experiment.Plan,
+	run experiment.Run,
+	description protocol.Description,
+	plugin Plugin,
+	setup driver.Setup,
+) (safety.Admission, error) {
 	run = run.WithSessionsOf(description)
 	a, omittedBefore := safety.Admission{Run: run, Terms: p.Terms}, len(run.Omitted)
-	if err := CheckFaults(run, ctx, description, plugin.Nodes, setup, 0); err != nil {
+	if err := CheckFaults(ctx, run, description, plugin.Nodes, setup, 0); err != nil {
 		return a, err // consent would not help
 	}
 	if p.Capacity != nil {
@@ -82,7 +89,7 @@ func Admit(p *experiment.Plan, ctx context.Context, run experiment.Run, descript
 // admit applies [Plan.Admit] to a run that is about to start on an existing cluster. It shows
 // each new caveat before the run writes anything.
 func (e *execution) admit(ctx context.Context, p *prepared, plugin Plugin) error {
-	a, err := Admit(e.plan, ctx, p.run, p.description.Of(p.guarantees), plugin, p.setup)
+	a, err := Admit(ctx, e.plan, p.run, p.description.Of(p.guarantees), plugin, p.setup)
 	if _, refused := errors.AsType[*experiment.Refused](err); refused {
 		return err
 	} else if err != nil {

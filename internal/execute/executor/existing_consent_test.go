@@ -60,7 +60,7 @@ func sharedWorld(t *testing.T, phase string, inspect func() (protocol.Inspection
 	if err != nil {
 		t.Fatal(err)
 	}
-	plan = planOf(t, func(s *experiment.Spec) {
+	plan = plantest.Plan(t, func(s *experiment.Spec) {
 		s.Workloads = []experiment.Workload{{Definition: d}}
 		s.Setups[0].Nodes, s.Setups[0].Endpoints = []int{1}, map[string][]string{"a": {"far:1"}}
 		change(s)
@@ -95,7 +95,7 @@ func admitFirstWith(t *testing.T, w *world, plan *experiment.Plan, setup driver.
 		t.Fatal(err)
 	}
 	defer plugin.Close()
-	return Admit(plan, t.Context(), plan.Runs[0], w.description, plugin, setup)
+	return Admit(t.Context(), plan, plan.Runs[0], w.description, plugin, setup)
 }
 
 func TestAdmit(t *testing.T) {
@@ -190,7 +190,7 @@ func TestClusterLosesAMemberBetweenRuns(t *testing.T) {
 			return found, nil
 		}
 		w, plan, loads := sharedWorld(t, "", next, func(s *experiment.Spec) {
-			repeated(3)(s)
+			plantest.Repeated(3)(s)
 			s.Allow = allow
 		})
 		_, err := w.Execute(t.Context(), plan)
@@ -259,7 +259,7 @@ func TestClusterGainsDataBetweenRuns(t *testing.T) {
 			return protocol.Inspection{OtherData: new(asked > 1)}, nil
 		}
 	}
-	for name, change := range map[string]func(*experiment.Spec){"new plugins": repeated(3), "one plugin": reusing(3)} {
+	for name, change := range map[string]func(*experiment.Spec){"new plugins": plantest.Repeated(3), "one plugin": reusing(3)} {
 		t.Run(name, func(t *testing.T) {
 			w, plan, compacted := sharedWorld(t, optionalCompaction, gaining(), change)
 			if _, err := w.Execute(t.Context(), plan); err != nil || !slices.Equal(*compacted, []bool{true, false, false}) {
@@ -296,7 +296,7 @@ func TestClusterSizeComesFromTheCluster(t *testing.T) {
 		"not reported":   {nil, 1, true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
-			w, plan, _ := sharedWorld(t, optionalCompaction, answering(protocol.Inspection{Members: c.members}), repeated(1))
+			w, plan, _ := sharedWorld(t, optionalCompaction, answering(protocol.Inspection{Members: c.members}), plantest.Repeated(1))
 			if _, err := w.Execute(t.Context(), plan); err != nil {
 				t.Fatal(err)
 			}
@@ -309,7 +309,7 @@ func TestClusterSizeComesFromTheCluster(t *testing.T) {
 }
 
 func TestWriteVolume(t *testing.T) {
-	_, plan, _ := sharedWorld(t, optionalCompaction, nil, repeated(1))
+	_, plan, _ := sharedWorld(t, optionalCompaction, nil, plantest.Repeated(1))
 	var v safety.WriteVolume
 	v.Add(plan.Runs[0].Load, 4)
 	if want := (safety.WriteVolume{Writes: 100, Bytes: 10000}); v != want {

@@ -1,15 +1,16 @@
 package executor
 
 import (
-	"context"
-	"slices"
-	"testing"
+"context"
+"slices"
+"testing"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/plan/safety"
 )
+
 
 func TestNamesOfOneClusterSpendOneBudget(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -30,7 +31,7 @@ func TestNamesOfOneClusterSpendOneBudget(t *testing.T) {
 				return steady(ctx, r, sink)
 			}
 			w.Launcher = storageLauncher{w, protocol.Inspection{ClusterIDs: c.ids, WriteCost: driver.WriteCost{Copies: 1, History: true}}}
-			_, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) {
+			_, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) {
 				s.Stores = []string{"a", "b"}
 				s.Repeat = 2
 				s.Setups[0].Nodes = []int{2}
@@ -40,17 +41,5 @@ func TestNamesOfOneClusterSpendOneBudget(t *testing.T) {
 				t.Errorf("spent %v, want %v; error %v", spent, c.spent, err)
 			}
 		})
-	}
-}
-
-func TestTheNameThatSeesLeastSetsTheBudget(t *testing.T) {
-	plan := planOf(t, func(s *experiment.Spec) {
-		s.Setups[0].Nodes = []int{1}
-		s.Setups[0].Endpoints = map[string][]string{"a": {"localhost:1"}}
-	})
-	restricted := safety.Admission{Run: plan.Runs[0]}
-	administrator := safety.Admission{Run: plan.Runs[0], Cluster: protocol.Inspection{Space: &driver.Space{Limit: 1 << 30}}}
-	if got := safety.ReviewOf([]safety.Admission{administrator, restricted}).Storage; got != safety.ReviewOf([]safety.Admission{restricted}).Storage {
-		t.Error(got)
 	}
 }

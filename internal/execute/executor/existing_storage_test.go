@@ -1,20 +1,21 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"slices"
-	"strings"
-	"testing"
+"context"
+"errors"
+"slices"
+"strings"
+"testing"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/design"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
-	"github.com/benchctl/benchctl/internal/text/usererr"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/plan/safety"
+"github.com/benchctl/benchctl/internal/text/usererr"
 )
+
 
 // storageLauncher launches fake plugins whose inspection finds the given cluster.
 type storageLauncher struct {
@@ -22,28 +23,32 @@ type storageLauncher struct {
 	found protocol.Inspection
 }
 
+
 func (l storageLauncher) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := l.world.Launch(ctx, store, env)
 	p.Setups = storagePreparer{p.Setups, l.found}
 	return p, err
 }
 
+
 type storagePreparer struct {
 	Preparer
 	found protocol.Inspection
 }
+
 
 func (p storagePreparer) Inspect(context.Context, driver.Setup, bool) (protocol.Inspection, error) {
 	p.found.HealthChecked = true
 	return p.found, nil
 }
 
+
 // onStorage executes three runs on an existing cluster.
 func onStorage(t *testing.T, w *world, found protocol.Inspection, limit int64) Outcome {
 	t.Helper()
 	found.Members = []driver.Member{{Name: "only"}}
 	w.Launcher = storageLauncher{w, found}
-	outcome, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) {
+	outcome, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) {
 		s.Repeat, s.StorageLimit = 3, limit
 		s.Setups[0].Nodes, s.Setups[0].Endpoints = []int{1}, map[string][]string{"a": {"far:1"}}
 	}))
@@ -53,9 +58,11 @@ func onStorage(t *testing.T, w *world, found protocol.Inspection, limit int64) O
 	return outcome
 }
 
+
 func suggestsLimit(err error) bool {
 	return slices.ContainsFunc(usererr.HintOf(err), func(h usererr.Hint) bool { return h.Remedy == usererr.GiveStorageLimit })
 }
+
 
 func TestStoragePolicyIsStated(t *testing.T) {
 	const mib = 1 << 20
@@ -101,6 +108,7 @@ func TestStoragePolicyIsStated(t *testing.T) {
 	}
 }
 
+
 func TestBudgetSpansTheExperiment(t *testing.T) {
 	failed := errors.New("failed")
 	for name, c := range map[string]struct {
@@ -130,13 +138,5 @@ func TestBudgetSpansTheExperiment(t *testing.T) {
 				t.Errorf("spent %v, want %v; failure %v with hints %v", spent, c.spent, outcome.Failure, usererr.HintOf(outcome.Failure))
 			}
 		})
-	}
-}
-
-func TestParseStorageLimit(t *testing.T) {
-	for text, want := range map[string]int64{"2GiB": 2 << 30, "30MB": 30e6, "1.5 KiB": 1536, "0": 0, "0MB": 0, "-1MB": 0, "100": 0, "1e30GB": 0, "much": 0} {
-		if got, err := safety.ParseStorageLimit(text); got != want || (err == nil) != (want > 0) {
-			t.Errorf("%s: %d, %v", text, got, err)
-		}
 	}
 }

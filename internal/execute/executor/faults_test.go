@@ -1,39 +1,33 @@
 package executor
 
 import (
-	"cmp"
-	"context"
-	"errors"
-	"fmt"
-	"maps"
-	"slices"
-	"strings"
-	"testing"
-	"testing/synctest"
-	"time"
+"cmp"
+"context"
+"errors"
+"fmt"
+"maps"
+"slices"
+"strings"
+"testing"
+"testing/synctest"
+"time"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/testing/testenv"
-	"github.com/benchctl/benchctl/internal/workload"
+"github.com/google/go-cmp/cmp"
+
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/core/sample"
+"github.com/benchctl/benchctl/internal/deploy/node"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/testing/testenv"
+"github.com/benchctl/benchctl/internal/workload"
+"github.com/benchctl/benchctl/workloads"
 )
 
-// withFaults returns a workload with two phases: ten seconds with the given faults, and
-// then one second without faults.
-func withFaults(t *testing.T, faults string) *workload.Definition {
-	t.Helper()
-	d, err := workload.Parse("w.yaml", []byte("name: w\nversion: 1\nsummary: s\nsource: t\nkeys: {space: thread}\nvalues: {size: 1}\nphases:\n"+
-		"  - {name: bad, mix: {set: 1}, for: 10s, faults: ["+faults+"]}\n  - {name: good, mix: {set: 1}, for: 1s}\n"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return d
-}
+
 
 // timed is a load that only waits for the duration of each phase.
 func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
@@ -55,6 +49,8 @@ func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	return sink.Finished(protocol.Finished{})
 }
 
+
+
 // told formats each fault's start, end, action and target nodes.
 func told(faults []record.Fault) string {
 	var lines []string
@@ -70,6 +66,8 @@ func told(faults []record.Fault) string {
 	}
 	return strings.Join(lines, "; ")
 }
+
+
 
 func TestFaults(t *testing.T) {
 	const lost = "some nodes did not come back after kill node 2 at 1s; later results are from the remaining nodes"
@@ -169,7 +167,7 @@ func TestFaults(t *testing.T) {
 				if c.world != nil {
 					c.world(w)
 				}
-				outcome, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: withFaults(t, c.faults)}} }))
+				outcome, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: plantest.WithFaults(t, c.faults)}} }))
 				if err != nil || outcome.Complete != 1 {
 					t.Errorf("%+v, %v", outcome, err)
 				}
@@ -188,6 +186,8 @@ func TestFaults(t *testing.T) {
 	}
 }
 
+
+
 // elect makes a node the leader after a delay.
 func (c *fakeCluster) elect(name string, after time.Duration) {
 	time.AfterFunc(after, func() {
@@ -197,14 +197,16 @@ func (c *fakeCluster) elect(name string, after time.Duration) {
 	})
 }
 
+
+
 // Within a repeat, every store gets the same fault targets. Another repeat gets different
 // targets.
 func TestSeedDeterminesFaultTargets(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
-		d := withFaults(t, "{do: kill, to: any, every: 1s}, {do: pause, to: minority, every: 1500ms, for: 10ms}, {do: stop, to: follower, at: 5s}")
-		plan := planOf(t, func(s *experiment.Spec) {
+		d := plantest.WithFaults(t, "{do: kill, to: any, every: 1s}, {do: pause, to: minority, every: 1500ms, for: 10ms}, {do: stop, to: follower, at: 5s}")
+		plan := plantest.Plan(t, func(s *experiment.Spec) {
 			s.Workloads, s.Stores, s.Setups[0].Nodes, s.Repeat = []experiment.Workload{{Definition: d}}, []string{"a", "b"}, []int{5}, 2
 		})
 		if _, err := w.Execute(t.Context(), plan); err != nil {
@@ -224,6 +226,8 @@ func TestSeedDeterminesFaultTargets(t *testing.T) {
 	})
 }
 
+
+
 // TestRunContinuesWhileAllNodesAreTemporarilyDown kills a majority and then the rest.
 func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -237,8 +241,8 @@ func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 				for i := range 3 {
 					w.on["start "+driver.NodeName(i)] = func() error { return c.start }
 				}
-				d := withFaults(t, "{do: kill, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: 3, at: 2s, for: 4s}")
-				if _, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
+				d := plantest.WithFaults(t, "{do: kill, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: 3, at: 2s, for: 4s}")
+				if _, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
 					t.Fatal(err)
 				}
 				if run := w.runs[0]; run.state != c.want {
@@ -252,6 +256,8 @@ func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	}
 }
 
+
+
 // After an interrupt, a paused node stays paused until its cluster is closed.
 func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -259,9 +265,9 @@ func TestInterruptDoesNotUndoFaults(t *testing.T) {
 		w.load = timed
 		ctx, interrupt := context.WithCancel(t.Context())
 		time.AfterFunc(3*time.Second, interrupt)
-		d := withFaults(t, "{do: pause, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: leader, at: 4s}")
+		d := plantest.WithFaults(t, "{do: pause, to: 1, at: 1s, for: 5s}, {do: kill, to: 2, at: 1s, for: 5s}, {do: kill, to: leader, at: 4s}")
 		began := time.Now()
-		if _, err := w.Execute(ctx, planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); !errors.Is(err, context.Canceled) {
+		if _, err := w.Execute(ctx, plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); !errors.Is(err, context.Canceled) {
 			t.Error(err)
 		}
 		run := w.runs[0]
@@ -272,12 +278,14 @@ func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	})
 }
 
+
+
 func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
-		d := withFaults(t, "{do: kill, to: 2, at: 1s, for: 1s}")
-		if _, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
+		d := plantest.WithFaults(t, "{do: kill, to: 2, at: 1s, for: 1s}")
+		if _, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
 			t.Fatal(err)
 		}
 		run := w.runs[0]
@@ -288,9 +296,11 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	})
 }
 
+
+
 // TestDiskFaults injects every disk fault, including one that makes a node exit.
 func TestDiskFaults(t *testing.T) {
-	d := withFaults(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
+	d := plantest.WithFaults(t, "{do: power, to: all, at: 1s, for: 1s}, {do: slow-disk, by: 50ms, to: 1, at: 3s, for: 1s}, {do: full-disk, to: 2, at: 3s, for: 1s}")
 	testenv.NeedFUSE(t) // otherwise the run is rejected
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -299,7 +309,7 @@ func TestDiskFaults(t *testing.T) {
 			time.AfterFunc(time.Millisecond, func() { w.clusters[0].lose("node-2") })
 			return nil
 		}
-		if _, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
+		if _, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
 			t.Fatal(err)
 		}
 		run := w.runs[0]
@@ -317,6 +327,8 @@ func TestDiskFaults(t *testing.T) {
 		}
 	})
 }
+
+
 
 func TestRejectsImpossibleFaults(t *testing.T) {
 	alone := driver.Node{Command: []string{"x"}, Leads: driver.Probe{Address: "a:1"}}
@@ -411,8 +423,8 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 			if c.world != nil {
 				c.world(w)
 			}
-			plan := planOf(t, func(s *experiment.Spec) {
-				s.Workloads, s.Setups[0].Nodes = []experiment.Workload{{Definition: withFaults(t, c.fault)}}, []int{c.nodes}
+			plan := plantest.Plan(t, func(s *experiment.Spec) {
+				s.Workloads, s.Setups[0].Nodes = []experiment.Workload{{Definition: plantest.WithFaults(t, c.fault)}}, []int{c.nodes}
 				if c.setup != nil {
 					c.setup(&s.Setups[0])
 				}
@@ -428,6 +440,8 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	}
 }
 
+
+
 // TestEveryActionHasAHandler checks that faultHandlers matches load.Actions.
 func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
@@ -440,13 +454,15 @@ func TestEveryActionHasAHandler(t *testing.T) {
 	}
 }
 
+
+
 // Every follower is targeted once before any is targeted again.
 func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = timed
-		plan := planOf(t, func(s *experiment.Spec) {
-			s.Workloads, s.Setups[0].Nodes = []experiment.Workload{{Definition: withFaults(t, "{do: kill, to: follower, every: 2s}")}}, []int{5}
+		plan := plantest.Plan(t, func(s *experiment.Spec) {
+			s.Workloads, s.Setups[0].Nodes = []experiment.Workload{{Definition: plantest.WithFaults(t, "{do: kill, to: follower, every: 2s}")}}, []int{5}
 		})
 		if _, err := w.Execute(t.Context(), plan); err != nil {
 			t.Fatal(err)
@@ -461,14 +477,16 @@ func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	})
 }
 
+
+
 // The new member is added to the cluster while its node is still down.
 func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load, w.node.Data = timed, "data"
 		w.description.Capabilities = append(w.description.Capabilities, "replace-member")
-		d := withFaults(t, "{do: replace-member, to: 1, at: 1s, for: 2s}")
-		if _, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
+		d := plantest.WithFaults(t, "{do: replace-member, to: 1, at: 1s, for: 2s}")
+		if _, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: d}} })); err != nil {
 			t.Fatal(err)
 		}
 		run := w.runs[0]
@@ -479,6 +497,8 @@ func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 		}
 	})
 }
+
+
 
 // Maintenance operations go to the plugin, with the target node's endpoint.
 func TestDriverPerformsMaintenanceOperations(t *testing.T) {
@@ -496,8 +516,8 @@ func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 				w.load = timed
 				w.description.Capabilities = append(w.description.Capabilities, "compact", "snapshot", "defragment")
 				w.on["snapshot 127.0.0.1:1"] = func() error { time.Sleep(time.Second); return nil }
-				plan := planOf(t, func(s *experiment.Spec) {
-					s.Workloads, s.Setups[0].Nodes, s.Setups[0].Endpoints = []experiment.Workload{{Definition: withFaults(t, upkeep)}}, []int{1}, c.endpoints
+				plan := plantest.Plan(t, func(s *experiment.Spec) {
+					s.Workloads, s.Setups[0].Nodes, s.Setups[0].Endpoints = []experiment.Workload{{Definition: plantest.WithFaults(t, upkeep)}}, []int{1}, c.endpoints
 					s.Allow = []load.Effect{load.EffectCompaction, load.EffectSnapshot, load.EffectDefragmentation}
 				})
 				if outcome, err := w.Execute(t.Context(), plan); err != nil || outcome.Complete != 1 {
@@ -514,5 +534,33 @@ func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 				}
 			})
 		})
+	}
+}
+
+
+func TestParsePlanRestoresFaults(t *testing.T) {
+	const given, said = "kill:leader@50%+100ms", "create: kill leader at 1s for 100ms"
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
+		s.Workloads[0].Params = map[string][]string{workload.ParamFaults: {workload.NoFaults, given}}
+	})
+	document, err := plan.Document()
+	if err != nil {
+		t.Fatal(err)
+	}
+	read, err := experiment.ParsePlan(document, workloads.Find)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, run := range read.Runs {
+		want := ""
+		if run.Params[workload.ParamFaults] == given {
+			want = said
+		}
+		if got, _, _ := strings.Cut(strings.Join(Faults(run), "\n"), "\n"); got != want || !slices.Equal(Faults(run), Faults(plan.Runs[i])) {
+			t.Errorf("run %d with %q: %q", i, run.Params[workload.ParamFaults], Faults(run))
+		}
+	}
+	if len(read.Runs) != 2 {
+		t.Errorf("%d runs", len(read.Runs))
 	}
 }

@@ -22,7 +22,15 @@ import (
 var checkLimits = cgroup.Check
 
 // checkWrapping rejects a run whose syncs cannot be delayed, or whose nodes cannot be pinned or limited.
-func checkWrapping(p *experiment.Plan, ctx context.Context, r experiment.Run, plugin protocol.Description, nodes Provisioner, setup driver.Setup, ports int) error {
+func checkWrapping(
+	ctx context.Context,
+	p *experiment.Plan,
+	r experiment.Run,
+	plugin protocol.Description,
+	nodes Provisioner,
+	setup driver.Setup,
+	ports int,
+) error {
 	if !r.WrapsNodes() {
 		return nil
 	}

@@ -137,7 +137,7 @@ func TestBreaksInALoad(t *testing.T) {
 						}
 					}})
 				}
-				outcome, err := w.Execute(t.Context(), planOf(t, onTwoHosts))
+				outcome, err := w.Execute(t.Context(), plantest.Plan(t, onTwoHosts))
 				expect(t, "states", w.ended(), c.want)
 				if !errors.Is(err, c.err) || outcome.Complete != strings.Count(c.want, "complete") || outcome.Failed != strings.Count(c.want, "failed") || outcome.Violated != c.violated {
 					t.Errorf("%+v, %v", outcome, err)
@@ -178,7 +178,7 @@ func TestBreaksOutsideALoad(t *testing.T) {
 					time.Sleep(11 * time.Second)
 					return c.err
 				}
-				_, err := w.Execute(t.Context(), planOf(t, func(s *experiment.Spec) {
+				_, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) {
 					onTwoHosts(s)
 					reusing(2)(s)
 				}))
@@ -202,7 +202,7 @@ func TestALostHostVoidsAWholeRound(t *testing.T) {
 			link.cut(time.Minute)
 			return errors.New("the plugin exited")
 		}
-		outcome, err := w.Execute(t.Context(), pairedPlan(t, func(s *experiment.Spec) {
+		outcome, err := w.Execute(t.Context(), plantest.Paired(t, func(s *experiment.Spec) {
 			onTwoHosts(s)
 			s.Stores = []string{"a", "b", "c"}
 		}))

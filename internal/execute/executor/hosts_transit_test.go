@@ -1,16 +1,18 @@
 package executor
 
 import (
-	"context"
-	"testing"
-	"testing/synctest"
-	"time"
+"context"
+"testing"
+"testing/synctest"
+"time"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
-	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/execute/monitor"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/plan/experiment"
 )
+
+
 
 // distantStore is a slowStore whose requests and replies each take the time `delay`.
 type distantStore struct {
@@ -19,19 +21,27 @@ type distantStore struct {
 	killed, started time.Time
 }
 
+
+
 func (s *distantStore) Leader(ctx context.Context) (string, error) {
 	return "a", lasts(ctx, 4*s.delay)
 }
+
+
 
 func (s *distantStore) KillNode(ctx context.Context, _ string) error {
 	s.killed = time.Now().Add(s.delay)
 	return lasts(ctx, 2*s.delay)
 }
 
+
+
 func (s *distantStore) StartNode(ctx context.Context, _ string) error {
 	s.started = time.Now().Add(3 * s.delay)
 	return lasts(ctx, 4*s.delay+s.start)
 }
+
+
 
 func TestFaultTimesExcludeTransit(t *testing.T) {
 	const s = time.Second
@@ -65,25 +75,7 @@ func TestFaultTimesExcludeTransit(t *testing.T) {
 	}
 }
 
-func TestRemoteStartIgnoresLateEventsAndFollowsDrift(t *testing.T) {
-	const delay = 40 * time.Millisecond
-	for _, drift := range []float64{0, 100e-6, -100e-6} {
-		began := time.Unix(1000, 0)
-		start := monitor.NewRemoteStart(delay)
-		for second := range 3600 {
-			at := time.Duration(second) * time.Second
-			want := began.Add(time.Duration(drift * float64(at)))
-			arrived := want.Add(at + delay)
-			if second%3 != 1 {
-				arrived = arrived.Add(700 * time.Millisecond)
-			}
-			off := start.Observe(at, arrived).Sub(want)
-			if second > 0 && off.Abs() > 2*time.Millisecond {
-				t.Fatalf("drift %g: off by %v after %v", drift, off, at)
-			}
-		}
-	}
-}
+
 
 func TestASideClockStandsStillInTransit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -95,17 +87,4 @@ func TestASideClockStandsStillInTransit(t *testing.T) {
 			t.Errorf("the turn lasted %v", got)
 		}
 	})
-}
-
-func TestOnlySeveralGeneratorsNeedACoordinator(t *testing.T) {
-	for want, cases := range map[bool][][]string{
-		false: {nil, {experiment.Local}, {"ssh:load"}, {"ssh:2"}, {"kube:1"}, {"kube:1:load"}},
-		true:  {{experiment.Local, experiment.Local}, {"ssh:a", "ssh:b"}, {"kube:2"}, {"kube:3:load"}},
-	} {
-		for _, hosts := range cases {
-			if got := experiment.NeedsCoordinator(hosts); got != want {
-				t.Errorf("%q: got %t", hosts, got)
-			}
-		}
-	}
 }

@@ -1,19 +1,20 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"testing"
-	"testing/synctest"
-	"time"
+"context"
+"errors"
+"fmt"
+"testing"
+"testing/synctest"
+"time"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
-	"github.com/benchctl/benchctl/internal/deploy/host"
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+"github.com/benchctl/benchctl/internal/deploy/host"
+"github.com/benchctl/benchctl/internal/deploy/node"
+"github.com/benchctl/benchctl/internal/plan/experiment"
 )
+
 
 // fakeNetwork records its calls.
 type fakeNetwork struct {
@@ -21,6 +22,7 @@ type fakeNetwork struct {
 	hosts   []host.Host
 	closing func() error
 }
+
 
 func (w *world) makeNetwork(ctx context.Context, names []string) (Network, error) {
 	n := &fakeNetwork{world: w}
@@ -34,17 +36,23 @@ func (w *world) makeNetwork(ctx context.Context, names []string) (Network, error
 	return n, nil
 }
 
+
 func (n *fakeNetwork) Hosts() []host.Host { return n.hosts }
+
 func (n *fakeNetwork) Close() error       { return n.closing() }
+
 func (n *fakeNetwork) Cut(ctx context.Context, directions ...network.Way) error {
 	return n.call(ctx, "cut %v", directions)
 }
+
 func (n *fakeNetwork) Heal(ctx context.Context, directions ...network.Way) error {
 	return n.call(ctx, "heal %v", directions)
 }
+
 func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, directions ...network.Way) error {
 	return n.call(ctx, "delay by %v %v", s.Delay, directions)
 }
+
 
 // A run gets an emulated network only if its faults need one.
 func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
@@ -56,8 +64,8 @@ func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 			_ = w.call(ctx, "nodes on %d hosts", len(d.Hosts))
 			return deploy(ctx, d)
 		}
-		plan := planOf(t, func(s *experiment.Spec) {
-			s.Workloads = []experiment.Workload{{Definition: withFaults(t, "{do: partition, to: leader, from: clients, way: out, at: 1s, for: 2s}")}}
+		plan := plantest.Plan(t, func(s *experiment.Spec) {
+			s.Workloads = []experiment.Workload{{Definition: plantest.WithFaults(t, "{do: partition, to: leader, from: clients, way: out, at: 1s, for: 2s}")}}
 		})
 		if _, err := w.Execute(t.Context(), plan); err != nil {
 			t.Fatal(err)
@@ -70,9 +78,10 @@ func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 	})
 }
 
+
 func TestDistances(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) { s.Setups[0].Distance = []time.Duration{0, 3 * time.Millisecond} })
+	plan := plantest.Plan(t, func(s *experiment.Spec) { s.Setups[0].Distance = []time.Duration{0, 3 * time.Millisecond} })
 	if _, err := w.Execute(t.Context(), plan); err != nil {
 		t.Fatal(err)
 	}
@@ -87,26 +96,5 @@ func TestDistances(t *testing.T) {
 	}
 	if len(names) != 2 || !names["0s network: a, 3 nodes, 1 thread, distance 0s"] || !names["3ms network: a, 3 nodes, 1 thread, distance 3ms"] {
 		t.Errorf("%v", names)
-	}
-}
-
-func TestRejectsInvalidNetworkSetups(t *testing.T) {
-	far := []time.Duration{time.Millisecond}
-	for want, setup := range map[string]experiment.Setup{
-		"the node host \"network\" gives each node its own emulated host and cannot be combined with other hosts":             {NodeHosts: []string{"network", "ssh:n1"}},
-		"cannot emulate a round-trip time between nodes on ssh:n1: set the node hosts to \"network\", or remove \"distance\"": {NodeHosts: []string{"ssh:n1"}, Distance: far},
-		"cannot emulate a round-trip time in an external cluster: remove the endpoints or \"distance\"":                       {Endpoints: map[string][]string{"a": {"h:1"}}, Distance: far},
-		"invalid distance -1ms: the round-trip time cannot be negative":                                                       {Distance: []time.Duration{-time.Millisecond}},
-		"an emulated network supports at most 31 nodes, not 32: use fewer nodes, or run without the emulated network":         {Nodes: []int{32}, NodeHosts: []string{"network"}},
-	} {
-		setup.Reads = []driver.Consistency{driver.Linearizable}
-		if setup.Nodes == nil {
-			setup.Nodes = []int{1}
-		}
-		spec := experiment.Defaults()
-		spec.Stores, spec.Workloads, spec.Setups = []string{"a"}, []experiment.Workload{{Definition: withFaults(t, "{do: kill, to: 1, at: 1s}")}}, []experiment.Setup{setup}
-		if _, err := experiment.NewPlan(spec); !errors.Is(err, experiment.ErrNetwork) || fmt.Sprint(err) != want {
-			t.Errorf("got  %v\nwant %s", err, want)
-		}
 	}
 }

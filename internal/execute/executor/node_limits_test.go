@@ -35,7 +35,7 @@ func TestAMemoryKillFailsOnlyItsRun(t *testing.T) {
 				w.clusters[0].killForMemory("node-2")
 			}
 		})
-		plan := planOf(t, func(s *experiment.Spec) { s.Setups[0].NodeMemory = []string{"64Mi", "1Gi"} })
+		plan := plantest.Plan(t, func(s *experiment.Spec) { s.Setups[0].NodeMemory = []string{"64Mi", "1Gi"} })
 		outcome, err := w.Execute(t.Context(), plan)
 		if err != nil || w.ended() != "failed, complete" || !errors.Is(outcome.Failure, node.ErrOutOfMemory) {
 			t.Fatalf("%+v, %v: %s", outcome, err, w.ended())
@@ -55,7 +55,7 @@ func TestTheLastSideOfARoundOutlivesAMemoryKill(t *testing.T) {
 		w.clusters[at].killForMemory("node-1")
 		return errors.New("connection refused")
 	}
-	outcome, err := w.Execute(t.Context(), pairedPlan(t, func(s *experiment.Spec) { s.Setups[0].NodeMemory = []string{"64Mi"} }))
+	outcome, err := w.Execute(t.Context(), plantest.Paired(t, func(s *experiment.Spec) { s.Setups[0].NodeMemory = []string{"64Mi"} }))
 	if err != nil || outcome.Failed != 1 || outcome.Complete != 1 || !errors.Is(outcome.Failure, node.ErrOutOfMemory) {
 		t.Errorf("%+v, %v: %s", outcome, err, w.ended())
 	}
@@ -64,7 +64,7 @@ func TestTheLastSideOfARoundOutlivesAMemoryKill(t *testing.T) {
 func TestASliceSpansManyPeriodsOfAQuota(t *testing.T) {
 	allowLimits(t)
 	w := newPairedWorld(t)
-	_, err := w.Execute(t.Context(), pairedPlan(t, func(s *experiment.Spec) { s.Setups[0].NodeCPU = []string{"200m"} }))
+	_, err := w.Execute(t.Context(), plantest.Paired(t, func(s *experiment.Spec) { s.Setups[0].NodeCPU = []string{"200m"} }))
 	steps, _ := w.steps()
 	steps = slices.DeleteFunc(steps, func(step string) bool { return !strings.HasPrefix(step, "slice") })
 	if err != nil || !slices.Equal(steps, []string{"slice 260ms", "slice 260ms"}) { // the whole phase

@@ -36,7 +36,7 @@ func TestNodeExitIsArchivedAsEvent(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.load = lasting(func() { w.clusters[0].lose("node-2") })
-		outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+		outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 		if err != nil || outcome.Complete != 1 {
 			t.Errorf("%+v, %v", outcome, err)
 		}
@@ -67,7 +67,7 @@ func TestLostNodesAreCountedAndReported(t *testing.T) {
 			synctest.Test(t, func(t *testing.T) {
 				w := newWorld(t)
 				w.load = lasting(func() { c.lose(w) })
-				outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+				outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 				if err != nil || outcome.Complete != 1 {
 					t.Errorf("%+v, %v", outcome, err)
 				}
@@ -85,7 +85,7 @@ func TestRunEndsAfterLastNodeExits(t *testing.T) {
 		w := newWorld(t)
 		w.load = lasting(func() { w.clusters[0].lose("node-2", "node-1", "node-3") })
 		began := time.Now()
-		outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+		outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 		if err != nil || outcome.Failed != 1 || time.Since(began) != 5*time.Second {
 			t.Errorf("%+v after %v, %v", outcome, time.Since(began), err)
 		}
@@ -114,7 +114,7 @@ func TestTimesAreRelativeToRunStart(t *testing.T) {
 				w.on["prepare a"] = func() error { time.Sleep(2 * time.Second); return nil } // the run has begun
 				w.on["load a"] = func() error { time.Sleep(3 * time.Second); return nil }
 				w.load = c.load
-				plan := planOf(t, func(s *experiment.Spec) { s.Setups[0].Nodes = []int{1} })
+				plan := plantest.Plan(t, func(s *experiment.Spec) { s.Setups[0].Nodes = []int{1} })
 				if _, err := w.Execute(t.Context(), plan); err != nil {
 					t.Fatal(err)
 				}
@@ -128,7 +128,7 @@ func TestEventsOfAnInterruptedDeploymentAreKept(t *testing.T) {
 	w := newWorld(t)
 	ctx, interrupt := context.WithCancel(t.Context())
 	w.on["deploy cluster 1"] = func() error { interrupt(); return nil }
-	if _, err := w.Execute(ctx, planOf(t, repeated(1))); !errors.Is(err, context.Canceled) {
+	if _, err := w.Execute(ctx, plantest.Plan(t, plantest.Repeated(1))); !errors.Is(err, context.Canceled) {
 		t.Error(err)
 	}
 	if n := len(w.runs[0].events); n != 3 {
@@ -141,7 +141,7 @@ func TestAnIncidentIsAnEvent(t *testing.T) {
 	w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 		return errors.Join(steady(ctx, r, sink), sink.Incident(7*time.Second, driver.Incident{Kind: "session-lost", Node: "node-2", Detail: "thread 3"}))
 	}
-	if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+	if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 		t.Fatal(err)
 	}
 	expect(t, "events", w.runs[0].history(node.Serving, clientsPlaced), "7s session-lost node-2 thread 3")
@@ -156,7 +156,7 @@ func TestAClusterIsReusedUntilARunFails(t *testing.T) {
 		}
 		return steady(ctx, r, sink)
 	}
-	if outcome, err := w.Execute(t.Context(), planOf(t, reusing(4))); err != nil || outcome.Complete != 3 {
+	if outcome, err := w.Execute(t.Context(), plantest.Plan(t, reusing(4))); err != nil || outcome.Complete != 3 {
 		t.Errorf("%+v, %v", outcome, err)
 	}
 	expect(t, "calls", w.asked("launch", "deploy", "ask", "load", "close"),
@@ -166,7 +166,7 @@ func TestAClusterIsReusedUntilARunFails(t *testing.T) {
 
 func TestEachConfigurationGetsItsOwnCluster(t *testing.T) {
 	w := newWorld(t)
-	plan := planOf(t, func(s *experiment.Spec) {
+	plan := plantest.Plan(t, func(s *experiment.Spec) {
 		s.Stores, s.Setups[0].Nodes, s.Threads, s.ReuseClusters = []string{"a", "b"}, []int{1, 3}, []int{1, 2}, true
 		s.Repeat = 2
 	})
@@ -206,7 +206,7 @@ func TestReusedClusterIsReplacedAfterNodeLoss(t *testing.T) {
 				})
 				w.on["show run 1"] = func() error { c.after(w); return nil }
 				w.on["deploy cluster 2"] = func() error { time.Sleep(2 * time.Second); return nil }
-				outcome, err := w.Execute(t.Context(), planOf(t, reusing(3)))
+				outcome, err := w.Execute(t.Context(), plantest.Plan(t, reusing(3)))
 				if err != nil || outcome.Complete != 3 {
 					t.Errorf("%+v, %v", outcome, err)
 				}
@@ -233,7 +233,7 @@ func TestReusedClusterReplacementFails(t *testing.T) {
 			fault = w.fails(call)
 			return nil
 		}
-		outcome, err := w.Execute(t.Context(), planOf(t, reusing(2)))
+		outcome, err := w.Execute(t.Context(), plantest.Plan(t, reusing(2)))
 		if !errors.Is(errors.Join(err, outcome.Failure), fault) || outcome.Complete != 1 {
 			t.Errorf("%s: %+v, %v", call, outcome, err)
 		}

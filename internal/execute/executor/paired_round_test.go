@@ -1,22 +1,24 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"slices"
-	"strings"
-	"testing"
-	"time"
+"context"
+"errors"
+"fmt"
+"slices"
+"strings"
+"testing"
+"time"
 
-	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/design"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/workload"
+"github.com/benchctl/benchctl/core/sample"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/model/warning"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/workload"
 )
+
+
 
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".
 type pairedWorld struct {
@@ -26,17 +28,23 @@ type pairedWorld struct {
 	warmUp  time.Duration            // that passes on a run's clock
 }
 
+
+
 func newPairedWorld(t *testing.T) *pairedWorld {
 	w := &pairedWorld{world: newWorld(t), latency: map[string]time.Duration{}, keysFor: map[string]int{}}
 	w.Launcher = w
 	return w
 }
 
+
+
 func (w *pairedWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.world.Launch(ctx, store, env)
 	p.Loads = &turnTaker{fakePlugin: fakePlugin{w.world, store}, paired: w, over: make(chan error, 1)}
 	return p, err
 }
+
+
 
 type turnTaker struct {
 	fakePlugin
@@ -45,6 +53,8 @@ type turnTaker struct {
 	at            time.Duration
 	over          chan error
 }
+
+
 
 func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	select {
@@ -57,6 +67,8 @@ func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protoco
 		return ctx.Err()
 	}
 }
+
+
 
 func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	step := []string{"open", "warm", "verify", "slice " + turn.Slice.String(), "verify", "close"}[p.steps]
@@ -80,6 +92,8 @@ func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.Turn
 	return result, nil
 }
 
+
+
 // steps returns the turns that were taken, with the store names removed, and the order in
 // which the stores took them.
 func (w *pairedWorld) steps() (steps []string, order string) {
@@ -91,18 +105,7 @@ func (w *pairedWorld) steps() (steps []string, order string) {
 	return steps, order
 }
 
-func pairedPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
-	t.Helper()
-	definition, err := workload.Parse("w.yaml", []byte(`{name: w, version: 1, summary: s, source: s, keys: {space: thread}, values: {size: 1},
-  phases: [{name: warm, warmup: true, mix: {create: 1}, for: 1s}, {name: create, mix: {create: 1}, for: 260ms}]}`))
-	if err != nil {
-		t.Fatal(err)
-	}
-	return planOf(t, func(s *experiment.Spec) {
-		s.Paired, s.Stores, s.Workloads = true, []string{"a", "b"}, []experiment.Workload{{Definition: definition}}
-		change(s)
-	})
-}
+
 
 func TestSidesTakeEqualTurns(t *testing.T) {
 	warmUpFor := func(d time.Duration) func(*pairedWorld) {
@@ -124,7 +127,7 @@ func TestSidesTakeEqualTurns(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newPairedWorld(t)
 			c.change(w)
-			if outcome, err := w.Execute(t.Context(), pairedPlan(t, repeated(1))); err != nil || outcome.Complete != 2 {
+			if outcome, err := w.Execute(t.Context(), plantest.Paired(t, plantest.Repeated(1))); err != nil || outcome.Complete != 2 {
 				t.Fatalf("%+v, %v", outcome, err)
 			}
 			want := []string{"open", "open", "warm", "warm", "verify", "verify"}
@@ -155,16 +158,20 @@ func TestSidesTakeEqualTurns(t *testing.T) {
 	}
 }
 
+
+
 func TestATimedPhaseEndsForAllWhenASideRunsOutOfKeys(t *testing.T) {
 	w := newPairedWorld(t)
 	w.keysFor["a"] = 2
-	if _, err := w.Execute(t.Context(), pairedPlan(t, repeated(1))); err != nil {
+	if _, err := w.Execute(t.Context(), plantest.Paired(t, plantest.Repeated(1))); err != nil {
 		t.Fatal(err)
 	}
 	if got, want := w.asked("turn b slice"), "turn b slice 50ms, turn b slice 50ms, turn b slice 0s"; got != want {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
+
+
 
 func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 	for _, call := range []string{"launch a", "deploy cluster 2", "turn a warm", "turn b slice 50ms", "turn a close", "close cluster 1"} {
@@ -178,7 +185,7 @@ func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 				first = false
 				return broken
 			}
-			outcome, err := w.Execute(t.Context(), pairedPlan(t, repeated(2)))
+			outcome, err := w.Execute(t.Context(), plantest.Paired(t, plantest.Repeated(2)))
 			if err != nil || outcome.Failed != 1 || outcome.Complete != 2 || !errors.Is(outcome.Failure, broken) {
 				t.Fatalf("%+v, %v: %s", outcome, err, w.ended())
 			}
@@ -193,62 +200,19 @@ func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 	}
 }
 
+
+
 func TestAnInterruptEndsAllSides(t *testing.T) {
 	w := newPairedWorld(t)
 	ctx, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	w.on["turn b slice 50ms"] = func() error { interrupt(); return nil }
-	if _, err := w.Execute(ctx, pairedPlan(t, repeated(2))); !errors.Is(err, context.Canceled) || w.ended() != "interrupted, interrupted" {
+	if _, err := w.Execute(ctx, plantest.Paired(t, plantest.Repeated(2))); !errors.Is(err, context.Canceled) || w.ended() != "interrupted, interrupted" {
 		t.Errorf("%v: %s", err, w.ended())
 	}
 }
 
-func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
-	plan := pairedPlan(t, func(s *experiment.Spec) { s.Stores, s.Threads, s.Repeat = []string{"a", "b", "c"}, []int{1, 2}, 2 })
-	rounds := plan.Rounds(plan.Runs)
-	if len(rounds) != 2 || slices.ContainsFunc(rounds, func(runs []experiment.Run) bool { return len(runs) != 6 }) {
-		t.Fatalf("rounds: %v", rounds)
-	}
-	var earlier experiment.Earlier
-	for position := range 8 {
-		earlier.Complete = append(earlier.Complete, experiment.Completed{Position: position})
-	}
-	if missing := earlier.Missing(plan); len(missing) != 6 || missing[0].Position != 6 {
-		t.Errorf("missing: %v", missing)
-	}
-	if needed := experiment.NeededByPairs(plan, plan.Runs, experiment.Pairs(plan)[:1]); len(needed) != 12 {
-		t.Errorf("one undecided pair needs %v", needed)
-	}
-}
 
-func TestPlansThatCannotBePaired(t *testing.T) {
-	phase := func(p load.Phase) func(*experiment.Plan) {
-		return func(plan *experiment.Plan) { plan.Runs[0].Load = &load.Load{Phases: []load.Phase{p}} }
-	}
-	for want, change := range map[string]func(*experiment.Plan){
-		"cannot be reused":   func(p *experiment.Plan) { p.ReuseClusters = true },
-		"one load generator": func(p *experiment.Plan) { p.Hosts = []string{experiment.Local, experiment.Local} },
-		"has no other store": func(p *experiment.Plan) { p.Runs = p.Runs[:1] },
-		"the limit is 8":     func(p *experiment.Plan) { p.Runs = slices.Repeat(p.Runs, 5) },
-		"two setups use the cluster": func(p *experiment.Plan) {
-			p.Runs[0].Endpoints, p.Runs[1].Endpoints = []string{"localhost:1"}, []string{"http://127.0.0.1:1"}
-		},
-		"injects faults":      phase(load.Phase{Warmup: true, Faults: []load.Fault{{}}}),
-		"searches for a rate": phase(load.Phase{Rate: 1, Until: &load.Bound{}}),
-		"is an open loop":     phase(load.Phase{Rate: 1}),
-		"has think time":      phase(load.Phase{Think: 1}),
-		"active threads":      phase(load.Phase{Active: 1}),
-		"has watchers":        phase(load.Phase{Watchers: 1}),
-		"has a barrier":       phase(load.Phase{Mix: []load.Share{{Op: sample.OpBarrierEnter}}}),
-		"sessions to expire":  phase(load.Phase{Mix: []load.Share{{Op: sample.OpExpire}}}),
-	} {
-		plan := pairedPlan(t, repeated(1))
-		change(plan)
-		if err := plan.CheckPaired(""); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("got %v, want %q", err, want)
-		}
-	}
-}
 
 func TestSliceWarnings(t *testing.T) {
 	one := &side{running: &running{run: experiment.Run{Run: design.Run{Threads: 1}}}}
@@ -267,6 +231,8 @@ func TestSliceWarnings(t *testing.T) {
 		}
 	}
 }
+
+
 
 func TestSlicesExcludeTheBoundariesOfAPhase(t *testing.T) {
 	const ms = time.Millisecond

@@ -1,25 +1,28 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"slices"
-	"strings"
-	"testing"
-	"time"
+"context"
+"errors"
+"fmt"
+"slices"
+"strings"
+"testing"
+"time"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/plan/design"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/workload"
-	"github.com/benchctl/benchctl/workloads"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/deploy/node"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/model/warning"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/workload"
+"github.com/benchctl/benchctl/workloads"
 )
+
+
+
 
 // matrixWorld is a pairedWorld whose stores are reached over sockets. Its turns name the run by
 // store, nodes and threads, as in "turn a/3/16 warm".
@@ -30,11 +33,17 @@ type matrixWorld struct {
 	requests map[string]protocol.RunRequest // by run name
 }
 
+
+
+
 func newMatrixWorld(t *testing.T) *matrixWorld {
 	w := &matrixWorld{pairedWorld: newPairedWorld(t), requests: map[string]protocol.RunRequest{}}
 	w.Launcher = w
 	return w
 }
+
+
+
 
 func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.pairedWorld.Launch(ctx, store, env)
@@ -43,11 +52,17 @@ func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]s
 	return p, err
 }
 
+
+
+
 type matrixPlugin struct {
 	*turnTaker
 	matrix *matrixWorld
 	named  chan struct{}
 }
+
+
+
 
 func (p *matrixPlugin) Prepare(context.Context, driver.Setup) (g driver.Guarantees, ports int, err error) {
 	if !p.matrix.embedded {
@@ -55,6 +70,9 @@ func (p *matrixPlugin) Prepare(context.Context, driver.Setup) (g driver.Guarante
 	}
 	return g, 2, nil
 }
+
+
+
 
 func (p *matrixPlugin) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	p.store = fmt.Sprintf("%s/%d/%d", p.store, r.Setup.Nodes, r.Threads)
@@ -70,10 +88,16 @@ func (p *matrixPlugin) Run(ctx context.Context, r protocol.RunRequest, sink prot
 	return p.turnTaker.Run(ctx, r, sink)
 }
 
+
+
+
 func (p *matrixPlugin) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	<-p.named
 	return p.turnTaker.Turn(ctx, turn)
 }
+
+
+
 
 // turns returns the runs that took a step, in order.
 func (w *matrixWorld) turns(step string) (names []string) {
@@ -85,13 +109,8 @@ func (w *matrixWorld) turns(step string) (names []string) {
 	return names
 }
 
-func matrixPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
-	t.Helper()
-	return pairedPlan(t, func(s *experiment.Spec) {
-		s.Setups[0].Nodes, s.Threads, s.Repeat = []int{1, 3}, []int{1, 16, 4}, 1
-		change(s)
-	})
-}
+
+
 
 func (r *fakeRun) details(kind string) (details []string) {
 	for _, e := range r.events {
@@ -102,9 +121,12 @@ func (r *fakeRun) details(kind string) (details []string) {
 	return details
 }
 
+
+
+
 func TestThreadCountsShareACluster(t *testing.T) {
 	w := newMatrixWorld(t)
-	if outcome, err := w.Execute(t.Context(), matrixPlan(t, repeated(1))); err != nil || outcome.Complete != 12 {
+	if outcome, err := w.Execute(t.Context(), plantest.Matrix(t, plantest.Repeated(1))); err != nil || outcome.Complete != 12 {
 		t.Fatalf("%+v, %v", outcome, err)
 	}
 	if closed := strings.Count(w.asked("close cluster"), "close"); len(w.clusters) != 4 || closed != 4 {
@@ -141,10 +163,13 @@ func TestThreadCountsShareACluster(t *testing.T) {
 	}
 }
 
+
+
+
 func TestThreadCountsKeepAScrapedClusterForSeveralSlices(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.description.ServerMetrics = true
-	if _, err := w.Execute(t.Context(), matrixPlan(t, repeated(1))); err != nil {
+	if _, err := w.Execute(t.Context(), plantest.Matrix(t, plantest.Repeated(1))); err != nil {
 		t.Fatal(err)
 	}
 	var threads []string
@@ -163,6 +188,9 @@ func TestThreadCountsKeepAScrapedClusterForSeveralSlices(t *testing.T) {
 	}
 }
 
+
+
+
 func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	for length, want := range map[time.Duration]int{
 		100 * time.Millisecond: 2, 260 * time.Millisecond: 2, time.Second: 4, 1100 * time.Millisecond: 6, 2 * time.Second: 8, 5 * time.Second: 8, time.Minute: 60,
@@ -179,6 +207,9 @@ func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	}
 }
 
+
+
+
 func TestTheFirstSliceSuitsTheWarmUpsLatency(t *testing.T) {
 	const ms = time.Millisecond
 	for latency, want := range map[time.Duration]time.Duration{0: shortestSlice, ms: shortestSlice, 15 * ms: 300 * ms, time.Second: 500 * ms} {
@@ -192,10 +223,13 @@ func TestTheFirstSliceSuitsTheWarmUpsLatency(t *testing.T) {
 	}
 }
 
+
+
+
 func TestEmbeddedNodesAreNeverShared(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.embedded = true
-	plan := matrixPlan(t, func(s *experiment.Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{1} })
+	plan := plantest.Matrix(t, func(s *experiment.Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{1} })
 	if outcome, err := w.Execute(t.Context(), plan); err != nil || outcome.Complete != 3 || len(w.clusters) != 3 {
 		t.Fatalf("%+v, %v, %d clusters", outcome, err, len(w.clusters))
 	}
@@ -204,11 +238,14 @@ func TestEmbeddedNodesAreNeverShared(t *testing.T) {
 	}
 }
 
+
+
+
 func TestGuestsGetTheOutcomeOfTheOwnersWarmUp(t *testing.T) {
 	for owner, guest := range map[driver.IncidentKind]driver.IncidentKind{record.WarmUpSteady: record.WarmUpNotSteady, record.WarmUpNotSteady: record.WarmUpSteady} {
 		w := newMatrixWorld(t)
 		w.outcomes = map[int]driver.IncidentKind{1: guest, 4: guest, 16: owner}
-		if _, err := w.Execute(t.Context(), matrixPlan(t, repeated(1))); err != nil {
+		if _, err := w.Execute(t.Context(), plantest.Matrix(t, plantest.Repeated(1))); err != nil {
 			t.Fatal(err)
 		}
 		for _, run := range w.runs {
@@ -222,6 +259,9 @@ func TestGuestsGetTheOutcomeOfTheOwnersWarmUp(t *testing.T) {
 	}
 }
 
+
+
+
 func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.on["turn a/3/4 warm"] = func() error {
@@ -232,7 +272,7 @@ func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 		}
 		return nil
 	}
-	if _, err := w.Execute(t.Context(), matrixPlan(t, func(s *experiment.Spec) { s.Stores = []string{"a"} })); err != nil {
+	if _, err := w.Execute(t.Context(), plantest.Matrix(t, func(s *experiment.Spec) { s.Stores = []string{"a"} })); err != nil {
 		t.Fatal(err)
 	}
 	for _, run := range w.runs {
@@ -241,6 +281,9 @@ func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 		}
 	}
 }
+
+
+
 
 func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
 	for call, want := range map[string]struct{ complete, failed int }{
@@ -256,7 +299,7 @@ func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
 		t.Run(call, func(t *testing.T) {
 			w := newMatrixWorld(t)
 			broken := w.fails(call)
-			outcome, err := w.Execute(t.Context(), matrixPlan(t, repeated(1)))
+			outcome, err := w.Execute(t.Context(), plantest.Matrix(t, plantest.Repeated(1)))
 			if err != nil || outcome.Failed != want.failed || outcome.Complete != want.complete || !errors.Is(outcome.Failure, broken) {
 				t.Errorf("%+v, %v: %s", outcome, err, w.ended())
 			}
@@ -269,184 +312,5 @@ func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-// shapes describes each round of a plan as runs/clusters, in sorted order.
-func shapes(p *experiment.Plan) string {
-	var all []string
-	for _, round := range p.Rounds(p.Runs) {
-		owners := slices.DeleteFunc(slices.Clone(round), func(r experiment.Run) bool { return r.Guest })
-		all = append(all, fmt.Sprintf("%d/%d", len(round), len(owners)))
-	}
-	slices.Sort(all)
-	return strings.Join(all, " ")
-}
-
-func TestRoundsFallBack(t *testing.T) {
-	stores := func(names ...string) func(*experiment.Spec) { return func(s *experiment.Spec) { s.Stores = names } }
-	reading := func(op string, keys int) func(*experiment.Spec) {
-		definition, err := workload.Parse("w.yaml", fmt.Appendf(nil, `{name: w, version: 1, summary: s, source: s, keys: {space: shared, count: %d}, values: {size: 1},
-  phases: [{name: p, mix: {%s: 1}, for: 2s}]}`, keys, op))
-		if err != nil {
-			t.Fatal(err)
-		}
-		return func(s *experiment.Spec) {
-			s.Stores, s.Workloads = []string{"a"}, []experiment.Workload{{Definition: definition}}
-		}
-	}
-	for name, c := range map[string]struct {
-		change    func(*experiment.Spec)
-		memory    int64
-		footprint experiment.Footprint
-		want      string
-		reasons   int
-	}{
-		"matrix":       {change: repeated(2), want: "12/4 12/4"},
-		"only threads": {change: func(s *experiment.Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{3} }, want: "3/1"},
-		"only nodes":   {change: func(s *experiment.Spec) { s.Stores, s.Threads = []string{"a"}, []int{3} }, want: "2/2"},
-		"identical setups": {change: func(s *experiment.Spec) {
-			s.Stores, s.Setups = []string{"a"}, []experiment.Setup{s.Setups[0], s.Setups[0]}
-			s.Setups[0].Name, s.Setups[1].Name = "x", "y"
-		}, want: "12/4"},
-		"many clusters": {change: stores("a", "b", "c", "d", "e"), want: "15/5 15/5", reasons: 1},
-		"less memory":   {change: repeated(1), memory: 2 << 30, want: "6/2 6/2", reasons: 1},
-		"little memory": {change: repeated(1), memory: 1 << 30, want: "2/2 2/2 2/2 6/2", reasons: 2},
-		"embedded":      {change: stores("a"), footprint: experiment.Footprint{Embedded: true}, want: "6/6", reasons: 1},
-		"many embedded": {change: repeated(1), footprint: experiment.Footprint{Embedded: true}, want: "6/6 6/6", reasons: 3},
-		"much data":     {change: stores("a"), footprint: experiment.Footprint{Bytes: 1 << 30}, want: "6/6", reasons: 1},
-		"profiles":      {change: func(s *experiment.Spec) { s.Stores, s.Profile = []string{"a"}, []driver.ProfileKind{driver.ProfileCPU} }, want: "6/6", reasons: 1},
-		"network": {change: func(s *experiment.Spec) {
-			s.Stores, s.Setups[0].Distance = []string{"a"}, []time.Duration{time.Millisecond}
-		}, want: "6/2"},
-		"disks": {change: func(s *experiment.Spec) {
-			s.Stores, s.Setups[0].Fsync = []string{"a"}, []time.Duration{0, time.Millisecond}
-		}, want: "12/2"},
-		"memory target": {change: func(s *experiment.Spec) { s.Stores, s.Require = []string{"a"}, []string{"memory<1GiB"} }, want: "6/6", reasons: 1},
-		"other target":  {change: func(s *experiment.Spec) { s.Stores, s.Require = []string{"a"}, []string{"cpu<1ms"} }, want: "6/2"},
-		"reads":         {change: reading("get", 100), want: "6/2"},
-		"lists":         {change: reading("list", 100), want: "6/6", reasons: 1},
-		"many keys":     {change: reading("get", experiment.MaxSharedKeys+1), want: "6/6", reasons: 1},
-		"existing cluster": {change: func(s *experiment.Spec) {
-			s.Setups[0].Nodes, s.Setups[0].Endpoints = []int{1}, map[string][]string{"a": {"127.0.0.1:1"}}
-		}, want: "2/2 2/2 2/2", reasons: 1},
-	} {
-		t.Run(name, func(t *testing.T) {
-			plan := matrixPlan(t, c.change)
-			reasons, err := plan.FitRounds(c.memory, func(experiment.Run) experiment.Footprint { return c.footprint })
-			if got := shapes(plan); err != nil || got != c.want || len(reasons) != c.reasons {
-				t.Errorf("rounds %s, want %s; %q, %v", got, c.want, reasons, err)
-			}
-			for i, run := range plan.Runs {
-				if run.Position != i || run.Guest && run.Threads == 16 && run.Latencies().Fsync == 0 {
-					t.Errorf("run %d: %+v", i, run)
-				}
-			}
-		})
-	}
-	alone := matrixPlan(t, stores("a"))
-	if _, err := alone.FitRounds(1, func(experiment.Run) experiment.Footprint { return experiment.Footprint{} }); !errors.As(err, new(*experiment.Refused)) {
-		t.Errorf("rounds of one run: %v", err)
-	}
-}
-
-func TestArchivedPlansKeepTheirRounds(t *testing.T) {
-	plan := matrixPlan(t, repeated(1))
-	document, err := plan.Document()
-	if err != nil {
-		t.Fatal(err)
-	}
-	parse := func(text string) (*experiment.Plan, error) {
-		return experiment.ParsePlan([]byte(text), func(string) (*workload.Definition, error) { return plan.Runs[0].Definition, nil })
-	}
-	earlierRelease := strings.NewReplacer(`,"round_span":"threads+nodes"`, "", `,"guest":true`, "").Replace(string(document))
-	for text, want := range map[string]string{string(document): "12/4", earlierRelease: "2/2 2/2 2/2 2/2 2/2 2/2"} {
-		read, err := parse(text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := shapes(read); got != want {
-			t.Errorf("rounds %s, want %s", got, want)
-		}
-	}
-	if _, err := parse(strings.Replace(string(document), "threads+nodes", "stores", 1)); !errors.Is(err, experiment.ErrPlan) {
-		t.Errorf("an unknown span: %v", err)
-	}
-	var earlier experiment.Earlier
-	for position := range 11 {
-		earlier.Complete = append(earlier.Complete, experiment.Completed{Position: position})
-	}
-	if missing := earlier.Missing(plan); len(missing) != 12 {
-		t.Errorf("an interrupted round resumes with %d runs", len(missing))
-	}
-}
-
-func TestAnExtensionHasTheRoundsOfANewPlan(t *testing.T) {
-	plan, want := matrixPlan(t, repeated(1)), matrixPlan(t, repeated(3))
-	document, err := plan.Document()
-	if err == nil {
-		document, err = plan.Extend(document, 3, experiment.Earlier{})
-	}
-	if err == nil {
-		plan, err = experiment.ParsePlan(document, func(string) (*workload.Definition, error) { return want.Runs[0].Definition, nil })
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	if shapes(plan) != "12/4 12/4 12/4" || fmt.Sprint(plan.Runs) != fmt.Sprint(want.Runs) {
-		t.Errorf("rounds %s, runs %v, want %v", shapes(plan), plan.Runs, want.Runs)
-	}
-}
-
-func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
-	const shared, thread = "shared, count: 5", "thread"
-	for _, c := range []struct {
-		keys, phase string
-		want        time.Duration
-	}{
-		{thread, "mix: {create: 1}, for: auto", experiment.GuestWarmUp},
-		{thread, "mix: {create: 1}, for: 9s", experiment.GuestWarmUp},
-		{thread, "mix: {create: 1}, for: 9ms", 9 * time.Millisecond},
-		{thread, "mix: {create: 1}, ops: 9", 0},
-		{thread, "mix: {create: 1}, for: 9s, rate: 1", 9 * time.Second},
-		{shared, "mix: {get: 1}, for: 9s", experiment.GuestWarmUp},
-		{shared, "mix: {put: 1}, for: 9s", 9 * time.Second},
-	} {
-		definition, err := workload.Parse("w.yaml", fmt.Appendf(nil, `{name: w, version: 1, summary: s, source: s, keys: {space: %s}, values: {size: 1},
-  phases: [{name: warm, warmup: true, %s}, {name: p, mix: {%s: 1}, for: 2s}]}`, c.keys, c.phase, map[string]string{shared: "get", thread: "create"}[c.keys]))
-		if err != nil {
-			t.Fatal(err)
-		}
-		l, _, err := definition.Bind(nil)
-		if err != nil {
-			t.Fatal(err)
-		}
-		short := experiment.Run{Run: design.Run{Guest: true}, Load: l.WithMinimumWarmUp(time.Minute, 50_000)}.PlannedLoad()
-		warm := short.Phases[0]
-		if warm.For != c.want || short.Phases[1].For != 2*time.Second || warm.Auto != nil && *warm.Auto != (load.Auto{Least: experiment.GuestWarmUp}) {
-			t.Errorf("%s in a %s space: %+v", c.phase, c.keys, short.Phases)
-		}
-	}
-}
-
-func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
-	definition, err := workloads.Find("put-then-get")
-	if err != nil {
-		t.Fatal(err)
-	}
-	l, _, err := definition.Bind(map[string]string{"warmup": "9s"})
-	if err != nil {
-		t.Fatal(err)
-	}
-	got := experiment.Run{Run: design.Run{Guest: true}, Load: l}.PlannedLoad().Phases[1].For
-	if got != experiment.GuestWarmUp {
-		t.Errorf("the guest warms up for %v", got)
-	}
-}
-
-func TestEstimateCountsASharedClusterOnce(t *testing.T) {
-	all, highest := matrixPlan(t, repeated(1)), matrixPlan(t, func(s *experiment.Spec) { s.Threads = []int{16} })
-	if got, want := all.Estimate(all.Runs)-highest.Estimate(highest.Runs), 8*(experiment.TypicalPerGuest+experiment.GuestWarmUp+(286+130)*time.Millisecond); got != want { // phase and read-back
-		t.Errorf("eight guests add %v, want %v", got, want)
 	}
 }

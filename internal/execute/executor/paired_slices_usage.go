@@ -1,18 +1,20 @@
 package executor
 
 import (
-	"context"
-	"fmt"
-	"time"
+"context"
+"fmt"
+"time"
 
-	"github.com/benchctl/benchctl/internal/deploy/node"
-	"github.com/benchctl/benchctl/internal/execute/monitor"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/model/testbed"
-	"github.com/benchctl/benchctl/internal/text/format"
+"github.com/benchctl/benchctl/internal/deploy/node"
+"github.com/benchctl/benchctl/internal/execute/monitor"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/model/testbed"
+"github.com/benchctl/benchctl/internal/model/warning"
+"github.com/benchctl/benchctl/internal/text/format"
 )
+
 
 // tally sums up the slices of one side in one phase.
 type tally struct {
@@ -31,10 +33,12 @@ type tally struct {
 	cpuSoFar float64
 }
 
+
 // latency returns the mean latency so far, by Little's law.
 func (t *tally) latency() time.Duration {
 	return time.Duration(float64(t.took) * float64(t.run.Threads) / float64(max(t.ops, 1)))
 }
+
 
 func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) error {
 	before := t.clock.Elapsed()
@@ -71,6 +75,7 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	return nil
 }
 
+
 // pause records a side's CPU time when a slice on another cluster begins.
 func (t *tally) pause(ctx context.Context) {
 	if t.over {
@@ -82,6 +87,7 @@ func (t *tally) pause(ctx context.Context) {
 		t.paused = time.Now()
 	}
 }
+
 
 // resume adds to the tally the CPU time that the side has used since the call to
 // [tally.pause]. t may be nil.
@@ -98,6 +104,7 @@ func (t *tally) resume(ctx context.Context) {
 	}
 }
 
+
 // cpuSeconds is the CPU time of the side's nodes and of its plugin, which may contain nodes.
 func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 	d := s.deployment
@@ -105,6 +112,7 @@ func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 	g := d.generator()
 	return node.CPUSeconds(ctx, cluster, g.on, g.Identity.PIDs)
 }
+
 
 // cores is how many cores the side's nodes may use.
 func (s *side) cores() (cores float64) {
@@ -116,6 +124,7 @@ func (s *side) cores() (cores float64) {
 	}
 	return cores
 }
+
 
 // archive records the slices of a phase, and warns if they may have distorted the result.
 func (t *tally) archive(phase load.Phase) {
@@ -131,4 +140,22 @@ func (t *tally) archive(phase load.Phase) {
 	archiveHalves(t.writer, &t.trend, phase.Name, t.took, t.ops)
 }
 
+
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
+
+
+// deferredWarnRatio is the fraction of the cores that a side may use outside its slices
+// without a warning.
+const deferredWarnRatio = monitor.MostIdleCores
+
+
+func (t *tally) warnings(cores float64) (warnings []record.Warning) {
+	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.
+	if used := t.deferred / t.idle.Seconds(); t.idle >= monitor.ShortestPeriod && cores > 0 && used > deferredWarnRatio*cores {
+		warnings = append(warnings, warning.PairingDeferredWork.New(warning.Float("used", used), warning.Cores(cores), warning.Fraction(used/cores)))
+	}
+	if t.took >= monitor.ShortestPeriod && t.meanSlice() < latenciesInSlice/2*t.latency() {
+		warnings = append(warnings, warning.PairingShortSlices.New(warning.Duration("latency_ns", t.latency()), warning.Duration("slice_ns", t.meanSlice())))
+	}
+	return warnings
+}

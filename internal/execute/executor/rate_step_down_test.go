@@ -67,7 +67,7 @@ func TestSearchStepsDownUntilConfirmed(t *testing.T) {
 				rates = append(rates, math.Round(rate))
 				return errors.Join(r.Load.Validate(), steady(ctx, r, searchResult{sink, last, rate, rate <= c.sustained}))
 			}
-			plan := planOf(t, func(s *experiment.Spec) {
+			plan := plantest.Plan(t, func(s *experiment.Spec) {
 				s.Workloads = []experiment.Workload{{Definition: definition, Params: map[string][]string{"from": {"200"}, "to": {"1000"}, "warmup": {"1s"}}}}
 			})
 			outcome, err := w.Execute(t.Context(), plan)

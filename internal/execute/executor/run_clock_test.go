@@ -45,7 +45,7 @@ func TestWallClockStepDoesNotShiftRunTimes(t *testing.T) {
 					}
 					return err
 				}
-				if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+				if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 					t.Fatal(err)
 				}
 				if sampled != began {
@@ -69,7 +69,7 @@ func TestWrittenBytesAreReportedOnlyWhenAccurate(t *testing.T) {
 			w.Sample = func(_ context.Context, _ time.Time, _ Cluster, _ host.Host, _ []int, report func(record.NodeSecond)) {
 				report(record.NodeSecond{Node: "node-1", WrittenBytes: new(int64(1 << 30)), HandedBytes: new(int64(200))})
 			}
-			if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+			if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 				t.Fatal(err)
 			}
 			s := w.runs[0].seconds[0]

@@ -64,7 +64,7 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	}
 	p.warn(changed...)
 	if e.plan.UsesController(run) {
-		p.warn(machineWarnings(e.earlier, e.environment)...)
+		p.warn(e.earlier.MachineWarnings(e.environment)...)
 	}
 	if p.description, err = plugin.Setups.Describe(ctx); err != nil {
 		return p, &runFault{err}
@@ -93,10 +93,10 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 		return p, err
 	}
 	if d.cluster == nil { // a plugin with running nodes must not be asked to provision more
-		if err := CheckFeatures(e.plan, ctx, run, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
+		if err := CheckFeatures(ctx, e.plan, run, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
 			return p, err
 		}
-		if err := CheckFaults(run, ctx, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
+		if err := CheckFaults(ctx, run, p.description, plugin.Nodes, p.setup, p.ports); err != nil {
 			return p, err
 		}
 	}
@@ -105,7 +105,7 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	p.fitWarmUp(d)
 	p.noteServers()
 	p.guarantees.PutRequest = experiment.PutRequest(run.Load, p.description.Of(p.guarantees))
-	p.guarantees.Notes = append(p.guarantees.Notes, lockNotes(run.Load, p.description.Of(p.guarantees))...)
+	p.guarantees.Notes = append(p.guarantees.Notes, experiment.LockNotes(run.Load, p.description.Of(p.guarantees))...)
 	if len(run.Env) > 0 {
 		p.guarantees.Notes = append(p.guarantees.Notes, "added to the environment of plugin and servers: "+format.Pairs(secret.Input.Values(run.Env)))
 	}

@@ -29,7 +29,7 @@ func TestAVerificationThatCouldNotBeMadeFailsTheRun(t *testing.T) {
 				}
 				return steady(ctx, r, sink)
 			}
-			outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+			outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 			if err != nil {
 				t.Fatal(err)
 			}

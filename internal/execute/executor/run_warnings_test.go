@@ -104,7 +104,7 @@ func TestMeasurementWarnings(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				plan := planOf(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: definition}} })
+				plan := plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: definition}} })
 				if w.external {
 					plan.Runs[0].Endpoints = []string{"a:1", "b:1", "c:1"}
 					plan.NamedLimits = map[string]int64{"quota": 1 << 40, "used-quota": 1} // the phases keep their durations
@@ -144,7 +144,7 @@ func TestResourceUsageIsArchivedUntilLoadEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
 		w.Sample, w.load = busy(0.1), lasting(func() {})
-		if _, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil {
+		if _, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil {
 			t.Fatal(err)
 		}
 		if n := len(w.runs[0].seconds); n < 18 || n > 20 { // ten seconds for two processes; the last second may be missed
@@ -190,7 +190,7 @@ func TestPhaseWithoutSuccessFailsRun(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newWorld(t)
 			w.load = c.load
-			outcome, err := w.Execute(t.Context(), planOf(t, repeated(1)))
+			outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1)))
 			if err != nil || outcome.Failed != map[bool]int{true: 1}[c.failure != ""] {
 				t.Errorf("%+v, %v", outcome, err)
 			}
@@ -210,7 +210,7 @@ func TestPhasesWithoutASuccess(t *testing.T) {
 		}
 		return err
 	}
-	if outcome, err := w.Execute(t.Context(), planOf(t, repeated(1))); err != nil || outcome.Failed != 1 {
+	if outcome, err := w.Execute(t.Context(), plantest.Plan(t, plantest.Repeated(1))); err != nil || outcome.Failed != 1 {
 		t.Errorf("%+v, %v", outcome, err)
 	}
 	expect(t, "failure", w.runs[0].failure, "a, 3 nodes, 1 thread, phase create: no operation was executed; and 2 other phases: `benchctl show 1` lists them all")

@@ -1,19 +1,20 @@
 package executor
 
 import (
-	"context"
-	"errors"
-	"fmt"
-	"slices"
-	"strings"
-	"testing"
+"context"
+"errors"
+"fmt"
+"slices"
+"strings"
+"testing"
 
-	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/testing/testenv"
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/testing/testenv"
 )
+
 
 // fakeDecider decides a pair once the pair has the number of blocks given in the map
 // `after`. That map is keyed by the names of the two sides.
@@ -23,6 +24,7 @@ type fakeDecider struct {
 	earlier []experiment.Completed
 	after   map[string]int
 }
+
 
 func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]experiment.Pair, error) {
 	if err := d.call(ctx, "look"); err != nil {
@@ -60,16 +62,18 @@ func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]experiment.Pair,
 	return undecided, nil
 }
 
+
 // decided returns a plan that runs stores a, b and c until decided, in up to six blocks.
 func decided(t *testing.T, change ...func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
-	return planOf(t, func(s *experiment.Spec) {
+	return plantest.Plan(t, func(s *experiment.Spec) {
 		s.Stores, s.Repeat, s.UntilDecided = []string{"a", "b", "c"}, 6, 0.05
 		for _, f := range change {
 			f(s)
 		}
 	})
 }
+
 
 // executed counts the runs of each store.
 func (w *world) executed() string {
@@ -79,6 +83,7 @@ func (w *world) executed() string {
 	}
 	return fmt.Sprintf("a %d, b %d, c %d", counts["a"], counts["b"], counts["c"])
 }
+
 
 func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 	cases := map[string]struct {
@@ -116,6 +121,7 @@ func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 	}
 }
 
+
 func TestInterimAnalysisFollowsEachBlock(t *testing.T) {
 	w := newWorld(t)
 	plan := decided(t, func(s *experiment.Spec) { s.Stores = []string{"a", "b"} })
@@ -127,6 +133,7 @@ func TestInterimAnalysisFollowsEachBlock(t *testing.T) {
 		"show experiment 5, 12 runs, show run 0, archived as 1: complete (<nil>), show run 1, archived as 2: complete (<nil>), look, show 10 runs left, "+
 			"show run 2, archived as 3: complete (<nil>), show run 3, archived as 4: complete (<nil>), look, show 0 runs left")
 }
+
 
 func TestFailedRunDropsBlockFromPair(t *testing.T) {
 	cases := map[string]struct {
@@ -163,6 +170,7 @@ func TestFailedRunDropsBlockFromPair(t *testing.T) {
 		})
 	}
 }
+
 
 func TestResumeContinuesUntilDecided(t *testing.T) {
 	plan := decided(t)
@@ -210,6 +218,7 @@ func TestResumeContinuesUntilDecided(t *testing.T) {
 	}
 }
 
+
 func TestInterruptKeepsDecisions(t *testing.T) {
 	for name, at := range map[string]string{"in a run": "load b", "in a look": "look"} {
 		t.Run(name, func(t *testing.T) {
@@ -232,6 +241,7 @@ func TestInterruptKeepsDecisions(t *testing.T) {
 	}
 }
 
+
 func TestUnreadableArchiveEndsExperiment(t *testing.T) {
 	w, plan := newWorld(t), decided(t)
 	w.Decider = fakeDecider{world: w, plan: plan}
@@ -241,6 +251,7 @@ func TestUnreadableArchiveEndsExperiment(t *testing.T) {
 	}
 	expect(t, "executed", w.executed(), "a 1, b 1, c 1")
 }
+
 
 func TestClosesUnneededClusters(t *testing.T) {
 	w := newWorld(t)
@@ -253,6 +264,7 @@ func TestClosesUnneededClusters(t *testing.T) {
 	}
 	expect(t, "closed after the first block", closed, "close plugin a")
 }
+
 
 func TestPairsOfAPlan(t *testing.T) {
 	setups := []experiment.Setup{
@@ -293,71 +305,6 @@ func TestPairsOfAPlan(t *testing.T) {
 		}
 		if !slices.Equal(got, c.want) {
 			t.Errorf("%s:\n got %q\nwant %q", name, got, c.want)
-		}
-	}
-}
-
-func TestRejectsUndecidablePlans(t *testing.T) {
-	testenv.WithoutRace(t)
-	cases := map[string]struct {
-		change func(*experiment.Spec)
-		want   string
-	}{
-		"few blocks":  {func(s *experiment.Spec) { s.Repeat = 5 }, "invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 5 blocks: want 6"},
-		"many blocks": {func(s *experiment.Spec) { s.Repeat = 201 }, "invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 201 blocks"},
-		"no pair":     {func(s *experiment.Spec) { s.Stores, s.Setups[0].Nodes = []string{"a"}, []int{1, 3} }, "there is nothing to decide: "},
-		"many pairs":  {func(s *experiment.Spec) { s.Stores = manyStores(46) }, "the experiment has 1035 pairs to compare, and the limit is 1000"},
-	}
-	for name, c := range cases {
-		s := spec(t)
-		s.Stores, s.Threads, s.Repeat, s.UntilDecided, s.Setups[0].Nodes, s.Workloads[0].Params = []string{"a", "b"}, []int{1}, 6, 0.05, []int{1}, nil
-		c.change(&s)
-		if plan, err := experiment.NewPlan(s); err == nil || !strings.Contains(err.Error(), c.want) || plan != nil {
-			t.Errorf("%s: %v", name, err)
-		}
-	}
-}
-
-func manyStores(n int) []string {
-	stores := make([]string, n)
-	for i := range stores {
-		stores[i] = fmt.Sprintf("store-%d", i)
-	}
-	return stores
-}
-
-func TestMargins(t *testing.T) {
-	for text, want := range map[string]float64{"5%": 0.05, "5 %": 0.05, "2.5%": 0.025, "99%": 0.99, "7%": 0.07} {
-		if got, err := experiment.ParseMargin(text); err != nil || got != want {
-			t.Errorf("%s: %v, %v", text, got, err)
-		}
-	}
-	for _, text := range []string{"", "5", "0.05", "0%", "100%", "-5%", "five%", "1e1%", "5%%"} {
-		if got, err := experiment.ParseMargin(text); err == nil || err.Error() != fmt.Sprintf("%q is not a percentage above 0 and below 100, such as 5%%", text) {
-			t.Errorf("%s: %v, %v", text, got, err)
-		}
-	}
-}
-
-func TestParseFileWithUntilDecided(t *testing.T) {
-	const file = "name: x\nstores: [a, b]\nworkloads: [read-write]\nsetups: [{nodes: 1}]\n"
-	for more, want := range map[string]struct {
-		margin float64
-		repeat int
-	}{
-		"": {0, 1}, "until_decided: 5%\n": {0.05, experiment.MostBlocks}, "until_decided: 5%\nrepeat: 12\n": {0.05, 12}, "repeat: 12\nuntil_decided: 2.5 %\n": {0.025, 12},
-	} {
-		if got, err := parse(file + more); err != nil || got.UntilDecided != want.margin || got.Repeat != want.repeat {
-			t.Errorf("%q: %v, %d; %v", more, got.UntilDecided, got.Repeat, err)
-		}
-	}
-	for more, want := range map[string]string{
-		"until_decided: 5\n":             "x.yaml:5:16: until_decided: \"5\" is not a percentage above 0 and below 100, such as 5%",
-		"until_decided: soon\n":          `x.yaml:5:16: until_decided: "soon" is not a percentage above 0 and below 100, such as 5%`,
-		"until_decided: 5%\nrepeat: 3\n": "x.yaml:1:1: invalid repeat count for an experiment that runs until decided (each repeat is one block): cannot plan for 3 blocks: want 6 (the minimum for a verdict) to 200",
-	} {
-		if _, err := parse(file + more); err == nil || err.Error() != want {
-			t.Errorf("%q:\n got %v\nwant %s", more, err, want)
 		}
 	}
 }

@@ -34,14 +34,14 @@ func openFileLimit() int {
 // file descriptors than it may open. The resulting errors would look like failures of the store.
 // `deployed` says whether the plugin can deploy nodes.
 func (p *Plan) CheckOpenFiles(run Run, deployed bool, g driver.Guarantees) error {
-	return CheckOpenFiles(openFileLimit(), p.Hosts, run, deployed, g)
+	return checkOpenFiles(openFileLimit(), p.Hosts, run, deployed, g)
 }
 
-func CheckOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.Guarantees) error {
+func checkOpenFiles(limit int, hosts []string, run Run, deployed bool, g driver.Guarantees) error {
 	l := run.Load
 	connections := connectionsOf(l, run.Threads, g)
 	who, need := "the load generator", 0
-	files := connections + TimersOf(l, run.Threads)
+	files := connections + timersOf(l, run.Threads)
 	if files > 0 && (len(hosts) == 0 || slices.Contains(hosts, Local)) {
 		need = files/max(len(hosts), 1) + generatorFiles
 		if l.LiveClients() > 0 {
@@ -89,8 +89,8 @@ func (p *Plan) PeakConnections(run Run, g driver.Guarantees) int {
 	return peak
 }
 
-// TimersOf returns the number of threads that wait on a timer file descriptor.
-func TimersOf(l *load.Load, threads int) (timers int) {
+// timersOf returns the number of threads that wait on a timer file descriptor.
+func timersOf(l *load.Load, threads int) (timers int) {
 	paced := func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 }
 	for _, m := range l.Members(threads) {
 		if runtime.GOOS == "linux" && slices.ContainsFunc(l.Of(m.Group).Phases, paced) {

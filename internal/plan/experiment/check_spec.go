@@ -1,21 +1,22 @@
 package experiment
 
 import (
-	"cmp"
-	"errors"
-	"fmt"
-	"slices"
-	"strings"
+"cmp"
+"errors"
+"fmt"
+"slices"
+"strings"
 
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/dimension"
-	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/model/storename"
-	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/limits"
-	"github.com/benchctl/benchctl/internal/text/usererr"
-	"github.com/benchctl/benchctl/internal/workload/selection"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/dimension"
+"github.com/benchctl/benchctl/internal/model/stats"
+"github.com/benchctl/benchctl/internal/model/storename"
+"github.com/benchctl/benchctl/internal/text/format"
+"github.com/benchctl/benchctl/internal/text/limits"
+"github.com/benchctl/benchctl/internal/text/usererr"
+"github.com/benchctl/benchctl/internal/workload/selection"
 )
+
 
 // This file rejects a spec that cannot be planned.
 
@@ -42,7 +43,7 @@ func (s Spec) check() error {
 	if err := s.checkWorkloads(); err != nil {
 		return err
 	}
-	if err := s.CheckKind(); err != nil {
+	if err := s.checkKind(); err != nil {
 		return err
 	}
 	if err := s.checkValues(); err != nil {
@@ -51,10 +52,12 @@ func (s Spec) check() error {
 	return checkRunCount(s.size())
 }
 
-// CheckKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
-func (s Spec) CheckKind() error {
+
+// checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
+func (s Spec) checkKind() error {
 	return cmp.Or(s.Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
 }
+
 
 func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
 	switch {
@@ -65,6 +68,7 @@ func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
 	}
 	return nil
 }
+
 
 func (s Spec) checkSetup(setup Setup) error {
 	for _, nodes := range setup.Nodes {
@@ -94,7 +98,7 @@ func (s Spec) checkSetup(setup Setup) error {
 	if err := setup.checkHardware(); err != nil {
 		return err
 	}
-	if err := setup.CheckLogDir(); err != nil {
+	if err := setup.checkLogDir(); err != nil {
 		return err
 	}
 	if err := setup.checkNetwork(); err != nil {
@@ -112,6 +116,7 @@ func (s Spec) checkSetup(setup Setup) error {
 	return nil
 }
 
+
 // isSecondBuild tells a named store that is meant to be deployed from a cluster whose endpoints were forgotten.
 func (s Spec) isSecondBuild(setup Setup, store string) bool {
 	isRival := func(other string) bool {
@@ -120,9 +125,8 @@ func (s Spec) isSecondBuild(setup Setup, store string) bool {
 	return len(setup.Options[store])+len(setup.Libraries[store]) > 0 && slices.ContainsFunc(s.Stores, isRival)
 }
 
-// This file handles a write-ahead log that is not in the data directory.
 
-func (s Setup) CheckLogDir() error {
+func (s Setup) checkLogDir() error {
 	given := slices.ContainsFunc(normalForms(dimension.LogDir, s.LogDir), func(dir string) bool { return dir != "" })
 	if given && len(s.Endpoints) > 0 {
 		return errors.New("cannot choose the log directory of an existing cluster: let benchctl deploy the store")
@@ -130,7 +134,6 @@ func (s Setup) CheckLogDir() error {
 	return nil
 }
 
-// This file plans an experiment that repeats until its headline is decided: see Terms.Budget.
 
 // checkHeadline rejects a spec that has a budget, but not exactly one headline to decide.
 func (s Spec) checkHeadline() error {
@@ -152,4 +155,15 @@ func (s Spec) checkHeadline() error {
 		return usererr.With(usererr.ChangeRepeat, invalid)
 	}
 	return nil
+}
+
+
+func (s Spec) checkGate() error {
+	switch {
+	case s.Gate == nil:
+		return nil
+	case s.SkipUnsupported:
+		return errors.New("`fail_on` cannot be combined with `skip_unsupported`: a gate must judge all its workloads")
+	}
+	return s.checkBudget()
 }

@@ -1,14 +1,15 @@
 package experiment
 
 import (
-	"slices"
+"slices"
 
-	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/plan/design"
-	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/limits"
-	"github.com/benchctl/benchctl/internal/text/usererr"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/text/format"
+"github.com/benchctl/benchctl/internal/text/limits"
+"github.com/benchctl/benchctl/internal/text/usererr"
 )
+
 
 // combinations returns the runs of the first repeat, in their order before shuffling.
 func (p *Plan) combinations() ([]Run, error) {
@@ -25,6 +26,7 @@ func (p *Plan) combinations() ([]Run, error) {
 	}
 	return first, nil
 }
+
 
 // Extend returns a longer version of the plan's archived document, in which every combination has
 // at least the given number of repeats. The added runs have the order and seeds that they would
@@ -62,6 +64,7 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	return archived.Encode()
 }
 
+
 // checkEnd rejects an end of an extension that would discard results.
 func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
 	measured := 0
@@ -76,9 +79,12 @@ func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
 	return nil
 }
 
+
 func errShortened(from, to int) error {
-	return usererr.With(usererr.ChangeRepeat, usererr.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", format.Count(from, "repeat"), to))
+	err := usererr.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", format.Count(from, "repeat"), to)
+return usererr.With(usererr.ChangeRepeat, err)
 }
+
 
 // addRepeats adds runs to the plan's document. They are copied from the document, in which secrets
 // are still masked.
@@ -129,6 +135,7 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 	return nil
 }
 
+
 // looksAfter returns the value of Run.EarlierLooks for runs that are added now, by the position of
 // their combination in the first repeat.
 func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
@@ -150,6 +157,7 @@ func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
 	return looks
 }
 
+
 // CouldBePaired reports whether none of the plan's runs is paired, although all of them could be.
 func (p *Plan) CouldBePaired() bool {
 	if slices.ContainsFunc(p.Runs, p.IsPaired) {
@@ -159,32 +167,4 @@ func (p *Plan) CouldBePaired() bool {
 	paired.Paired, paired.Runs = true, p.firstRepeat()
 	_, err := paired.FitRounds(0, func(Run) Footprint { return Footprint{} })
 	return err == nil
-}
-
-// Earlier is the archived state of an experiment being resumed. The zero value means a new
-// experiment.
-type Earlier struct {
-	Experiment int64
-	Complete   []Completed
-	// AllowChangedPlugin accepts a plugin binary that differs from the binary used by the
-	// store's completed runs. Each affected run gets a warning.
-	AllowChangedPlugin bool
-}
-
-// Completed is a run that has already completed and is not executed again.
-type Completed struct {
-	Position    int // in the plan
-	Store       string
-	SHA256      string // of the plugin's binary
-	Environment record.Environment
-}
-
-// Missing returns a plan's incomplete runs, in order. For a paired plan it returns all
-// runs of each round that has an incomplete run.
-func (e Earlier) Missing(plan *Plan) []Run {
-	complete := map[int]bool{}
-	for _, c := range e.Complete {
-		complete[c.Position] = true
-	}
-	return plan.WholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
 }

@@ -21,7 +21,7 @@ var (
 	experimentFields = []string{"name", "summary", "seed", "repeat", "until_decided", "paired", "profile", "labels", "timeout", "verify",
 		"key_prefix", "hosts", "threads", "stores", "setups", "workloads", "exclude", "skip_unsupported", "fair", "brief_single_node",
 		"other_setups_for", "other_sizes_for", "share_connections", "scorecard", "require", "budget", "precision", "fail_on_inconclusive", "sizing"}
-	SetupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
+	setupFields    = slices.Concat([]string{"name", "nodes"}, dimensionFields(), []string{"hardware", "options", "env", "endpoints", "server_metrics"})
 	workloadFields = []string{"workload", "params", "threads", "nodes", "reads", "repeat", "paired", "fail_on", "raise"}
 )
 

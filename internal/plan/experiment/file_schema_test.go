@@ -29,7 +29,7 @@ func TestTheSchemaHasTheFields(t *testing.T) {
 		want []string
 	}{
 		"an experiment": {document.Properties, experimentFields},
-		"a setup":       {document.Defs["setup"].Properties, SetupFields},
+		"a setup":       {document.Defs["setup"].Properties, setupFields},
 		"a workload":    {document.Defs["workload"].Properties, workloadFields},
 	} {
 		if got := slices.Sorted(maps.Keys(c.has)); !slices.Equal(got, slices.Sorted(slices.Values(c.want))) {

@@ -26,7 +26,7 @@ func (p *reading) setups(setups yamlfile.Entry) {
 
 func (p *reading) setup(node yamlfile.Node) Setup {
 	setup := Defaults().Setups[0]
-	fields := p.Fields(node, "a setup", SetupFields...)
+	fields := p.Fields(node, "a setup", setupFields...)
 	yamlfile.OmitEmpty(fields, "options", "env")
 	p.Field(fields, "name", func(e yamlfile.Entry) { setup.Name = p.name(e) })
 	for _, d := range dimension.All {

@@ -96,9 +96,9 @@ type unpairable struct {
 
 func (u *unpairable) Unwrap() error { return u.error }
 
-// CheckPaired rejects a paired plan whose results would be distorted by time slicing.
+// checkPaired rejects a paired plan whose results would be distorted by time slicing.
 // `narrowed` says why its rounds are smaller than they could otherwise be, or is empty.
-func (p *Plan) CheckPaired(narrowed string) error {
+func (p *Plan) checkPaired(narrowed string) error {
 	if !slices.ContainsFunc(p.Runs, p.IsPaired) {
 		return nil
 	}

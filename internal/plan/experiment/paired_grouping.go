@@ -25,7 +25,7 @@ const (
 	// the store down or fill it up.
 	maxSharedBytes = 32 << 20 // loaded by one run
 	maxSharedValue = 16 << 10 // a timed phase may create any number of values
-	MaxSharedKeys  = 100_000  // in a shared key space
+	maxSharedKeys  = 100_000  // in a shared key space
 )
 
 // Footprint is what a run's plugin and workload tell about its deployment.
@@ -104,7 +104,7 @@ func (p *Plan) FitRounds(memory int64, footprint func(Run) Footprint) (fallbacks
 		run.Position = i
 		p.Runs[i] = run
 	}
-	return f.fallbacks, p.CheckPaired(f.narrowed)
+	return f.fallbacks, p.checkPaired(f.narrowed)
 }
 
 // fitter chooses the rounds of a plan.
@@ -211,7 +211,7 @@ func (f *fitter) unshareable(r Run) string {
 		return "it runs inside the load generator"
 	case len(f.plan.Profile) > 0:
 		return "a profile would mix the runs"
-	case footprint.Bytes > maxSharedBytes || largest > maxSharedValue || keys > MaxSharedKeys:
+	case footprint.Bytes > maxSharedBytes || largest > maxSharedValue || keys > maxSharedKeys:
 		return "the data of workload " + r.Workload + " is too large to store several times"
 	case slices.ContainsFunc(r.Load.Ops(), func(op sample.Op) bool { return op.Target() == sample.TargetFolder }):
 		return "workload " + r.Workload + " lists keys, and some stores then scan the keys of all runs"

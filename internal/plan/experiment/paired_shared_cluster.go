@@ -9,8 +9,8 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 )
 
-// GuestWarmUp is how long a guest warms up its own process, sessions and keys.
-const GuestWarmUp = 500 * time.Millisecond
+// guestWarmUp is how long a guest warms up its own process, sessions and keys.
+const guestWarmUp = 500 * time.Millisecond
 
 // sharingWarmUp is how long a guest with shared connections warms up. Its pipelined requests take
 // other paths through the servers.
@@ -22,7 +22,7 @@ func (r Run) PlannedLoad() *load.Load {
 	if !r.Guest {
 		return r.Load
 	}
-	longest := GuestWarmUp
+	longest := guestWarmUp
 	if r.SharesConnections {
 		longest = sharingWarmUp
 	}

@@ -31,6 +31,7 @@ func (p *Plan) NeedsConsent(run Run) bool {
 	return len(run.Endpoints) > 0 && len(protocol.Inspection{}.Forbidden(slices.Concat(essential, optional), p.Allow)) > 0
 }
 
+// EffectNames returns the names by which the user allows the effects.
 func EffectNames(effects []load.Effect) []string {
 	var names []string
 	for _, e := range effects {
@@ -42,6 +43,7 @@ func EffectNames(effects []load.Effect) []string {
 // EffectOverload is the effect of every capacity search on an existing cluster.
 const EffectOverload load.Effect = "overload"
 
+// MostPinnedNodes returns the size of the largest cluster whose nodes are pinned to cores, or 0.
 func (p *Plan) MostPinnedNodes() (most int) {
 	for _, run := range p.Runs {
 		if run.NodeCores > 0 {

@@ -112,7 +112,7 @@ func ParsePlan(document []byte, archived func(ref string) (*workload.Definition,
 	plan.restoreSecrets()
 	plan.name()
 	plan.Terms = maskTerms(plan.Terms)
-	if err := plan.CheckPaired(""); err != nil {
+	if err := plan.checkPaired(""); err != nil {
 		return nil, usererr.Errorf(ErrPlan, "read the plan: %w", err)
 	}
 	if err := plan.checkPairs(); err != nil {

@@ -44,7 +44,7 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 // Typical durations and rates on a machine with two cores.
 const (
 	typicalPerNode   = 1200 * time.Millisecond // deployment, verification and cleanup
-	TypicalPerGuest  = 600 * time.Millisecond  // launching the plugin, and verification
+	typicalPerGuest  = 600 * time.Millisecond  // launching the plugin, and verification
 	typicalRecovery  = 2 * time.Second         // for a killed node to become ready again
 	typicalWarmUp    = 10 * time.Second        // of a store whose driver declares none
 	typicalDecision  = time.Second             // from the minimum of a brief warm-up until it ends
@@ -110,7 +110,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 			at := run.Deployment()
 			fresh, deployed[at] = !deployed[at], true
 		}
-		e := RunEstimate{Typical: TypicalPerGuest}
+		e := RunEstimate{Typical: typicalPerGuest}
 		if fresh {
 			e.Typical = time.Duration(run.Nodes) * typicalPerNode
 		}

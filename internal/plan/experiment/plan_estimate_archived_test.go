@@ -69,7 +69,7 @@ func TestEstimateOfAnAutomaticWarmUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	plan.NotePlugin(compiled)
-	if got, want := plan.Estimates(plan.Runs)[1].Typical, TypicalPerGuest+typicalWarmUp+9*s; got != want {
+	if got, want := plan.Estimates(plan.Runs)[1].Typical, typicalPerGuest+typicalWarmUp+9*s; got != want {
 		t.Errorf("a run on a reused cluster takes %v, want %v", got, want)
 	}
 }

@@ -50,8 +50,8 @@ func (r Run) SettingWarnings(g driver.Guarantees) (warnings []record.Warning) {
 	return warnings
 }
 
-// OptionsFor returns a plugin's options with the defaults for a run.
-func (r Run) OptionsFor(declared []driver.Option) []driver.Option {
+// optionsFor returns a plugin's options with the defaults for a run.
+func (r Run) optionsFor(declared []driver.Option) []driver.Option {
 	options := driver.OptionsOn(r.Nodes, declared)
 	if len(r.Endpoints) > 0 { // an existing cluster has its own limits
 		return options

@@ -33,7 +33,7 @@ func TestAWorkloadSetsTheSessionTimeoutOfDeployedStores(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got, err := driver.FillOptions("a", run.OptionsFor(declared), c.options)
+		got, err := driver.FillOptions("a", run.optionsFor(declared), c.options)
 		if err != nil || got[name] != c.want {
 			t.Errorf("%s: got %v, want %s: %v", title, got, c.want, err)
 		}

@@ -11,8 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
-// Connections returns the cluster's connection limit, and what the run's round needs of it.
-func (a Admission) Connections() (limit driver.ConnectionLimit, need int) {
+// connections returns the cluster's connection limit, and what the run's round needs of it.
+func (a Admission) connections() (limit driver.ConnectionLimit, need int) {
 	limit = quota.ConnectionLimit(a.Cluster.Connections, a.Terms.ConnectionLimit)
 	if a.OneConnection {
 		limit.PerWatch = 0
@@ -33,15 +33,15 @@ func describeConnectionLimit(limit driver.ConnectionLimit) string {
 	return text
 }
 
-func (a Admission) CheckConnections() error {
-	limit, need := a.Connections()
+func (a Admission) checkConnections() error {
+	limit, need := a.connections()
 	if limit.Max <= 0 || need <= quota.UsableConnections(limit) {
 		return nil
 	}
 	var err error = &experiment.Refused{Reason: fmt.Sprintf("workload %s needs %s to one server of %s, "+
 		"but to leave room for other clients benchctl takes %s: use fewer threads, watchers or clients",
 		a.Run.Workload, format.Count(need, "connection"), a.where(), describeConnectionLimit(limit))}
-	if params := a.FittingParams(); params != "" {
+	if params := a.fittingParams(); params != "" {
 		err = usererr.WithValue(usererr.FewerConnections, params, err)
 	}
 	if limit.Assumed {
@@ -52,12 +52,12 @@ func (a Admission) CheckConnections() error {
 
 // reviewConnections describes the connections of the runs on one cluster, if it limits them.
 func reviewConnections(admitted []Admission) string {
-	limit, most := admitted[0].Connections()
+	limit, most := admitted[0].connections()
 	if limit.Max <= 0 {
 		return ""
 	}
 	for _, a := range admitted {
-		_, need := a.Connections()
+		_, need := a.connections()
 		most = max(most, need)
 	}
 	return fmt.Sprintf("up to %s to one server; benchctl takes %s", format.Integer(most), describeConnectionLimit(limit))

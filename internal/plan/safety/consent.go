@@ -79,7 +79,13 @@ func NoteCluster(p *experiment.Plan, run experiment.Run, found protocol.Inspecti
 }
 
 // CheckHazards returns the hazards of a run on an inspected cluster, or a [experiment.Refused] error unless the user has allowed them all.
-func CheckHazards(p *experiment.Plan, run experiment.Run, description protocol.Description, setup driver.Setup, cluster protocol.Inspection) ([]driver.Hazard, error) {
+func CheckHazards(
+	p *experiment.Plan,
+	run experiment.Run,
+	description protocol.Description,
+	setup driver.Setup,
+	cluster protocol.Inspection,
+) ([]driver.Hazard, error) {
 	watchEffect := ""
 	if Watches(run.Load, description.Capabilities, setup) {
 		watchEffect = description.WatchEffect
@@ -149,6 +155,7 @@ func (a Admission) CheckTargets() error {
 // Shared says why the cluster is treated as one that other clients use.
 func (a Admission) Shared() string { return a.Cluster.WhyShared(a.Run.Where()) }
 
+// Consequences says what a workload with these effects does, as clauses that follow its name.
 func Consequences(effects []load.Effect) string {
 	clauses := make([]string, len(effects))
 	for i, e := range effects {
@@ -157,6 +164,7 @@ func Consequences(effects []load.Effect) string {
 	return strings.Join(clauses, "; it ")
 }
 
+// JoinEffects returns the names of effects, separated by commas.
 func JoinEffects(effects []load.Effect) string {
 	return strings.Join(experiment.EffectNames(effects), ",")
 }

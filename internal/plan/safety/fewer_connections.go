@@ -23,9 +23,9 @@ const (
 	spareConnections     = 2  // so that the advice still fits if the server's other connections vary
 )
 
-// FittingParams returns the parameters with which a run fits its cluster's connection limit, or "".
+// fittingParams returns the parameters with which a run fits its cluster's connection limit, or "".
 // It gives up threads before clients, because the clients are part of the user's load.
-func (a Admission) FittingParams() string {
+func (a Admission) fittingParams() string {
 	stated, err := strconv.Atoi(a.Run.Params[paramClients])
 	if err != nil || a.Run.Params[paramMaxThreads] == "" {
 		return ""
@@ -62,6 +62,6 @@ func (a Admission) fitsWith(clients, maxThreads int) bool {
 	})
 	a.Run.Load = l
 	a.Run.Threads = l.GroupThreads()
-	limit, need := a.Connections()
+	limit, need := a.connections()
 	return need+spareConnections <= quota.UsableConnections(limit)
 }

@@ -23,6 +23,7 @@ type GuardStop struct{ Err error }
 
 func (s GuardStop) Error() string        { return s.Err.Error() }
 func (s GuardStop) Unwrap() error        { return s.Err }
+// Is matches [ErrGuard].
 func (s GuardStop) Is(target error) bool { return target == ErrGuard }
 
 // CheckResources rejects the runs on one existing cluster with a [experiment.Refused] error, unless their
@@ -40,7 +41,7 @@ func CheckResources(p *experiment.Plan, admitted []Admission) error {
 // that can be shortened, or 0 if none is to be shortened.
 func Allowance(admitted []Admission) (int64, error) {
 	for _, a := range admitted {
-		if err := cmp.Or(a.CheckConnections(), a.checkMemory()); err != nil {
+		if err := cmp.Or(a.checkConnections(), a.checkMemory()); err != nil {
 			return 0, err
 		}
 	}
@@ -111,11 +112,13 @@ func (a Admission) Sides() int {
 	return len(a.ClusterNames())
 }
 
+// Policy returns the limit on the cluster's storage, from what the cluster reports and the user has stated.
 func (a Admission) Policy() quota.Policy {
 	stated := quota.Statement{Named: a.Terms.NamedLimits, Limit: a.Terms.StorageLimit, Free: a.Terms.FreeSpace}
 	return quota.Plan(storename.Driver(a.Run.Store), a.Cluster.Space, stated)
 }
 
+// Resource returns the resource that the cluster's data use up.
 func (a Admission) Resource() quota.Resource {
 	return quota.ResourceOf(storename.Driver(a.Run.Store), a.Cluster.Space)
 }
@@ -139,6 +142,7 @@ func (a Admission) writer() quota.Writer {
 
 func (a Admission) compactsHistory() bool { return a.Run.Load.Compacts() && a.Policy().Limit > 0 }
 
+// Reclaim returns the driver's advice on reclaiming space as a clause to append to a message, or "".
 func (a Admission) Reclaim() string {
 	if space := a.Cluster.Space; space != nil && space.Reclaim != "" {
 		return "; " + space.Reclaim

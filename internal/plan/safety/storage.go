@@ -19,8 +19,8 @@ func ParseStorageLimit(text string) (int64, error) {
 	return int64(size), err
 }
 
-// Storage describes the cluster's storage, and the point at which the experiment stops.
-func (a Admission) Storage() string {
+// storage describes the cluster's storage, and the point at which the experiment stops.
+func (a Admission) storage() string {
 	space := a.Cluster.Space
 	policy := a.Policy()
 	switch {

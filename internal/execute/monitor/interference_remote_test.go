@@ -1,0 +1,63 @@
+package monitor
+
+import (
+"context"
+"maps"
+"slices"
+"testing"
+"time"
+
+"github.com/benchctl/benchctl/internal/deploy/host"
+"github.com/benchctl/benchctl/internal/deploy/machine"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/model/warning"
+"github.com/benchctl/benchctl/internal/plan/design"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+
+
+// busyPod uses one core of a machine whose two cores are both busy.
+type busyPod struct {
+	host.Host
+	node    string // empty if the pod does not answer
+	seconds float64
+}
+
+
+
+func (p *busyPod) About() host.About { return host.About{Node: p.node} }
+
+
+
+func (p *busyPod) Activity(context.Context, []string) (machine.Activity, error) {
+	if p.node == "" {
+		return machine.Activity{}, context.DeadlineExceeded
+	}
+	p.seconds++
+	return machine.Activity{At: time.Duration(p.seconds) * time.Second, Processors: 2, All: 2 * p.seconds, Own: p.seconds}, nil
+}
+
+
+
+func TestBackgroundLoadOfPods(t *testing.T) {
+	for node, want := range map[string][]string{
+		"a": nil,
+		"b": {warning.BackgroundLoad.Code, warning.BackgroundLoad.Code},
+		"":  {warning.BackgroundLoad.Code, warning.HostUnobserved.Code},
+	} {
+		e := record.Environment{Cores: 2}
+		u := NewRemoteInterference(func() []string { return nil }, false)
+		u.AddMachine("first", e, &busyPod{node: "a"})
+		u.AddMachine("second", e, &busyPod{node: node})
+		u.Start(0)
+		_, warnings := u.End(time.Second)
+		var got []string
+		for _, w := range warnings {
+			got = append(got, w.Code)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("pods on a and %q: got %v, want %v", node, got, want)
+		}
+	}
+}

@@ -1,0 +1,46 @@
+package experiment_test
+
+import (
+"errors"
+"slices"
+"strings"
+"testing"
+
+"github.com/benchctl/benchctl/core/sample"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+)
+
+
+func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {
+	const feature = load.FeatureStrictRateSearch
+	without := slices.DeleteFunc(slices.Clone(load.Features), func(f load.Feature) bool { return f == feature })
+	for name, c := range map[string]struct {
+		workload string
+		features []load.Feature
+		refused  bool
+	}{
+		"a search with the feature":    {"find-max-rate", load.Features, false},
+		"a search without the feature": {"find-max-rate", without, true},
+		"another workload, without it": {"ycsb-a", without, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			plan, err := plantest.ParseAndPlan("name: x\nstores: a\nworkloads: [" + c.workload + "]\n")
+			if err != nil {
+				t.Fatal(err)
+			}
+			_, err = plan.DriverSetup(protocol.Description{Name: "a", Ops: sample.Ops(), LoadFeatures: c.features}, plan.Runs[0])
+			if !c.refused {
+				if err != nil {
+					t.Fatal(err)
+				}
+				return
+			}
+			_, refused := errors.AsType[*experiment.Refused](err)
+			if !refused || !strings.Contains(err.Error(), string(feature)) {
+				t.Errorf("got %v, want a refusal that names %s", err, feature)
+			}
+		})
+	}
+}

@@ -1,0 +1,37 @@
+package experiment_test
+
+import (
+"math"
+"slices"
+"testing"
+"time"
+
+"github.com/benchctl/benchctl/internal/execute/monitor"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/model/record"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/workloads"
+)
+
+
+
+func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
+	definition, err := workloads.Find("put-then-get@2")
+	if err != nil {
+		t.Fatal(err)
+	}
+	planned, _, err := definition.Bind(nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var got []load.Auto
+	for _, phase := range experiment.WithBriefWarmUp(planned.WithMinimumWarmUp(time.Minute, 100), planned).Phases {
+		if phase.Auto != nil {
+			got = append(got, *phase.Auto)
+		}
+	}
+	want := []load.Auto{{Least: time.Minute, Ops: 100, Brief: true}, {Least: load.WarmUpLeast, Brief: true}}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
+	}
+}

@@ -1,0 +1,162 @@
+package safety
+
+import (
+"cmp"
+"fmt"
+"slices"
+
+"github.com/benchctl/benchctl/internal/model/stats"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/text/format"
+)
+
+// This file lowers a suite's defaults until the guards of existing clusters accept them. The guards
+// still check every run, and reject whatever does not fit.
+
+
+// extent holds the settings that decide how many runs share a storage budget.
+type extent struct {
+	Threads []int
+	Repeat  int
+}
+
+
+// storageHeadroom is the preferred multiple of the least storage that the guard accepts. At that
+// minimum, a phase ends after a few operations of each thread.
+const storageHeadroom = 10
+
+
+// extents returns ever smaller extents, beginning with the spec's own. The last resorts begin with the
+// smallest preferred extent.
+func extents(s experiment.Spec) (preferred, lastResorts []extent) {
+	const usefulThreads = 16
+	e := extent{s.Threads, s.Repeat}
+	capped := func(threads, repeat int) extent {
+		if s.Adaptable.Threads {
+			e.Threads = []int{min(slices.Max(e.Threads), threads)}
+		}
+		if s.Adaptable.Repeat {
+			e.Repeat = min(e.Repeat, repeat)
+		}
+		return e
+	}
+	most := slices.Max(s.Threads)
+	preferred = []extent{e}
+	preferred = append(preferred, capped(most, s.Repeat), capped(most, stats.Enough), capped(usefulThreads, stats.Enough))
+	lastResorts = []extent{e}
+	for threads := usefulThreads; threads > 0; threads /= 2 {
+		lastResorts = append(lastResorts, capped(threads, stats.FewestPaired))
+	}
+	return preferred, lastResorts
+}
+
+
+// AdaptToExisting fits the [experiment.Adaptable] settings to the size, the connection limit and the storage budget
+// of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
+func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
+	if s.Adaptable == nil || len(admitted) == 0 {
+		return s
+	}
+	adoptSizes(&s, admitted)
+	if s.Adaptable.Threads { // one thread count stands for all
+		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
+		fitConnections(&s, admitted)
+	}
+	fitStorage(&s, admitted)
+	return s
+}
+
+
+// adoptSizes deploys the other stores with as many nodes as the largest existing cluster has.
+func adoptSizes(s *experiment.Spec, admitted []Admission) {
+	largest := 0
+	for _, a := range admitted {
+		nodes := cmp.Or(a.Cluster.Voters(), a.Run.Nodes)
+		largest = max(largest, nodes)
+		s.NoteAdaptation(fmt.Sprintf("the running %s (%s) with its own settings", a.Run.Store, format.Count(nodes, "node")))
+	}
+	s.SetNodes([]int{largest})
+}
+
+
+// fitConnections halves the highest thread count until every cluster has enough connections for it.
+func fitConnections(s *experiment.Spec, admitted []Admission) {
+	limiting := ""
+	for most := slices.Max(s.Threads); most > 0; most /= 2 {
+		i := slices.IndexFunc(admitted, func(a Admission) bool {
+			a.Run.Threads = most
+			if most > 1 {
+				a.Run.Threads += spareConnections
+			}
+			return a.checkConnections() != nil
+		})
+		if i >= 0 {
+			limiting = admitted[i].Run.Store
+			continue
+		}
+		if limiting != "" {
+			fewer := slices.DeleteFunc(slices.Clone(s.Threads), func(n int) bool { return n >= most })
+			s.Threads = slices.Concat(fewer, []int{most})
+			s.NoteAdaptation(fmt.Sprintf("at most %s, to fit the connection limit of %s", format.Count(most, "thread"), limiting))
+		}
+		return
+	}
+}
+
+
+// fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
+func fitStorage(s *experiment.Spec, admitted []Admission) {
+	threads, repeats, limiting := "", "", ""
+	for _, cluster := range experiment.GroupBy(admitted, Admission.ClusterKey) {
+		chosen := largestExtent(*s, cluster)
+		if !slices.Equal(chosen.Threads, s.Threads) {
+			s.Threads = chosen.Threads
+			threads = "only " + format.Count(chosen.Threads[0], "thread") + ", "
+			limiting = cluster[0].Run.Store
+		}
+		if chosen.Repeat != s.Repeat {
+			s.Repeat = chosen.Repeat
+			repeats = "at most " + format.Count(chosen.Repeat, "repeat") + ", "
+			limiting = cluster[0].Run.Store
+		}
+	}
+	if limiting != "" {
+		s.NoteAdaptation(threads + repeats + "to fit the storage budget of " + limiting)
+	}
+}
+
+
+// largestExtent returns the first extent that fits into a cluster, or the spec's own if none does.
+func largestExtent(s experiment.Spec, cluster []Admission) extent {
+	preferred, lastResorts := extents(s)
+	for _, e := range preferred {
+		if fitsStorage(s, cluster, e, storageHeadroom) {
+			return e
+		}
+	}
+	for _, e := range lastResorts {
+		if fitsStorage(s, cluster, e, 1) {
+			return e
+		}
+	}
+	return preferred[0]
+}
+
+
+// fitsStorage reports whether the guard accepts the writes of an extent, with a multiple of the least
+// space for the phases that can be shortened.
+func fitsStorage(s experiment.Spec, cluster []Admission, e extent, headroom float64) bool {
+	var runs []Admission
+	for _, a := range cluster {
+		if !s.Adaptable.Threads {
+			runs = append(runs, a)
+			continue
+		}
+		for _, threads := range e.Threads {
+			a.Run.Threads = threads
+			runs = append(runs, a)
+		}
+	}
+	allowed, err := Allowance(slices.Repeat(runs, e.Repeat))
+	return err == nil && !slices.ContainsFunc(runs, func(a Admission) bool { return allowed < int64(headroom*a.writer().Volume().Least) })
+}

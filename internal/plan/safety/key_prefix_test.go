@@ -1,0 +1,33 @@
+package safety_test
+
+import (
+"context"
+"math"
+"strings"
+"testing"
+"testing/synctest"
+
+"github.com/benchctl/benchctl/core/driver"
+"github.com/benchctl/benchctl/core/sample"
+"github.com/benchctl/benchctl/internal/loadgen/protocol"
+"github.com/benchctl/benchctl/internal/model/load"
+"github.com/benchctl/benchctl/internal/plan/experiment"
+"github.com/benchctl/benchctl/internal/plan/safety"
+"github.com/benchctl/benchctl/workloads"
+)
+
+
+
+
+func TestSimultaneousRunsHaveTheirOwnDirectories(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) { // the clock does not advance
+		setup := driver.Setup{External: true}
+		first, second := safety.KeyPrefix(setup, 1), safety.KeyPrefix(setup, 1)
+		if first == second {
+			t.Errorf("both runs use %s", first)
+		}
+		if got, _ := setup.RunPrefix(first + "/k/1"); got != first {
+			t.Errorf("the directory %s is recognized as %q", first, got)
+		}
+	})
+}
