@@ -1,16 +1,15 @@
 package executor
 
 import (
-"context"
-"time"
+	"context"
+	"time"
 
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 // RunWriter stores one run and must be safe for concurrent use. If a method fails, the
 // archive accepts no more data for the run and Finish also fails, so callers may ignore
@@ -23,7 +22,6 @@ type RunWriter interface {
 	// failed.
 	Finish(ctx context.Context, state record.State, failure string) error
 }
-
 
 // LoadWriter stores the output of a load. Times are relative to the run start.
 type LoadWriter interface {
@@ -38,7 +36,6 @@ type LoadWriter interface {
 	Verdict(v record.Verdict) error
 }
 
-
 // NoteWriter stores a run's events, faults, resource usage and other metadata.
 type NoteWriter interface {
 	Event(e record.Event) error
@@ -52,13 +49,11 @@ type NoteWriter interface {
 	Warn(texts ...string) error
 }
 
-
 // WarningWriter is a RunWriter that archives warnings in structured form. Other writers
 // receive the texts through Warn.
 type WarningWriter interface {
 	AddWarnings(warnings ...record.Warning) error
 }
-
 
 // warnOfRun archives warnings under the name of their run. It drops errors: see RunWriter.
 func warnOfRun(into RunWriter, run experiment.Run, warnings ...record.Warning) {
@@ -76,14 +71,12 @@ func warnOfRun(into RunWriter, run experiment.Run, warnings ...record.Warning) {
 	_ = into.Warn(warning.Texts(named)...)
 }
 
-
 // PhaseValueWriter is a RunWriter that archives values that are measured once per phase.
 // With other writers, runs have no such values.
 type PhaseValueWriter interface {
 	// PhaseValue stores a value, replacing any earlier one of the same phase and name.
 	PhaseValue(v record.PhaseValue) error
 }
-
 
 // writePhaseValue archives a value of a phase. It drops errors: see RunWriter.
 func writePhaseValue(into RunWriter, v record.PhaseValue) {
@@ -92,15 +85,12 @@ func writePhaseValue(into RunWriter, v record.PhaseValue) {
 	}
 }
 
-
 // profileWriter is a RunWriter that archives profiles.
 type profileWriter interface {
 	Profile(p record.Profile) error
 }
 
-
 func (r *running) warn(warnings ...record.Warning) { warnOfRun(r.writer, r.run, warnings...) }
-
 
 // groupsOf returns the client groups that take part in a phase, as the archive stores them.
 func groupsOf(l *load.Load, phase load.Phase, threads int) []record.Group {

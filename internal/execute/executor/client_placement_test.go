@@ -1,19 +1,17 @@
 package executor
 
 import (
-"context"
-"errors"
-"slices"
-"testing"
+	"context"
+	"errors"
+	"slices"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 // electedCluster has the nodes a, b and c.
 type electedCluster struct {
@@ -22,11 +20,9 @@ type electedCluster struct {
 	err    error
 }
 
-
-func (electedCluster) Names() []string                          { return []string{"a", "b", "c"} }
+func (electedCluster) Names() []string { return []string{"a", "b", "c"} }
 
 func (c electedCluster) Leader(context.Context) (string, error) { return c.leader, c.err }
-
 
 func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 	for leader, want := range map[string][]string{"a": {"a", "b", "c"}, "b": {"b", "a", "c"}, "c": {"c", "a", "b"}} {
@@ -43,7 +39,6 @@ func TestLeaderBecomesTheFirstEndpoint(t *testing.T) {
 		}
 	}
 }
-
 
 func TestChosenPlacementNeedsALeader(t *testing.T) {
 	cause := errors.New("no probe")

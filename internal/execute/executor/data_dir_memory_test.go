@@ -1,26 +1,11 @@
 package executor
 
 import (
-"math"
-"slices"
-"strconv"
-"strings"
-"testing"
-"time"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/internal/workload/target"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
-
-
 
 func TestCacheSizingAvoidsScrapesAndTheRealDisk(t *testing.T) {
 	for name, c := range map[string]struct {

@@ -1,22 +1,21 @@
 package executor
 
 import (
-"context"
-"errors"
-"slices"
-"strings"
-"sync"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"sync"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/hostcheck"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/hostcheck"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 // deployment is a launched plugin and, if the plugin provisions its store, the cluster. It
 // is used by one run at a time.
@@ -42,14 +41,12 @@ type deployment struct {
 	guests  []*deployment    // receive the events too
 }
 
-
 // invite prepares another deployment to use this one's cluster, before that is started.
 func (d *deployment) invite(guest *deployment) {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.guests, guest.borrowed = append(d.guests, guest), true
 }
-
 
 // attach sends node events to report, starting with any buffered events.
 func (d *deployment) attach(report func(node.Event)) {
@@ -62,14 +59,12 @@ func (d *deployment) attach(report func(node.Event)) {
 	d.unheard = nil
 }
 
-
 // detach detaches the current run. Later events are buffered for the next run.
 func (d *deployment) detach() {
 	d.mu.Lock()
 	defer d.mu.Unlock()
 	d.report = nil
 }
-
 
 func (d *deployment) event(e node.Event) {
 	d.mu.Lock()
@@ -84,7 +79,6 @@ func (d *deployment) event(e node.Event) {
 	d.report(e)
 }
 
-
 // lost returns the nodes of a reused deployment that are down or unresponsive.
 func (d *deployment) lost(ctx context.Context) []string {
 	if d.cluster == nil {
@@ -92,7 +86,6 @@ func (d *deployment) lost(ctx context.Context) []string {
 	}
 	return d.cluster.Lost(ctx)
 }
-
 
 // close shuts down the cluster and the plugin.
 func (d *deployment) close(keepData bool) error {
@@ -110,7 +103,6 @@ func (d *deployment) close(keepData bool) error {
 	return err
 }
 
-
 // deployments manages an experiment's deployments. Each run gets a fresh deployment. If
 // clusters are reused, compatible runs share a deployment instead.
 type deployments struct {
@@ -126,7 +118,6 @@ type deployments struct {
 	// mostNodes is the size of the plan's largest cluster with pinned cores.
 	mostNodes int
 }
-
 
 // take returns the deployment for a run. Its nodes may not have been started yet. A reused
 // cluster that has lost a node is closed and replaced, with a warning.
@@ -161,7 +152,6 @@ func (k *deployments) take(ctx context.Context, r experiment.Run) (_ *deployment
 	return fresh, []record.Warning{warning.ClusterReplaced.New(warning.Detail(strings.Join(lost, ", ")))}, nil
 }
 
-
 func (k *deployments) launch(ctx context.Context, r experiment.Run) (*deployment, error) {
 	if r.Networked() {
 		return k.launchOnNetwork(ctx, r)
@@ -176,7 +166,6 @@ func (k *deployments) launch(ctx context.Context, r experiment.Run) (*deployment
 	}
 	return d, nil
 }
-
 
 // Start starts a deployment's cluster unless it is already running.
 func (k *deployments) Start(ctx context.Context, d *deployment, name string, p prepared) error {
@@ -212,7 +201,6 @@ func (k *deployments) Start(ctx context.Context, d *deployment, name string, p p
 	return err
 }
 
-
 // release closes a deployment after a run, or keeps it for reuse. A deployment is never
 // reused after a failed run.
 func (k *deployments) release(d *deployment, r experiment.Run, failed bool) error {
@@ -223,7 +211,6 @@ func (k *deployments) release(d *deployment, r experiment.Run, failed bool) erro
 	delete(k.kept, r.Deployment())
 	return d.close(k.terms.KeepData)
 }
-
 
 // keepFor closes each deployment that was kept for reuse, unless one of the given runs
 // will use it.
@@ -242,10 +229,8 @@ func (k *deployments) keepFor(runs []experiment.Run) error {
 	return errors.Join(errs...)
 }
 
-
 // close closes all kept deployments.
 func (k *deployments) close() error { return k.keepFor(nil) }
-
 
 // noteServers records the versions of the servers on remote node hosts.
 func (p *prepared) noteServers() {

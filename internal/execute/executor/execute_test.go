@@ -1,28 +1,24 @@
 package executor
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 func reusing(n int) func(*experiment.Spec) {
 	return func(s *experiment.Spec) { s.Repeat, s.ReuseClusters = n, true }
 }
-
-
 
 func expect(t *testing.T, what, got, want string) {
 	t.Helper()
@@ -30,8 +26,6 @@ func expect(t *testing.T, what, got, want string) {
 		t.Errorf("%s:\n got %s\nwant %s", what, got, want)
 	}
 }
-
-
 
 func TestRunFromLaunchToArchive(t *testing.T) {
 	w := newWorld(t)
@@ -44,8 +38,6 @@ func TestRunFromLaunchToArchive(t *testing.T) {
 			"launch a, describe a, prepare a, begin run, deploy cluster 1, load a, archive event, archive event, archive event, archive event, "+
 			"close cluster 1, close plugin a, archive end")
 }
-
-
 
 func TestRunsExecuteInOrderOnFreshDeployments(t *testing.T) {
 	w := newWorld(t)
@@ -66,8 +58,6 @@ func TestRunsExecuteInOrderOnFreshDeployments(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestRunMetadataIsArchived(t *testing.T) {
 	w := newWorld(t)
@@ -97,8 +87,6 @@ func TestRunMetadataIsArchived(t *testing.T) {
 		"show warm-up, show create, show set, show delete, show run 0, archived as 1: complete (<nil>)")
 }
 
-
-
 func TestExternalClusterIsNotDeployed(t *testing.T) {
 	w := newWorld(t)
 	var request protocol.RunRequest
@@ -118,8 +106,6 @@ func TestExternalClusterIsNotDeployed(t *testing.T) {
 		t.Errorf("%+v", request)
 	}
 }
-
-
 
 func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 	w := newWorld(t)
@@ -150,8 +136,6 @@ func TestExperimentContinuesAfterFailedRun(t *testing.T) {
 	expect(t, "logs", strings.Join(logs, ", "), "log of node-1 in cluster 2, log of node-3 in cluster 2")
 	expect(t, "shown", w.asked("show run 1,"), "show run 1, archived as 2: failed (load 2: the store said no)")
 }
-
-
 
 func TestErrorsFailRunOrExperiment(t *testing.T) {
 	cases := map[string]struct {
@@ -200,8 +184,6 @@ func TestErrorsFailRunOrExperiment(t *testing.T) {
 	}
 }
 
-
-
 func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 	w := newWorld(t)
 	w.description.Ops = nil
@@ -212,8 +194,6 @@ func TestUnsupportedOperationEndsExperiment(t *testing.T) {
 	}
 	expect(t, "calls", w.asked("launch", "prepare", "begin run", "close"), "launch a, close plugin a")
 }
-
-
 
 func TestInterruptKeepsMeasurements(t *testing.T) {
 	cases := map[string]struct {
@@ -257,8 +237,6 @@ func TestInterruptKeepsMeasurements(t *testing.T) {
 	}
 }
 
-
-
 func TestResumeExecutesOnlyMissingRuns(t *testing.T) {
 	w := newWorld(t)
 	plan := plantest.Plan(t, func(s *experiment.Spec) { s.Stores, s.Repeat = []string{"a", "b"}, 3 })
@@ -282,8 +260,6 @@ func TestResumeExecutesOnlyMissingRuns(t *testing.T) {
 		t.Errorf("executed: %v", positions)
 	}
 }
-
-
 
 func TestResumingWithAnotherBinaryOrMachine(t *testing.T) {
 	cases := map[string]struct {
@@ -318,8 +294,6 @@ func TestResumingWithAnotherBinaryOrMachine(t *testing.T) {
 		})
 	}
 }
-
-
 
 func TestAViolationFailsTheRun(t *testing.T) {
 	cases := map[string]struct {

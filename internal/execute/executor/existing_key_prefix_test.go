@@ -1,24 +1,14 @@
 package executor
 
 import (
-"context"
-"math"
-"strings"
-"testing"
-"testing/synctest"
+	"context"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
-
-
 
 func TestKeyPrefixSurvivesResume(t *testing.T) {
 	plan, err := plantest.ParseAndPlan("name: x\nstores: a\nkey_prefix: /team/bench/\nsetups: [{endpoints: {a: 'far:1'}}]\nworkloads: [create-set-delete]\n")

@@ -1,16 +1,14 @@
 package executor
 
 import (
-"context"
-"slices"
-"testing"
+	"context"
+	"slices"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestNamesOfOneClusterSpendOneBudget(t *testing.T) {
 	for name, c := range map[string]struct {

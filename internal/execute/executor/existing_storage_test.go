@@ -1,21 +1,20 @@
 package executor
 
 import (
-"context"
-"errors"
-"slices"
-"strings"
-"testing"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
-
 
 // storageLauncher launches fake plugins whose inspection finds the given cluster.
 type storageLauncher struct {
@@ -23,25 +22,21 @@ type storageLauncher struct {
 	found protocol.Inspection
 }
 
-
 func (l storageLauncher) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := l.world.Launch(ctx, store, env)
 	p.Setups = storagePreparer{p.Setups, l.found}
 	return p, err
 }
 
-
 type storagePreparer struct {
 	Preparer
 	found protocol.Inspection
 }
 
-
 func (p storagePreparer) Inspect(context.Context, driver.Setup, bool) (protocol.Inspection, error) {
 	p.found.HealthChecked = true
 	return p.found, nil
 }
-
 
 // onStorage executes three runs on an existing cluster.
 func onStorage(t *testing.T, w *world, found protocol.Inspection, limit int64) Outcome {
@@ -58,11 +53,9 @@ func onStorage(t *testing.T, w *world, found protocol.Inspection, limit int64) O
 	return outcome
 }
 
-
 func suggestsLimit(err error) bool {
 	return slices.ContainsFunc(usererr.HintOf(err), func(h usererr.Hint) bool { return h.Remedy == usererr.GiveStorageLimit })
 }
-
 
 func TestStoragePolicyIsStated(t *testing.T) {
 	const mib = 1 << 20
@@ -107,7 +100,6 @@ func TestStoragePolicyIsStated(t *testing.T) {
 		})
 	}
 }
-
 
 func TestBudgetSpansTheExperiment(t *testing.T) {
 	failed := errors.New("failed")

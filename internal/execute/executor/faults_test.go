@@ -1,33 +1,30 @@
 package executor
 
 import (
-"cmp"
-"context"
-"errors"
-"fmt"
-"maps"
-"slices"
-"strings"
-"testing"
-"testing/synctest"
-"time"
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"testing"
+	"testing/synctest"
+	"time"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/testing/testenv"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 // timed is a load that only waits for the duration of each phase.
 func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
@@ -49,8 +46,6 @@ func timed(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error
 	return sink.Finished(protocol.Finished{})
 }
 
-
-
 // told formats each fault's start, end, action and target nodes.
 func told(faults []record.Fault) string {
 	var lines []string
@@ -66,8 +61,6 @@ func told(faults []record.Fault) string {
 	}
 	return strings.Join(lines, "; ")
 }
-
-
 
 func TestFaults(t *testing.T) {
 	const lost = "some nodes did not come back after kill node 2 at 1s; later results are from the remaining nodes"
@@ -167,7 +160,9 @@ func TestFaults(t *testing.T) {
 				if c.world != nil {
 					c.world(w)
 				}
-				outcome, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) { s.Workloads = []experiment.Workload{{Definition: plantest.WithFaults(t, c.faults)}} }))
+				outcome, err := w.Execute(t.Context(), plantest.Plan(t, func(s *experiment.Spec) {
+					s.Workloads = []experiment.Workload{{Definition: plantest.WithFaults(t, c.faults)}}
+				}))
 				if err != nil || outcome.Complete != 1 {
 					t.Errorf("%+v, %v", outcome, err)
 				}
@@ -186,8 +181,6 @@ func TestFaults(t *testing.T) {
 	}
 }
 
-
-
 // elect makes a node the leader after a delay.
 func (c *fakeCluster) elect(name string, after time.Duration) {
 	time.AfterFunc(after, func() {
@@ -196,8 +189,6 @@ func (c *fakeCluster) elect(name string, after time.Duration) {
 		c.leader = name
 	})
 }
-
-
 
 // Within a repeat, every store gets the same fault targets. Another repeat gets different
 // targets.
@@ -225,8 +216,6 @@ func TestSeedDeterminesFaultTargets(t *testing.T) {
 		}
 	})
 }
-
-
 
 // TestRunContinuesWhileAllNodesAreTemporarilyDown kills a majority and then the rest.
 func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
@@ -256,8 +245,6 @@ func TestRunContinuesWhileAllNodesAreTemporarilyDown(t *testing.T) {
 	}
 }
 
-
-
 // After an interrupt, a paused node stays paused until its cluster is closed.
 func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -278,8 +265,6 @@ func TestInterruptDoesNotUndoFaults(t *testing.T) {
 	})
 }
 
-
-
 func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w := newWorld(t)
@@ -295,8 +280,6 @@ func TestInjectedFaultIsNotCountedAsLostNode(t *testing.T) {
 		expect(t, "events", run.history(node.Serving, clientsPlaced), "1s node-killed node-2")
 	})
 }
-
-
 
 // TestDiskFaults injects every disk fault, including one that makes a node exit.
 func TestDiskFaults(t *testing.T) {
@@ -327,8 +310,6 @@ func TestDiskFaults(t *testing.T) {
 		}
 	})
 }
-
-
 
 func TestRejectsImpossibleFaults(t *testing.T) {
 	alone := driver.Node{Command: []string{"x"}, Leads: driver.Probe{Address: "a:1"}}
@@ -440,8 +421,6 @@ func TestRejectsImpossibleFaults(t *testing.T) {
 	}
 }
 
-
-
 // TestEveryActionHasAHandler checks that faultHandlers matches load.Actions.
 func TestEveryActionHasAHandler(t *testing.T) {
 	for _, name := range load.ActionNames() {
@@ -453,8 +432,6 @@ func TestEveryActionHasAHandler(t *testing.T) {
 		t.Errorf("%d ways for %d actions", len(faultHandlers), len(load.Actions))
 	}
 }
-
-
 
 // Every follower is targeted once before any is targeted again.
 func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
@@ -477,8 +454,6 @@ func TestTwoFaultsTargetDifferentNodes(t *testing.T) {
 	})
 }
 
-
-
 // The new member is added to the cluster while its node is still down.
 func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
@@ -497,8 +472,6 @@ func TestNewMemberIsAddedBeforeItStarts(t *testing.T) {
 		}
 	})
 }
-
-
 
 // Maintenance operations go to the plugin, with the target node's endpoint.
 func TestDriverPerformsMaintenanceOperations(t *testing.T) {
@@ -536,7 +509,6 @@ func TestDriverPerformsMaintenanceOperations(t *testing.T) {
 		})
 	}
 }
-
 
 func TestParsePlanRestoresFaults(t *testing.T) {
 	const given, said = "kill:leader@50%+100ms", "create: kill leader at 1s for 100ms"

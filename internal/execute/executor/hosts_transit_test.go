@@ -1,18 +1,15 @@
 package executor
 
 import (
-"context"
-"testing"
-"testing/synctest"
-"time"
+	"context"
+	"testing"
+	"testing/synctest"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 // distantStore is a slowStore whose requests and replies each take the time `delay`.
 type distantStore struct {
@@ -21,27 +18,19 @@ type distantStore struct {
 	killed, started time.Time
 }
 
-
-
 func (s *distantStore) Leader(ctx context.Context) (string, error) {
 	return "a", lasts(ctx, 4*s.delay)
 }
-
-
 
 func (s *distantStore) KillNode(ctx context.Context, _ string) error {
 	s.killed = time.Now().Add(s.delay)
 	return lasts(ctx, 2*s.delay)
 }
 
-
-
 func (s *distantStore) StartNode(ctx context.Context, _ string) error {
 	s.started = time.Now().Add(3 * s.delay)
 	return lasts(ctx, 4*s.delay+s.start)
 }
-
-
 
 func TestFaultTimesExcludeTransit(t *testing.T) {
 	const s = time.Second
@@ -74,8 +63,6 @@ func TestFaultTimesExcludeTransit(t *testing.T) {
 		})
 	}
 }
-
-
 
 func TestASideClockStandsStillInTransit(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {

@@ -1,22 +1,15 @@
 package executor
 
 import (
-"context"
-"maps"
-"slices"
-"testing"
-"time"
+	"context"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/machine"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 func TestOnlyAControllerThatTakesPartIsWatched(t *testing.T) {
 	busy := &Executor{Watch: func(...string) func() *record.Surroundings {
@@ -32,8 +25,6 @@ func TestOnlyAControllerThatTakesPartIsWatched(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestDistanceToAnExistingCluster(t *testing.T) {
 	const far = 80 * time.Millisecond

@@ -1,20 +1,17 @@
 package executor
 
 import (
-"context"
-"errors"
-"fmt"
-"testing"
-"testing/synctest"
-"time"
+	"context"
+	"fmt"
+	"testing"
+	"testing/synctest"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/emulate/network"
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 // fakeNetwork records its calls.
 type fakeNetwork struct {
@@ -22,7 +19,6 @@ type fakeNetwork struct {
 	hosts   []host.Host
 	closing func() error
 }
-
 
 func (w *world) makeNetwork(ctx context.Context, names []string) (Network, error) {
 	n := &fakeNetwork{world: w}
@@ -36,10 +32,9 @@ func (w *world) makeNetwork(ctx context.Context, names []string) (Network, error
 	return n, nil
 }
 
-
 func (n *fakeNetwork) Hosts() []host.Host { return n.hosts }
 
-func (n *fakeNetwork) Close() error       { return n.closing() }
+func (n *fakeNetwork) Close() error { return n.closing() }
 
 func (n *fakeNetwork) Cut(ctx context.Context, directions ...network.Way) error {
 	return n.call(ctx, "cut %v", directions)
@@ -52,7 +47,6 @@ func (n *fakeNetwork) Heal(ctx context.Context, directions ...network.Way) error
 func (n *fakeNetwork) Shape(ctx context.Context, s network.Shape, directions ...network.Way) error {
 	return n.call(ctx, "delay by %v %v", s.Delay, directions)
 }
-
 
 // A run gets an emulated network only if its faults need one.
 func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
@@ -77,7 +71,6 @@ func TestPartitionImpliesEmulatedNetwork(t *testing.T) {
 		expect(t, "detail", run.faults[0].Target+": "+run.faults[0].Detail, "leader:clients:out: from node-1 to client")
 	})
 }
-
 
 func TestDistances(t *testing.T) {
 	w := newWorld(t)

@@ -1,14 +1,13 @@
 package executor
 
 import (
-"cmp"
-"fmt"
-"time"
+	"cmp"
+	"fmt"
+	"time"
 
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/model/warning"
 )
-
 
 // nodeEvent handles an event from one of the run's nodes.
 func (r *running) nodeEvent(e node.Event) {
@@ -38,7 +37,6 @@ func (r *running) nodeEvent(e node.Event) {
 	}
 }
 
-
 // exitExpected reports whether a node's exit is expected because of an active fault. Such
 // a node is restarted when the fault ends.
 func (r *running) exitExpected(name string) bool {
@@ -47,7 +45,6 @@ func (r *running) exitExpected(name string) bool {
 	r.mu.Unlock()
 	return faults != nil && faults.mayEnd(name)
 }
-
 
 // endWithoutNodes stops the load after the delay lastFailures if no node is left running.
 func (r *running) endWithoutNodes() {
@@ -63,7 +60,6 @@ func (r *running) endWithoutNodes() {
 	}
 }
 
-
 // noneRuns reports whether all deployed nodes have exited and none will be restarted at
 // the end of a fault.
 func (r *running) noneRuns() bool {
@@ -73,11 +69,9 @@ func (r *running) noneRuns() bool {
 	return r.deployment.cluster != nil && len(r.deployment.cluster.Running()) == 0 && (faults == nil || !faults.holds())
 }
 
-
 // lastFailures is how long a run continues after its last node exits unexpectedly. That is
 // enough for in-flight operations to fail and be counted.
 const lastFailures = time.Second
-
 
 // failOnExit stops a run with a bulk fill when a node exits, because the cluster then does not
 // hold the data. Only a disk fault explains an exit whose log names a cause.
@@ -92,7 +86,6 @@ func (r *running) failOnExit(e node.Event) {
 		r.stop()
 	}
 }
-
 
 // exitFailure returns the error of a run that failOnExit has stopped, and otherwise `err`. A
 // violation that was found before the exit remains the run's error.

@@ -1,24 +1,20 @@
 package executor
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".
 type pairedWorld struct {
@@ -28,23 +24,17 @@ type pairedWorld struct {
 	warmUp  time.Duration            // that passes on a run's clock
 }
 
-
-
 func newPairedWorld(t *testing.T) *pairedWorld {
 	w := &pairedWorld{world: newWorld(t), latency: map[string]time.Duration{}, keysFor: map[string]int{}}
 	w.Launcher = w
 	return w
 }
 
-
-
 func (w *pairedWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.world.Launch(ctx, store, env)
 	p.Loads = &turnTaker{fakePlugin: fakePlugin{w.world, store}, paired: w, over: make(chan error, 1)}
 	return p, err
 }
-
-
 
 type turnTaker struct {
 	fakePlugin
@@ -53,8 +43,6 @@ type turnTaker struct {
 	at            time.Duration
 	over          chan error
 }
-
-
 
 func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	select {
@@ -67,8 +55,6 @@ func (p *turnTaker) Run(ctx context.Context, r protocol.RunRequest, sink protoco
 		return ctx.Err()
 	}
 }
-
-
 
 func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	step := []string{"open", "warm", "verify", "slice " + turn.Slice.String(), "verify", "close"}[p.steps]
@@ -92,8 +78,6 @@ func (p *turnTaker) Turn(ctx context.Context, turn protocol.Turn) (protocol.Turn
 	return result, nil
 }
 
-
-
 // steps returns the turns that were taken, with the store names removed, and the order in
 // which the stores took them.
 func (w *pairedWorld) steps() (steps []string, order string) {
@@ -104,8 +88,6 @@ func (w *pairedWorld) steps() (steps []string, order string) {
 	}
 	return steps, order
 }
-
-
 
 func TestSidesTakeEqualTurns(t *testing.T) {
 	warmUpFor := func(d time.Duration) func(*pairedWorld) {
@@ -158,8 +140,6 @@ func TestSidesTakeEqualTurns(t *testing.T) {
 	}
 }
 
-
-
 func TestATimedPhaseEndsForAllWhenASideRunsOutOfKeys(t *testing.T) {
 	w := newPairedWorld(t)
 	w.keysFor["a"] = 2
@@ -170,8 +150,6 @@ func TestATimedPhaseEndsForAllWhenASideRunsOutOfKeys(t *testing.T) {
 		t.Errorf("got %s, want %s", got, want)
 	}
 }
-
-
 
 func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 	for _, call := range []string{"launch a", "deploy cluster 2", "turn a warm", "turn b slice 50ms", "turn a close", "close cluster 1"} {
@@ -200,8 +178,6 @@ func TestAFailedSideEndsItsRoundOnly(t *testing.T) {
 	}
 }
 
-
-
 func TestAnInterruptEndsAllSides(t *testing.T) {
 	w := newPairedWorld(t)
 	ctx, interrupt := context.WithCancel(t.Context())
@@ -211,8 +187,6 @@ func TestAnInterruptEndsAllSides(t *testing.T) {
 		t.Errorf("%v: %s", err, w.ended())
 	}
 }
-
-
 
 func TestSliceWarnings(t *testing.T) {
 	one := &side{running: &running{run: experiment.Run{Run: design.Run{Threads: 1}}}}
@@ -231,8 +205,6 @@ func TestSliceWarnings(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestSlicesExcludeTheBoundariesOfAPhase(t *testing.T) {
 	const ms = time.Millisecond

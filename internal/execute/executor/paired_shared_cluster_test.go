@@ -1,28 +1,22 @@
 package executor
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
-
 
 // matrixWorld is a pairedWorld whose stores are reached over sockets. Its turns name the run by
 // store, nodes and threads, as in "turn a/3/16 warm".
@@ -33,17 +27,11 @@ type matrixWorld struct {
 	requests map[string]protocol.RunRequest // by run name
 }
 
-
-
-
 func newMatrixWorld(t *testing.T) *matrixWorld {
 	w := &matrixWorld{pairedWorld: newPairedWorld(t), requests: map[string]protocol.RunRequest{}}
 	w.Launcher = w
 	return w
 }
-
-
-
 
 func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]string) (Plugin, error) {
 	p, err := w.pairedWorld.Launch(ctx, store, env)
@@ -52,17 +40,11 @@ func (w *matrixWorld) Launch(ctx context.Context, store string, env map[string]s
 	return p, err
 }
 
-
-
-
 type matrixPlugin struct {
 	*turnTaker
 	matrix *matrixWorld
 	named  chan struct{}
 }
-
-
-
 
 func (p *matrixPlugin) Prepare(context.Context, driver.Setup) (g driver.Guarantees, ports int, err error) {
 	if !p.matrix.embedded {
@@ -70,9 +52,6 @@ func (p *matrixPlugin) Prepare(context.Context, driver.Setup) (g driver.Guarante
 	}
 	return g, 2, nil
 }
-
-
-
 
 func (p *matrixPlugin) Run(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {
 	p.store = fmt.Sprintf("%s/%d/%d", p.store, r.Setup.Nodes, r.Threads)
@@ -88,16 +67,10 @@ func (p *matrixPlugin) Run(ctx context.Context, r protocol.RunRequest, sink prot
 	return p.turnTaker.Run(ctx, r, sink)
 }
 
-
-
-
 func (p *matrixPlugin) Turn(ctx context.Context, turn protocol.Turn) (protocol.TurnResult, error) {
 	<-p.named
 	return p.turnTaker.Turn(ctx, turn)
 }
-
-
-
 
 // turns returns the runs that took a step, in order.
 func (w *matrixWorld) turns(step string) (names []string) {
@@ -109,9 +82,6 @@ func (w *matrixWorld) turns(step string) (names []string) {
 	return names
 }
 
-
-
-
 func (r *fakeRun) details(kind string) (details []string) {
 	for _, e := range r.events {
 		if e.Kind == kind {
@@ -120,9 +90,6 @@ func (r *fakeRun) details(kind string) (details []string) {
 	}
 	return details
 }
-
-
-
 
 func TestThreadCountsShareACluster(t *testing.T) {
 	w := newMatrixWorld(t)
@@ -163,9 +130,6 @@ func TestThreadCountsShareACluster(t *testing.T) {
 	}
 }
 
-
-
-
 func TestThreadCountsKeepAScrapedClusterForSeveralSlices(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.description.ServerMetrics = true
@@ -188,9 +152,6 @@ func TestThreadCountsKeepAScrapedClusterForSeveralSlices(t *testing.T) {
 	}
 }
 
-
-
-
 func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	for length, want := range map[time.Duration]int{
 		100 * time.Millisecond: 2, 260 * time.Millisecond: 2, time.Second: 4, 1100 * time.Millisecond: 6, 2 * time.Second: 8, 5 * time.Second: 8, time.Minute: 60,
@@ -207,9 +168,6 @@ func TestATimedPhaseHasAnEvenNumberOfCycles(t *testing.T) {
 	}
 }
 
-
-
-
 func TestTheFirstSliceSuitsTheWarmUpsLatency(t *testing.T) {
 	const ms = time.Millisecond
 	for latency, want := range map[time.Duration]time.Duration{0: shortestSlice, ms: shortestSlice, 15 * ms: 300 * ms, time.Second: 500 * ms} {
@@ -223,9 +181,6 @@ func TestTheFirstSliceSuitsTheWarmUpsLatency(t *testing.T) {
 	}
 }
 
-
-
-
 func TestEmbeddedNodesAreNeverShared(t *testing.T) {
 	w := newMatrixWorld(t)
 	w.embedded = true
@@ -237,9 +192,6 @@ func TestEmbeddedNodesAreNeverShared(t *testing.T) {
 		t.Errorf("a run with its own cluster warmed up for %v", got)
 	}
 }
-
-
-
 
 func TestGuestsGetTheOutcomeOfTheOwnersWarmUp(t *testing.T) {
 	for owner, guest := range map[driver.IncidentKind]driver.IncidentKind{record.WarmUpSteady: record.WarmUpNotSteady, record.WarmUpNotSteady: record.WarmUpSteady} {
@@ -258,9 +210,6 @@ func TestGuestsGetTheOutcomeOfTheOwnersWarmUp(t *testing.T) {
 		}
 	}
 }
-
-
-
 
 func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 	w := newMatrixWorld(t)
@@ -281,9 +230,6 @@ func TestALostNodeCountsInEveryRunOnItsCluster(t *testing.T) {
 		}
 	}
 }
-
-
-
 
 func TestAFailureEndsOnlyTheRunsOnItsCluster(t *testing.T) {
 	for call, want := range map[string]struct{ complete, failed int }{

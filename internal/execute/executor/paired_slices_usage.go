@@ -1,20 +1,19 @@
 package executor
 
 import (
-"context"
-"fmt"
-"time"
+	"context"
+	"fmt"
+	"time"
 
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/testbed"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/execute/monitor"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/testbed"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
-
 
 // tally sums up the slices of one side in one phase.
 type tally struct {
@@ -33,12 +32,10 @@ type tally struct {
 	cpuSoFar float64
 }
 
-
 // latency returns the mean latency so far, by Little's law.
 func (t *tally) latency() time.Duration {
 	return time.Duration(float64(t.took) * float64(t.run.Threads) / float64(max(t.ops, 1)))
 }
-
 
 func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) error {
 	before := t.clock.Elapsed()
@@ -75,7 +72,6 @@ func (t *tally) slice(ctx context.Context, phase string, turn protocol.Turn) err
 	return nil
 }
 
-
 // pause records a side's CPU time when a slice on another cluster begins.
 func (t *tally) pause(ctx context.Context) {
 	if t.over {
@@ -87,7 +83,6 @@ func (t *tally) pause(ctx context.Context) {
 		t.paused = time.Now()
 	}
 }
-
 
 // resume adds to the tally the CPU time that the side has used since the call to
 // [tally.pause]. t may be nil.
@@ -104,7 +99,6 @@ func (t *tally) resume(ctx context.Context) {
 	}
 }
 
-
 // cpuSeconds is the CPU time of the side's nodes and of its plugin, which may contain nodes.
 func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 	d := s.deployment
@@ -112,7 +106,6 @@ func (s *side) cpuSeconds(ctx context.Context) (float64, bool) {
 	g := d.generator()
 	return node.CPUSeconds(ctx, cluster, g.on, g.Identity.PIDs)
 }
-
 
 // cores is how many cores the side's nodes may use.
 func (s *side) cores() (cores float64) {
@@ -124,7 +117,6 @@ func (s *side) cores() (cores float64) {
 	}
 	return cores
 }
-
 
 // archive records the slices of a phase, and warns if they may have distorted the result.
 func (t *tally) archive(phase load.Phase) {
@@ -140,14 +132,11 @@ func (t *tally) archive(phase load.Phase) {
 	archiveHalves(t.writer, &t.trend, phase.Name, t.took, t.ops)
 }
 
-
 func (t *tally) meanSlice() time.Duration { return t.took / time.Duration(max(t.slices, 1)) }
-
 
 // deferredWarnRatio is the fraction of the cores that a side may use outside its slices
 // without a warning.
 const deferredWarnRatio = monitor.MostIdleCores
-
 
 func (t *tally) warnings(cores float64) (warnings []record.Warning) {
 	// CPU time is counted in ticks of 10 ms, which makes short periods meaningless.

@@ -1,23 +1,15 @@
 package executor
 
 import (
-"context"
-"errors"
-"runtime"
-"strings"
-"testing"
-"time"
+	"context"
+	"errors"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
-
-
 
 // oneFailure adds a failed operation to each phase.
 type oneFailure struct {
@@ -25,13 +17,9 @@ type oneFailure struct {
 	text string
 }
 
-
-
 func (s oneFailure) PhaseEnded(phase int, at time.Duration, samples, unstarted int64) error {
 	return errors.Join(s.Failure(phase, record.Failure{Op: "set", Status: "unavailable", Count: 1, Error: s.text}), s.Sink.PhaseEnded(phase, at, samples, unstarted))
 }
-
-
 
 func TestRunFailsIfTheGeneratorLacksDescriptors(t *testing.T) {
 	for text, fails := range map[string]bool{

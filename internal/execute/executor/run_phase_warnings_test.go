@@ -1,19 +1,13 @@
 package executor
 
 import (
-"math"
-"slices"
-"testing"
-"time"
+	"math"
+	"slices"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
-
-
 
 // sliced returns the tally of a side on its own cluster, with a slice of 250 ms for each speed.
 func sliced(t *testing.T, warm bool, speeds ...float64) *tally {
@@ -27,8 +21,6 @@ func sliced(t *testing.T, warm bool, speeds ...float64) *tally {
 	}
 	return sum
 }
-
-
 
 func TestARiseThatWarmSidesShareIsTheMachines(t *testing.T) {
 	flat := []float64{5, 5, 5, 5, 5, 5, 5, 5}
@@ -58,22 +50,16 @@ func TestARiseThatWarmSidesShareIsTheMachines(t *testing.T) {
 	}
 }
 
-
-
 // phaseValues collects the values that are written to a run.
 type phaseValues struct {
 	RunWriter
 	written []record.PhaseValue
 }
 
-
-
 func (w *phaseValues) PhaseValue(v record.PhaseValue) error {
 	w.written = append(w.written, v)
 	return nil
 }
-
-
 
 func TestTheHalvesOfAPhaseAreCompared(t *testing.T) {
 	for name, c := range map[string]struct {

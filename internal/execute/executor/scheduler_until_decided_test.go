@@ -1,20 +1,18 @@
 package executor
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 // fakeDecider decides a pair once the pair has the number of blocks given in the map
 // `after`. That map is keyed by the names of the two sides.
@@ -24,7 +22,6 @@ type fakeDecider struct {
 	earlier []experiment.Completed
 	after   map[string]int
 }
-
 
 func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]experiment.Pair, error) {
 	if err := d.call(ctx, "look"); err != nil {
@@ -62,7 +59,6 @@ func (d fakeDecider) Undecided(ctx context.Context, _ int64) ([]experiment.Pair,
 	return undecided, nil
 }
 
-
 // decided returns a plan that runs stores a, b and c until decided, in up to six blocks.
 func decided(t *testing.T, change ...func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
@@ -74,7 +70,6 @@ func decided(t *testing.T, change ...func(*experiment.Spec)) *experiment.Plan {
 	})
 }
 
-
 // executed counts the runs of each store.
 func (w *world) executed() string {
 	counts := map[string]int{}
@@ -83,7 +78,6 @@ func (w *world) executed() string {
 	}
 	return fmt.Sprintf("a %d, b %d, c %d", counts["a"], counts["b"], counts["c"])
 }
-
 
 func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 	cases := map[string]struct {
@@ -121,7 +115,6 @@ func TestSkipsRunsOfDecidedPairs(t *testing.T) {
 	}
 }
 
-
 func TestInterimAnalysisFollowsEachBlock(t *testing.T) {
 	w := newWorld(t)
 	plan := decided(t, func(s *experiment.Spec) { s.Stores = []string{"a", "b"} })
@@ -133,7 +126,6 @@ func TestInterimAnalysisFollowsEachBlock(t *testing.T) {
 		"show experiment 5, 12 runs, show run 0, archived as 1: complete (<nil>), show run 1, archived as 2: complete (<nil>), look, show 10 runs left, "+
 			"show run 2, archived as 3: complete (<nil>), show run 3, archived as 4: complete (<nil>), look, show 0 runs left")
 }
-
 
 func TestFailedRunDropsBlockFromPair(t *testing.T) {
 	cases := map[string]struct {
@@ -170,7 +162,6 @@ func TestFailedRunDropsBlockFromPair(t *testing.T) {
 		})
 	}
 }
-
 
 func TestResumeContinuesUntilDecided(t *testing.T) {
 	plan := decided(t)
@@ -218,7 +209,6 @@ func TestResumeContinuesUntilDecided(t *testing.T) {
 	}
 }
 
-
 func TestInterruptKeepsDecisions(t *testing.T) {
 	for name, at := range map[string]string{"in a run": "load b", "in a look": "look"} {
 		t.Run(name, func(t *testing.T) {
@@ -241,7 +231,6 @@ func TestInterruptKeepsDecisions(t *testing.T) {
 	}
 }
 
-
 func TestUnreadableArchiveEndsExperiment(t *testing.T) {
 	w, plan := newWorld(t), decided(t)
 	w.Decider = fakeDecider{world: w, plan: plan}
@@ -251,7 +240,6 @@ func TestUnreadableArchiveEndsExperiment(t *testing.T) {
 	}
 	expect(t, "executed", w.executed(), "a 1, b 1, c 1")
 }
-
 
 func TestClosesUnneededClusters(t *testing.T) {
 	w := newWorld(t)
@@ -264,7 +252,6 @@ func TestClosesUnneededClusters(t *testing.T) {
 	}
 	expect(t, "closed after the first block", closed, "close plugin a")
 }
-
 
 func TestPairsOfAPlan(t *testing.T) {
 	setups := []experiment.Setup{

@@ -1,20 +1,12 @@
 package monitor
 
 import (
-"context"
-"maps"
-"slices"
-"testing"
-"time"
+	"maps"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/machine"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/model/record"
 )
-
 
 func TestUsageOfEachHost(t *testing.T) {
 	whole := record.Environment{Cores: 4}

@@ -1,21 +1,16 @@
 package monitor
 
 import (
-"context"
-"maps"
-"slices"
-"testing"
-"time"
+	"context"
+	"slices"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/machine"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/machine"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
 )
-
-
 
 // busyPod uses one core of a machine whose two cores are both busy.
 type busyPod struct {
@@ -24,11 +19,7 @@ type busyPod struct {
 	seconds float64
 }
 
-
-
 func (p *busyPod) About() host.About { return host.About{Node: p.node} }
-
-
 
 func (p *busyPod) Activity(context.Context, []string) (machine.Activity, error) {
 	if p.node == "" {
@@ -37,8 +28,6 @@ func (p *busyPod) Activity(context.Context, []string) (machine.Activity, error) 
 	p.seconds++
 	return machine.Activity{At: time.Duration(p.seconds) * time.Second, Processors: 2, All: 2 * p.seconds, Own: p.seconds}, nil
 }
-
-
 
 func TestBackgroundLoadOfPods(t *testing.T) {
 	for node, want := range map[string][]string{

@@ -1,22 +1,12 @@
 package monitor
 
 import (
-"context"
-"errors"
-"runtime"
-"strings"
-"testing"
-"time"
+	"errors"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/node"
 )
-
-
 
 func TestFailureNamesTheCauseOfAnExit(t *testing.T) {
 	failure := errors.New("failed")

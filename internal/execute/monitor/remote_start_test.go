@@ -1,16 +1,9 @@
 package monitor
 
 import (
-"context"
-"testing"
-"testing/synctest"
-"time"
-
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"testing"
+	"time"
 )
-
 
 func TestRemoteStartIgnoresLateEventsAndFollowsDrift(t *testing.T) {
 	const delay = 40 * time.Millisecond

@@ -1,19 +1,12 @@
 package monitor
 
 import (
-"encoding/json"
-"testing"
-"time"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
 )
-
 
 func TestSlicedPhaseHasNoSlowestSecond(t *testing.T) {
 	for sliced, values := range map[bool]int{false: 1, true: 0} {

@@ -1,17 +1,10 @@
 package monitor
 
 import (
-"math"
-"slices"
-"testing"
-"time"
-
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"slices"
+	"testing"
+	"time"
 )
-
 
 func TestRatesOfAPhase(t *testing.T) {
 	const ms = time.Millisecond

@@ -1,6 +1,5 @@
 package design
 
-
 // This file is the table of the kinds of experiment. Code that depends on the kind asks this table,
 // and does not inspect the plan. Package results gives each kind its conclusion and its remaining runs.
 
@@ -37,9 +36,7 @@ type Kind struct {
 	Slides bool
 }
 
-
 const sparedByDecision = "not needed: their comparisons are already decided"
-
 
 // The kinds of experiment.
 var (
@@ -113,10 +110,8 @@ var (
 	PlainKind     = &Kind{Noun: "a benchmark"}
 )
 
-
 // Kinds lists the kinds. Each precedes those that have only some of its fields.
 var Kinds = []*Kind{CapacityKind, SizingKind, AdaptiveGateKind, GateKind, HeadlineKind, DecidedScorecardKind, UntilDecidedKind, ScorecardKind, PlainKind}
-
 
 // Fields returns the settings that decide the kind of the experiment.
 func (t Terms) Fields() KindFields {
@@ -129,14 +124,11 @@ func (t Terms) Fields() KindFields {
 		HasUntilDecided.If(t.UntilDecided > 0)
 }
 
-
 // Kind returns the kind of the experiment.
 func (t Terms) Kind() *Kind { return t.Fields().Kind() }
 
-
 // Adaptive reports whether the experiment is a gate with a time budget.
 func (t Terms) Adaptive() bool { return t.Kind() == AdaptiveGateKind }
-
 
 // StopsEarly reports whether the results decide how many of the planned runs are executed.
 func (t Terms) StopsEarly() bool { return t.Kind().StopsEarly }

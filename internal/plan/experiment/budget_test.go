@@ -1,25 +1,21 @@
 package experiment_test
 
 import (
-"slices"
-"strings"
-"testing"
-"time"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 const gateFile = `name: g
 stores: etcd
 setups: [{name: a, nodes: 1}, {name: b, nodes: 1}]
 workloads: [{workload: read-write, fail_on: p99>+10%}]
 `
-
-
 
 func TestBudgetInAFile(t *testing.T) {
 	for source, repeats := range map[string]int{ // 0: rejected
@@ -37,8 +33,6 @@ func TestBudgetInAFile(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestWithinBudget(t *testing.T) {
 	// Each run takes a minute, so a repeat takes two, or one if its runs overlap.
@@ -98,7 +92,6 @@ func TestWithinBudget(t *testing.T) {
 	}
 }
 
-
 const headlineFile = `name: h
 stores: [a, b]
 paired: true
@@ -106,7 +99,6 @@ setups: [{nodes: 3}]
 workloads: [read-write]
 budget: 20m
 `
-
 
 func TestHeadlineRuns(t *testing.T) {
 	spec, err := experiment.ParseFile("h.yaml", []byte(headlineFile), workloads.Find)
@@ -157,7 +149,6 @@ func TestHeadlineRuns(t *testing.T) {
 		})
 	}
 }
-
 
 func TestABudgetNeedsOneHeadline(t *testing.T) {
 	for name, change := range map[string]func(*experiment.Spec){

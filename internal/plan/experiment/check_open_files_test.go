@@ -1,22 +1,13 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"runtime"
-"strings"
-"testing"
-"time"
+	"runtime"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestOpenFiles(t *testing.T) {
 	own := driver.Guarantees{Connections: 1}
@@ -47,7 +38,6 @@ func TestOpenFiles(t *testing.T) {
 	}
 }
 
-
 func TestOpenFilesOfLiveClients(t *testing.T) {
 	own := driver.Guarantees{Connections: 1}
 	for name, c := range map[string]struct {
@@ -69,7 +59,6 @@ func TestOpenFilesOfLiveClients(t *testing.T) {
 		}
 	}
 }
-
 
 func TestPacedThreadsNeedTimers(t *testing.T) {
 	if runtime.GOOS != "linux" {

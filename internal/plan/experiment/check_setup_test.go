@@ -1,15 +1,14 @@
 package experiment_test
 
 import (
-"path/filepath"
-"strings"
-"testing"
+	"path/filepath"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestEndpointsAreDistinct(t *testing.T) {
 	same := map[string]string{
@@ -36,7 +35,6 @@ func TestEndpointsAreDistinct(t *testing.T) {
 		t.Error(err)
 	}
 }
-
 
 func TestRelativePathsAreResolvedOnce(t *testing.T) {
 	here := t.TempDir()

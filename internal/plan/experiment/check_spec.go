@@ -1,22 +1,21 @@
 package experiment
 
 import (
-"cmp"
-"errors"
-"fmt"
-"slices"
-"strings"
+	"cmp"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/dimension"
-"github.com/benchctl/benchctl/internal/model/stats"
-"github.com/benchctl/benchctl/internal/model/storename"
-"github.com/benchctl/benchctl/internal/text/format"
-"github.com/benchctl/benchctl/internal/text/limits"
-"github.com/benchctl/benchctl/internal/text/usererr"
-"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
-
 
 // This file rejects a spec that cannot be planned.
 
@@ -52,12 +51,10 @@ func (s Spec) check() error {
 	return checkRunCount(s.size())
 }
 
-
 // checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
 func (s Spec) checkKind() error {
 	return cmp.Or(s.Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
 }
-
 
 func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
 	switch {
@@ -68,7 +65,6 @@ func checkNumber(of string, remedy usererr.Remedy, n, most int) error {
 	}
 	return nil
 }
-
 
 func (s Spec) checkSetup(setup Setup) error {
 	for _, nodes := range setup.Nodes {
@@ -116,7 +112,6 @@ func (s Spec) checkSetup(setup Setup) error {
 	return nil
 }
 
-
 // isSecondBuild tells a named store that is meant to be deployed from a cluster whose endpoints were forgotten.
 func (s Spec) isSecondBuild(setup Setup, store string) bool {
 	isRival := func(other string) bool {
@@ -125,7 +120,6 @@ func (s Spec) isSecondBuild(setup Setup, store string) bool {
 	return len(setup.Options[store])+len(setup.Libraries[store]) > 0 && slices.ContainsFunc(s.Stores, isRival)
 }
 
-
 func (s Setup) checkLogDir() error {
 	given := slices.ContainsFunc(normalForms(dimension.LogDir, s.LogDir), func(dir string) bool { return dir != "" })
 	if given && len(s.Endpoints) > 0 {
@@ -133,7 +127,6 @@ func (s Setup) checkLogDir() error {
 	}
 	return nil
 }
-
 
 // checkHeadline rejects a spec that has a budget, but not exactly one headline to decide.
 func (s Spec) checkHeadline() error {
@@ -156,7 +149,6 @@ func (s Spec) checkHeadline() error {
 	}
 	return nil
 }
-
 
 func (s Spec) checkGate() error {
 	switch {

@@ -1,20 +1,19 @@
 package experiment_test
 
 import (
-"fmt"
-"regexp"
-"strings"
-"testing"
+	"fmt"
+	"regexp"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
 
 const manyAtOnce = `name: many
 version: 1
@@ -26,7 +25,6 @@ phases:
   - {name: fill, mix: {create: 1}, fill: true}
   - {name: both, mix: {transaction: 1, set: 1}, keys-per-transaction: 50, ops: 1}
 `
-
 
 func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 	d, err := workload.Parse("many.yaml", []byte(manyAtOnce))
@@ -74,7 +72,6 @@ func TestRejectsOperationsUnsupportedBySetup(t *testing.T) {
 	}
 }
 
-
 // On a shared connection, open-session would time no connection at all.
 func TestOpenSessionNeedsItsOwnConnection(t *testing.T) {
 	l := &load.Load{Phases: []load.Phase{{Mix: []load.Share{{Op: sample.OpOpenSession, Weight: 1}}}}}
@@ -86,7 +83,6 @@ func TestOpenSessionNeedsItsOwnConnection(t *testing.T) {
 		t.Errorf("with shared connections: %v", lacks)
 	}
 }
-
 
 func TestSetupAcceptsAPluginWithOnlyANativeLock(t *testing.T) {
 	plugin := protocol.Description{Name: "a", Capabilities: []driver.Capability{driver.CapabilityNativeLock}, LoadFeatures: load.Features}
@@ -108,7 +104,6 @@ func TestSetupAcceptsAPluginWithOnlyANativeLock(t *testing.T) {
 		}
 	}
 }
-
 
 func TestNativeLocksNeedNoRecipe(t *testing.T) {
 	type capabilities = []driver.Capability

@@ -1,15 +1,13 @@
 package experiment
 
 import (
-"slices"
+	"slices"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/text/format"
-"github.com/benchctl/benchctl/internal/text/limits"
-"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
-
 
 // combinations returns the runs of the first repeat, in their order before shuffling.
 func (p *Plan) combinations() ([]Run, error) {
@@ -26,7 +24,6 @@ func (p *Plan) combinations() ([]Run, error) {
 	}
 	return first, nil
 }
-
 
 // Extend returns a longer version of the plan's archived document, in which every combination has
 // at least the given number of repeats. The added runs have the order and seeds that they would
@@ -64,7 +61,6 @@ func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, er
 	return archived.Encode()
 }
 
-
 // checkEnd rejects an end of an extension that would discard results.
 func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
 	measured := 0
@@ -79,12 +75,10 @@ func checkEnd(archived *design.Plan, end int, earlier Earlier) error {
 	return nil
 }
 
-
 func errShortened(from, to int) error {
 	err := usererr.Errorf(ErrNumber, "the experiment already has %s, and cannot be shortened to %d", format.Count(from, "repeat"), to)
-return usererr.With(usererr.ChangeRepeat, err)
+	return usererr.With(usererr.ChangeRepeat, err)
 }
-
 
 // addRepeats adds runs to the plan's document. They are copied from the document, in which secrets
 // are still masked.
@@ -135,7 +129,6 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 	return nil
 }
 
-
 // looksAfter returns the value of Run.EarlierLooks for runs that are added now, by the position of
 // their combination in the first repeat.
 func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
@@ -156,7 +149,6 @@ func (p *Plan) looksAfter(earlier Earlier) map[int][]int {
 	}
 	return looks
 }
-
 
 // CouldBePaired reports whether none of the plan's runs is paired, although all of them could be.
 func (p *Plan) CouldBePaired() bool {

@@ -1,20 +1,19 @@
 package experiment_test
 
 import (
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/workloads"
 )
-
 
 // archivedPlanOf returns the document of a spec's plan.
 func archivedPlanOf(t *testing.T, s experiment.Spec) []byte {
@@ -30,7 +29,6 @@ func archivedPlanOf(t *testing.T, s experiment.Spec) []byte {
 	return document
 }
 
-
 func parsedPlan(t *testing.T, document []byte) *experiment.Plan {
 	t.Helper()
 	plan, err := experiment.ParsePlan(document, workloads.Find)
@@ -39,7 +37,6 @@ func parsedPlan(t *testing.T, document []byte) *experiment.Plan {
 	}
 	return plan
 }
-
 
 // extendedTo extends a plan whose first `complete` repeats have ended.
 func extendedTo(t *testing.T, document []byte, complete, repeats int) []byte {
@@ -57,14 +54,12 @@ func extendedTo(t *testing.T, document []byte, complete, repeats int) []byte {
 	return longer
 }
 
-
 func runOrder(plan *experiment.Plan) (order []string) {
 	for _, run := range plan.Runs {
 		order = append(order, fmt.Sprint(run.Position, run.Repeat, run.Seed, run.Combination()))
 	}
 	return order
 }
-
 
 func TestExtendedPlanEqualsANewPlan(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -106,7 +101,6 @@ func TestExtendedPlanEqualsANewPlan(t *testing.T) {
 	}
 }
 
-
 func TestExtendWorkloadsWithTheirOwnRepeat(t *testing.T) {
 	other, err := workloads.Find("read-write@1")
 	if err != nil {
@@ -128,7 +122,6 @@ func TestExtendWorkloadsWithTheirOwnRepeat(t *testing.T) {
 	}
 }
 
-
 func TestExtendWithNothingToAdd(t *testing.T) {
 	for name, c := range map[string]struct {
 		repeats int
@@ -149,7 +142,6 @@ func TestExtendWithNothingToAdd(t *testing.T) {
 	}
 }
 
-
 func TestCouldBePaired(t *testing.T) {
 	for name, c := range map[string]struct {
 		change func(*experiment.Spec)
@@ -166,7 +158,6 @@ func TestCouldBePaired(t *testing.T) {
 		}
 	}
 }
-
 
 func TestEndAnExtension(t *testing.T) {
 	s := plantest.Spec(t)

@@ -1,14 +1,13 @@
 package experiment_test
 
 import (
-"errors"
-"slices"
-"testing"
-"time"
+	"errors"
+	"slices"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload"
 )
-
 
 func TestParseFileAsPeopleWriteIt(t *testing.T) {
 	spec, err := plantest.Parse(`name: etcd-3.5_RC
@@ -35,7 +34,6 @@ workloads: {workload: read-write, params: {keys: 1.2e4, duration: 12 s, size: 1 
 		t.Error(err)
 	}
 }
-
 
 func TestParseFileReportsAllErrors(t *testing.T) {
 	_, err := plantest.Parse(`name: a/b

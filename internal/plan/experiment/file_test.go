@@ -1,25 +1,23 @@
 package experiment_test
 
 import (
-"bytes"
-"errors"
-"fmt"
-"strings"
-"testing"
-"time"
+	"bytes"
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/model/dimension"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 // valid is a valid experiment file, which the cases below modify.
 const valid = `name: choice
@@ -51,8 +49,6 @@ exclude:
   - store:etcd nodes:1
   - label.setup:loose threads:10
 `
-
-
 
 func TestParseFileReadsAllFields(t *testing.T) {
 	got, err := plantest.Parse(valid)
@@ -101,8 +97,6 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	}
 }
 
-
-
 func TestOmittedFieldsUseFlagDefaults(t *testing.T) {
 	got, err := plantest.Parse("name: small\nstores: memory\nworkloads: [read-write]\n")
 	if err != nil {
@@ -116,8 +110,6 @@ func TestOmittedFieldsUseFlagDefaults(t *testing.T) {
 		t.Error(diff)
 	}
 }
-
-
 
 func TestIsFileDetectsWorkloadsField(t *testing.T) {
 	definition, err := workloads.Find("read-write")
@@ -134,8 +126,6 @@ func TestIsFileDetectsWorkloadsField(t *testing.T) {
 		}
 	}
 }
-
-
 
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
@@ -187,8 +177,6 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"two documents":         {"name: choice", "a: 1\n---\nname: choice", "x.yaml:3:1: a file holds one experiment: move this YAML document to a separate file"},
 }
 
-
-
 func TestLogDirIsRelativeToTheFile(t *testing.T) {
 	const source = "name: x\nstores: etcd\nworkloads: [read-write]\nsetups:\n  - log_dir: [wal, ../up, ./none, /mnt/log, none]\n"
 	t.Chdir("/")
@@ -207,8 +195,6 @@ func TestLogDirIsRelativeToTheFile(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestParseFileErrors(t *testing.T) {
 	for name, c := range mistakes {
@@ -232,8 +218,6 @@ func TestParseFileErrors(t *testing.T) {
 	}
 }
 
-
-
 func TestWorkloadErrorPointsToWorkloadFile(t *testing.T) {
 	_, err := experiment.ParseFile("x.yaml", []byte(valid), func(string) (*workload.Definition, error) {
 		return workload.Parse("mine.yaml", []byte("name: Mine"))
@@ -242,8 +226,6 @@ func TestWorkloadErrorPointsToWorkloadFile(t *testing.T) {
 		t.Error(err)
 	}
 }
-
-
 
 func TestRejectsDifferentWorkloadsWithSameName(t *testing.T) {
 	sizes := map[string]string{"a": "5", "b": "6"}
@@ -255,8 +237,6 @@ func TestRejectsDifferentWorkloadsWithSameName(t *testing.T) {
 		t.Error(err)
 	}
 }
-
-
 
 func FuzzParseFile(f *testing.F) {
 	f.Add([]byte(valid))

@@ -1,18 +1,10 @@
 package experiment_test
 
 import (
-"context"
-"testing"
-"testing/synctest"
-"time"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 func TestOnlySeveralGeneratorsNeedACoordinator(t *testing.T) {
 	for want, cases := range map[bool][][]string{

@@ -1,48 +1,33 @@
 package experiment
 
 import (
-"errors"
-"fmt"
-"maps"
-"slices"
-"strconv"
-"strings"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/model/dimension"
-"github.com/benchctl/benchctl/internal/model/hardware"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/text/usererr"
-"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/hardware"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
-
-
 
 // This file gives the nodes of a run their emulated latencies, their cores and their limits.
 
 // Latencies returns the run's emulated latencies. Those that are not emulated are 0.
 func (r Run) Latencies() hardware.Latencies { return hardware.Parse(r.Disk, r.Fsync, r.Distance) }
 
-
-
 // WrapsNodes reports whether the run's nodes must be started through another program.
 func (r Run) WrapsNodes() bool { return r.DelaysSyncs() || r.NodeCores > 0 || r.HasLimits() }
 
-
-
 // HasLimits reports whether the run's nodes have a CPU quota or a memory limit.
 func (r Run) HasLimits() bool { return r.NodeCPU != "" || r.NodeMemory != "" }
-
-
 
 // hasLimits reports whether some run of the setup limits its nodes.
 func (s Setup) hasLimits() bool {
 	isLimit := func(value string) bool { return value != "" && value != dimension.None }
 	return slices.ContainsFunc(s.NodeCPU, isLimit) || slices.ContainsFunc(s.NodeMemory, isLimit)
 }
-
-
 
 // named returns the latencies of the setup's named conditions, without the unknown ones.
 func (s Setup) named() (all []hardware.Latencies) {
@@ -54,16 +39,12 @@ func (s Setup) named() (all []hardware.Latencies) {
 	return all
 }
 
-
-
 // emulates reports whether the setup has an emulated disk, and emulated round trips.
 func (s Setup) emulates() (disk, distance bool) {
 	disk = len(s.Disk)+len(s.Fsync)+len(s.Hardware) > 0
 	distance = len(s.Distance) > 0 || slices.ContainsFunc(s.named(), func(l hardware.Latencies) bool { return l.Distance > 0 })
 	return disk, distance
 }
-
-
 
 // onNamedHardware returns a copy of a run for each named condition, or the run itself if there is none.
 func (s Setup) onNamedHardware(run Run) (runs []Run) {
@@ -80,8 +61,6 @@ func (s Setup) onNamedHardware(run Run) (runs []Run) {
 	}
 	return runs
 }
-
-
 
 // checkHardware rejects unknown names, and emulation, pinning or limits of nodes on other machines.
 func (s Setup) checkHardware() error {
@@ -115,11 +94,8 @@ func (s Setup) checkHardware() error {
 	return nil
 }
 
-
-
 // DelaysSyncs reports whether the syncs of the run's nodes pass through a supervisor.
 func (r Run) DelaysSyncs() bool { return r.Disk != "" || r.Fsync != "" }
-
 
 // ShortestQuotaSlice is the shortest turn of a cluster with CPU quotas. A node starts each turn with the unused
 // quota of a whole period, which adds up to 5 % to a turn of this length.

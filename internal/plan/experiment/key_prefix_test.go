@@ -1,23 +1,17 @@
 package experiment_test
 
 import (
-"context"
-"math"
-"strings"
-"testing"
-"testing/synctest"
+	"math"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
 )
-
-
-
 
 func TestParseKeyPrefix(t *testing.T) {
 	longest := "/" + strings.Repeat("x", experiment.MaxPrefixBytes-1)
@@ -32,9 +26,6 @@ func TestParseKeyPrefix(t *testing.T) {
 	}
 }
 
-
-
-
 func TestKeyPrefixLimitsTheDepth(t *testing.T) {
 	for depth, fits := range map[string]bool{"15": true, "16": false} {
 		_, err := plantest.ParseAndPlan("name: x\nstores: a\nkey_prefix: /team/bench\nworkloads: [{workload: list-depth, params: {depth: " + depth + "}}]\n")
@@ -43,10 +34,6 @@ func TestKeyPrefixLimitsTheDepth(t *testing.T) {
 		}
 	}
 }
-
-
-
-
 
 func TestKeysFitBelowTheLongestPrefix(t *testing.T) {
 	prefix := safety.KeyPrefix(driver.Setup{External: true, KeyPrefix: "/" + strings.Repeat("x", experiment.MaxPrefixBytes-1)}, math.MaxInt64)

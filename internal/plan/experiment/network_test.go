@@ -1,20 +1,14 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"fmt"
-"testing"
-"testing/synctest"
-"time"
+	"errors"
+	"fmt"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/emulate/network"
-"github.com/benchctl/benchctl/internal/deploy/host"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestRejectsInvalidNetworkSetups(t *testing.T) {
 	far := []time.Duration{time.Millisecond}

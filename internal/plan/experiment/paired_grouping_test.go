@@ -1,27 +1,17 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
 )
-
-
 
 // shapes describes each round of a plan as runs/clusters, in sorted order.
 func shapes(p *experiment.Plan) string {
@@ -33,8 +23,6 @@ func shapes(p *experiment.Plan) string {
 	slices.Sort(all)
 	return strings.Join(all, " ")
 }
-
-
 
 func TestRoundsFallBack(t *testing.T) {
 	stores := func(names ...string) func(*experiment.Spec) { return func(s *experiment.Spec) { s.Stores = names } }
@@ -103,8 +91,6 @@ func TestRoundsFallBack(t *testing.T) {
 	}
 }
 
-
-
 func TestArchivedPlansKeepTheirRounds(t *testing.T) {
 	plan := plantest.Matrix(t, plantest.Repeated(1))
 	document, err := plan.Document()
@@ -135,8 +121,6 @@ func TestArchivedPlansKeepTheirRounds(t *testing.T) {
 		t.Errorf("an interrupted round resumes with %d runs", len(missing))
 	}
 }
-
-
 
 func TestAnExtensionHasTheRoundsOfANewPlan(t *testing.T) {
 	plan, want := plantest.Matrix(t, plantest.Repeated(1)), plantest.Matrix(t, plantest.Repeated(3))

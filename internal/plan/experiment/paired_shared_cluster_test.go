@@ -1,28 +1,16 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"fmt"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
-
 
 func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 	const shared, thread = "shared, count: 5", "thread"
@@ -55,9 +43,6 @@ func TestAGuestShortensOnlyWarmUpsThatLeaveNoData(t *testing.T) {
 	}
 }
 
-
-
-
 func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 	definition, err := workloads.Find("put-then-get")
 	if err != nil {
@@ -72,9 +57,6 @@ func TestAGuestShortensAWarmUpThatOverwritesFilledKeys(t *testing.T) {
 		t.Errorf("the guest warms up for %v", got)
 	}
 }
-
-
-
 
 func TestEstimateCountsASharedClusterOnce(t *testing.T) {
 	all, highest := plantest.Matrix(t, plantest.Repeated(1)), plantest.Matrix(t, func(s *experiment.Spec) { s.Threads = []int{16} })

@@ -1,24 +1,14 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
 	plan := plantest.Paired(t, func(s *experiment.Spec) { s.Stores, s.Threads, s.Repeat = []string{"a", "b", "c"}, []int{1, 2}, 2 })
@@ -37,8 +27,6 @@ func TestRoundsAreResumedAndSkippedAsAUnit(t *testing.T) {
 		t.Errorf("one undecided pair needs %v", needed)
 	}
 }
-
-
 
 func TestPlansThatCannotBePaired(t *testing.T) {
 	phase := func(p load.Phase) func(*experiment.Plan) {

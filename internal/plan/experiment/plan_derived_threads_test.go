@@ -1,27 +1,19 @@
 package experiment_test
 
 import (
-"math"
-"slices"
-"strconv"
-"strings"
-"testing"
-"time"
+	"math"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/internal/workload/target"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload/target"
 )
-
-
-
-
-
 
 func TestCacheThreadsFollowTheTarget(t *testing.T) {
 	for targets, want := range map[string]string{
@@ -48,11 +40,6 @@ func TestCacheThreadsFollowTheTarget(t *testing.T) {
 	}
 }
 
-
-
-
-
-
 func TestCacheTakesRealRates(t *testing.T) {
 	rates := []string{"0", "0.1", "33", "1234.5"}
 	for _, writes := range rates {
@@ -70,11 +57,6 @@ func TestCacheTakesRealRates(t *testing.T) {
 		}
 	}
 }
-
-
-
-
-
 
 func checkCacheLoad(t *testing.T, l *load.Load, params map[string]string) {
 	t.Helper()

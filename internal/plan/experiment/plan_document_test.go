@@ -1,24 +1,18 @@
 package experiment_test
 
 import (
-"bytes"
-"errors"
-"slices"
-"strings"
-"testing"
+	"bytes"
+	"errors"
+	"strings"
+	"testing"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
-
 
 // FuzzParsePlan parses arbitrary archived plans.
 func FuzzParsePlan(f *testing.F) {
@@ -35,9 +29,6 @@ func FuzzParsePlan(f *testing.F) {
 	})
 }
 
-
-
-
 func TestOutside(t *testing.T) {
 	plan := &experiment.Plan{Terms: design.Terms{DataDir: "/data"}, Runs: []experiment.Run{
 		{Run: design.Run{Store: "etcd", Options: map[string]string{"binary": "./x", "quota": "5"}, Env: map[string]string{"LD_PRELOAD": "x.so"}}},
@@ -51,7 +42,6 @@ func TestOutside(t *testing.T) {
 		t.Error(got)
 	}
 }
-
 
 func TestArchivedPlanRoundTrip(t *testing.T) {
 	spec, err := plantest.Parse(valid)
@@ -92,7 +82,6 @@ func TestArchivedPlanRoundTrip(t *testing.T) {
 		t.Errorf("written again it differs, %v:\n%s\n%s", err, document, again)
 	}
 }
-
 
 func TestPlansThatCannotBeResumed(t *testing.T) {
 	plan, err := experiment.NewPlan(plantest.Spec(t))

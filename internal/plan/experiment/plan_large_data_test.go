@@ -1,20 +1,16 @@
 package experiment_test
 
 import (
-"encoding/json"
-"testing"
-"time"
+	"encoding/json"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 func planOnThreeNodes(t *testing.T, find func(string) (*workload.Definition, error)) *experiment.Plan {
 	t.Helper()
@@ -30,8 +26,6 @@ func planOnThreeNodes(t *testing.T, find func(string) (*workload.Definition, err
 	return plan
 }
 
-
-
 func TestWorkloadSetsTimeoutAndDefaultsForLargeData(t *testing.T) {
 	plan := planOnThreeNodes(t, workloads.Find)
 	options := plan.Runs[0].OptionsFor([]driver.Option{{Name: "heap", Default: "512m", BulkDefault: "auto"}})
@@ -39,8 +33,6 @@ func TestWorkloadSetsTimeoutAndDefaultsForLargeData(t *testing.T) {
 		t.Errorf("timeout %v, heap %s", plan.Timeout, options[0].Default)
 	}
 }
-
-
 
 func TestDurationOfACountIsUnknown(t *testing.T) {
 	for fields, known := range map[string]bool{
@@ -61,8 +53,6 @@ func TestDurationOfACountIsUnknown(t *testing.T) {
 		}
 	}
 }
-
-
 
 func TestOnlyARunOnTheSameClusterGivesTheDurationOfACount(t *testing.T) {
 	for nodes, known := range map[int]bool{1: false, 3: true} {

@@ -1,22 +1,20 @@
 package experiment_test
 
 import (
-"slices"
-"strings"
-"testing"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload/selection"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 func TestEachRepeatShufflesAllCombinations(t *testing.T) {
 	plan, err := experiment.NewPlan(plantest.Spec(t))
@@ -57,8 +55,6 @@ func TestEachRepeatShufflesAllCombinations(t *testing.T) {
 	}
 }
 
-
-
 func TestGateRunsBothSidesInSuccession(t *testing.T) {
 	s := plantest.Spec(t)
 	s.Stores, s.Repeat, s.Gate = []string{"a"}, 10, &design.Gate{Baseline: "old"}
@@ -82,8 +78,6 @@ func TestGateRunsBothSidesInSuccession(t *testing.T) {
 		t.Errorf("%d unpaired runs are executed in %d rounds", len(plan.Runs), len(rounds))
 	}
 }
-
-
 
 func TestRejectsInvalidSpecs(t *testing.T) {
 	cases := map[string]struct {
@@ -117,8 +111,6 @@ func TestRejectsInvalidSpecs(t *testing.T) {
 	}
 }
 
-
-
 func TestOptionsAreSwept(t *testing.T) {
 	s := plantest.Spec(t)
 	s.Workloads[0].Params, s.Threads, s.Repeat = nil, []int{1}, 1
@@ -142,8 +134,6 @@ func TestOptionsAreSwept(t *testing.T) {
 	}
 }
 
-
-
 func expression(t *testing.T, text string) *selection.Expression {
 	t.Helper()
 	s, err := selection.Parse(text)
@@ -152,8 +142,6 @@ func expression(t *testing.T, text string) *selection.Expression {
 	}
 	return s
 }
-
-
 
 func TestPlanIsProductOfListsMinusExclusions(t *testing.T) {
 	s := plantest.Spec(t)
@@ -198,8 +186,6 @@ func TestPlanIsProductOfListsMinusExclusions(t *testing.T) {
 	}
 }
 
-
-
 func TestACombinationIsPlannedOnceEvenIfListsOverlap(t *testing.T) {
 	s := plantest.Spec(t)
 	s.Threads = []int{1, 1}
@@ -214,8 +200,6 @@ func TestACombinationIsPlannedOnceEvenIfListsOverlap(t *testing.T) {
 		t.Errorf("%d runs, want %d", len(plan.Runs), want)
 	}
 }
-
-
 
 func TestRejectsOperationUnsupportedByPlugin(t *testing.T) {
 	plan, err := experiment.NewPlan(plantest.Spec(t))

@@ -1,16 +1,15 @@
 package experiment
 
 import (
-"cmp"
-"slices"
+	"cmp"
+	"slices"
 
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/deploy/client"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/deploy/client"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/warning"
 )
-
 
 // sentAs returns the operation that a plugin is asked to execute for an operation of a load.
 func sentAs(op sample.Op, l *load.Load, plugin protocol.Description) (sample.Op, error) {
@@ -19,7 +18,6 @@ func sentAs(op sample.Op, l *load.Load, plugin protocol.Description) (sample.Op,
 	}
 	return client.PutReplacement(l)
 }
-
 
 // checkOp reports whether a plugin can execute an operation of a load. If not, `detail` is a
 // clause that explains the refusal. `here` describes the plugin in the run's setup.
@@ -36,7 +34,6 @@ func checkOp(op sample.Op, l *load.Load, plugin, here protocol.Description) (det
 	return "it supports " + names(here.Ops), false
 }
 
-
 // PutRequest names the request that a plugin sends for the puts of a load, or returns "" if it
 // sends none.
 func PutRequest(l *load.Load, plugin protocol.Description) string {
@@ -46,7 +43,6 @@ func PutRequest(l *load.Load, plugin protocol.Description) string {
 	}
 	return cmp.Or(protocol.Line(plugin.Requests[sent.String()]), "the driver's "+sent.String())
 }
-
 
 // LockNotes describes whether a load's measured locks and elections use the store's native
 // primitive or the generic recipe. The recipe can need twice as many writes.

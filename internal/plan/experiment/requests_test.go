@@ -1,15 +1,15 @@
 package experiment_test
 
 import (
-"strings"
-"testing"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestLockNotes(t *testing.T) {
 	const recipe = "s use the generic recipe (a queue of ephemeral sequential keys)"

@@ -1,20 +1,16 @@
 package experiment
 
 import (
-"errors"
-"fmt"
-"slices"
-"strings"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/text/format"
-"github.com/benchctl/benchctl/internal/text/limits"
-"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
-
-
 
 // Earlier is the archived state of an experiment being resumed. The zero value means a new
 // experiment.
@@ -26,8 +22,6 @@ type Earlier struct {
 	AllowChangedPlugin bool
 }
 
-
-
 // Completed is a run that has already completed and is not executed again.
 type Completed struct {
 	Position    int // in the plan
@@ -35,8 +29,6 @@ type Completed struct {
 	SHA256      string // of the plugin's binary
 	Environment record.Environment
 }
-
-
 
 // Missing returns a plan's incomplete runs, in order. For a paired plan it returns all
 // runs of each round that has an incomplete run.
@@ -48,11 +40,9 @@ func (e Earlier) Missing(plan *Plan) []Run {
 	return plan.WholeRounds(plan.Runs, func(run Run) bool { return !complete[run.Position] })
 }
 
-
 // ErrChangedPlugin matches the error for a plugin binary that differs from the binary used
 // by completed runs.
 var ErrChangedPlugin = errors.New("changed plugin")
-
 
 // CheckPlugin compares the checksum of a plugin's binary with those of the store's completed
 // runs. A mismatch is an error, or a warning line if AllowChangedPlugin is set.
@@ -60,7 +50,6 @@ func (e Earlier) CheckPlugin(store, sha256 string) (line string, err error) {
 	warnings, err := e.PluginWarnings(store, sha256)
 	return strings.Join(warning.Lines(warnings), "\n"), err
 }
-
 
 // PluginWarnings is like [Earlier.CheckPlugin], but returns the warning in structured form.
 func (e Earlier) PluginWarnings(store, sha256 string) ([]record.Warning, error) {
@@ -83,9 +72,7 @@ func (e Earlier) PluginWarnings(store, sha256 string) ([]record.Warning, error) 
 	return nil, usererr.With(usererr.AllowChangedPlugin, usererr.Errorf(ErrChangedPlugin, "%w", refused))
 }
 
-
 func shortChecksum(sha256 string) string { return fmt.Sprintf("%.12s…", sha256) }
-
 
 // MachineWarnings warns if complete runs were executed on another machine.
 func (e Earlier) MachineWarnings(now record.Environment) []record.Warning {
@@ -97,8 +84,7 @@ func (e Earlier) MachineWarnings(now record.Environment) []record.Warning {
 	return nil
 }
 
-
-// describeMachine returns the machine properties that must not change within an 
+// describeMachine returns the machine properties that must not change within an
 // Memory is rounded to GiB because a new kernel may reserve a different amount.
 func describeMachine(e record.Environment) string {
 	machine := fmt.Sprintf("%s, %s, %d GiB of memory", e.CPU, format.Count(e.Cores, "core"), (e.MemoryBytes+1<<29)>>30)

@@ -1,21 +1,15 @@
 package experiment_test
 
 import (
-"bytes"
-"errors"
-"strings"
-"testing"
+	"strings"
+	"testing"
 
-"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp"
 
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
-
 
 func TestMissingRunsKeepPlanOrder(t *testing.T) {
 	plan, err := experiment.NewPlan(plantest.Spec(t))
@@ -43,8 +37,6 @@ func TestMissingRunsKeepPlanOrder(t *testing.T) {
 	}
 }
 
-
-
 func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 	earlier := experiment.Earlier{Experiment: 3, Complete: []experiment.Completed{
 		{Store: "a", SHA256: "0123456789abcdef"}, {Store: "a", SHA256: "0123456789abcdef"}, {Store: "b", SHA256: "fedcba9876543210"},
@@ -65,8 +57,6 @@ func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 		t.Errorf("%q, %v", warning, err)
 	}
 }
-
-
 
 func TestWarnsAboutChangedMachine(t *testing.T) {
 	before := record.Environment{CPU: "Able", Cores: 2, MemoryBytes: 4 << 30, Kernel: "6.1"}

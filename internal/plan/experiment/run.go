@@ -1,32 +1,30 @@
 package experiment
 
 import (
-"errors"
-"fmt"
-"maps"
-"slices"
-"strconv"
-"strings"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/dimension"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/text/format"
-"github.com/benchctl/benchctl/internal/text/secret"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/internal/workload/selection"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/dimension"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/secret"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
-
 
 // HasFaults reports whether a phase of the run's load injects a fault.
 func (r Run) HasFaults() bool {
 	return slices.ContainsFunc(r.Load.Phases, func(phase load.Phase) bool { return len(phase.Faults) > 0 })
 }
-
 
 // checkLanguage rejects a plugin whose engine lacks a feature that the workload needs. It precedes
 // the checks of operations and capabilities, which would blame the store.
@@ -40,34 +38,29 @@ func (r Run) checkLanguage(plugin protocol.Description) error {
 	return nil
 }
 
-
 // Run is a planned run together with its workload.
 type Run struct {
 	design.Run
 
-	repeats    int                  // of the combination; known only while a plan is built
-	listed     int                  // the combination's index before shuffling; known only in a new plan
+	repeats int // of the combination; known only while a plan is built
+	listed  int // the combination's index before shuffling; known only in a new plan
 
-	Name string `json:"-"` // see [Run.String]
+	Name       string               `json:"-"` // see [Run.String]
 	Definition *workload.Definition `json:"-"`
-	Load *load.Load `json:"-"` // what the run executes
+	Load       *load.Load           `json:"-"` // what the run executes
 	// Omitted has a warning for each optional phase that Load lacks. Its field Phase names the phase.
 	Omitted []record.Warning `json:"-"`
 }
-
 
 // String names the run by the settings that distinguish it in its plan, ignoring the
 // repeat.
 func (r Run) String() string { return r.Name }
 
-
 // Deployment returns a key that is equal for runs that can share a cluster.
 func (r Run) Deployment() string { return r.ClusterKey(r.Load) }
 
-
 // Combination returns a key that is unique among the runs of one repeat.
 func (r Run) Combination() string { return r.SeriesKey(r.Load) }
-
 
 // Labels returns the experiment's labels plus the name of the run's setup.
 func (r Run) Labels(common map[string]string) map[string]string {
@@ -82,17 +75,14 @@ func (r Run) Labels(common map[string]string) map[string]string {
 	return labels
 }
 
-
 // Planned adapts a run that has not been executed yet to package selection.
 type Planned struct {
 	Run
 	all map[string]string // all labels of the run
 }
 
-
 // Planned returns the run as package selection sees it, given the experiment's labels.
 func (r Run) Planned(labels map[string]string) Planned { return Planned{r, r.Labels(labels)} }
-
 
 // Value returns the run's value for a selection key. Only values that are known before the
 // run is executed are available.
@@ -115,12 +105,10 @@ func (p Planned) Value(key string) string {
 	return p.Given().Value(key)
 }
 
-
 // Given returns the run's parameters, options, environment and labels.
 func (p Planned) Given() selection.Given {
 	return selection.Given{Params: p.Params, Options: p.Options, Env: p.Env, Labels: p.all}
 }
-
 
 // choices returns the size of the Cartesian product of the lists.
 func choices(lists map[string][]string) float64 {
@@ -130,7 +118,6 @@ func choices(lists map[string][]string) float64 {
 	}
 	return n
 }
-
 
 // products returns the Cartesian product of the lists.
 func products(lists map[string][]string) []map[string]string {
@@ -148,7 +135,6 @@ func products(lists map[string][]string) []map[string]string {
 	}
 	return all
 }
-
 
 // bind returns one run for each combination of parameter values, with only the workload
 // fields set.
@@ -171,7 +157,6 @@ func (w Workload) bind() ([]Run, error) {
 	return runs, nil
 }
 
-
 // Definitions returns the definitions of the plan's workloads, by name and version.
 func (p *Plan) Definitions() []*workload.Definition {
 	byRef := map[string]*workload.Definition{}
@@ -185,7 +170,6 @@ func (p *Plan) Definitions() []*workload.Definition {
 	return definitions
 }
 
-
 // Workloads returns name@version of the plan's workloads.
 func (p *Plan) Workloads() []string {
 	var refs []string
@@ -194,7 +178,6 @@ func (p *Plan) Workloads() []string {
 	}
 	return refs
 }
-
 
 // DriverSetup returns the setup to send to a run's plugin, with option defaults filled in.
 // It fails if the plugin cannot execute the run.
@@ -210,7 +193,6 @@ func (p *Plan) DriverSetup(description protocol.Description, run Run) (driver.Se
 	}
 	return p.SetupOf(description, run)
 }
-
 
 // SetupOf is like [Plan.DriverSetup], but does not check that the plugin supports the workload.
 func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup, error) {
@@ -242,7 +224,6 @@ func (p *Plan) SetupOf(description protocol.Description, run Run) (driver.Setup,
 	return setup, nil
 }
 
-
 // Where describes a run's store and deployment for messages.
 func (r Run) Where() string {
 	r = r.masked(new(secret.Cache))
@@ -256,13 +237,10 @@ func (r Run) Where() string {
 	return where
 }
 
-
 // Refused is the error for a plan that cannot be executed as requested.
 type Refused struct{ Reason string }
 
-
 func (r *Refused) Error() string { return r.Reason }
-
 
 func names(ops []sample.Op) string {
 	texts := make([]string, len(ops))
@@ -271,7 +249,6 @@ func names(ops []sample.Op) string {
 	}
 	return strings.Join(texts, ", ")
 }
-
 
 // ErrViolated matches the failure of a run in which the store lost or contradicted an
 // acknowledged operation. The finding stands even if other runs pass.

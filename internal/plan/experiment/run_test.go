@@ -1,17 +1,16 @@
 package experiment_test
 
 import (
-"errors"
-"slices"
-"strings"
-"testing"
+	"errors"
+	"slices"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
-
 
 func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {
 	const feature = load.FeatureStrictRateSearch

@@ -1,19 +1,18 @@
 package experiment
 
 import (
-"cmp"
-"errors"
-"fmt"
-"maps"
-"slices"
-"time"
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"time"
 
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/stats"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
-
 
 // Adaptable names the settings that are a suite's defaults and not the user's choice, so that they may
 // change to suit the workload and the stores. The suite must have one workload and one setup.
@@ -25,7 +24,6 @@ type Adaptable struct {
 	Repeat   bool
 	Budget   bool
 }
-
 
 // Adapt returns the spec with those changes to its [Adaptable] settings that need no plugin. Adapting
 // the result again changes nothing. [NewPlan] reports the problems that remain.
@@ -51,7 +49,6 @@ func (s Spec) Adapt() Spec {
 	return s
 }
 
-
 // Unpair turns pairing off if it is adaptable, and if err says that the runs cannot be paired.
 func (s Spec) Unpair(err error) (_ Spec, changed bool) {
 	obstacle, found := errors.AsType[*unpairable](err)
@@ -63,9 +60,7 @@ func (s Spec) Unpair(err error) (_ Spec, changed bool) {
 	return s, true
 }
 
-
 func isUnsliceable(run Run) bool { return run.whyUnsliceable() != "" }
-
 
 // adaptDuration restores the duration of a workload that cannot be paired, if the suite's is shorter.
 // Such a workload needs the time for its faults, or to get enough samples at its rate.
@@ -92,7 +87,6 @@ func (s *Spec) adaptDuration() {
 	}
 }
 
-
 // adaptToClients drops the thread counts and the cluster size that the workload's clients cannot use.
 func (s *Spec) adaptToClients(loads []Run) {
 	followers := slices.Contains(s.Setups[0].Clients, string(load.AimFollowers))
@@ -114,7 +108,6 @@ func (s *Spec) adaptToClients(loads []Run) {
 	}
 }
 
-
 // SetNodes replaces the cluster sizes if they are adaptable, and reports whether that changed them.
 func (s *Spec) SetNodes(sizes []int) bool {
 	if !s.Adaptable.Nodes || len(sizes) == 0 || slices.Equal(sizes, s.Setups[0].Nodes) {
@@ -125,9 +118,7 @@ func (s *Spec) SetNodes(sizes []int) bool {
 	return true
 }
 
-
 const fewerSetups = "only the main setups, because each needs a warm-up of its own"
-
 
 // keepMostThreads keeps the thread count of the headline. A single store keeps two, so that there
 // is something to compare.
@@ -141,7 +132,6 @@ func (s *Spec) keepMostThreads() {
 		s.NoteAdaptation(fewerSetups)
 	}
 }
-
 
 // KeepMainSizes reduces the adaptable cluster sizes of an unpaired spec to those that are nearest to
 // three nodes for some store. The spec's plan must hold only sizes that the stores support.
@@ -163,7 +153,6 @@ func (s Spec) KeepMainSizes(plan *Plan) (_ Spec, changed bool) {
 	return s, changed
 }
 
-
 // FitBudget raises the budget of an adapted suite, or of one that compares several replicated sizes, if it
 // would end before the first verdict. One more repeat allows for the error of the estimate.
 func (p *Plan) FitBudget() {
@@ -181,8 +170,6 @@ func (p *Plan) FitBudget() {
 		p.NoteAdaptation(fmt.Sprintf("a budget of %s, because a verdict needs %d repeats", format.ExactDuration(p.Budget), fewest))
 	}
 }
-
-
 
 // allowsOtherSizes reports whether existing clusters may differ from the sizes in the setup, which
 // then apply only to the deployed stores.

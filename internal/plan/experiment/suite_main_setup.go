@@ -1,23 +1,20 @@
 package experiment
 
 import (
-"maps"
-"slices"
-"strconv"
+	"maps"
+	"slices"
+	"strconv"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/model/hardware"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
 )
-
 
 // This file plans the runs around the main setup of a comparison: see Spec.OtherSetupsFor,
 // Spec.OtherSizesFor and Spec.SharingStores.
 
 // usualNodes is the size of most clusters in production.
 const usualNodes = 3
-
 
 // withFocus adds the runs with shared connections to the main setup of each paired workload, and
 // shortens the other setups.
@@ -49,7 +46,6 @@ func (s Spec) withFocus(combinations []Run) []Run {
 	return append(combinations, sharing...)
 }
 
-
 // comparesSizes reports whether some runs are to decide between replicated clusters of several sizes.
 func (s Spec) comparesSizes(runs []*Run) bool {
 	sizes := map[int]bool{}
@@ -61,7 +57,6 @@ func (s Spec) comparesSizes(runs []*Run) bool {
 	return s.OtherSizesFor > 0 && len(sizes) > 1
 }
 
-
 // spares reports whether a run only shows the effect of threads, which its store also shows on the main size.
 func (s Spec) spares(run *Run, main design.Size, runs []*Run) bool {
 	chosen := s.Adaptable != nil && !s.Adaptable.Threads
@@ -71,7 +66,6 @@ func (s Spec) spares(run *Run, main design.Size, runs []*Run) bool {
 	return slices.ContainsFunc(runs, func(r *Run) bool { return r.Store == run.Store && r.Nodes == main.Nodes })
 }
 
-
 func pointersTo(runs []Run) []*Run {
 	pointers := make([]*Run, len(runs))
 	for i := range runs {
@@ -79,7 +73,6 @@ func pointersTo(runs []Run) []*Run {
 	}
 	return pointers
 }
-
 
 // mainSize returns the size of the setup that the headline of some runs will describe.
 func mainSize(runs []*Run) design.Size {
@@ -90,7 +83,6 @@ func mainSize(runs []*Run) design.Size {
 	}
 	return slices.MinFunc(sizes, design.MainFirst)
 }
-
 
 func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
@@ -117,7 +109,6 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	run.Load = run.shorten(run.Load)
 }
 
-
 // shorten applies [Run.MeasureFor] and [Run.ShortReads] to a copy of a load.
 func (r Run) shorten(l *load.Load) *load.Load {
 	if r.MeasureFor <= 0 && !r.ShortReads {
@@ -141,7 +132,6 @@ func (r Run) shorten(l *load.Load) *load.Load {
 	return &short
 }
 
-
 // inRepeat reports whether a combination has a run in a repeat. One that runs once waits for the second
 // repeat, so that the first gives the headline sooner.
 func (r Run) inRepeat(repeat int) bool {
@@ -151,13 +141,11 @@ func (r Run) inRepeat(repeat int) bool {
 	return repeat < r.repeats
 }
 
-
 // canShareConnections reports whether one connection for each node would be another setup of the same load.
 func (r Run) canShareConnections() bool {
 	_, chosen := r.Options[driver.OptionConnections]
 	return !chosen && r.Threads > r.Nodes && len(r.Endpoints) == 0
 }
-
 
 func (r Run) withSharedConnections() Run {
 	options := map[string]string{driver.OptionConnections: strconv.Itoa(r.Nodes)}
@@ -166,7 +154,6 @@ func (r Run) withSharedConnections() Run {
 	r.SharesConnections = true
 	return r
 }
-
 
 // serverOptions returns the options that the run's cluster is deployed with.
 func (r Run) serverOptions() map[string]string {

@@ -1,19 +1,18 @@
 package experiment_test
 
 import (
-"fmt"
-"slices"
-"strings"
-"testing"
-"time"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/workloads"
 )
-
 
 const focusedFile = `name: h
 stores: [a, b]
@@ -26,7 +25,6 @@ brief_single_node: true
 other_setups_for: 1s
 workloads: [{workload: put-then-get@2, params: {duration: 6s, warmup: "auto:2s-3m"}}]
 `
-
 
 func focusedPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
@@ -42,7 +40,6 @@ func focusedPlan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	}
 	return plan
 }
-
 
 // describeFocus lists each combination of a store with its measured time, its role and its repeats.
 func describeFocus(plan *experiment.Plan, store string) string {
@@ -64,7 +61,6 @@ func describeFocus(plan *experiment.Plan, store string) string {
 	slices.Sort(lines)
 	return strings.Join(lines, "; ")
 }
-
 
 func TestFocusedPlans(t *testing.T) {
 	const others = "1×64/ 1s,1s 1; 3×1/ 1s,1s guest 0 1 2; 3×64/ 6s,3s 0 1 2"
@@ -107,7 +103,6 @@ func TestFocusedPlans(t *testing.T) {
 	}
 }
 
-
 func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 	jvm := driver.WarmUp{Time: 15 * time.Second, Ops: 50_000}
 	for name, c := range map[string]struct {
@@ -132,7 +127,6 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 		})
 	}
 }
-
 
 func TestOtherSizes(t *testing.T) {
 	const three = "3×1/ 1s,1s guest 0 1 2; 3×16/ 1s,1s guest 0 1 2; 3×64/ 6s,3s 0 1 2"
@@ -166,7 +160,6 @@ func TestOtherSizes(t *testing.T) {
 		})
 	}
 }
-
 
 func TestTheBudgetCoversAVerdictOnSeveralSizes(t *testing.T) {
 	plan := focusedPlan(t, func(s *experiment.Spec) {

@@ -1,19 +1,14 @@
 package experiment_test
 
 import (
-"math"
-"slices"
-"testing"
-"time"
+	"slices"
+	"testing"
+	"time"
 
-"github.com/benchctl/benchctl/internal/execute/monitor"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
 
 func TestOnlyTheFirstBriefWarmUpKeepsTheStoresMinimum(t *testing.T) {
 	definition, err := workloads.Find("put-then-get@2")

@@ -1,20 +1,13 @@
 package experiment_test
 
 import (
-"context"
-"errors"
-"fmt"
-"slices"
-"strings"
-"testing"
+	"fmt"
+	"strings"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/testing/testenv"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
-
 
 func TestRejectsUndecidablePlans(t *testing.T) {
 	testenv.WithoutRace(t)
@@ -37,7 +30,6 @@ func TestRejectsUndecidablePlans(t *testing.T) {
 	}
 }
 
-
 func manyStores(n int) []string {
 	stores := make([]string, n)
 	for i := range stores {
@@ -45,7 +37,6 @@ func manyStores(n int) []string {
 	}
 	return stores
 }
-
 
 func TestMargins(t *testing.T) {
 	for text, want := range map[string]float64{"5%": 0.05, "5 %": 0.05, "2.5%": 0.025, "99%": 0.99, "7%": 0.07} {
@@ -59,7 +50,6 @@ func TestMargins(t *testing.T) {
 		}
 	}
 }
-
 
 func TestParseFileWithUntilDecided(t *testing.T) {
 	const file = "name: x\nstores: [a, b]\nworkloads: [read-write]\nsetups: [{nodes: 1}]\n"

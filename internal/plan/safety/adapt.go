@@ -1,18 +1,17 @@
 package safety
 
 import (
-"cmp"
-"fmt"
-"slices"
+	"cmp"
+	"fmt"
+	"slices"
 
-"github.com/benchctl/benchctl/internal/model/stats"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file lowers a suite's defaults until the guards of existing clusters accept them. The guards
 // still check every run, and reject whatever does not fit.
-
 
 // extent holds the settings that decide how many runs share a storage budget.
 type extent struct {
@@ -20,11 +19,9 @@ type extent struct {
 	Repeat  int
 }
 
-
 // storageHeadroom is the preferred multiple of the least storage that the guard accepts. At that
 // minimum, a phase ends after a few operations of each thread.
 const storageHeadroom = 10
-
 
 // extents returns ever smaller extents, beginning with the spec's own. The last resorts begin with the
 // smallest preferred extent.
@@ -50,7 +47,6 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 	return preferred, lastResorts
 }
 
-
 // AdaptToExisting fits the [experiment.Adaptable] settings to the size, the connection limit and the storage budget
 // of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
 func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
@@ -66,7 +62,6 @@ func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
 	return s
 }
 
-
 // adoptSizes deploys the other stores with as many nodes as the largest existing cluster has.
 func adoptSizes(s *experiment.Spec, admitted []Admission) {
 	largest := 0
@@ -77,7 +72,6 @@ func adoptSizes(s *experiment.Spec, admitted []Admission) {
 	}
 	s.SetNodes([]int{largest})
 }
-
 
 // fitConnections halves the highest thread count until every cluster has enough connections for it.
 func fitConnections(s *experiment.Spec, admitted []Admission) {
@@ -103,7 +97,6 @@ func fitConnections(s *experiment.Spec, admitted []Admission) {
 	}
 }
 
-
 // fitStorage lowers the thread counts and the repeats until the runs fit into every cluster.
 func fitStorage(s *experiment.Spec, admitted []Admission) {
 	threads, repeats, limiting := "", "", ""
@@ -125,7 +118,6 @@ func fitStorage(s *experiment.Spec, admitted []Admission) {
 	}
 }
 
-
 // largestExtent returns the first extent that fits into a cluster, or the spec's own if none does.
 func largestExtent(s experiment.Spec, cluster []Admission) extent {
 	preferred, lastResorts := extents(s)
@@ -141,7 +133,6 @@ func largestExtent(s experiment.Spec, cluster []Admission) extent {
 	}
 	return preferred[0]
 }
-
 
 // fitsStorage reports whether the guard accepts the writes of an extent, with a multiple of the least
 // space for the phases that can be shortened.

@@ -1,29 +1,16 @@
 package safety_test
 
 import (
-"context"
-"errors"
-"math"
-"slices"
-"strconv"
-"strings"
-"testing"
-"time"
+	"slices"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/internal/workload/target"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
 )
-
-
-
-
 
 func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -51,7 +38,6 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 		}
 	}
 }
-
 
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {

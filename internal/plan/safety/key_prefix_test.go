@@ -1,23 +1,12 @@
 package safety_test
 
 import (
-"context"
-"math"
-"strings"
-"testing"
-"testing/synctest"
+	"testing"
+	"testing/synctest"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/plan/safety"
 )
-
-
-
 
 func TestSimultaneousRunsHaveTheirOwnDirectories(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) { // the clock does not advance

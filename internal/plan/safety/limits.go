@@ -21,8 +21,9 @@ var ErrGuard = errors.New("stopped by the storage guard")
 // GuardStop is a run's failure that matches errGuard.
 type GuardStop struct{ Err error }
 
-func (s GuardStop) Error() string        { return s.Err.Error() }
-func (s GuardStop) Unwrap() error        { return s.Err }
+func (s GuardStop) Error() string { return s.Err.Error() }
+func (s GuardStop) Unwrap() error { return s.Err }
+
 // Is matches [ErrGuard].
 func (s GuardStop) Is(target error) bool { return target == ErrGuard }
 

@@ -1,16 +1,13 @@
 package safety_test
 
 import (
-"context"
-"slices"
-"testing"
+	"testing"
 
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/safety"
 )
-
 
 func TestTheNameThatSeesLeastSetsTheBudget(t *testing.T) {
 	plan := plantest.Plan(t, func(s *experiment.Spec) {

@@ -2,48 +2,15 @@
 package plantest
 
 import (
-"bytes"
-"cmp"
-"context"
-"errors"
-"fmt"
-"maps"
-"math"
-"slices"
-"strconv"
-"strings"
-"testing"
-"testing/synctest"
-"time"
+	"cmp"
+	"strings"
+	"testing"
+	"time"
 
-"github.com/google/go-cmp/cmp"
-
-"github.com/benchctl/benchctl/core/driver"
-"github.com/benchctl/benchctl/core/sample"
-"github.com/benchctl/benchctl/internal/deploy/node"
-"github.com/benchctl/benchctl/internal/loadgen/protocol"
-"github.com/benchctl/benchctl/internal/model/dimension"
-"github.com/benchctl/benchctl/internal/model/load"
-"github.com/benchctl/benchctl/internal/model/record"
-"github.com/benchctl/benchctl/internal/model/warning"
-"github.com/benchctl/benchctl/internal/plan/design"
-"github.com/benchctl/benchctl/internal/plan/experiment"
-"github.com/benchctl/benchctl/internal/plan/safety"
-"github.com/benchctl/benchctl/internal/testing/testenv"
-"github.com/benchctl/benchctl/internal/workload"
-"github.com/benchctl/benchctl/internal/workload/selection"
-"github.com/benchctl/benchctl/internal/workload/target"
-"github.com/benchctl/benchctl/workloads"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
-
-
-
-
-
-
-
-
-
 
 // Spec returns a spec with two stores, thread counts and value sizes, and four repeats.
 func Spec(t *testing.T) experiment.Spec {
@@ -57,14 +24,6 @@ func Spec(t *testing.T) experiment.Spec {
 	s.Stores, s.Threads, s.Repeat, s.Seed = []string{"a", "b"}, []int{1, 10}, 4, 9
 	return s
 }
-
-
-
-
-
-
-
-
 
 // Plan returns the plan of one run on three nodes of the store "a", after a change to its spec.
 func Plan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
@@ -80,21 +39,8 @@ func Plan(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	return plan
 }
 
-
-
-
-
-
-
-
 // Repeated returns a change that sets the number of repeats.
 func Repeated(n int) func(*experiment.Spec) { return func(s *experiment.Spec) { s.Repeat = n } }
-
-
-
-
-
-
 
 // Paired returns a paired plan for the stores "a" and "b", with a warm-up and one measured phase.
 func Paired(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
@@ -110,11 +56,6 @@ func Paired(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	})
 }
 
-
-
-
-
-
 // Matrix is like [Paired], but with two cluster sizes and three thread counts.
 func Matrix(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	t.Helper()
@@ -124,17 +65,10 @@ func Matrix(t *testing.T, change func(*experiment.Spec)) *experiment.Plan {
 	})
 }
 
-
-
-
-
 // Parse parses an experiment file that names built-in workloads.
 func Parse(source string) (experiment.Spec, error) {
 	return experiment.ParseFile("x.yaml", []byte(source), workloads.Find)
 }
-
-
-
 
 // ParseAndPlan returns the plan of an experiment file.
 func ParseAndPlan(source string) (*experiment.Plan, error) {
@@ -144,8 +78,6 @@ func ParseAndPlan(source string) (*experiment.Plan, error) {
 	}
 	return experiment.NewPlan(spec)
 }
-
-
 
 // WithFaults returns a workload whose first phase has the faults, which are the items of a YAML list.
 func WithFaults(t *testing.T, faults string) *workload.Definition {
@@ -157,7 +89,6 @@ func WithFaults(t *testing.T, faults string) *workload.Definition {
 	}
 	return d
 }
-
 
 // CacheSizing returns a sizing of cache-directory@2. `params` has the form "name=value name=value".
 func CacheSizing(t *testing.T, params string) experiment.Spec {
