@@ -117,7 +117,7 @@ endure:
 	go test -v -tags endure -timeout 120m -run 'TestRentedMachinesAtLength|TestEveryKindSurvivesALostHost' ./internal/cli
 	STATS_TEST_LONG=1 go test -v -timeout 30m ./internal/model/stats
 	STATS_TEST_LONG=1 go test -v -timeout 30m -run AdaptiveGates ./internal/analysis/results
-	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/comparison
+	STATS_TEST_LONG=1 go test -v -timeout 30m -run ErrorRatesWithSharedNoise ./internal/analysis/difference
 
 # Format, lint with the import rules, the controller's types on macOS, go.mod tidy,
 # generated code fresh. The linter and the compiler that it calls would spend much of their time collecting garbage.

@@ -42,7 +42,7 @@ func unplanned(change func(*experiment.Spec)) error {
 func TestHintsNameFlags(t *testing.T) {
 	_, missing := machine.Read(t.Context(), "/nowhere")
 	_, unmade := node.Deploy(t.Context(), node.Deployment{Dir: "/nowhere"})
-	_, changed := executor.CheckPlugin(experiment.Earlier{Experiment: 3, Complete: []experiment.Completed{{Store: "a", SHA256: "f00"}}}, "a", executor.Identity{})
+	_, changed := experiment.Earlier{Experiment: 3, Complete: []experiment.Completed{{Store: "a", SHA256: "f00"}}}.CheckPlugin("a", "")
 	fromPlugin := &client.Refused{Plugin: "a", Reason: "nodes 3 is too many: use --nodes 1"}
 	cases := map[string]struct {
 		err  error

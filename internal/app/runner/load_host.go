@@ -52,7 +52,7 @@ func (j *Job) startOnLoadHost(ctx context.Context, run experiment.Run) (*launch.
 // completed runs. On a host of another platform, that binary is not the local one.
 func (j *Job) checkResumedPlugin(ctx context.Context, store string, local executor.Identity) (warning string, err error) {
 	if len(j.Earlier.Complete) == 0 || j.loadHostName() == "" {
-		return executor.CheckPlugin(j.Earlier, store, local)
+		return j.Earlier.CheckPlugin(store, local.SHA256)
 	}
 	on, err := j.loadHost(ctx)
 	if err != nil {
@@ -66,7 +66,7 @@ func (j *Job) checkResumedPlugin(ctx context.Context, store string, local execut
 	if err != nil {
 		return "", err
 	}
-	return executor.CheckPlugin(j.Earlier, store, executor.Identity{Path: path, SHA256: sum})
+	return j.Earlier.CheckPlugin(store, sum)
 }
 
 // launch launches the plugin that checks a run, and other runs with the same store and environment.

@@ -58,7 +58,7 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	if n := len(d.generators); n > 1 {
 		p.generators = n
 	}
-	changed, err := checkPlugin(e.earlier, run.Store, d.generator().Identity)
+	changed, err := e.earlier.PluginWarnings(run.Store, d.generator().Identity.SHA256)
 	if err != nil {
 		return p, err
 	}

@@ -75,7 +75,7 @@ func TestProducersMatchTheCatalogue(t *testing.T) {
 	})
 	placeholder := regexp.MustCompile(`\{(\w+)\}`)
 	check := func(path, source string) {
-		if !strings.Contains(source, `/internal/values/warning"`) {
+		if !strings.Contains(source, `/internal/model/warning"`) {
 			return
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, source, 0)

@@ -84,7 +84,7 @@ func (e Earlier) MachineWarnings(now record.Environment) []record.Warning {
 	return nil
 }
 
-// describeMachine returns the machine properties that must not change within an
+// describeMachine returns the machine properties that must not change within an experiment.
 // Memory is rounded to GiB because a new kernel may reserve a different amount.
 func describeMachine(e record.Environment) string {
 	machine := fmt.Sprintf("%s, %s, %d GiB of memory", e.CPU, format.Count(e.Cores, "core"), (e.MemoryBytes+1<<29)>>30)
