@@ -20,13 +20,13 @@ const (
 
 // jsonDocuments are the types that commands print. The page also has every object within them.
 var jsonDocuments = []string{
-	"report.Document",
-	"report.Plan",
-	"experiment.SafetyReview",
-	"report.Results",
-	"report.Differences",
-	"report.Self",
-	"report.History",
+	"terminal.Document",
+	"terminal.Plan",
+	"safety.Review",
+	"terminal.Results",
+	"terminal.Differences",
+	"terminal.Self",
+	"terminal.History",
 	"results.Listing",
 	"bisect.Result",
 	"bisect.Plan",

@@ -1,6 +1,6 @@
 // Package process gives started commands their environment and their user, and finds and signals
-// all processes that descend from a started command,
-// including orphans and those that left its process group. It needs no privileges.
+// all processes that descend from a started command, including orphans and those that left its
+// process group. It needs no privileges.
 //
 // The command, the tree's root, runs below a [Reaper]. Linux makes that subreaper the parent of
 // every orphan, so a process belongs to the tree if its parent is the reaper or a member. It then

@@ -75,11 +75,4 @@ func TestLogDirIsRefusedUnlessCovered(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	endpoints := map[string][]string{"etcd": {"127.0.0.1:1"}}
-	if (experiment.Setup{Endpoints: endpoints, LogDir: []string{"none", "/log"}}).CheckLogDir() == nil {
-		t.Error("an existing cluster accepts a log directory")
-	}
-	if err := (experiment.Setup{Endpoints: endpoints, LogDir: []string{"none"}}).CheckLogDir(); err != nil {
-		t.Error(err)
-	}
 }

@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -205,6 +206,15 @@ func TestClusterLosesAMemberBetweenRuns(t *testing.T) {
 	}
 }
 
+// reviewedConnections returns the connections to one server that a run's review states.
+func reviewedConnections(t *testing.T, a safety.Admission) (n int) {
+	t.Helper()
+	if _, err := fmt.Sscanf(safety.ReviewOf([]safety.Admission{a}).Connections, "up to %d", &n); err != nil {
+		t.Fatal(err)
+	}
+	return n
+}
+
 func TestNativeLocksNeedNoConnectionForWaits(t *testing.T) {
 	recipe := load.Phase{Mix: []load.Share{{Op: sample.OpLock, Weight: 1}}}
 	native := load.Phase{Mix: recipe.Mix, Native: true}
@@ -222,7 +232,7 @@ func TestNativeLocksNeedNoConnectionForWaits(t *testing.T) {
 		"stale reads":        {[]load.Phase{native}, locker, driver.Setup{Reads: driver.Stale}, true},
 		"shared connections": {[]load.Phase{native}, locker, driver.Setup{Options: map[string]string{driver.OptionConnections: "2"}}, true},
 	} {
-		limit := driver.ConnectionLimit{PerWatch: 1}
+		limit := driver.ConnectionLimit{Max: 1000, PerWatch: 1}
 		w, plan, _ := sharedWorld(t, "", answering(protocol.Inspection{Connections: &limit}), func(*experiment.Spec) {})
 		w.description.Capabilities = c.offered
 		plan.Runs[0].Load.Phases = c.phases
@@ -230,9 +240,9 @@ func TestNativeLocksNeedNoConnectionForWaits(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		_, need := a.Connections()
+		need := reviewedConnections(t, a)
 		limit.PerWatch = 0
-		_, sessions := safety.Admission{Run: a.Run, Cluster: protocol.Inspection{Connections: &limit}}.Connections()
+		sessions := reviewedConnections(t, safety.Admission{Run: a.Run, Cluster: protocol.Inspection{Connections: &limit}})
 		if (need >= sessions+a.Run.Threads) != c.counted || !c.counted && need != sessions {
 			t.Errorf("%s: %d connections, and %d without waits", name, need, sessions)
 		}

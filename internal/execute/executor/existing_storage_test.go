@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -77,9 +78,9 @@ func TestStoragePolicyIsStated(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			found := protocol.Inspection{Space: c.space, WriteCost: driver.WriteCost{Copies: 1}}
-			a := safety.Admission{Cluster: found, Terms: design.Terms{StorageLimit: c.limit}}
-			if !strings.Contains(a.Storage(), c.size) {
-				t.Errorf("the review lacks %s: %s", c.size, a.Storage())
+			a := safety.Admission{Run: plantest.Plan(t, plantest.Repeated(1)).Runs[0], Cluster: found, Terms: design.Terms{StorageLimit: c.limit}}
+			if stated := safety.ReviewOf([]safety.Admission{a}).Storage; !strings.Contains(stated, c.size) {
+				t.Errorf("the review lacks %s: %s", c.size, stated)
 			}
 			w := newWorld(t)
 			w.load = func(ctx context.Context, r protocol.RunRequest, sink protocol.Sink) error {

@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 // pairedWorld is a world whose plugins take turns. Each turn is a call such as "turn a slice 50ms".

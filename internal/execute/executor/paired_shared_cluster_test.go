@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 // matrixWorld is a pairedWorld whose stores are reached over sockets. Its turns name the run by
@@ -101,7 +102,7 @@ func TestThreadCountsShareACluster(t *testing.T) {
 	}
 	prefixes := map[string]bool{}
 	for i, name := range w.turns("warm") {
-		r, want := w.requests[name], experiment.GuestWarmUp
+		r, want := w.requests[name], 500*time.Millisecond
 		if i < 4 {
 			want = time.Second
 		}

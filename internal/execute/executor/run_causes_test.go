@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 // oneFailure adds a failed operation to each phase.

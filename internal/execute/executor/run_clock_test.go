@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 // The wall clock is stepped after the plugin reads the run start and before benchctl

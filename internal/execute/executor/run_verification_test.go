@@ -7,6 +7,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestAVerificationThatCouldNotBeMadeFailsTheRun(t *testing.T) {

@@ -5,15 +5,15 @@ import "github.com/benchctl/benchctl/core/driver"
 // The tests that use package plantest must be external, because it imports this package.
 
 const (
-	MaxKeyParts     = maxKeyParts
-	MaxPrefixBytes  = maxPrefixBytes
-	MaxPrefixParts  = maxPrefixParts
 	MaxSharedKeys   = maxSharedKeys
 	GuestWarmUp     = guestWarmUp
 	TypicalPerGuest = typicalPerGuest
 )
 
 var (
+	MaxKeyParts    = maxKeyParts
+	MaxPrefixBytes = maxPrefixBytes
+	MaxPrefixParts = maxPrefixParts
 	CheckOpenFiles = checkOpenFiles
 	TimersOf       = timersOf
 	SetupFields    = setupFields
@@ -21,6 +21,6 @@ var (
 
 func (s Spec) CheckKind() error { return s.checkKind() }
 
-func (p *Plan) CheckPaired() error { return p.checkPaired() }
+func (p *Plan) CheckPaired(narrowed string) error { return p.checkPaired(narrowed) }
 
-func (r Run) OptionsFor(options []driver.Option) map[string]string { return r.optionsFor(options) }
+func (r Run) OptionsFor(options []driver.Option) []driver.Option { return r.optionsFor(options) }

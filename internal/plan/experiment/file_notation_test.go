@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 

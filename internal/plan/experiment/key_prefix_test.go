@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestParseKeyPrefix(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -102,7 +103,7 @@ func TestArchivedPlansKeepTheirRounds(t *testing.T) {
 	}
 	earlierRelease := strings.NewReplacer(`,"round_span":"threads+nodes"`, "", `,"guest":true`, "").Replace(string(document))
 	for text, want := range map[string]string{string(document): "12/4", earlierRelease: "2/2 2/2 2/2 2/2 2/2 2/2"} {
-		read, err := plantest.Parse(text)
+		read, err := parse(text)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -110,7 +111,7 @@ func TestArchivedPlansKeepTheirRounds(t *testing.T) {
 			t.Errorf("rounds %s, want %s", got, want)
 		}
 	}
-	if _, err := plantest.Parse(strings.Replace(string(document), "threads+nodes", "stores", 1)); !errors.Is(err, experiment.ErrPlan) {
+	if _, err := parse(strings.Replace(string(document), "threads+nodes", "stores", 1)); !errors.Is(err, experiment.ErrPlan) {
 		t.Errorf("an unknown span: %v", err)
 	}
 	var earlier experiment.Earlier

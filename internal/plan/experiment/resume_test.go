@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestMissingRunsKeepPlanOrder(t *testing.T) {
@@ -42,18 +43,18 @@ func TestChangedPluginCausesErrorOrWarning(t *testing.T) {
 		{Store: "a", SHA256: "0123456789abcdef"}, {Store: "a", SHA256: "0123456789abcdef"}, {Store: "b", SHA256: "fedcba9876543210"},
 	}}
 	for store, sha256 := range map[string]string{"a": "0123456789abcdef", "b": "fedcba9876543210", "c": "any"} {
-		if warning, err := CheckPlugin(earlier, store, Identity{SHA256: sha256}); warning != "" || err != nil {
+		if warning, err := earlier.CheckPlugin(store, sha256); warning != "" || err != nil {
 			t.Errorf("%s: %q, %v", store, warning, err)
 		}
 	}
-	now := Identity{SHA256: "fedcba9876543210"}
+	const now = "fedcba9876543210"
 	const refused = "plugin a (sha256 fedcba987654…) differs from the binary used for the completed runs of experiment 3 (0123456789ab…)"
-	if warning, err := CheckPlugin(earlier, "a", now); warning != "" || err == nil || err.Error() != refused {
+	if warning, err := earlier.CheckPlugin("a", now); warning != "" || err == nil || err.Error() != refused {
 		t.Errorf("%q, %v", warning, err)
 	}
 	earlier.AllowChangedPlugin = true
 	const warned = "the experiment was resumed with another binary of plugin a (sha256 fedcba987654…; earlier runs used 0123456789ab…) [caution: plugin-changed]"
-	if warning, err := CheckPlugin(earlier, "a", now); warning != warned || err != nil {
+	if warning, err := earlier.CheckPlugin("a", now); warning != warned || err != nil {
 		t.Errorf("%q, %v", warning, err)
 	}
 }
@@ -73,12 +74,12 @@ func TestWarnsAboutChangedMachine(t *testing.T) {
 	for name, c := range cases {
 		now := before
 		c.change(&now)
-		got := strings.Join(warning.Texts(machineWarnings(experiment.Earlier{Complete: []experiment.Completed{{Environment: before}}}, now)), "")
+		got := strings.Join(warning.Texts(experiment.Earlier{Complete: []experiment.Completed{{Environment: before}}}.MachineWarnings(now)), "")
 		if !strings.Contains(got, c.want) || (got == "") != (c.want == "") {
 			t.Errorf("%s: %q", name, got)
 		}
 	}
-	if got := machineWarnings((experiment.Earlier{}), before); got != nil {
+	if got := (experiment.Earlier{}).MachineWarnings(before); got != nil {
 		t.Errorf("a new experiment: %v", got)
 	}
 }

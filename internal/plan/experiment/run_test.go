@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {

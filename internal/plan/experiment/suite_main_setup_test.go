@@ -8,7 +8,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/workloads"
@@ -117,10 +116,8 @@ func TestOnlyAJITCompiledStoreWarmsUpForLong(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			plan := focusedPlan(t, func(s *experiment.Spec) { s.Threads = []int{c.threads} })
 			owner := plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return !r.Guest })]
-			description := protocol.Description{MinWarmUp: c.least, Capabilities: []driver.Capability{driver.CapabilityProvision}}
-			p := prepared{run: owner, description: description}
-			p.fitWarmUp(&deployment{})
-			got := fmt.Sprint(*p.run.Load.Phases[1].Auto, *p.run.Load.Phases[3].Auto)
+			phases := owner.WithFocusedWarmUps(c.least).Phases
+			got := fmt.Sprint(*phases[1].Auto, *phases[3].Auto)
 			if got != c.want {
 				t.Errorf("the warm-ups are %s, want %s", got, c.want)
 			}

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
 

@@ -1,4 +1,4 @@
-package safety_test
+package safety
 
 import (
 	"slices"
@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
@@ -20,13 +20,13 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 		"zookeeper": {driver.ConnectionLimit{Max: 60}, []driver.Capability{driver.CapabilityShare}},
 		"consul":    {driver.ConnectionLimit{Max: 200, PerLease: 1, PerWatch: 1}, nil},
 	} {
-		admit := func(params string, endpoints ...string) safety.Admission {
+		admit := func(params string, endpoints ...string) Admission {
 			spec := plantest.CacheSizing(t, params)
 			spec.Setups[0].Endpoints = map[string][]string{"etcd": endpoints}
 			spec.Setups[0].Nodes = []int{len(endpoints)}
 			run := plantest.PlanOf(t, spec).Runs[0].WithSessionsOf(protocol.Description{LoadFeatures: load.Features, Capabilities: c.capabilities})
 			run.Load.Phases = slices.DeleteFunc(run.Load.Phases, func(p load.Phase) bool { return p.Faulty })
-			return safety.Admission{Run: run, Cluster: protocol.Inspection{Connections: &c.limit}}
+			return Admission{Run: run, Cluster: protocol.Inspection{Connections: &c.limit}}
 		}
 		if err := admit("", "127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3").checkConnections(); err != nil {
 			t.Errorf("%s, three servers: %v", name, err)
@@ -42,9 +42,9 @@ func TestCacheFitsDefaultConnectionLimits(t *testing.T) {
 func TestPlacementConcentratesConnections(t *testing.T) {
 	for clients, want := range map[string]int{"": 20, "spread": 20, "followers": 30, "leader": 60} {
 		run := experiment.Run{Run: design.Run{Nodes: 3, Clients: clients, Endpoints: []string{"a", "b", "c"}}, Load: &load.Load{}}
-		_, own := safety.Admission{Run: run}.connections()
+		_, own := Admission{Run: run}.connections()
 		run.Threads = 60
-		if _, need := (safety.Admission{Run: run}).connections(); need-own != want {
+		if _, need := (Admission{Run: run}).connections(); need-own != want {
 			t.Errorf("clients %q: %d connections to one server, want %d", clients, need-own, want)
 		}
 	}

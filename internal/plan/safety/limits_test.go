@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/safety"
+	"github.com/benchctl/benchctl/internal/testing/plantest"
 )
 
 func TestTheNameThatSeesLeastSetsTheBudget(t *testing.T) {

@@ -2,7 +2,6 @@
 package plantest
 
 import (
-	"cmp"
 	"strings"
 	"testing"
 	"time"

@@ -12,7 +12,7 @@ import (
 	"github.com/hashicorp/raft"
 	"go.uber.org/goleak"
 
-	nodepkg "github.com/benchctl/benchctl/internal/deploy/node"
+	deploynode "github.com/benchctl/benchctl/internal/deploy/node"
 )
 
 func TestMain(m *testing.M) { goleak.VerifyTestMain(m) }
@@ -42,7 +42,7 @@ func deploy(t testing.TB, nodes int, transportName string, change ...func(*Confi
 	t.Helper()
 	r := &rig{t: t, services: map[string]*service{}}
 	r.client = Client{Nodes: &r.nodes, Timeout: time.Minute, SessionTimeout: 6 * time.Second}
-	places, err := nodepkg.Places(t.TempDir(), nodes, 2)
+	places, err := deploynode.Places(t.TempDir(), nodes, 2)
 	if err != nil {
 		t.Fatal(err)
 	}
