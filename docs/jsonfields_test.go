@@ -36,20 +36,32 @@ var jsonDocuments = []string{
 
 // jsonPackages declare the types of the documents.
 var jsonPackages = []string{
-	"internal/app/bisect",
 	"internal/analysis/comparison",
+	"internal/analysis/conclusion",
+	"internal/analysis/culprit",
+	"internal/analysis/difference",
+	"internal/analysis/explain",
+	"internal/analysis/finding",
+	"internal/analysis/gate",
+	"internal/analysis/history",
+	"internal/analysis/historygate",
+	"internal/analysis/judge",
+	"internal/analysis/results",
+	"internal/analysis/scorecard",
+	"internal/analysis/search",
+	"internal/analysis/sizing",
+	"internal/analysis/summary",
+	"internal/analysis/targetcheck",
+	"internal/analysis/verdict",
+	"internal/app/bisect",
 	"internal/deploy/conformance",
-	"internal/plan/experiment",
 	"internal/model/load",
 	"internal/model/record",
-	"internal/view/terminal",
-	"internal/analysis/results",
 	"internal/model/stats",
+	"internal/plan/experiment",
+	"internal/plan/safety",
+	"internal/view/terminal",
 	"internal/workload",
-	"internal/analysis/conclusion",
-	"internal/analysis/finding",
-	"internal/analysis/history",
-	"internal/analysis/scorecard",
 }
 
 // describedTypes have their own JSON encoding, or are described in json.md.
@@ -111,7 +123,7 @@ func (p *fieldsPage) writeObject(b *strings.Builder, object string) {
 		p.t.Fatalf("%s has no JSON fields", object)
 	}
 	subject, doc, _ := strings.Cut(p.source.types[object].doc, " ")
-	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", objectTitle(object), subject, p.prose(p.source.types[object].pkg, object, doc))
+	fmt.Fprintf(b, "\n## %s\n\n%s %s\n\n", object, subject, p.prose(p.source.types[object].pkg, object, doc))
 	var described []string
 	var plain plainFields
 	for i, field := range fields {
@@ -180,11 +192,8 @@ func (p *fieldsPage) meaning(object string, field jsonField) string {
 	return ": " + comment
 }
 
-func objectTitle(object string) string { return strings.TrimPrefix(object, "comparison.") }
-
 func objectLink(object string) string {
-	title := objectTitle(object)
-	return fmt.Sprintf("[%s](#%s)", title, punctuation.ReplaceAllString(strings.ToLower(title), ""))
+	return fmt.Sprintf("[%s](#%s)", object, punctuation.ReplaceAllString(strings.ToLower(object), ""))
 }
 
 // typeName describes a type, and queues the structs in it for the page.
