@@ -28,7 +28,7 @@ type stages struct {
 
 func readStages(t *testing.T) stages {
 	t.Helper()
-	tree := stages{roots: map[string]string{"cmd": "cli", "workloads": "workload", "migrations": "archive"}}
+	tree := stages{roots: map[string]string{"cmd": "cli", "plugins": "cli", "workloads": "workload", "migrations": "archive"}}
 	for _, line := range stageLine.FindAllStringSubmatch(read(t, "development/architecture.md"), -1) {
 		tree.order = append(tree.order, line[1])
 		tree.roots["internal/"+line[1]] = line[1]

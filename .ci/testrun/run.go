@@ -253,7 +253,9 @@ func (r *runner) runAll(ctx context.Context, jobs []job) ([]result, error) {
 	return slices.Concat(byJob...), err
 }
 
-func (r *runner) binaries(race bool) string {
+// binaries returns the directory for a package's test binary. A binary has only its package's name,
+// which both core and internal may use, so each top directory has its own.
+func (r *runner) binaries(p pkg, race bool) string {
 	name := "plain"
 	if race {
 		name = "race"
@@ -261,34 +263,39 @@ func (r *runner) binaries(race bool) string {
 	if r.cover != "" {
 		name += "-cover"
 	}
-	return filepath.Join(r.dir, name)
+	top, _, _ := strings.Cut(p.Dir, "/")
+	return filepath.Join(r.dir, name, top)
 }
 
 // build links the test binaries of the jobs with, or of those without, the race detector.
 func (r *runner) build(ctx context.Context, jobs []job, race bool) error {
-	var tagged, untagged []string
+	tagged, untagged := map[string][]string{}, map[string][]string{}
 	for _, j := range jobs {
+		dir := r.binaries(j.pkg, race)
 		switch {
 		case j.race != race:
 		case j.short && !j.Untagged:
-			tagged = append(tagged, j.ImportPath)
-		case !slices.Contains(untagged, j.ImportPath):
-			untagged = append(untagged, j.ImportPath)
+			tagged[dir] = append(tagged[dir], j.ImportPath)
+		case !slices.Contains(untagged[dir], j.ImportPath):
+			untagged[dir] = append(untagged[dir], j.ImportPath)
 		}
 	}
-	err := r.link(ctx, untagged, race)
-	if err != nil {
-		return err
+	for dir, pkgs := range untagged {
+		if err := r.link(ctx, dir, pkgs, race); err != nil {
+			return err
+		}
 	}
-	return r.link(ctx, tagged, race, shortTag)
+	for dir, pkgs := range tagged {
+		if err := r.link(ctx, dir, pkgs, race, shortTag); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // link builds the test binaries of some packages with one go command.
-func (r *runner) link(ctx context.Context, pkgs []string, race bool, flags ...string) error {
-	if len(pkgs) == 0 {
-		return nil
-	}
-	args := []string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-o", r.binaries(race) + "/"}
+func (r *runner) link(ctx context.Context, dir string, pkgs []string, race bool, flags ...string) error {
+	args := []string{"test", "-c", "-vet=off", "-ldflags=-s -w", "-o", dir + "/"}
 	if race {
 		args = append(args, "-race")
 	}
@@ -322,7 +329,7 @@ func (r *runner) command(ctx context.Context, j job) (*exec.Cmd, error) {
 	if err != nil {
 		return nil, err
 	}
-	binary := filepath.Join(root, r.binaries(j.race), path.Base(j.ImportPath)+".test")
+	binary := filepath.Join(root, r.binaries(j.pkg, j.race), path.Base(j.ImportPath)+".test")
 	args := []string{r.test2json, "-t", binary, "-test.v=test2json", "-test.paniconexit0", "-test.timeout=90m"}
 	stage := testenv.ParallelStage
 	if j.quiet {

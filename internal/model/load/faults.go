@@ -75,7 +75,7 @@ const (
 	Must             // required
 )
 
-// Actions lists every action. Package experiment has a handler for each.
+// Actions lists every action. Package executor has a handler for each.
 var Actions = []Needs{
 	{Action: Kill, Target: Must, Time: May},
 	{Action: Stop, Target: Must, Time: May},

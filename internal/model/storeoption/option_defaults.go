@@ -88,12 +88,12 @@ func storesOf(runs []record.Run) map[string]*store {
 		s := stores[r.Store]
 		options, decoded := s.documents[string(r.Setup)]
 		if !decoded {
-			var setup struct{ Implied map[string]string }
+			var setup struct{ Options map[string]string }
 			err := json.Unmarshal(r.Setup, &setup)
 			if err != nil { // a comparison rejects this run
 				continue
 			}
-			options = setup.Implied
+			options = setup.Options
 			s.documents[string(r.Setup)] = options
 		}
 		s.runs = append(s.runs, run{r, options})

@@ -4,8 +4,6 @@ import (
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // This file joins the parts of sentences.
@@ -25,15 +23,6 @@ func Capitalize(text string) string {
 		return text
 	}
 	return strings.ToUpper(text[:1]) + text[1:]
-}
-
-// Only describes a load that consists of one operation, as in "only writes (set)".
-func Only(operation string) string {
-	op, err := sample.ParseOp(operation)
-	if err == nil && op.Writes() && !op.Reads() && !op.Recipe() {
-		return "only writes (" + operation + ")"
-	}
-	return "only " + operation + " operations"
 }
 
 // JoinNames joins the names that are not empty with commas.

@@ -11,7 +11,7 @@ import (
 // A printer that could read the analysis could recognize a case, and give it a layout of its own.
 func TestThePrinterImportsNoAnalysis(t *testing.T) {
 	out, err := exec.CommandContext(t.Context(), "go", "list", "-deps", ".").CombinedOutput()
-	if err != nil || !strings.Contains(string(out), "/views/document") {
+	if err != nil || !strings.Contains(string(out), "/view/document") {
 		t.Fatalf("go list: %v\n%s", err, out)
 	}
 	for imported := range strings.FieldsSeq(string(out)) {

@@ -10,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
@@ -142,7 +143,7 @@ func (r Review) title() string {
 		return fmt.Sprintf("%s in %s", strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "), format.Count(len(r.Workloads), "workload"))
 	}
 	if len(r.Workloads) == 1 && isMix(r.Workloads[0]) && r.Workloads[0].SoleOperation() != "" {
-		return fmt.Sprintf("%s: %s", strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "), format.Only(r.Workloads[0].SoleOperation()))
+		return fmt.Sprintf("%s: %s", strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "), onlyOperation(r.Workloads[0].SoleOperation()))
 	}
 	return fmt.Sprintf("%s: %s", strings.Join(names, ", "), strings.Join(terminal.NamesIn(r.Comparison).Each(r.Stores()), ", "))
 }
@@ -376,4 +377,13 @@ func (p *Page) addTargets(c *conclusion.Comparison) {
 		s.Groups = []tables.Group{{Notes: reasons}}
 	}
 	p.add(s)
+}
+
+// onlyOperation describes a load that consists of one operation, as in "only writes (set)".
+func onlyOperation(operation string) string {
+	op, err := sample.ParseOp(operation)
+	if err == nil && op.Writes() && !op.Reads() && !op.Recipe() {
+		return "only writes (" + operation + ")"
+	}
+	return "only " + operation + " operations"
 }
