@@ -21,6 +21,9 @@ type RunDesign struct {
 	// MeasureFor and Once are those of the planned run.
 	MeasureFor time.Duration `json:"-"`
 	Once       bool          `json:"-"`
+	// WarmCluster and ShortWarmUp say which of benchctl's own warm-ups the run had: see design.Run.ClusterWarmUp.
+	WarmCluster bool `json:"-"`
+	ShortWarmUp bool `json:"-"`
 	// SkippedOn lists the stores on which the plan skips the run's workload, because they cannot run it.
 	SkippedOn []string `json:"-"`
 	// Unreached is the planned repeats of the unfinished extension that added the run, or 0.

@@ -67,6 +67,8 @@ func (r *Run) Value(key string) string {
 		return strings.Join(slices.Sorted(slices.Values(r.Setup.Endpoints)), ",")
 	case history.GroupTimeKey:
 		return r.groupTimeRule()
+	case history.WarmUpKey:
+		return r.warmUp()
 	case history.PlacementKey:
 		return r.placement()
 	case selection.Paired:

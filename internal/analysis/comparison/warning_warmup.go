@@ -27,6 +27,17 @@ func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) 
 	return err
 }
 
+// warmUp returns the run's value of history.WarmUpKey.
+func (r *Run) warmUp() string {
+	switch {
+	case r.WarmCluster:
+		return "one of the whole cluster"
+	case r.ShortWarmUp:
+		return "a short one"
+	}
+	return "the workload's own"
+}
+
 // CountUnsettled counts the runs that were not measured at steady state.
 func CountUnsettled(runs []*Run) (n int) {
 	for _, r := range runs {
@@ -99,7 +110,7 @@ func warnCold(l *Workload) (caveats []Caveat) {
 // wasCold reports whether a run had less warm-up than its driver asks for. An automatic warm-up reports that itself.
 func (l *Workload) wasCold(r *Run) bool {
 	least := published.MinWarmUp(r.Run, r.Setup)
-	if least == (driver.WarmUp{}) {
+	if least == (driver.WarmUp{}) || r.WarmCluster {
 		return false
 	}
 	var history experiment.ColdStartHistory

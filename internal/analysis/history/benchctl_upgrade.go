@@ -20,6 +20,8 @@ const (
 	WorkloadKey = "workload-version"
 	// GroupTimeKey says which time the rates of client groups cover. It is empty for a run without several groups.
 	GroupTimeKey = "group-time"
+	// WarmUpKey says whether the plan or only the workload warmed up the store.
+	WarmUpKey = "warm-up"
 )
 
 // SuiteLabel is the key of the label that suites give to their runs.

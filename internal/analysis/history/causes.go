@@ -18,7 +18,7 @@ import (
 type Event struct {
 	At   int       `json:"-"` // the first point with the new value
 	Kind EventKind `json:"kind"`
-	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "hardware" or "suite"
+	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "warm-up", "hardware" or "suite"
 	From string    `json:"from"` // empty if unset
 	To   string    `json:"to"`
 	Text string    `json:"text"` // a clause, such as "etcd went from 3.5.15 to 3.5.16"
@@ -67,7 +67,7 @@ var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSet
 // separates series.
 func KindOf(key string) EventKind {
 	switch key {
-	case WorkloadKey, GroupTimeKey:
+	case WorkloadKey, GroupTimeKey, WarmUpKey:
 		return EventWorkload
 	case MachineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
 		return EventMachine
@@ -192,6 +192,8 @@ func (e Event) withText(store string) Event {
 		subject = "the suite"
 	case GroupTimeKey:
 		subject = "the time that benchctl counts for a client group"
+	case WarmUpKey:
+		subject = "the warm-up"
 	case PlacementKey:
 		subject = "client placement"
 	case "promised":
@@ -228,6 +230,8 @@ func (e Event) Label(store string) string {
 		return "other machine"
 	case e.Key == GroupTimeKey:
 		return "rates over " + e.To
+	case e.Key == WarmUpKey:
+		return "other warm-up"
 	case e.Key == "plugin":
 		return "rebuilt plugin"
 	case e.Key == "promised":

@@ -104,7 +104,7 @@ func countOf(s *Setup, key string) string {
 // of the latter is an event, unless their values were measured side by side.
 func classifyKeys(setups []*Setup, grouped bool) (fixed, changing []string) {
 	var versions []selection.Group[*Setup]
-	for _, name := range append(selection.KeysOf(setups), KernelKey, PlacementKey) {
+	for _, name := range append(selection.KeysOf(setups), KernelKey, PlacementKey, WarmUpKey) {
 		key, known := selection.Lookup(name)
 		switch {
 		case name == "threads" && grouped: // follows from the parameters

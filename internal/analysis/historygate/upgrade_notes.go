@@ -58,6 +58,10 @@ func adviceAt(e history.Event, before, after *comparison.Run) string {
 		return "The earlier version has been removed, so keep the job running until its new results are the reference"
 	case e.Key == history.SuiteKey && e.From != "":
 		return toContinue + nextcommand.PinSuite(e.From)
+	case e.Key == history.WarmUpKey && !before.WarmCluster && !before.ShortWarmUp && before.Params["warmup"] != "":
+		return toContinue + "add " + nextcommand.ParamFlags(map[string]string{"warmup": before.Params["warmup"]})
+	case e.Key == history.WarmUpKey:
+		return "Keep the job running until its new results are the reference"
 	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
 		return toContinue + nextcommand.PinWorkload(e.From)
 	}

@@ -149,6 +149,8 @@ func (d designReader) read(archived record.Design) error {
 			of.MeasureFor = plan.Runs[r.Position].MeasureFor
 			of.Once = plan.Runs[r.Position].Once
 		}
+		of.WarmCluster = plan.Runs[r.Position].WarmsUpCluster()
+		of.ShortWarmUp = plan.Runs[r.Position].ShortWarmUp
 		for _, skip := range plan.Skipped {
 			if skip.Workload == plan.Runs[r.Position].Workload {
 				of.SkippedOn = append(of.SkippedOn, skip.Store)

@@ -128,6 +128,7 @@ func subjectOf(side string, r *comparison.Run, environments []record.Environment
 	if rule := r.Value(history.GroupTimeKey); rule != "" {
 		s.Conditions[history.GroupTimeKey] = rule
 	}
+	s.Conditions[history.WarmUpKey] = r.Value(history.WarmUpKey)
 	s.Conditions[overtime.VersionKey] = s.Version
 	s.Conditions[dimension.SharingKey] = r.Value(dimension.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")

@@ -161,6 +161,9 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 		return nil, err
 	}
 	if err = j.checkRuns(ctx); err == nil {
+		err = plan.AddClusterWarmUps()
+	}
+	if err == nil {
 		err = j.fitRounds()
 	}
 	if unpaired, changed := spec.Unpair(err); changed {

@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/workload"
 )
@@ -15,17 +16,19 @@ func TestColdStoreWarning(t *testing.T) {
 		header = "name: n\nversion: 1\nvalues: {size: 5}\nkeys: {space: shared, count: 9}\nphases:\n- {name: fill, warmup: true, mix: {create: 1}, fill: true}\n"
 		writes = "- {name: writes, mix: {set: 1}, for: 1s}\n"
 		reads  = "- {name: reads, mix: {get: 1}, for: 1s}\n"
+		light  = "- {name: writes, mix: {set: 1}, for: 1s, rate: 100}"
 		both   = "go,jvm"
 	)
 	for name, c := range map[string]struct{ phases, stores, warmUp, want string }{
-		"no warm-up":       {writes, both, "", "benchctl suite run compare-stores n.yaml"},
+		"the default":      {writes, both, "", ""},
+		"none":             {writes, both, "0s", "leave the warm-up unset"},
 		"an added one":     {writes + reads, both, "auto", ""},
-		"no comparison":    {writes, "jvm", "", ""},
-		"no JIT compiler":  {writes, "go,c", "", ""},
-		"too short":        {writes, both, "1s", "--warmup auto:4s-1m30s"},
-		"too slow":         {"- {name: writes, mix: {set: 1}, for: 1s, rate: 100}", both, "auto", "--warmup auto:4s-10m0s"},
-		"own, too short":   {"- {name: w, warmup: true, mix: {set: 1}, for: 1s}\n" + writes, both, "", "for: auto:4s-1m30s"},
-		"own, only writes": {"- {name: w, warmup: true, mix: {set: 1}, for: auto}\n" + writes + reads, both, "", "phase reads"},
+		"no comparison":    {writes, "jvm", "0s", ""},
+		"no JIT compiler":  {writes, "go,c", "0s", ""},
+		"too short":        {writes, both, "1s", "phase writes"},
+		"too slow":         {light, both, "auto", "phase writes"},
+		"slow, by default": {light, both, "", ""},
+		"own, only writes": {"- {name: w, warmup: true, mix: {set: 1}, for: auto}\n" + writes + reads, both, "", ""},
 	} {
 		t.Run(name, func(t *testing.T) {
 			definition, err := workload.Parse("n.yaml", []byte(header+c.phases))
@@ -40,6 +43,11 @@ func TestColdStoreWarning(t *testing.T) {
 			}
 			j := &Job{minWarmUps: map[string]driver.WarmUp{"jvm": {Time: 15 * time.Second, Ops: 50_000}}}
 			j.Plan, err = experiment.NewPlan(spec)
+			if err != nil {
+				t.Fatal(err)
+			}
+			j.Plan.NotePlugin(protocol.Description{Name: "jvm", MinWarmUp: j.minWarmUps["jvm"], Capabilities: []driver.Capability{driver.CapabilityProvision}})
+			err = j.Plan.AddClusterWarmUps()
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -32,7 +32,7 @@ var remedyFlags = map[*warning.Kind][]string{
 	warning.FaultNodesLost:        {"--ready-timeout"},
 	warning.FaultSkipped:          {"--fault"},
 	warning.FewRepeats:            {"--repeat 6"},
-	warning.ColdStore:             {"--warmup auto"},
+	warning.ColdStore:             {"--warmup"},
 	warning.FixedWarmUp:           {"--warmup 30s"},
 	warning.GeneratorSaturated:    {"--hosts"},
 	warning.MachineSaturated:      {"--node-hosts"},

@@ -124,7 +124,8 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
 	flags.StringVar(&f.warmup, "warmup", "",
 		"short for --param warmup=`DURATION`; auto warms up until performance is steady, "+
-			"and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation")
+			"and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation; "+
+			"without this flag, a JVM's cluster is first warmed up at full speed")
 	flags.DurationVar(&f.timeout, "timeout", defaults.Timeout, "count an operation as failed after `DURATION`")
 	flags.DurationVar(&f.ready, "ready-timeout", defaults.ReadyTimeout, "fail the run if a node is not ready after `DURATION`")
 	flags.StringVar(&f.verify, "verify", string(defaults.Verify),

@@ -221,6 +221,7 @@ func (i *inspector) begin(e *driverpb.PhaseStarted) error {
 // because a thread that runs out of keys creates a new key.
 func executed(stage load.Stage) (ops [256]bool) {
 	ops[sample.OpDelete] = stage.Auto != nil // see load.Generator
+	ops[sample.OpConditionalDelete] = stage.Auto != nil
 	for _, share := range stage.Mix {
 		ops[share.Op] = true
 		ops[sample.OpCreate] = ops[sample.OpCreate] || share.Op.Target() == sample.TargetNewKey

@@ -26,8 +26,7 @@ type deployment struct {
 	cluster    Cluster       // nil: nothing is deployed
 	links      *links        // the emulated network, or nil
 	disk       *emulatedDisk // nil unless syncs are delayed
-	// warmed holds the workloads whose automatic warm-up has run on this cluster.
-	warmed map[string]bool
+	warmUps    []string      // see firstWarmUp
 	// history is set if the store is JIT-compiled.
 	history experiment.ColdStartHistory
 	// grown is set if the next step of a capacity search may add its keys to the cluster.

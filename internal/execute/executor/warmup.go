@@ -1,38 +1,70 @@
 package executor
 
 import (
+	"context"
 	"fmt"
+	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/deploy/node"
+	"github.com/benchctl/benchctl/internal/execute/warmup"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster.
+// fitWarmUp adapts the automatic warm-up of a prepared run to its plugin and its cluster. An external
+// cluster is assumed to be warm.
 func (p *prepared) fitWarmUp(d *deployment) {
-	l := p.run.Load
-	if !l.WarmsUpUntilSteady() {
-		return
+	if p.run.Load.WarmsUpUntilSteady() {
+		p.run.Load = p.run.FitWarmUps(p.description, p.deployed() && d.firstWarmUp(p.run.Workload))
 	}
-	// An external cluster is assumed to be warm. So is a reused cluster that has already
-	// warmed up with this workload.
-	var least driver.WarmUp
-	if p.deployed() && !d.warmed[p.run.Workload] {
-		least = p.description.MinWarmUp
+}
+
+// firstWarmUp notes a warm-up, and reports whether the cluster has had none with that name.
+func (d *deployment) firstWarmUp(name string) bool {
+	first := !slices.Contains(d.warmUps, name)
+	if first {
+		d.warmUps = append(d.warmUps, name)
 	}
-	l = p.run.WithTypicalWarmUp(l.WithMinimumWarmUp(least.Time, least.Ops), p.description)
-	switch {
-	case p.run.WarmUpFactor > 0:
-		l = p.run.WithFocusedWarmUps(least)
-	case p.run.BriefWarmUp:
-		l = experiment.WithBriefWarmUp(l, p.run.Load)
+	return first
+}
+
+// warmUpCluster executes the planned warm-up of the run's cluster, unless that has had the same requests before.
+func (r *running) warmUpCluster(ctx context.Context, p prepared) error {
+	if !r.run.WarmsUpCluster() || !p.deployed() || r.side.isGuest() {
+		return nil
 	}
-	if d.warmed == nil {
-		d.warmed = map[string]bool{}
+	l, threads := r.run.ClusterWarmUpLoad(p.description.Of(p.guarantees))
+	if !r.deployment.firstWarmUp(fmt.Sprint(l.Ops())) {
+		return nil
 	}
-	d.warmed[p.run.Workload] = true
-	p.run.Load = l
+	warming, stop := context.WithCancel(ctx)
+	defer stop()
+	r.mu.Lock()
+	r.stop = stop
+	r.mu.Unlock()
+	r.losses.SetLoading(true)
+	r.liftQuota(true)
+	observer, began := r.execution.executor.Observer, time.Now()
+	events, err := warmup.Run(warming, r.deployment.generator().Loads, r.request(p), l, threads, observer.Doing)
+	r.liftQuota(false)
+	if warming.Err() != nil && ctx.Err() == nil {
+		err = fmt.Errorf("all nodes exited during the warm-up: `benchctl show %d` prints their logs", r.writer.ID())
+	}
+	if r.side != nil {
+		r.side.round.took.warmUp += time.Since(began)
+	}
+	for _, e := range events {
+		r.side.keepsIncident(e)
+		r.journal.add(node.Event{At: time.Now(), Kind: node.EventKind(e.Kind), Detail: e.Detail})
+		showDetail(observer, fmt.Sprintf("%s: %s: %s", r.run, e.Kind, e.Detail))
+		if e.Kind == record.WarmUpNotSteady {
+			r.warn(warning.WarmUpNotSteady.New(warning.Detail(e.Detail)))
+		}
+	}
+	return r.losses.Explain(err, p.guarantees.Heap)
 }
 
 // warnIfCold warns if a run measures a JIT-compiled store without the warm-up that its driver asks for. On a
@@ -42,14 +74,7 @@ func (p *prepared) warnIfCold(plan *experiment.Plan, d *deployment) {
 	if least == (driver.WarmUp{}) || !p.deployed() {
 		return
 	}
-	facts := experiment.ColdStartPlan{Capacity: plan.Capacity != nil}
-	if plan.Suite != nil {
-		facts.Suite = plan.Suite.Ref
-	}
-	for _, run := range plan.Runs {
-		facts.Stores = append(facts.Stores, run.Store)
-	}
-	if facts.NeedsWarmStores() && d.history.LeavesCold(p.run.Load, p.run.Threads, least) {
+	if !p.run.WarmsUpCluster() && plan.NeedsWarmStores() && d.history.LeavesCold(p.run.Load, p.run.Threads, least) {
 		p.warn(experiment.ColdStartWarning(p.run.Store, least))
 	}
 	d.history = d.history.With(p.run.Load.WithMinimumWarmUp(least.Time, least.Ops))

@@ -5,5 +5,6 @@ const (
 	WarmUpSteady    = "warm-up-steady"     // an automatic warm-up ended because performance was steady
 	WarmUpNoRise    = "warm-up-no-rise"    // an automatic warm-up found no rise, but performance varied too much to be called steady
 	WarmUpNotSteady = "warm-up-not-steady" // an automatic warm-up ended before steady state, usually at its maximum duration
+	ClusterWarmUp   = "warm-up-cluster"    // the cluster was warmed up before the run start
 	StillWarming    = "still-warming"      // throughput rose during a measured phase
 )

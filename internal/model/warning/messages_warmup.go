@@ -15,7 +15,7 @@ var (
 		Template:   "{product} was measured cold: it needs a warm-up of {duration_ns} and {operations}",
 		Meaning:    "A comparison or a sizing measured newly started JIT-compiled servers, such as ZooKeeper's, with less warm-up than their driver asks for.",
 		Effect:     "The store looks slower than it is.",
-		Remedy:     "Use an automatic warm-up with the same operations as the measurement.",
+		Remedy:     "Run the workload without choosing a warm-up, so that benchctl warms up the cluster at full speed.",
 	})
 	ThroughputRising = define(Kind{
 		Code: "throughput-rising", Scope: phase, Severity: caution,

@@ -56,6 +56,10 @@ type Run struct {
 	// WarmUpFactor, unless it is 0, makes the automatic warm-ups brief, and multiplies the driver's minimum of
 	// operations in the first.
 	WarmUpFactor int `json:"warm_up_factor,omitempty"`
+	// ClusterWarmUp, unless it is zero, is the least warm-up that the run's cluster gets before the workload.
+	ClusterWarmUp driver.WarmUp `json:"cluster_warm_up,omitzero"`
+	// ShortWarmUp makes each automatic warm-up with the default bounds short, and adds such a warm-up to a workload without any.
+	ShortWarmUp bool `json:"short_warm_up,omitempty"`
 	// MeasureFor, unless it is 0, limits the duration of each measured phase.
 	MeasureFor time.Duration `json:"measure_for_ns,omitempty"`
 	// ShortReads halves each measured phase that only reads and follows one that writes. Reads are less noisy.
@@ -67,6 +71,9 @@ type Run struct {
 	// Libraries lists the adapters whose clients also meet the run's failovers: see experiment.Setup.Libraries.
 	Libraries []string `json:"libraries,omitempty"`
 }
+
+// WarmsUpCluster reports whether the run has a [Run.ClusterWarmUp].
+func (r Run) WarmsUpCluster() bool { return r.ClusterWarmUp != driver.WarmUp{} }
 
 // Canonical returns the run as a plan's document has it, which omits implied defaults.
 func (r Run) Canonical() Run {

@@ -17,26 +17,19 @@ import (
 // This file finds the phases that measure a JIT-compiled store before it is warm. A plan, its
 // runs and a later comparison warn by the same rule.
 
-// ColdStartPlan holds the facts that decide whether a cold store matters to an experiment.
-type ColdStartPlan struct {
-	Suite    string   // as NAME@VERSION, or ""
-	Stores   []string // of each run
-	Capacity bool
-}
-
 // NeedsWarmStores reports whether a cold store would distort the plan's answer, and the user chooses the workload.
-func (p ColdStartPlan) NeedsWarmStores() bool {
-	if p.Suite != "" {
-		name, _, _ := strings.Cut(p.Suite, "@")
+func (p *Plan) NeedsWarmStores() bool {
+	if p.Suite != nil {
+		name, _, _ := strings.Cut(p.Suite.Ref, "@")
 		return name == nextcommand.ComparisonSuite || name == nextcommand.SizingSuite
 	}
-	return !p.Capacity && slices.ContainsFunc(p.Stores, func(store string) bool { return store != p.Stores[0] })
+	return p.Capacity == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.Store != p.Runs[0].Store })
 }
 
 // UnreportedColdStarts reports whether a load measures a cold store, and has no automatic warm-up that would warn of it.
 func UnreportedColdStarts(l *load.Load, threads int, least driver.WarmUp) bool {
-	phase, needed := FirstColdPhase(l, threads, least)
-	reportsItself := needed > 0 && l.WarmsUpUntilSteady()
+	phase, tooShort := FirstColdPhase(l, threads, least)
+	reportsItself := tooShort && l.WarmsUpUntilSteady()
 	return phase != "" && !reportsItself
 }
 
@@ -80,9 +73,8 @@ func ColdStartWarning(store string, least driver.WarmUp) record.Warning {
 }
 
 // FirstColdPhase returns the first measured phase whose writes or reads follow no sufficient warm-up, or "".
-// If they follow one that is too short, it also returns a maximum that would suffice.
-func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string, needed time.Duration) {
-	const margin = 1.2 // for random arrivals
+// It also reports whether they follow one that is too short.
+func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string, tooShort bool) {
 	var tried, warm sample.Dependency
 	for _, phase := range l.Phases {
 		var kinds sample.Dependency
@@ -98,16 +90,15 @@ func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string
 		}
 		switch cold := kinds &^ warm; {
 		case !phase.Warmup && cold&^tried != 0:
-			return phase.Name, 0
+			return phase.Name, false
 		case !phase.Warmup && cold != 0:
-			return phase.Name, needed
+			return phase.Name, true
 		case !phase.Warmup || phase.For == 0:
 		case phase.For >= enough:
 			warm |= kinds
 		default:
 			tried |= kinds
-			needed = max(needed, load.WarmUpMost, time.Duration(margin*float64(enough)).Round(time.Second))
 		}
 	}
-	return "", 0
+	return "", false
 }

@@ -338,6 +338,7 @@ func (b batch) expand(add func(Run)) {
 					run.Threads = cmp.Or(load.Load.GroupThreads(), threads)
 					run.Workload, run.Params, run.Definition, run.Load = load.Workload, load.Params, load.Definition, load.Load
 					run.Axis = load.Axis
+					run.defaultWarmUp = load.defaultWarmUp
 					add(run.onNetwork())
 				}
 			}

@@ -205,7 +205,7 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 		r.Load = earlier[n-1].Load
 		return nil
 	}
-	r.Load, r.Params, err = r.Definition.Bind(r.Params)
+	r.Load, r.Params, err = r.bind()
 	if err != nil {
 		return err
 	}
@@ -214,6 +214,6 @@ func (r *Run) restore(earlier []Run, find func(ref string) (*workload.Definition
 }
 
 func (r Run) hasLoadOf(other Run) bool {
-	sameLengths := r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads
+	sameLengths := r.MeasureFor == other.MeasureFor && r.ShortReads == other.ShortReads && r.ShortWarmUp == other.ShortWarmUp
 	return sameLengths && r.Definition == other.Definition && maps.Equal(r.Params, other.Params)
 }

@@ -116,6 +116,10 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 		}
 		e.Typical = max(e.Typical+estimateReadBacks(run), p.archivedOverhead(run))
 		e.Longest = e.Typical
+		if fresh && run.WarmsUpCluster() {
+			e.Typical += estimateClusterWarmUp(run, plugin)
+			e.Longest += clusterWarmUpMost
+		}
 		for _, phase := range run.PlannedLoad().Phases {
 			took, archived := p.archivedDuration(run, phase)
 			if !archived {
@@ -214,6 +218,13 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 // estimateWarmUp estimates an automatic warm-up from what the driver declares.
 func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Duration {
 	plugin := p.plugins[storename.Driver(run.Store)]
+	if run.WarmsUpCluster() {
+		plugin.MinWarmUp = driver.WarmUp{}
+		plugin.TypicalWarmUp = 0
+	}
+	if phase.Auto.Brief {
+		return min(phase.Auto.Least+typicalDecision, phase.For)
+	}
 	if run.WarmUpFactor > 0 && fresh {
 		auto := run.focusedWarmUp(phase, plugin.MinWarmUp)
 		return min(max(auto.Least+typicalDecision, timeFor(float64(auto.Ops), typicalWarmUpRate(run, phase))), phase.For)
@@ -234,6 +245,14 @@ func (p *Plan) estimateWarmUp(run Run, phase load.Phase, fresh bool) time.Durati
 		least = max(least, timeFor(float64(plugin.MinWarmUp.Ops), cmp.Or(run.Load.Offered(phase, run.Threads), closedLoopRate(run, phase))))
 	}
 	return min(max(least, typical), phase.For)
+}
+
+// estimateClusterWarmUp estimates the warm-up of a fresh cluster, which does not depend on the workload's pace.
+func estimateClusterWarmUp(run Run, plugin protocol.Description) time.Duration {
+	run.Load, run.Threads = run.ClusterWarmUpLoad(plugin)
+	run.WarmUpFactor = warmUpFactor(run.Threads, run.Nodes)
+	phase := run.Load.Phases[len(run.Load.Phases)-1]
+	return min(max(phase.Auto.Least, timeFor(float64(phase.Auto.Ops), typicalWarmUpRate(run, phase)))+typicalDecision, phase.For)
 }
 
 // closedLoopRate returns the typical operations per second of a closed loop. They are fewer if the

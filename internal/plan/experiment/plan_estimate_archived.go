@@ -52,6 +52,9 @@ func (p *Plan) archivedDuration(run Run, phase load.Phase) (_ time.Duration, fou
 	if phase.Auto == nil && phase.For > 0 && phase.UntilRecovered == 0 || phase.Auto != nil && run.Guest {
 		return 0, false
 	}
+	if phase.Auto != nil && (run.ShortWarmUp || run.WarmsUpCluster()) { // an archived run may have had a long one
+		return 0, false
+	}
 	if phase.Failover && len(run.Libraries) > 0 { // an archived setup does not say which libraries it had
 		return 0, false
 	}

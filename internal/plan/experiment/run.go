@@ -45,6 +45,8 @@ type Run struct {
 	repeats int // of the combination; known only while a plan is built
 	listed  int // the combination's index before shuffling; known only in a new plan
 
+	defaultWarmUp bool // the user did not set the parameter warmup; known only in a new plan
+
 	Name       string               `json:"-"` // see [Run.String]
 	Definition *workload.Definition `json:"-"`
 	Load       *load.Load           `json:"-"` // what the run executes
@@ -150,6 +152,7 @@ func (w Workload) bind() ([]Run, error) {
 			return nil, err
 		}
 		runs[i] = Run{Run: design.Run{Workload: w.Definition.Ref(), Params: params}, Definition: w.Definition, Load: load}
+		runs[i].defaultWarmUp = choice[paramWarmUp] == ""
 		if w.Axis != nil {
 			runs[i].Axis = w.Axis.Name
 		}

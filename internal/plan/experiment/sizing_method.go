@@ -92,9 +92,9 @@ func (p *Plan) WithClimbLimits(run Run) *load.Load {
 // warmUpMargin lets a warm-up reach its minimum number of operations although they arrive at random.
 const warmUpMargin = 1.1
 
-// WithTypicalWarmUp ends the automatic warm-up of a quick sizing run after the time that the driver declares
+// withTypicalWarmUp ends the automatic warm-up of a quick sizing run after the time that the driver declares
 // as typical. The latency of an open loop is too noisy to show earlier that it is steady.
-func (r Run) WithTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.Load {
+func (r Run) withTypicalWarmUp(l *load.Load, plugin protocol.Description) *load.Load {
 	text, pooled := r.Params[ramp.MethodParam]
 	method, err := ramp.ParseMethod(text)
 	if !pooled || err != nil || method.Hold > 0 || plugin.TypicalWarmUp == 0 {

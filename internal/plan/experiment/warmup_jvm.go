@@ -2,8 +2,10 @@ package experiment
 
 import (
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 )
 
@@ -17,17 +19,43 @@ func warmUpFactor(threads, nodes int) int {
 	return min(max(threads/threadsPerWarmUpFactor, 1), nodes+1)
 }
 
-// focusedWarmUp returns an automatic warm-up of a fresh cluster for a run with a [Run.WarmUpFactor]. It ends
-// at its minimums unless throughput is clearly still changing, so a store that declares none hardly waits.
-// After the first warm-up, a JIT compiler has only the code of another operation left.
+// compilingWarmUp returns the first warm-up of a fresh cluster. It ends at its minimums unless throughput is
+// clearly still changing, so a store that declares none hardly waits. The factor never asks for more operations
+// than fit into the maximum duration.
+func compilingWarmUp(least driver.WarmUp, factor int, most time.Duration) *load.Auto {
+	reachable := int64(most.Seconds() * typicalOpsPerSec / 2)
+	return &load.Auto{Least: least.Time, Ops: max(least.Ops, min(least.Ops*int64(factor), reachable)), Brief: true}
+}
+
+// focusedWarmUp returns an automatic warm-up of the workload for a run with a [Run.WarmUpFactor]. After
+// the first warm-up, a JIT compiler has only the code of another operation left.
 func (r Run) focusedWarmUp(phase load.Phase, least driver.WarmUp) *load.Auto {
+	factor := r.WarmUpFactor
 	if followsWarmUp(r.Load, phase) {
 		least.Time = least.Time * 2 / 3
-	} else {
-		reachable := int64(phase.For.Seconds() * typicalOpsPerSec / 2)
-		least.Ops = max(least.Ops, min(least.Ops*int64(r.WarmUpFactor), reachable))
+		factor = 1
 	}
-	return &load.Auto{Least: max(phase.Auto.Least, least.Time), Ops: max(phase.Auto.Ops, least.Ops), Brief: true}
+	auto := compilingWarmUp(least, factor, phase.For)
+	auto.Least = max(auto.Least, phase.Auto.Least)
+	auto.Ops = max(auto.Ops, phase.Auto.Ops)
+	return auto
+}
+
+// FitWarmUps returns the run's load with the minimums that its automatic warm-ups need. `cold` means that the
+// cluster is deployed, and has not executed the workload yet.
+func (r Run) FitWarmUps(plugin protocol.Description, cold bool) *load.Load {
+	var least driver.WarmUp
+	if cold && !r.WarmsUpCluster() {
+		least = plugin.MinWarmUp
+	}
+	if r.WarmUpFactor > 0 {
+		return r.WithFocusedWarmUps(least)
+	}
+	l := r.withTypicalWarmUp(r.Load.WithMinimumWarmUp(least.Time, least.Ops), plugin)
+	if r.BriefWarmUp {
+		return WithBriefWarmUp(l, r.Load)
+	}
+	return l
 }
 
 // WithFocusedWarmUps applies focusedWarmUp to a copy of the run's load.

@@ -57,11 +57,6 @@ func AsComparisonSuite(command string) string {
 	return strings.Join(kept, " ")
 }
 
-// InComparisonSuite returns the command line that gives the workload and the flags of `run` to the suite.
-func InComparisonSuite(command string) string {
-	return strings.Replace(onFreshClusters(command), " run ", " suite run "+ComparisonSuite+" ", 1)
-}
-
 // WithBudget returns a command line whose only --budget is the given one.
 func WithBudget(command string, budget time.Duration) string {
 	text := budget.String()

@@ -1,0 +1,173 @@
+package experiment_test
+
+import (
+	"reflect"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
+	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
+)
+
+var jvmWarmUp = driver.WarmUp{Time: 15 * time.Second, Ops: 50_000}
+
+func describedAs(name string, least driver.WarmUp) protocol.Description {
+	return protocol.Description{Name: name, MinWarmUp: least, Ops: sample.Ops(), Capabilities: []driver.Capability{driver.CapabilityProvision}}
+}
+
+// warmedPlan plans a workload on three nodes of the stores "go" and "jvm".
+func warmedPlan(t *testing.T, d *workload.Definition, change func(*experiment.Spec)) *experiment.Plan {
+	t.Helper()
+	spec := experiment.Defaults()
+	spec.Stores = []string{"go", "jvm"}
+	spec.Setups[0].Nodes = []int{3}
+	spec.Workloads = []experiment.Workload{{Definition: d}}
+	change(&spec)
+	plan, err := experiment.NewPlan(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	plan.NotePlugin(describedAs("go", driver.WarmUp{}))
+	plan.NotePlugin(describedAs("jvm", jvmWarmUp))
+	err = plan.AddClusterWarmUps()
+	if err != nil {
+		t.Fatal(err)
+	}
+	return plan
+}
+
+func runOn(plan *experiment.Plan, store string) experiment.Run {
+	return plan.Runs[slices.IndexFunc(plan.Runs, func(r experiment.Run) bool { return r.Store == store })]
+}
+
+func ownWorkload(t *testing.T, phases string) *workload.Definition {
+	t.Helper()
+	d, err := workload.Parse("n.yaml", []byte("name: n\nversion: 1\nkeys: {space: thread}\nvalues: {size: 5}\nphases:\n"+phases))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return d
+}
+
+func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
+	const measured = "- {name: load, mix: {create: 1}, for: 1s}\n"
+	own := func(length string) string {
+		return "- {name: w, warmup: true, mix: {create: 1}, for: " + length + "}\n" + measured
+	}
+	given := func(value string) func(*experiment.Spec) {
+		return func(s *experiment.Spec) { s.Workloads[0].Params = map[string][]string{"warmup": {value}} }
+	}
+	existing := func(store string) func(*experiment.Spec) {
+		return func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{store: {"127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"}} }
+	}
+	unchanged := func(*experiment.Spec) {}
+	short, full := &load.Auto{Least: 2 * time.Second, Brief: true}, &load.Auto{Least: load.WarmUpLeast}
+	for name, c := range map[string]struct {
+		phases  string
+		change  func(*experiment.Spec)
+		cluster bool
+		first   *load.Auto // of the workload's first phase, on all stores
+	}{
+		"no warm-up":           {measured, unchanged, true, short},
+		"an automatic one":     {own("auto"), unchanged, true, short},
+		"stated bounds":        {own("auto:9s-1m"), unchanged, true, &load.Auto{Least: 9 * time.Second}},
+		"a fixed one":          {own("1s"), unchanged, true, nil},
+		"the user's":           {measured, given("auto"), false, full},
+		"turned off":           {measured, given("0s"), false, nil},
+		"a suite":              {own("auto"), func(s *experiment.Spec) { s.Suite = &design.Suite{Ref: "s@1"} }, false, full},
+		"no JIT compiler":      {own("auto"), func(s *experiment.Spec) { s.Stores = []string{"go"} }, false, full},
+		"an existing JVM":      {measured, existing("jvm"), false, nil},
+		"an existing opponent": {measured, existing("go"), true, nil},
+	} {
+		t.Run(name, func(t *testing.T) {
+			for _, run := range warmedPlan(t, ownWorkload(t, c.phases), c.change).Runs {
+				if run.WarmsUpCluster() != (c.cluster && run.Store == "jvm") {
+					t.Errorf("%s has the cluster warm-up %+v", run.Store, run.ClusterWarmUp)
+				}
+				got := run.Load.Phases[0].Auto
+				if !reflect.DeepEqual(got, c.first) {
+					t.Errorf("%s begins with %+v, want %+v", run.Store, got, c.first)
+				}
+			}
+		})
+	}
+}
+
+func TestEveryWorkloadHasASmallAndFastClusterWarmUp(t *testing.T) {
+	all, err := workloads.All()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, d := range all {
+		t.Run(d.Ref(), func(t *testing.T) {
+			plan := warmedPlan(t, d, func(*experiment.Spec) {})
+			run := runOn(plan, "jvm")
+			l, threads := run.ClusterWarmUpLoad(describedAs("jvm", jvmWarmUp))
+			err := l.Validate()
+			if err != nil {
+				t.Fatal(err)
+			}
+			if l.Values.Largest() > 100 || l.Watchers() > 2 || l.Keys.Count > 128 || threads < 16 || threads > 64 {
+				t.Errorf("%d threads execute %+v", threads, l)
+			}
+			if (l.Watchers() > 0) != (run.Load.Watchers() > 0) {
+				t.Errorf("%d watchers warm up for %d", l.Watchers(), run.Load.Watchers())
+			}
+			last := l.Phases[len(l.Phases)-1]
+			if l.Offered(last, threads) > 0 || last.Think > 0 || last.Faulty || last.Auto.Least < jvmWarmUp.Time || last.Auto.Ops < jvmWarmUp.Ops {
+				t.Errorf("the warm-up is %+v with %+v", last, last.Auto)
+			}
+			// Together, the two loads leave no kind of request cold.
+			whole := *run.Load
+			whole.Groups = nil
+			whole.Phases = []load.Phase{last}
+			for _, p := range run.Load.Phases {
+				whole.Phases = append(whole.Phases, load.Phase{Name: p.Name, Warmup: p.Warmup, Mix: p.Mix})
+			}
+			cold, _ := experiment.FirstColdPhase(&whole, threads, jvmWarmUp)
+			if cold != "" {
+				t.Errorf("phase %s stays cold after %v", cold, last.Mix)
+			}
+			checkWarmUpsResume(t, plan, d)
+		})
+	}
+}
+
+func checkWarmUpsResume(t *testing.T, plan *experiment.Plan, d *workload.Definition) {
+	t.Helper()
+	document, err := plan.Document()
+	if err != nil {
+		t.Fatal(err)
+	}
+	resumed, err := experiment.ParsePlan(document, func(string) (*workload.Definition, error) { return d, nil })
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range plan.Runs {
+		got := resumed.Runs[i]
+		if got.ClusterWarmUp != want.ClusterWarmUp || !reflect.DeepEqual(got.Load, want.Load) || !reflect.DeepEqual(got.Params, want.Params) {
+			t.Errorf("%s resumes as %+v with %+v", want, got.Run, got.Load)
+		}
+		if threads := got.Load.GroupThreads(); threads != 0 && threads != got.Threads {
+			t.Errorf("%s has %d threads, and its groups have %d", want, got.Threads, threads)
+		}
+	}
+}
+
+func TestTheEstimateOfAClusterWarmUpIgnoresTheWorkloadsPace(t *testing.T) {
+	estimate := func(pace string) time.Duration {
+		plan := warmedPlan(t, ownWorkload(t, "- {name: load, mix: {put: 1}, for: 1s"+pace+"}\n"), func(*experiment.Spec) {})
+		return plan.Estimate([]experiment.Run{runOn(plan, "jvm")}) - plan.Estimate([]experiment.Run{runOn(plan, "go")})
+	}
+	full, light := estimate(""), estimate(", rate: 5")
+	if full != light || full < jvmWarmUp.Time || full > 2*jvmWarmUp.Time {
+		t.Errorf("the warm-up takes %v at full speed, and %v with a light load", full, light)
+	}
+}
