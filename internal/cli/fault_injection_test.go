@@ -269,7 +269,8 @@ func witnessFaults(t *testing.T, store subject, faults []observedFault) {
 	}
 	file := filepath.Join(t.TempDir(), "suffering.yaml")
 	writeFile(t, file, text)
-	w.s = onNetwork(t, append([]string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s"}, store.flags(store.options)...)...)
+	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "1s", "--warmup", "0s"}
+	w.s = onNetwork(t, append(args, store.flags(store.options)...)...)
 	for i, f := range faults {
 		w.find()
 		// The witness starts watching before the fault, so the test does not depend on how

@@ -145,7 +145,7 @@ phases:
 func underLoad(t *testing.T, store subject, end string) *started {
 	t.Helper()
 	drivertest.Needs(t, store.driver)
-	args := []string{"run", creatingUntil(t, end, ""), "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "500ms"}
+	args := []string{"run", creatingUntil(t, end, ""), "--store", store.name(), "--nodes", "3", "--threads", "3", "--timeout", "500ms", "--warmup", "0s"}
 	s := start(t, filepath.Join(t.TempDir(), "a.db"), append(args, store.flags(store.options)...)...)
 	s.measuring()
 	return s

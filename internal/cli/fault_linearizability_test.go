@@ -89,7 +89,7 @@ func contend(t *testing.T, definition string, store subject, timeout string, env
 	if err := os.WriteFile(file, []byte(definition), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--timeout", timeout, "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
+	args := []string{"run", file, "--store", store.name(), "--nodes", "3", "--timeout", timeout, "--warmup", "0s", "--verify", "linearizable", "--data-dir", dir, "--keep-data"}
 	needNamespaces(t)
 	s = startIn(t, "", env, filepath.Join(t.TempDir(), "a.db"), append(args, store.flags(store.options)...)...)
 	code = s.wait()

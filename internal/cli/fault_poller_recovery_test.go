@@ -48,7 +48,7 @@ func TestRecoveryAgainstAnIndependentClient(t *testing.T) {
 		t.Run(w.store.name(), func(t *testing.T) {
 			drivertest.Needs(t, w.store.driver)
 			s := start(t, filepath.Join(t.TempDir(), "a.db"), append([]string{"run", recoveryWorkload(t, 100*megabytes, "2s"),
-				"--store", w.store.name(), "--nodes", "3", "--threads", "12", "--repeat", "1"}, w.flags...)...)
+				"--store", w.store.name(), "--nodes", "3", "--threads", "12", "--repeat", "1", "--warmup", "0s"}, w.flags...)...)
 			ctx, cancel := context.WithTimeout(t.Context(), 20*time.Minute)
 			defer cancel()
 			nodes := &nodeWatch{t: t, ctx: ctx, s: s, timekeeper: w, addresses: map[int]string{}}

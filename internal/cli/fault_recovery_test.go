@@ -41,7 +41,8 @@ func TestRestartCatchUpAndStallOfRealStores(t *testing.T) {
 			t.Parallel()
 			testenv.Slow(t)
 			drivertest.Needs(t, c.store.driver)
-			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", recoveryWorkload(t, 100, "100ms"), "--store", c.store.name(), "--nodes", "3", "--threads", "3", "--repeat", "1")
+			s := start(t, filepath.Join(t.TempDir(), "a.db"), "run", recoveryWorkload(t, 100, "100ms"), "--store", c.store.name(),
+				"--nodes", "3", "--threads", "3", "--repeat", "1", "--warmup", "0s")
 			if code := s.wait(); code != cmdenv.ExitDone {
 				t.Fatalf("exit code %d:\n%s", code, &s.stderr)
 			}

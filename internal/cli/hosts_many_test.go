@@ -211,7 +211,7 @@ func TestManyHostsExecuteOneLoad(t *testing.T) {
 		t.Run(of.store+" from "+of.hosts, func(t *testing.T) {
 			dir := t.TempDir()
 			t.Setenv("BENCHCTL_PLUGIN_PATH", testPlugin(t, of.store))
-			s := onMachines(t, servers, "run", workload, "--store", of.store, "--threads", "5", "--hosts", of.hosts, "--env", notes+"="+dir)
+			s := onMachines(t, servers, "run", workload, "--store", of.store, "--threads", "5", "--warmup", "0s", "--hosts", of.hosts, "--env", notes+"="+dir)
 			if code := s.wait(); code != cmdenv.ExitDone {
 				t.Fatalf("exit code %d:\n%s", code, s.stderr.String())
 			}

@@ -132,6 +132,9 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 				params = append(params, "tries: 3")
 			}
 		}
+		if d.Takes("warmup") && !slices.Contains(params, "warmup: 30ms") { // otherwise a JVM's cluster would be warmed up
+			params = append(params, "warmup: 0s")
+		}
 		fmt.Fprintf(plan, "  - {workload: %s, params: {%s}}\n", d.Ref(), strings.Join(params, ", "))
 	}
 	file := filepath.Join(t.TempDir(), "all.yaml")
