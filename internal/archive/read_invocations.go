@@ -2,8 +2,11 @@ package archive
 
 import (
 	"context"
+	"encoding/json"
+	"maps"
 
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
@@ -18,17 +21,34 @@ func (a *Archive) Invocations(ctx context.Context) ([]record.Invocation, error) 
 			when instr(plan, '"disk":"') then 'disk'
 			when instr(plan, '"fsync":"') then 'fsync'
 			else '' end,
-		case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.continues' is not null else 0 end
+		case when instr(command, ' suite ') and json_valid(plan) then plan ->> '$.suite.continues' is not null else 0 end,
+		coalesce(case when instr(plan, '"fair_choice"') and json_valid(plan) then plan -> '$.fair_choice' end, ''),
+		instr(plan, '"soft_budget":true') and not instr(command, ' suite ')
 		from experiments order by created_at, id`, nextcommand.HardwareFlag)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	all, err := collect(rows, func(v *record.Invocation) error {
-		var command string
-		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues)
+		var command, choice string
+		err := readRow(rows, &v.Experiment, &command, &v.Suite, &v.Hardware, &v.Continues, &choice, &v.RepeatsByDefault)
+		v.FairChoice = decodeFairChoice(choice)
 		v.Command = nextcommand.Fingerprint(command)
 		v.WithoutOptions = nextcommand.FingerprintWithoutOptions(command)
 		return err
 	})
 	return all, explain(a.path, doing, err)
+}
+
+// decodeFairChoice returns nil for an absent or corrupt choice. `archive verify` reports a corrupt plan.
+func decodeFairChoice(document string) map[string]string {
+	var settings design.Settings
+	if document == "" || json.Unmarshal([]byte(document), &settings) != nil {
+		return nil
+	}
+	choice := map[string]string{}
+	maps.Copy(choice, settings.Options)
+	if settings.Reads != "" {
+		choice[record.ReadsSetting] = string(settings.Reads)
+	}
+	return choice
 }

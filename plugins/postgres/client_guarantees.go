@@ -29,5 +29,11 @@ func declareClient(g *driver.Guarantees, setup driver.Setup) error {
 	g.NativeLocks = driver.LocksInMemory
 	g.ClientLibrary = clientlibrary.Name("pgx", "github.com/jackc/pgx/v5")
 	// Advisory locks are re-entrant, so they would not exclude the other sessions of a connection.
-	return sharedconn.Declare(g, setup, name, driver.CapabilityNativeLock, driver.CapabilityNativeElection)
+	if setup.Option(locksOption.Name) == storedLocks || setup.Int(driver.OptionConnections) > 0 {
+		g.Lacks = append(g.Lacks, lockCapabilities...)
+	}
+	if setup.Option(locksOption.Name) == advisoryLocks && setup.Int(driver.OptionConnections) > 0 {
+		g.Ineffective[locksOption.Name] = "shared connections always use stored locks, because advisory locks are re-entrant"
+	}
+	return sharedconn.Declare(g, setup, name)
 }

@@ -23,7 +23,7 @@ var features = driver.Features{
 
 // Guarantees leaves FailureDetection empty, because PostgreSQL itself never promotes a standby.
 func (postgres) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
-	g := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Features: features}
+	g := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Features: features, Ineffective: map[string]string{}}
 	err := cmp.Or(
 		setup.CheckExternal(name),
 		checkDatabase(setup),

@@ -9,6 +9,23 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 )
 
+// The values of the option `locks`.
+const (
+	advisoryLocks = "advisory"
+	storedLocks   = "stored"
+)
+
+var locksOption = driver.Option{
+	Name:    "locks",
+	Type:    driver.String,
+	Default: advisoryLocks,
+	Allowed: []string{advisoryLocks, storedLocks},
+	Help:    "native locks and elections: advisory locks, which are only in the primary's memory, or stored ones, which are rows of the generic recipe",
+}
+
+// lockCapabilities are implemented with advisory locks. In a setup that lacks them, the engine uses the recipe.
+var lockCapabilities = []driver.Capability{driver.CapabilityNativeLock, driver.CapabilityNativeElection}
+
 var errSharedLock = errors.New("advisory locks are re-entrant, so they cannot exclude the sessions of a shared connection")
 
 // lockID returns the second key of a prefix's advisory lock, as an int. Two prefixes with the same checksum share a lock.

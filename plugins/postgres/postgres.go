@@ -26,6 +26,7 @@ func (postgres) Info() driver.Info {
 		Summary: "PostgreSQL, one server or a primary with standbys",
 		Options: append([]driver.Option{
 			sharedconn.Option("0"),
+			locksOption,
 			databaseOption,
 			tlsOption,
 			{

@@ -25,7 +25,6 @@ var settingOfVariable = map[string]string{"PGDATESTYLE": "datestyle", "PGCLIENTE
 
 // declareVariables rejects the variables that would change what benchctl manages, and records those that do not take effect.
 func declareVariables(g *driver.Guarantees, setup driver.Setup) error {
-	g.Ineffective = map[string]string{}
 	for _, variable := range slices.Sorted(maps.Keys(setup.Env)) {
 		reason := serverVariables.Reason(variable)
 		setting := settingOfVariable[variable]

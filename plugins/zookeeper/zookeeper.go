@@ -42,7 +42,7 @@ func (zookeeper) Info() driver.Info {
 				Default:     "512m",
 				BulkDefault: heapAuto,
 				Help: "heap of each server's JVM (-Xms and -Xmx); " +
-					"auto, the default for a workload with much data, lets a host's servers grow to 60 % of its memory, or of each node's limit",
+					"auto, the default with much data or under a memory limit, lets a host's servers grow to 60 % of its memory, or of each node's limit",
 			},
 			{Name: "jvm-flags", Type: driver.String, Help: "additional flags for each JVM, separated by spaces"},
 			{Name: "sync", Type: driver.Bool, Default: "true", Help: "fsync the log before a write is acknowledged (forceSync)"},

@@ -1,7 +1,6 @@
 package comparison
 
 import (
-	"cmp"
 	"slices"
 	"strings"
 	"time"
@@ -19,7 +18,7 @@ import (
 
 // The values of difference.Cell.SetBy.
 const (
-	UnequalTimeouts    = "unequal session timeouts"
+	unequalTimeouts    = "unequal session timeouts"
 	unequalLockStorage = "unequal lock storage"
 )
 
@@ -38,7 +37,7 @@ func (p Premise) Against(other Premise) string {
 	case p.Driver == other.Driver:
 		return ""
 	case p.Timeout != 0 && other.Timeout != 0 && p.Timeout != other.Timeout:
-		return UnequalTimeouts
+		return unequalTimeouts
 	case p.Locks != "" && other.Locks != "" && p.Locks != other.Locks:
 		return unequalLockStorage
 	}
@@ -112,8 +111,8 @@ type PremisedResult struct {
 	part   Part // has no operation for the lost leases of a phase
 }
 
-// UnlikeResults returns the results that a reason sets apart from the same result of another store.
-func (l *Workload) UnlikeResults(reason string) (unlike []PremisedResult) {
+// unlikeResults returns the results that a reason sets apart from the same result of another store.
+func (l *Workload) unlikeResults(reason string) (unlike []PremisedResult) {
 	byPart := map[Part][]PremisedResult{}
 	var parts []Part
 	add := func(s *Series, m Metric, part Part) {
@@ -153,7 +152,7 @@ func unequalPremises(l *Workload) []Caveat {
 	if !selection.Varies(l.Runs, "store") {
 		return nil
 	}
-	return WarnOfPremises(l.UnlikeResults(UnequalTimeouts), l.UnlikeResults(unequalLockStorage))
+	return WarnOfPremises(l.unlikeResults(unequalTimeouts), l.unlikeResults(unequalLockStorage))
 }
 
 // WarnOfPremises takes the results whose session timeouts differ, and those whose locks are kept differently.
@@ -197,23 +196,4 @@ func listByStore(results []PremisedResult, describe func(Premise) string) string
 		texts = append(texts, store+": "+strings.Join(values[store], " or "))
 	}
 	return strings.Join(texts, "; ")
-}
-
-// EqualTimeouts returns the options, by STORE.KEY, that give all stores the same session timeout. That is the
-// longest, because servers refuse short ones. It returns none if a store's timeout was varied on purpose.
-func EqualTimeouts(unlike []PremisedResult) map[string]string {
-	if len(unlike) == 0 {
-		return nil
-	}
-	longest := slices.MaxFunc(unlike, func(a, b PremisedResult) int { return cmp.Compare(a.Timeout, b.Timeout) })
-	options := map[string]string{}
-	for _, r := range unlike {
-		if slices.ContainsFunc(unlike, func(other PremisedResult) bool { return other.Driver == r.Driver && other.Timeout != r.Timeout }) {
-			return nil
-		}
-		if r.Timeout != longest.Timeout {
-			options[r.Driver+"."+driver.OptionSessionTimeout] = longest.Timeout.String()
-		}
-	}
-	return options
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -78,31 +78,32 @@ func ForeseeComparability(planned []PlannedRun) Comparability {
 }
 
 // ForeseePremises predicts the warnings of unequal session timeouts and lock storage, which [ForeseeComparability]
-// ignores, for the planned runs of one workload. It also returns the options, by STORE.KEY, that make the timeouts equal.
-func ForeseePremises(planned []PlannedRun) (obstacles []string, options map[string]string) {
+// ignores, for the planned runs of one workload. It also counts the stores that differ from the largest group.
+func ForeseePremises(planned []PlannedRun) (obstacles []string, outsiders int) {
 	var timed, locked []comparison.PremisedResult
-	for i, r := range plannedWorkload(planned).Runs {
-		p := planned[i].premise(r)
+	for _, run := range planned {
+		p := run.Premise()
 		if p.Timeout != 0 {
-			timed = append(timed, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Timeout: p.Timeout}, Store: r.Store})
+			timed = append(timed, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Timeout: p.Timeout}, Store: run.Store})
 		}
 		if p.Locks != "" {
-			locked = append(locked, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Locks: p.Locks}, Store: r.Store})
+			locked = append(locked, comparison.PremisedResult{Premise: comparison.Premise{Driver: p.Driver, Locks: p.Locks}, Store: run.Store})
 		}
 	}
-	timed = unlessShared(timed)
-	for _, c := range comparison.WarnOfPremises(timed, unlessShared(locked)) {
+	outsiders = premiseOutsiders(timed) + premiseOutsiders(locked)
+	for _, c := range comparison.WarnOfPremises(unlessShared(timed), unlessShared(locked)) {
 		obstacles = append(obstacles, c.Message)
 	}
-	return obstacles, comparison.EqualTimeouts(timed)
+	return obstacles, outsiders
 }
 
-// premise returns the premise of all measured operations. `r` is the run that [plannedWorkload] has made of p.
-func (p PlannedRun) premise(r *comparison.Run) (own comparison.Premise) {
+// Premise returns the premise of all measured operations.
+func (p PlannedRun) Premise() (own comparison.Premise) {
+	r := comparison.Run{Run: &record.Run{Params: p.Params}}
 	if r.OfSizing() {
 		return comparison.Premise{}
 	}
-	own.Driver = storename.Driver(r.Store)
+	own.Driver = storename.Driver(p.Store)
 	for _, phase := range p.Load.Phases {
 		for _, member := range p.Load.Members(p.Threads) {
 			clients, present := phase.Of(member.Name)
@@ -114,8 +115,8 @@ func (p PlannedRun) premise(r *comparison.Run) (own comparison.Premise) {
 				expires = expires || share.Op.Expires()
 				if share.Op.Locks() && own.Locks != driver.LocksInMemory {
 					own.Locks = driver.LocksStored
-					if phase.Native {
-						own.Locks = cmp.Or(published.NativeLocks(r.Run, r.Guarantees), driver.LocksStored)
+					if phase.Native && !slices.Contains(p.Guarantees.Lacks, protocol.NativeLockCapability(share.Op)) {
+						own.Locks = cmp.Or(p.Guarantees.NativeLocks, driver.LocksStored)
 					}
 				}
 			}
@@ -127,23 +128,29 @@ func (p PlannedRun) premise(r *comparison.Run) (own comparison.Premise) {
 	return own
 }
 
-// unlessShared returns the results, or nil if all stores have some premise in common. A sweep differs on purpose.
+// unlessShared returns the results, or nil if all stores have some premise in common.
 func unlessShared(results []comparison.PremisedResult) []comparison.PremisedResult {
-	for _, reference := range results {
-		lacking := map[string]bool{}
-		for _, r := range results {
-			lacking[r.Driver] = true
-		}
-		for _, r := range results {
-			if r.Timeout == reference.Timeout && r.Locks == reference.Locks {
-				delete(lacking, r.Driver)
-			}
-		}
-		if len(lacking) == 0 {
-			return nil
-		}
+	if premiseOutsiders(results) == 0 {
+		return nil
 	}
 	return results
+}
+
+// premiseOutsiders counts the stores that lack the most common premise. A sweep differs on purpose, so one of its values is enough.
+func premiseOutsiders(results []comparison.PremisedResult) int {
+	all := map[string]bool{}
+	holders := map[comparison.Premise]map[string]bool{}
+	most := 0
+	for _, r := range results {
+		settings := comparison.Premise{Timeout: r.Timeout, Locks: r.Locks}
+		if holders[settings] == nil {
+			holders[settings] = map[string]bool{}
+		}
+		holders[settings][r.Driver] = true
+		all[r.Driver] = true
+		most = max(most, len(holders[settings]))
+	}
+	return len(all) - most
 }
 
 // configuresStore reports whether a key is a setting with which users choose a store's guarantees.

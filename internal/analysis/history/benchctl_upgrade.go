@@ -81,6 +81,12 @@ func (r Run) explains(earlier Run, key string) bool {
 	return false
 }
 
+// HasFairOption reports whether a key is an option that benchctl chose for the run as a fair setting.
+func (r Run) HasFairOption(key string) bool {
+	option, isOption := strings.CutPrefix(key, selection.OptionPrefix)
+	return isOption && r.Invocation != nil && r.Invocation.FairChoice[r.Store+"."+option] != ""
+}
+
 // era is the setups of one configuration under one definition, in time order.
 type era struct {
 	setups      []*Setup

@@ -31,7 +31,7 @@ type EventKind string
 
 // The kinds of event.
 const (
-	EventWorkload EventKind = "workload" // its version or parameters
+	EventWorkload EventKind = "workload" // its version or parameters, or an option that benchctl chose as a fair setting
 	EventMachine  EventKind = "machine"  // hardware, filesystem or hosts
 	EventVersion  EventKind = "version"  // of the store
 	EventSetup    EventKind = "setup"    // an option, a variable, a guarantee or the endpoints
@@ -154,6 +154,9 @@ func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 		}
 		if differs(key, a.Value(key), b.Value(key)) {
 			e := Event{At: at, Kind: KindOf(key), Key: key, From: a.displayValue(key), To: b.displayValue(key)}
+			if a.HasFairOption(key) || b.HasFairOption(key) { // benchctl has changed what the command measures
+				e.Kind = EventWorkload
+			}
 			events = append(events, e.withText(b.Store))
 		}
 	}

@@ -1,6 +1,7 @@
 package history
 
 import (
+	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -63,9 +64,9 @@ func (j Jobs) Missed(s *Series, counts func(record.Invocation) bool) *record.Inv
 	return nil
 }
 
-// SameDefinition reports whether two commands had the same version of a suite and of named hardware.
+// SameDefinition reports whether two commands had the same version of a suite and of named hardware, and the same defaults.
 func SameDefinition(a, b record.Invocation) bool {
-	return a.Suite == b.Suite && a.Hardware == b.Hardware
+	return a.Suite == b.Suite && a.Hardware == b.Hardware && a.RepeatsByDefault == b.RepeatsByDefault && maps.Equal(a.FairChoice, b.FairChoice)
 }
 
 func countAlike(all []record.Invocation, model record.Invocation) (n int) {

@@ -12,6 +12,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
+const toContinueSeries = "; to continue the series, "
+
 // missedNights returns why each series is out of date although its job has gone on, or "". An upgrade can
 // give a job other workloads or operations, which form new series or are not selected at all.
 func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []string {
@@ -38,7 +40,11 @@ func (h *History) missedNights(m *comparison.Measured, roles []history.Role) []s
 			return m.JobScope.Admits(v.Experiment) && !slices.ContainsFunc(withoutResult, attempted)
 		})
 		if missed != nil {
-			reasons[i] = fmt.Sprintf("experiment %d, which is newer and has the same command%s", missed.Experiment, adviceAfter(last, *missed))
+			reasons[i] = fmt.Sprintf("experiment %d, which is newer and has the same command", missed.Experiment)
+			if reason, pin := h.changedDefaults(last, *missed); pin != "" {
+				reasons[i] += "; " + reason + toContinueSeries + pin
+			}
+			reasons[i] += adviceAfter(last, *missed)
 		}
 	}
 	return reasons
@@ -59,15 +65,14 @@ func (h *History) judgedExperiments(roles []history.Role) map[int64]bool {
 
 // adviceAfter returns a clause that says how to continue the series of a run, if an upgrade may have ended it.
 func adviceAfter(last *comparison.Run, newer record.Invocation) string {
-	const toContinue = "; to continue the series, "
 	old := last.Invocation
 	switch {
 	case suitefile.Successor(old.Suite) != "":
 		return fmt.Sprintf("; %s has been removed, so the series cannot continue", old.Suite)
 	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
-		return toContinue + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)
+		return toContinueSeries + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)
 	case old.Suite != newer.Suite && old.Suite != "":
-		return toContinue + nextcommand.PinSuite(old.Suite)
+		return toContinueSeries + nextcommand.PinSuite(old.Suite)
 	case old.Suite == "" && isSuperseded(last):
 		return "; if that has a newer workload, " + nextcommand.PinWorkload(last.ComparedIn.Ref())
 	}

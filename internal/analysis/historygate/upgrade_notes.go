@@ -10,6 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/plan/suitefile"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -37,7 +38,7 @@ func (h *History) upgradeNotes(series []*history.Series) (notes []string) {
 			if newSuite && e.Key == history.WorkloadKey { // the suite chose the version
 				continue
 			}
-			advice := adviceAt(e, FirstRunAt(s.Points[e.At-1]), FirstRunAt(s.Points[e.At]))
+			advice := h.adviceAt(e, FirstRunAt(s.Points[e.At-1]), FirstRunAt(s.Points[e.At]))
 			note := fmt.Sprintf("the conditions changed on %s: %s. %s", h.Date(s.Points[e.At].Time), e.Text, advice)
 			if advice != "" && !slices.Contains(notes, note) {
 				notes = append(notes, note)
@@ -49,9 +50,12 @@ func (h *History) upgradeNotes(series []*history.Series) (notes []string) {
 
 // adviceAt says how to measure what a command measured before an event, or that this is impossible.
 // It returns "" unless benchctl defines the thing that changed.
-func adviceAt(e history.Event, before, after *comparison.Run) string {
+func (h *History) adviceAt(e history.Event, before, after *comparison.Run) string {
 	const toContinue = "To continue the earlier series, "
 	switch {
+	case after.InHistory().HasFairOption(e.Key) && before.Invocation != nil:
+		reason, pin := h.changedDefaults(before, *after.Invocation)
+		return format.If(pin != "", "That is because "+reason+". "+toContinue+pin)
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
 		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
 	case e.Key == history.SuiteKey && suitefile.Successor(e.From) != "":

@@ -1,7 +1,6 @@
 package summary
 
 import (
-	"maps"
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
@@ -13,38 +12,18 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
-// adviseFairSettings makes the next command the one that the experiment's plan found to be fair, with equal
-// session timeouts. It advises nothing if that would leave the sides unlike.
+// adviseFairSettings makes the next command the one that the experiment's plan found to be fair, if it found one.
 func (s *Summary) adviseFairSettings(l *comparison.Workload, experiments []record.Experiment) {
 	i := slices.IndexFunc(experiments, func(e record.Experiment) bool { return e.ID == l.Runs[0].Experiment })
-	if i < 0 || s.Differences == nil {
+	if i < 0 || s.Differences == nil || !s.unlike && !slices.ContainsFunc(s.Differences.Caveats, comparison.IsAboutPremise) {
 		return
 	}
-	warns := func(kind *warning.Kind) bool {
-		return slices.ContainsFunc(s.Differences.Caveats, func(c comparison.Caveat) bool { return c.Code == kind.Code })
-	}
-	found := s.Findings
-	if warns(warning.UnequalLockStorage) && len(found.Conditions.Premises) > 0 {
+	plan, err := design.Decode(experiments[i].Plan)
+	if err != nil || plan.FairSettings == nil {
 		return
 	}
-	var reads string
-	options := map[string]string{}
-	if s.unlike && !found.Conditions.OnlyPremises() {
-		plan, err := design.Decode(experiments[i].Plan)
-		if err != nil || plan.FairSettings == nil {
-			return
-		}
-		reads = string(plan.FairSettings.Reads)
-		maps.Copy(options, plan.FairSettings.Options)
-	}
-	if warns(warning.UnequalSessionTimeouts) {
-		maps.Copy(options, comparison.EqualTimeouts(l.UnlikeResults(comparison.UnequalTimeouts)))
-	}
-	if reads == "" && len(options) == 0 {
-		return
-	}
-	s.Command = nextcommand.WithSettings(nextcommand.WithShippedSuite(experiments[i].Command), reads, options)
-	found.MakesFair = s.Command != ""
+	s.Command = nextcommand.WithSettings(nextcommand.WithShippedSuite(experiments[i].Command), string(plan.FairSettings.Reads), plan.FairSettings.Options)
+	s.Findings.MakesFair = s.Command != ""
 }
 
 // ranksNoStores reports whether the sides are stores of which no two are like for like in any case.

@@ -32,6 +32,7 @@ type fairSearch struct {
 
 	plugins  map[string]askedPlugin // by plugin process
 	declared map[string]declaration // by experiment.Run.Deployment
+	rejected map[string]error       // likewise; asking again about an unreachable cluster would be slow
 }
 
 // askedPlugin is a running plugin, or the reason why it did not start.
@@ -56,7 +57,7 @@ type candidate struct {
 }
 
 func newFairSearch(j *Job, runs []experiment.Run) *fairSearch {
-	return &fairSearch{job: j, runs: runs, plugins: map[string]askedPlugin{}, declared: map[string]declaration{}}
+	return &fairSearch{job: j, runs: runs, plugins: map[string]askedPlugin{}, declared: map[string]declaration{}, rejected: map[string]error{}}
 }
 
 func (s *fairSearch) close() {
@@ -74,7 +75,7 @@ func (s *fairSearch) findRemedy(ctx context.Context) (_ design.Settings, confirm
 		modes = append(modes, driver.ReadConsistencies...)
 	}
 	best := cheapest(s.candidates(ctx, modes), func(c candidate) []int {
-		return []int{foresee(c.planned()).outsiders, c.overridden(), slices.Index(modes, c.reads), len(c.settings().Options)}
+		return []int{foresee(c.planned()).allOutsiders(), c.overridden(), slices.Index(modes, c.reads), c.timeoutCost(), len(c.settings().Options)}
 	})
 	// The search used only one load of each workload, and may have omitted a store.
 	var planned []difference.PlannedRun
@@ -82,7 +83,7 @@ func (s *fairSearch) findRemedy(ctx context.Context) (_ design.Settings, confirm
 		own, _ := s.declare(ctx, runsOf(s.runs, v.store), best.reads, v.options)
 		planned = append(planned, own...)
 	}
-	return best.settings(), len(planned) == len(s.runs) && foresee(planned).outsiders == 0
+	return best.settings(), len(planned) == len(s.runs) && foresee(planned).allOutsiders() == 0
 }
 
 // findFairest returns the settings that leave the fewest sides unranked. Among those, it prefers
@@ -104,12 +105,42 @@ func (s *fairSearch) findFairest(ctx context.Context) design.Settings {
 				weakerReads++
 			}
 		}
-		return []int{weakerReads, foreseen.outsiders, inProcess, slices.Index(modes, c.reads), len(c.settings().Options)}
+		mixedTransports := min(inProcess, len(planned)-inProcess, 1)
+		return []int{
+			weakerReads,
+			foreseen.outsiders,
+			mixedTransports,
+			inProcess,
+			slices.Index(modes, c.reads),
+			foreseen.premiseOutsiders,
+			c.timeoutCost(),
+			len(c.settings().Options),
+		}
 	})
-	if best.reads == driver.Linearizable && !foresee(best.planned()).reads {
-		best.reads = "" // the default, which no measured operation depends on
+	if best.reads == driver.Linearizable {
+		best.reads = "" // the default
 	}
 	return best.settings()
+}
+
+// timeoutCost is lower for longer session timeouts. Of the stores' timeouts, the longest is safe for all of them.
+func (c candidate) timeoutCost() int {
+	timeouts := sessionTimeouts(c.planned())
+	if len(timeouts) == 0 {
+		return 0
+	}
+	return -int(timeouts[0].Milliseconds())
+}
+
+// sessionTimeouts returns the distinct session timeouts that set a result of some runs, the shortest first.
+func sessionTimeouts(planned []difference.PlannedRun) (timeouts []time.Duration) {
+	for _, p := range planned {
+		if timeout := p.Premise().Timeout; timeout > 0 {
+			timeouts = append(timeouts, timeout)
+		}
+	}
+	slices.Sort(timeouts)
+	return slices.Compact(timeouts)
 }
 
 func readsWeaker(a, b driver.Consistency) bool {
@@ -133,17 +164,18 @@ func cheapest[T any](items []T, costs func(T) []int) (best T) {
 // that match it best. It omits the modes that fewer stores accept than another mode.
 func (s *fairSearch) candidates(ctx context.Context, modes []driver.Consistency) (all []candidate) {
 	runs := withOneLoad(s.runs)
-	var stores []string
-	for _, run := range runs {
-		stores = append(stores, run.Store)
-	}
-	slices.Sort(stores)
-	stores = slices.Compact(stores)
 	most := 0
 	for _, mode := range modes {
+		var timeouts []time.Duration
+		for _, store := range s.stores() {
+			unchanged, _ := s.declare(ctx, runsOf(runs, store), mode, nil)
+			timeouts = append(timeouts, sessionTimeouts(unchanged)...)
+		}
+		slices.Sort(timeouts)
+		timeouts = slices.Compact(timeouts)
 		var byStore [][]variant
-		for _, store := range stores {
-			if variants := s.variants(ctx, runsOf(runs, store), mode); len(variants) > 0 {
+		for _, store := range s.stores() {
+			if variants := s.variants(ctx, runsOf(runs, store), mode, timeouts); len(variants) > 0 {
 				byStore = append(byStore, variants)
 			}
 		}
@@ -163,25 +195,35 @@ func matching(anchor variant, byStore [][]variant) []variant {
 			continue
 		}
 		chosen = append(chosen, cheapest(variants, func(v variant) []int {
-			return []int{foresee(slices.Concat(anchor.planned, v.planned)).outsiders, v.overridden}
+			foreseen := foresee(slices.Concat(anchor.planned, v.planned))
+			return []int{foreseen.outsiders, foreseen.premiseOutsiders, v.overridden}
 		}))
 	}
 	return chosen
+}
+
+func (s *fairSearch) stores() (names []string) {
+	for _, run := range s.runs {
+		names = append(names, run.Store)
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 func runsOf(runs []experiment.Run, store string) []experiment.Run {
 	return slices.DeleteFunc(slices.Clone(runs), func(run experiment.Run) bool { return run.Store != store })
 }
 
-// variants returns the variants of one store's runs that differ in their guarantees or transport,
+// variants returns the variants of one store's runs that differ in their guarantees, transport or premises,
 // each with the fewest changes that give it. There are none if the store rejects the read mode.
-func (s *fairSearch) variants(ctx context.Context, runs []experiment.Run, mode driver.Consistency) (found []variant) {
+// `timeouts` are the session timeouts of all stores.
+func (s *fairSearch) variants(ctx context.Context, runs []experiment.Run, mode driver.Consistency, timeouts []time.Duration) (found []variant) {
 	unchanged, accepted := s.declare(ctx, runs, mode, nil)
 	if !accepted {
 		return nil
 	}
 	seen := map[string]bool{}
-	for _, options := range s.optionSets(ctx, runs) {
+	for _, options := range s.optionSets(ctx, runs, timeouts) {
 		planned, accepted := s.declare(ctx, runs, mode, options)
 		if !accepted || !s.remedy && changesWrites(unchanged, planned) {
 			continue
@@ -204,7 +246,7 @@ func (s *fairSearch) variants(ctx context.Context, runs []experiment.Run, mode d
 func (v variant) conditions() string {
 	var key strings.Builder
 	for _, p := range v.planned {
-		fmt.Fprintln(&key, p.Guarantees.Promise(), p.InProcess(), p.Guarantees.TLS)
+		fmt.Fprintln(&key, p.Guarantees.Promise(), p.InProcess(), p.Guarantees.TLS, p.Premise())
 	}
 	return key.String()
 }
@@ -228,24 +270,35 @@ func givenValues(runs []experiment.Run, option string) (values []string) {
 	return values
 }
 
-// optionSets returns the sets of options to try on one store's runs, the smallest first. An existing
-// cluster gets only the empty set, because options do not change its servers.
-func (s *fairSearch) optionSets(ctx context.Context, runs []experiment.Run) []map[string]string {
-	sets := []map[string]string{{}}
-	if slices.ContainsFunc(runs, func(run experiment.Run) bool { return len(run.Endpoints) > 0 }) {
-		return sets
+// mayChange reports whether the search may try other values of an option for one store's runs.
+func (s *fairSearch) mayChange(runs []experiment.Run, option string) bool {
+	isTimeout := option == driver.OptionSessionTimeout
+	given := len(givenValues(runs, option))
+	switch {
+	case given > 1: // a sweep differs on purpose
+		return false
+	case slices.ContainsFunc(runs, usesExistingCluster): // options do not change its servers, but a client asks for its own timeout
+		return s.remedy && isTimeout
+	case isTimeout && slices.ContainsFunc(runs, func(run experiment.Run) bool { return run.Load.SessionTimeout > 0 }):
+		return s.remedy
 	}
+	return given == 0 || s.remedy
+}
+
+// optionSets returns the sets of options to try on one store's runs, the smallest first.
+func (s *fairSearch) optionSets(ctx context.Context, runs []experiment.Run, timeouts []time.Duration) []map[string]string {
+	sets := []map[string]string{{}}
 	for _, option := range s.plugin(ctx, runs[0]).description.Options {
-		given := givenValues(runs, option.Name)
-		if len(given) > 1 || len(given) == 1 && !s.remedy {
+		if !s.mayChange(runs, option.Name) {
 			continue
 		}
+		given := givenValues(runs, option.Name)
 		current := option.Default
 		if len(given) == 1 {
 			current = given[0]
 		}
 		for _, earlier := range slices.Clone(sets) {
-			for _, value := range s.otherValues(option, current) {
+			for _, value := range s.otherValues(option, current, timeouts) {
 				sets = append(sets, withEntry(earlier, option.Name, value))
 			}
 		}
@@ -256,10 +309,14 @@ func (s *fairSearch) optionSets(ctx context.Context, runs []experiment.Run) []ma
 }
 
 // otherValues returns the values of an option that are worth trying instead of the current one.
-func (s *fairSearch) otherValues(option driver.Option, current string) []string {
+func (s *fairSearch) otherValues(option driver.Option, current string, timeouts []time.Duration) []string {
 	var values []string
 	switch {
 	case option.Name == driver.OptionSkipVerify || strings.HasSuffix(option.Name, ".*"):
+	case option.Name == driver.OptionSessionTimeout:
+		for _, timeout := range timeouts {
+			values = append(values, timeout.String())
+		}
 	case len(option.Allowed) > 0:
 		values = slices.Clone(option.Allowed)
 	case option.Type == driver.Bool && current == "": // such an option is off
@@ -314,6 +371,9 @@ func (s *fairSearch) ask(ctx context.Context, run experiment.Run) (d declaration
 	if d, asked := s.declared[run.Deployment()]; asked {
 		return d, nil
 	}
+	if err = s.rejected[run.Deployment()]; err != nil {
+		return d, err
+	}
 	plugin := s.plugin(ctx, run)
 	if plugin.err != nil {
 		return d, plugin.err
@@ -322,6 +382,7 @@ func (s *fairSearch) ask(ctx context.Context, run experiment.Run) (d declaration
 		return d, err
 	}
 	if d.guarantees, d.ports, err = plugin.Setups.Prepare(ctx, d.setup); err != nil {
+		s.rejected[run.Deployment()] = err
 		return d, err
 	}
 	s.declared[run.Deployment()] = d

@@ -9,33 +9,56 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/model/storeoption"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
-// withFairSettings returns a spec with the read mode and the options that [experiment.Spec.Fair] asks
-// for. It ignores a store that cannot run, because the check of the final plan reports or skips it.
-func (r Runner) withFairSettings(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (experiment.Spec, error) {
+// withChosenSettings returns a spec with the settings that depend on its stores and that the user has left unset.
+// They become options of the plan, so that a resumed experiment keeps them. It ignores a store that cannot run,
+// because the check of the final plan reports or skips it.
+func (r Runner) withChosenSettings(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (_ experiment.Spec, changed bool, err error) {
 	probe, err := r.quiet().newJob(plan, plan.Runs)
 	if err != nil {
-		return spec, err
+		return spec, false, err
 	}
 	search := newFairSearch(probe, combinationsOf(plan))
 	defer search.close()
-	search.freeReads = func(run experiment.Run) bool {
-		ownReads := func(w experiment.Workload) bool { return w.Definition.Ref() == run.Workload && len(w.Reads) > 0 }
-		return !spec.FixedReads && !slices.ContainsFunc(spec.Workloads, ownReads)
+	var fair design.Settings
+	if spec.ChoosesSettings() {
+		search.freeReads = func(run experiment.Run) bool { return spec.ChoosesReads(run.Workload) }
+		fair = search.findFairest(ctx)
 	}
-	settings := search.findFairest(ctx)
-	if text := describeSettings(settings); text != "" && r.Note != nil {
-		r.Note("fair settings: " + text)
+	if !fair.IsEmpty() {
+		spec.FairChoice = &fair
+		r.note("fair settings: " + describeSettings(fair))
 	}
-	spec.Fair = false
+	heaps := search.findHeaps(ctx)
+	if !heaps.IsEmpty() {
+		r.note("the heap follows the memory limit: " + describeSettings(heaps))
+	}
 	spec.Setups = slices.Clone(spec.Setups)
 	for i := range spec.Setups {
-		applySettings(&spec.Setups[i], settings)
+		applySettings(&spec.Setups[i], fair)
+		applySettings(&spec.Setups[i], heaps)
 	}
-	return spec, nil
+	return spec, !fair.IsEmpty() || !heaps.IsEmpty(), nil
+}
+
+// findHeaps returns the options that make the heaps of JVMs follow their nodes' memory limit. A store gets the option
+// in all its runs, even in those without a limit, so that a sweep of limits varies nothing else.
+func (s *fairSearch) findHeaps(ctx context.Context) (heaps design.Settings) {
+	for _, store := range s.stores() {
+		runs := runsOf(s.runs, store)
+		limited := slices.ContainsFunc(runs, func(run experiment.Run) bool { return run.NodeMemory != "" })
+		if !limited || slices.ContainsFunc(runs, usesExistingCluster) || len(givenValues(runs, storeoption.HeapOption)) > 0 {
+			continue
+		}
+		if slices.ContainsFunc(s.plugin(ctx, runs[0]).description.Options, storeoption.IsGrowingHeap) {
+			heaps.Options = withEntry(heaps.Options, store+"."+storeoption.HeapOption, storeoption.HeapAuto)
+		}
+	}
+	return heaps
 }
 
 func describeSettings(s design.Settings) string {

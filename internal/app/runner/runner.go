@@ -50,6 +50,7 @@ type Runner struct {
 
 	hosts     *hostSet // of the experiment that is being prepared
 	inspected bool     // that experiment has been adapted to its existing clusters
+	chosen    bool     // that experiment has its fair settings and its heap sizes
 }
 
 // Result is the result of an experiment that has started.
@@ -125,11 +126,14 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if narrowed, changed := spec.KeepMainSizes(plan); changed {
 		return r.Prepare(ctx, narrowed)
 	}
-	if spec.Fair {
-		if spec, err = r.withFairSettings(ctx, spec, plan); err != nil {
+	if !r.chosen {
+		r.chosen = true
+		spec, changed, err := r.withChosenSettings(ctx, spec, plan)
+		if err != nil {
 			return nil, err
+		} else if changed {
+			return r.Prepare(ctx, spec)
 		}
-		return r.Prepare(ctx, spec)
 	}
 	if spec.ShareConnections {
 		spec, err = r.withSharingStores(ctx, spec)
@@ -186,7 +190,7 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)
 		}
-		j.warnOfUnlikeSides(ctx)
+		j.warnOfUnlikeSides(ctx, spec.Fair)
 		j.warnOfColdStore()
 		return j, nil
 	}
@@ -205,6 +209,12 @@ func (r Runner) search() launch.Search {
 func (r Runner) warn(text string) {
 	if r.Warn != nil {
 		r.Warn(text)
+	}
+}
+
+func (r Runner) note(text string) {
+	if r.Note != nil {
+		r.Note(text)
 	}
 }
 

@@ -38,6 +38,7 @@ type runFlags struct {
 	budget       time.Duration
 	strict       bool // --fail-on-inconclusive
 	paired       bool
+	fair         bool
 	raise        string
 	axes         []string
 	require      []string
@@ -92,6 +93,9 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.paired, "paired", false,
 		"deploy the compared stores or setups together and measure them in short alternating slices, "+
 			"which cancels most of the machine's noise (see docs/guides/trust.md)")
+	flags.BoolVar(&f.fair, "fair", defaults.Fair,
+		"with several stores, choose the read mode and the options that make them like for like, unless you set those; turn off with --fair=false. "+
+			"If you pass --fair, it also applies to a single store, and chooses the read mode despite a target (see docs/measuring/experiments.md)")
 	cmdenv.RequireFlag(flags, &f.require)
 	flags.StringVar(&f.raise, "raise", "", "run the values of the parameter `KEY` in ascending order until one misses a target (see docs/guides/sizing.md)")
 	flags.StringSliceVar(&f.axes, "axis", nil, "in the suite capacity, search only for the limits of these `AXES`: data, keys, clients or kubernetes")

@@ -110,7 +110,9 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 	if given("repeat") {
 		spec.Repeat = f.repeat
 	}
-	spec.FixedReads = spec.FixedReads || given("reads")
+	if given("fair") {
+		spec.SetFair(f.fair)
+	}
 	dropWorkloadSettings(spec.Workloads, given)
 	if given("endpoints") {
 		if err := f.applyEndpoints(&spec, fromFile && spec.Suite == nil, given); err != nil {

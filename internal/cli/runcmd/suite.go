@@ -34,7 +34,7 @@ type FlagHeading struct{ Title, Flags string }
 // RunFlagHeadings groups the flags of `run` for the help.
 var RunFlagHeadings = []FlagHeading{
 	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) +
-		"option env endpoints key-prefix allow free-space storage-limit connection-limit"},
+		"fair option env endpoints key-prefix allow free-space storage-limit connection-limit"},
 	{"Workload", "workload threads param duration warmup timeout verify seed"},
 	{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
 	{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},

@@ -10,4 +10,12 @@ type Invocation struct {
 	Continues bool
 	// WithoutOptions is like Command, but is equal for commands that differ in their drivers' options.
 	WithoutOptions string
+	// FairChoice holds the fair settings that benchctl chose: the read mode as [ReadsSetting], and options by STORE.KEY.
+	// The plans of 0.14.0 and earlier do not record them.
+	FairChoice map[string]string
+	// RepeatsByDefault means that the command left the repeats to benchctl, which may then pair the runs and omit setups.
+	RepeatsByDefault bool
 }
+
+// ReadsSetting is the key of the read mode in [Invocation.FairChoice].
+const ReadsSetting = "reads"

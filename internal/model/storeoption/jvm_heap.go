@@ -12,7 +12,14 @@ import (
 
 // This file finds the heap that deployed servers had, because a JVM flag can override the option `heap`.
 
-const option = "heap"
+// HeapOption is the option for the heap of a store's servers. With HeapAuto, the heap follows the available memory.
+const (
+	HeapOption = "heap"
+	HeapAuto   = "auto"
+)
+
+// IsGrowingHeap reports whether a driver's option is a [HeapOption] that accepts [HeapAuto].
+func IsGrowingHeap(o driver.Option) bool { return o.Name == HeapOption && o.BulkDefault == HeapAuto }
 
 var (
 	maxHeap  = regexp.MustCompile(`^(?:-Xmx|-XX:MaxHeapSize=)(.+)$`)
@@ -23,7 +30,7 @@ var (
 // HeapSize returns the largest heap of a setup's servers, such as "1g" or "auto". It returns "unknown" if a file of
 // flags or a variable that has only a fingerprint may have set it, and "" if benchctl started no JVM.
 func HeapSize(setup *driver.Setup) string {
-	size := setup.Option(option)
+	size := setup.Option(HeapOption)
 	if size == "" || setup.External {
 		return ""
 	}
@@ -33,7 +40,7 @@ func HeapSize(setup *driver.Setup) string {
 	if env["ZK_SERVER_HEAP"] != "" {
 		flags = "-Xmx" + env["ZK_SERVER_HEAP"] + "m " + flags
 	}
-	if size == "auto" && setup.NodeMemory == "" {
+	if size == HeapAuto && setup.NodeMemory == "" {
 		flags = env["JAVA_TOOL_OPTIONS"] + " " + env["JDK_JAVA_OPTIONS"] + " " + flags
 	}
 	for flag := range strings.FieldsSeq(unquote.Replace(flags)) {
@@ -61,8 +68,8 @@ func HeapBytes(setup *driver.Setup) int64 {
 // HeapOptions returns a copy of a setup's options for display. It omits a `heap` that did not apply.
 func HeapOptions(setup *driver.Setup) map[string]string {
 	options := maps.Clone(setup.Options)
-	if HeapSize(setup) != options[option] {
-		delete(options, option)
+	if HeapSize(setup) != options[HeapOption] {
+		delete(options, HeapOption)
 	}
 	return options
 }

@@ -47,7 +47,7 @@ var (
 		Template:   "the locks are kept differently ({storage})",
 		Meaning:    "One store holds its native locks only in memory, and another stores each lock like a write.",
 		Effect:     "A lock in memory is faster, but does not survive its server, so neither side is called better in locks or elections.",
-		Remedy:     "Run `lock@1` or `election@1`, which use the recipe, if every store supports it.",
+		Remedy:     "Give PostgreSQL the option `locks=stored`. With another store, run `lock@1` or `election@1`, which use the recipe.",
 	})
 	UnequalEffects = define(Kind{
 		Code: "unequal-effects", Scope: run, Severity: caution,

@@ -86,6 +86,9 @@ type Terms struct {
 	// ScrapeUnderLoad reads server metrics every second, even in a kind of experiment that reads
 	// them only between phases.
 	ScrapeUnderLoad bool `json:"scrape_under_load,omitempty"`
+	// FairChoice holds the settings that benchctl chose to make the stores like for like. The runs have
+	// them already. It is nil if all settings are the user's or the defaults.
+	FairChoice *Settings `json:"fair_choice,omitempty"`
 	// FairSettings would make the sides like for like, according to their plugins. It is nil if they
 	// are so already, or if no such settings are known.
 	FairSettings *Settings `json:"fair_settings,omitempty"`
@@ -96,6 +99,9 @@ type Settings struct {
 	Reads   driver.Consistency `json:"reads,omitempty"`   // empty if the read mode stays
 	Options map[string]string  `json:"options,omitempty"` // by STORE.KEY
 }
+
+// IsEmpty reports whether the settings change nothing.
+func (s Settings) IsEmpty() bool { return s.Reads == "" && len(s.Options) == 0 }
 
 // Gate holds the thresholds by which an experiment's second setup is compared with its first.
 type Gate struct {

@@ -133,7 +133,7 @@ func (p *reading) terms(top map[string]yamlfile.Entry) {
 	})
 	p.Field(top, "paired", func(e yamlfile.Entry) { p.Paired = p.Boolean(e) })
 	p.Field(top, "skip_unsupported", func(e yamlfile.Entry) { p.SkipUnsupported = p.Boolean(e) })
-	p.Field(top, "fair", func(e yamlfile.Entry) { p.Fair = p.Boolean(e) })
+	p.Field(top, "fair", func(e yamlfile.Entry) { p.SetFair(p.Boolean(e)) })
 	p.Field(top, "brief_single_node", func(e yamlfile.Entry) { p.BriefSingleNode = p.Boolean(e) })
 	p.Field(top, "other_setups_for", func(e yamlfile.Entry) { p.OtherSetupsFor = p.duration(e) })
 	p.Field(top, "other_sizes_for", func(e yamlfile.Entry) {

@@ -32,7 +32,6 @@ func (p *reading) setup(node yamlfile.Node) Setup {
 	for _, d := range dimension.All {
 		p.Field(fields, d.Field(), func(e yamlfile.Entry) { setupDimensions.SetList(&setup, d, p.dimensionValues(d, e)) })
 	}
-	p.Field(fields, dimension.Reads.Field(), func(yamlfile.Entry) { p.FixedReads = p.Fair })
 	p.Field(fields, "options", func(e yamlfile.Entry) { setup.Options = p.options(e) })
 	p.Field(fields, "env", func(e yamlfile.Entry) {
 		setup.Env = map[string]string{}

@@ -91,10 +91,10 @@ type Spec struct {
 	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
 	// those that a store cannot deploy.
 	DefaultNodes bool
-	// Fair asks the caller to choose the read mode and the options that make the sides like for like.
-	// The options in Setups stay as they are, and so do all read modes if FixedReads is set.
+	// Fair asks the caller to make several stores like for like, with the read mode and the options that the
+	// spec leaves unset. FairAlways means that the user has asked for that: see [Spec.ChoosesSettings].
 	Fair       bool
-	FixedReads bool
+	FairAlways bool
 	// SizingPooled makes a sizing experiment judge the runs of each step together. Its first SizingRuns
 	// runs, or two, then measure the stated load for at least SizingHold in all, unless the workload is given a duration.
 	SizingPooled bool
@@ -124,7 +124,7 @@ type Spec struct {
 type Setup struct {
 	Name      string // optional; archived as the label "setup"
 	Nodes     []int
-	Reads     []driver.Consistency
+	Reads     []driver.Consistency           // empty means linearizable, or the mode that [Spec.Fair] chooses
 	Options   map[string]map[string][]string // values by store and option, as the user gave them
 	Env       map[string]string              // variables added to the environment of plugins and nodes
 	Endpoints map[string][]string            // external clusters, by store; other stores are deployed
@@ -351,7 +351,7 @@ func (s Spec) deployed(store string) []Run {
 	var runs []Run
 	for _, setup := range s.Setups {
 		for _, nodes := range setup.Nodes {
-			for _, reads := range setup.Reads {
+			for _, reads := range setup.readModes() {
 				for _, options := range products(setup.Options[store]) {
 					run := Run{Run: design.Run{
 						Store: store, Setup: setup.Name, Nodes: cmp.Or(len(setup.Endpoints[store]), nodes), Reads: reads,

@@ -24,8 +24,17 @@ func defaultTimeout(workloads []Workload, usual time.Duration) (longest time.Dur
 func Defaults() Spec {
 	return Spec{
 		Terms:   design.Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
-		Setups:  []Setup{{Nodes: []int{1, 3}, Reads: []driver.Consistency{driver.Linearizable}}},
+		Setups:  []Setup{{Nodes: []int{1, 3}}},
 		Threads: []int{10},
 		Repeat:  1,
+		Fair:    true,
 	}
+}
+
+// readModes returns the setup's read modes, or the default.
+func (s Setup) readModes() []driver.Consistency {
+	if len(s.Reads) == 0 {
+		return []driver.Consistency{driver.Linearizable}
+	}
+	return s.Reads
 }

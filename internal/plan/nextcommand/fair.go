@@ -20,6 +20,11 @@ func SettingFlags(reads string, options map[string]string) string {
 	return strings.Join(flags, " ")
 }
 
+// OnlySettings returns the flags that turn fair settings off, followed by [SettingFlags].
+func OnlySettings(reads string, options map[string]string) string {
+	return strings.TrimSpace("--fair=false " + SettingFlags(reads, options))
+}
+
 // WithSettings returns a command line that runs the same experiment with [SettingFlags] in place of
 // the flags that they override. It returns "" if the command did not start an experiment.
 func WithSettings(command, reads string, options map[string]string) string {

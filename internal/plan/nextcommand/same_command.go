@@ -13,7 +13,7 @@ import (
 // The flags of `run` that a fingerprint treats specially. Any other flag counts with its value.
 var (
 	// switches take no value from the next word.
-	switches = []string{"paired", "fail-on-inconclusive", "keep-data", "reuse-clusters", "trust-plan", "allow-changed-plugin", "locked", "dry-run",
+	switches = []string{"paired", "fair", "fail-on-inconclusive", "keep-data", "reuse-clusters", "trust-plan", "allow-changed-plugin", "locked", "dry-run",
 		"server-metrics", "json", "notes", "thorough", "serve", "verbose", "v", "help", "h"}
 	// incidental flags do not choose what is measured.
 	incidental = []string{"label", "seed", "archive", "report", "plot", "preset", "json", "notes", "serve", "verbose", "v", "dry-run", "locked",
@@ -31,10 +31,11 @@ func Fingerprint(command string) string {
 	return fingerprint(splitCommand(command))
 }
 
-// FingerprintWithoutOptions is like [Fingerprint], but is equal for commands that differ in their --option flags.
+// FingerprintWithoutOptions is like [Fingerprint], but is equal for commands that differ in --option or --fair.
 func FingerprintWithoutOptions(command string) string {
 	arguments, flags := splitCommand(command)
-	return fingerprint(arguments, slices.DeleteFunc(flags, func(part string) bool { return strings.HasPrefix(part, "option ") }))
+	setsOptions := func(part string) bool { return strings.HasPrefix(part, "option ") || strings.HasPrefix(part, "fair ") }
+	return fingerprint(arguments, slices.DeleteFunc(flags, setsOptions))
 }
 
 func fingerprint(arguments, flags []string) string {
