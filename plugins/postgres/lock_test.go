@@ -63,3 +63,28 @@ func TestAdvisoryLocks(t *testing.T) {
 		}
 	})
 }
+
+func TestOnlyAdvisoryLocksAreNative(t *testing.T) {
+	for _, c := range []struct {
+		locks, connections  string
+		native, ineffective bool
+	}{
+		{advisoryLocks, "0", true, false},
+		{storedLocks, "0", false, false},
+		{advisoryLocks, "2", false, true},
+		{storedLocks, "2", false, false},
+	} {
+		setup := plannedSetup(t, 1)
+		setup.Options[locksOption.Name] = c.locks
+		setup.Options[driver.OptionConnections] = c.connections
+		g, err := Driver().Guarantees(t.Context(), setup)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, capability := range lockCapabilities {
+			if slices.Contains(g.Lacks, capability) == c.native || (g.Ineffective[locksOption.Name] != "") != c.ineffective {
+				t.Errorf("%+v: lacks %v, and ignores %v", c, g.Lacks, g.Ineffective)
+			}
+		}
+	}
+}

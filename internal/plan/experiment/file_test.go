@@ -63,12 +63,11 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	if diff := cmp.Diff(wantTerms, got.Terms); diff != "" {
 		t.Error(diff)
 	}
-	linearizable := []driver.Consistency{driver.Linearizable}
 	wantSetups := []experiment.Setup{
 		{Name: "durable", Nodes: []int{1, 3}, Reads: []driver.Consistency{driver.Linearizable, driver.Sequential}},
-		{Name: "loose", Nodes: []int{3}, Reads: linearizable, Options: map[string]map[string][]string{
+		{Name: "loose", Nodes: []int{3}, Options: map[string]map[string][]string{
 			"raftembed": {"sync": {"false"}}, "etcd": {"heartbeat": {"50ms", "100ms"}}}},
-		{Nodes: []int{3}, Reads: linearizable, Endpoints: map[string][]string{
+		{Nodes: []int{3}, Endpoints: map[string][]string{
 			"etcd": {"10.0.0.1:2379", "10.0.0.2:2379", "10.0.0.3:2379"}}},
 	}
 	if diff := cmp.Diff(wantSetups, got.Setups); diff != "" {
