@@ -114,16 +114,40 @@ func (r *Run) noteThroughput(s *record.Summary) {
 // No run may have the warning that the phase fell behind.
 func (s *Series) KeptRate(of Part) bool {
 	rows := slices.DeleteFunc(slices.Clone(s.InPhase(of.Phase)), func(r *Row) bool { return r.Group != of.Group })
-	fellBehind := func(r *Row) bool {
-		return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return warning.FellBehind(w, r.Phase) })
-	}
-	return len(rows) > 0 && AchievedRate(rows) && !slices.ContainsFunc(rows, fellBehind)
+	return len(rows) > 0 && AchievedRate(rows) && !slices.ContainsFunc(rows, (*Row).fellBehind)
 }
+
+// MissedRate reports whether some run fell behind the fixed rate of a part's phase or client group, and returns the
+// lowest rate that such a run achieved. A gap that random arrivals explain counts only if operations were left waiting.
+func (s *Series) MissedRate(of Part) (achieved float64, missed bool) {
+	for _, r := range s.InPhase(of.Phase) {
+		rate := r.FixedRate(of.Phase, of.Group)
+		if r.Group != of.Group || rate == 0 {
+			continue
+		}
+		own := r.achieved[Part{Phase: of.Phase, Group: of.Group}]
+		byChance := slack(rate, r.Seconds)
+		isBehind := own+byChance < enoughOfRate*rate
+		if r.fellBehind() { // the warning may be about another client group of the phase
+			isBehind = of.Group == "" && own < rate || own+byChance < rate
+		}
+		if isBehind && (!missed || own < achieved) {
+			achieved, missed = own, true
+		}
+	}
+	return achieved, missed
+}
+
+func (r *Row) fellBehind() bool {
+	return slices.ContainsFunc(r.WarningDetails, func(w record.Warning) bool { return warning.FellBehind(w, r.Phase) })
+}
+
+// enoughOfRate is the share of a fixed rate that counts as achieving it, because random arrivals vary by a few percent.
+const enoughOfRate = 0.95
 
 // AchievedRate reports whether the rows ran at a fixed rate and the median run achieved that
 // rate. If a store falls behind, its throughput is a real result and must be tested.
 func AchievedRate(rows []*Row) bool {
-	const enough = 0.95 // random arrivals vary by a few percent
 	var fractions []float64
 	for _, r := range rows {
 		rate := r.FixedRate(r.Phase, r.Group)
@@ -136,5 +160,5 @@ func AchievedRate(rows []*Row) bool {
 		}
 		fractions = append(fractions, achieved/rate)
 	}
-	return stats.Summarize(fractions).Value >= enough
+	return stats.Summarize(fractions).Value >= enoughOfRate
 }

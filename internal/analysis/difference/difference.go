@@ -100,7 +100,7 @@ type Sampled struct {
 	ceiling  comparison.Ceiling
 	Reserved comparison.Reservation
 	Premise  comparison.Premise
-	flaw     finding.Flaw
+	standing standing
 	largest  float64 // 0 unless the metric is a maximum
 
 	reusing []*comparison.Run       // the run of each value; nil unless a cluster was reused
@@ -152,7 +152,7 @@ type Cell struct {
 	AtCeiling bool `json:"at_ceiling,omitempty"`
 	// Widened is set if the interval also allows for a gate's other results and its repeated looks.
 	Widened bool `json:"widened,omitempty"`
-	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back" or "mostly failed".
+	// NoLead says why neither side leads, whatever the difference is: "timeout", "never came back", "mostly failed" or "over 1 % failed".
 	NoLead string `json:"no_lead,omitempty"`
 
 	values    *[2][]stats.Value     // the values of the baseline and of this side
@@ -160,8 +160,8 @@ type Cell struct {
 	fixed     bool                  // the workload's request rate determines the value on both sides
 	Ran, some bool                  `json:"-"` // ran: the side has runs in this row; some: at least one of those runs has a value
 
-	flaws        [2]finding.Flaw // of the baseline and of this side
-	largest      [2]float64      // see Sampled.largest
+	standings    [2]standing // of the baseline and of this side
+	largest      [2]float64  // see Sampled.largest
 	hasThreshold bool
 
 	UnknownGuarantees bool `json:"-"` // of either side, which is enough to stop a gate
@@ -306,7 +306,7 @@ func (c *Cells) Fill(m comparison.Metric, sides []SideRows) bool {
 		if m.Definition().Maximum {
 			c.Samples[side].largest = estimate.Value
 		}
-		c.Samples[side].flaw = flawOf(m, own.Rows)
+		c.Samples[side].standing = standingOf(m, own.Rows)
 		cell := Cell{Estimate: c.Samples[side].ceiling.Bound(m, estimate), Ran: len(own.Rows) > 0, some: some}
 		if side > 0 && len(c.Samples[0].Values) > 0 && len(values) > 0 {
 			cell.Between(m.Unit, c.Samples[0], c.Samples[side])
@@ -324,7 +324,7 @@ func (c *Cell) Between(unit metric.Unit, baseline, side Sampled) {
 	c.compare(unit, comparison.Significance)
 	c.Confidence, c.Unsettled = stats.Confidence, baseline.Under.Unsettled || side.Under.Unsettled
 	c.fixed = baseline.fixed && side.fixed
-	c.flaws = [2]finding.Flaw{baseline.flaw, side.flaw}
+	c.standings = [2]standing{baseline.standing, side.standing}
 	c.ceilings, c.AtCeiling = [2]comparison.Ceiling{baseline.ceiling, side.ceiling}, baseline.ceiling.Reached || side.ceiling.Reached
 	c.Unequal, c.OtherTransport = baseline.Under.Differ(side.Under)
 	c.UnknownGuarantees = baseline.Under.Unknown || side.Under.Unknown

@@ -52,6 +52,9 @@ type FailureCount struct{ Failed, Total int64 }
 // Rate returns the fraction of operations that failed, or 0 if there were none.
 func (f FailureCount) Rate() float64 { return float64(f.Failed) / float64(max(f.Total, 1)) }
 
+// Many reports whether over 1 % of the operations failed. The p99 of the others then misses more requests than it allows for.
+func (f FailureCount) Many() bool { return 100*f.Failed > f.Total }
+
 func (f FailureCount) String() string { return metric.Fraction.Format(f.Rate()) }
 
 // failures counts the operations of one side of the cell's row.

@@ -2,7 +2,6 @@ package difference
 
 import (
 	"cmp"
-	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -11,6 +10,29 @@ import (
 )
 
 // A lead needs two values that describe the stores. This file finds the values that do not.
+
+// standing holds what decides whether a side's value can lead.
+type standing struct {
+	flaw    finding.Flaw
+	omitted FailureCount // the failed requests, if the value is a latency of the successful ones
+}
+
+func standingOf(m comparison.Metric, rows []*comparison.Row) standing {
+	s := standing{flaw: flawOf(m, rows)}
+	group := m.Definition().Group
+	if group == metric.Latency || group == metric.ServiceTime {
+		s.omitted = CountFailures(rows)
+	}
+	return s
+}
+
+// flawAgainst returns why the value cannot lead that of a rival, or "".
+func (s standing) flawAgainst(rival standing) finding.Flaw {
+	if s.flaw == "" && s.omitted.Many() && s.omitted.Rate() > rival.omitted.Rate() {
+		return finding.ManyFailed
+	}
+	return s.flaw
+}
 
 // flawOf returns why a side's value cannot lead, or "".
 func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
@@ -47,32 +69,38 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the cell's lead. A timeout does so on either side.
-// The other flaws do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
-func (c Compared) decidingFlaw() finding.Flaw {
-	if c.hasThreshold { // a gate has its own rules for such values
-		return ""
-	}
-	if slices.Contains(c.flaws[:], finding.Timeout) {
-		return finding.Timeout
-	}
-	effect := cmp.Or(c.Absolute, c.Difference).Effect
+// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout does
+// so on either side. The other flaws do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
+func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
+	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:
+		return finding.Timeout
 	case effect == 0:
-		return cmp.Or(c.flaws[0], c.flaws[1])
-	case effect > 0 == (c.Table.Better == metric.Higher):
-		return c.flaws[1]
+		return cmp.Or(baseline.flaw, side.flaw)
+	case effect > 0 == (m.Better == metric.Higher):
+		return side.flawAgainst(baseline)
 	}
-	return c.flaws[0]
+	return baseline.flawAgainst(side)
 }
 
 // withholdLead withdraws the verdict of a cell whose values cannot give a lead. More repeats would not help.
 func (c Compared) withholdLead() {
-	c.NoLead = string(c.decidingFlaw())
+	c.NoLead = ""
+	if c.hasThreshold { // a gate has its own rules for such values
+		return
+	}
+	c.NoLead = string(decidingFlaw(c.Table.Metric, c.standings[0], c.standings[1], cmp.Or(c.Absolute, c.Difference).Effect))
 	if c.NoLead == "" {
 		return
 	}
 	c.Outcome = finding.Inconclusive
 	c.Verdict = Same
 	c.RepeatsNeeded = 0
+}
+
+// withholdLead applies the same rule to the interim analyses of two sides.
+func (k *Look) withholdLead(m comparison.Metric, baseline, side []*comparison.Row) {
+	if k.Difference != nil {
+		k.NoLead = string(decidingFlaw(m, standingOf(m, baseline), standingOf(m, side), k.Difference.Effect))
+	}
 }

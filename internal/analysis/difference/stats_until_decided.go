@@ -47,6 +47,8 @@ type Look struct {
 	Decision   Decision          `json:"decision"`
 	Difference *stats.Difference `json:"difference,omitempty"` // from the analysis that reached a decision, or else the latest analysis; nil before the first
 	NoData     string            `json:"no_data,omitempty"`    // the reason why a side has runs but no value
+	// NoLead is like [Cell.NoLead]. The decision then only ends the repeats.
+	NoLead string `json:"no_lead,omitempty"`
 }
 
 // Decision is the outcome of an interim analysis.
@@ -95,7 +97,8 @@ func (d Deciding) Of(c *comparison.Comparison) []Decided {
 
 // addLooks adds the analyses of one part to every pair that measured it.
 func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part comparison.Part, decided []Decided) {
-	values, lacking := d.valuesOf(l, m, part)
+	rows := d.rowsOf(l, m, part)
+	values, lacking := valuesInBlocks(m, rows)
 	deployments := map[int]string{}
 	for _, r := range l.Runs {
 		if r.Planned != nil && r.Position < len(d.Sides) {
@@ -117,6 +120,7 @@ func (d Deciding) addLooks(l *comparison.Workload, m comparison.Metric, part com
 		default:
 			look.at(values[p.A], values[p.B], d)
 			d.respectCeilings(&look, l, m, p)
+			look.withholdLead(m, rows[p.A], rows[p.B])
 		}
 		decided[i].Parts = append(decided[i].Parts, look)
 	}
@@ -146,11 +150,10 @@ func (d Deciding) noteIncomparable(l *comparison.Workload, decided []Decided) {
 	}
 }
 
-// valuesOf returns each side's values for one part of a workload. It also returns the
-// sides in which some run has no value. Such sides must not be compared: see
-// [comparison.Metric.Repeats].
-func (d Deciding) valuesOf(l *comparison.Workload, m comparison.Metric, part comparison.Part) (map[int][]inBlock, map[int]bool) {
-	values, seen, lacking := map[int][]inBlock{}, map[*comparison.Run]bool{}, map[int]bool{}
+// rowsOf returns each side's results for one part of a workload, one for each run.
+func (d Deciding) rowsOf(l *comparison.Workload, m comparison.Metric, part comparison.Part) map[int][]*comparison.Row {
+	bySide := map[int][]*comparison.Row{}
+	seen := map[*comparison.Run]bool{}
 	rows := l.Rows
 	if m.Fault {
 		rows = comparison.FaultRows(l.Runs, part)
@@ -162,8 +165,22 @@ func (d Deciding) valuesOf(l *comparison.Workload, m comparison.Metric, part com
 		}
 		seen[r.Run] = true
 		side := d.Sides[r.Position]
-		value, is := m.Of(r)
-		values[side], lacking[side] = append(values[side], inBlock{r.ID, r.Repeat, value}), lacking[side] || !is
+		bySide[side] = append(bySide[side], r)
+	}
+	return bySide
+}
+
+// valuesInBlocks returns each side's values. It also returns the sides in which some run has no value.
+// Such sides must not be compared: see [comparison.Metric.Repeats].
+func valuesInBlocks(m comparison.Metric, bySide map[int][]*comparison.Row) (values map[int][]inBlock, lacking map[int]bool) {
+	values = map[int][]inBlock{}
+	lacking = map[int]bool{}
+	for side, rows := range bySide {
+		for _, r := range rows {
+			value, is := m.Of(r)
+			values[side] = append(values[side], inBlock{r.ID, r.Repeat, value})
+			lacking[side] = lacking[side] || !is
+		}
 	}
 	return values, lacking
 }

@@ -13,10 +13,12 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 var planned = sync.OnceValues(func() (stats.Looks, error) { return stats.PlanLooks(20) })
@@ -204,6 +206,26 @@ func TestIncomparablePairReportsReason(t *testing.T) {
 		}), 0.05)
 		if got.Incomparable != want {
 			t.Errorf("%q, want %q", got.Incomparable, want)
+		}
+	}
+}
+
+func TestAnInterimAnalysisGivesNoLeadInLatencyToManyFailures(t *testing.T) {
+	d, err := workloads.Find("create-latency")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for failed, want := range map[int64]finding.Flaw{0: "", 5000: finding.ManyFailed} {
+		records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 20}, 1)
+		for i := range records {
+			if records[i].Store == "etcd" {
+				records[i].Errors = failed
+			}
+		}
+		pair := looked(t, records, 0.05)
+		lead, _ := pair.Lead(pair.Parts[0])
+		if !pair.Decided || pair.Parts[0].NoLead != string(want) || (lead == want.NoLead()) != (want != "") {
+			t.Errorf("%d failures: got %q from %+v", failed, lead, pair)
 		}
 	}
 }

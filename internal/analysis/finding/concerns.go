@@ -10,12 +10,16 @@ import (
 
 // Concerns are the findings that a claim would otherwise hide.
 type Concerns struct {
-	Anomalies   []Anomaly // those that occurred
-	Failures    *Failures
+	Anomalies   []Anomaly    // those that occurred
+	Failures    *Failures    // the highest error rate that no fault explains
 	Regressions []Regression // the most important first
+
+	// Only the sentences state these, and no headline. Each list begins with the worst.
+	MissedRates   []MissedRate
+	FaultFailures []Failures // where the sides are ranked
 }
 
-// Failures is the highest error rate that no fault explains.
+// Failures is the error rate of an operation.
 type Failures struct {
 	Rate    string // formatted
 	Op      string

@@ -73,10 +73,14 @@ func (r Results) statements(w writer) []Statement {
 		texts = append(texts, "Measured in "+join(" ", format.Count(w.Runs, "run"), series, format.If(series == "", w.Size.describe(w.Voters))))
 	case len(r.Opening) == 0:
 		texts = w.answer(r.scoped(w, w.Size.describe(w.Voters)), "")
+	case w.rankingFirst && w.Metric.Scope == metric.Fault: // otherwise the opening says more than the ranking
+		texts = append(w.details(r.scoped(w, "")), texts...)
 	default:
 		texts = append(texts, w.details(r.scoped(w, w.Size.describe(w.Voters)))...)
 	}
-	texts = append(texts, r.stateUnrecovered(), w.stateUncovered(), prefix("Nothing is ranked, because ", r.Unranked))
+	texts = append(texts, r.stateUnrecovered(), w.stateUncovered())
+	texts = append(texts, w.Concerns.stateShortfalls()...)
+	texts = append(texts, prefix("Nothing is ranked, because ", r.Unranked))
 	if len(r.Omitted) > 0 {
 		more := format.If(len(r.Omitted) > 1, " and "+format.Count(len(r.Omitted)-1, "more result"))
 		texts = append(texts, fmt.Sprintf("The comparison omits %s%s: %s", r.Omitted[0].Name, more, r.Omitted[0].Reason))

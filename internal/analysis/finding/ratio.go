@@ -28,6 +28,7 @@ const (
 	Timeout      Flaw = "timeout"         // the value is benchctl's own timeout
 	NeverBack    Flaw = "never came back" // the side acknowledged no write after a fault
 	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
+	ManyFailed   Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
 )
 
 // Ratio says how many times worse a side is than another. A value of 2 means half the
@@ -53,7 +54,8 @@ func (r Ratio) MarshalJSON() ([]byte, error) {
 		High       float64 `json:"high,omitempty"`
 		Confidence float64 `json:"confidence,omitempty"`
 		Outcome    Outcome `json:"outcome"`
-	}{Outcome: r.Outcome}
+		NoLead     Flaw    `json:"no_lead,omitempty"`
+	}{Outcome: r.Outcome, NoLead: r.Flaw}
 	if r.Known() {
 		document.Value = r.Value
 	}

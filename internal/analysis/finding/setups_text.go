@@ -122,7 +122,8 @@ func (m Setups) statements(w writer) []Statement {
 	for _, s := range m.Scalings {
 		scalings = append(scalings, Statement{s.Dimension.Topic(), s.Title(w.Summary)})
 	}
-	cautions := append(m.qualifiers(),
+	cautions := append(m.qualifiers(), withTopic(topicConcerns, w.Concerns.stateShortfalls()...)...)
+	cautions = append(cautions,
 		Statement{topicConcerns, w.stateConcerns(w.Concerns.Regressions)},
 		Statement{topicOrder, m.stateOrder(w)},
 		Statement{topicOmitted, m.stateOmissions()},

@@ -7,9 +7,9 @@
 // # Map of the files
 //
 //   - summary.go, finding.go, ratio*, matrix_position.go: the types of findings
-//   - first_sentence.go, ranked_cases.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
+//   - first_sentence.go, verdict_on_sides.go, ranked_cases.go, lead_text.go, unranked_text.go: stating a ranking, or results without one
 //   - setups*, shared_connections.go, scaling.go, replication.go, hardware_text.go: stores compared setup by setup
-//   - concerns.go, anomaly_text.go, like_for_like_text.go, bottleneck_text.go, memory_text.go, precision.go: what qualifies a claim
+//   - concerns.go, shortfalls.go, anomaly_text.go, like_for_like_text.go, bottleneck_text.go, memory_text.go, precision.go: what qualifies a claim
 //   - used_runs_text.go, left_out_text.go: the runs that a conclusion uses and omits
 //   - verdict_headline.go, who_meets_target.go: the sentences on gates and targets
 //   - sizing*, failover*: the answer of a sizing, and its failures of the leader
@@ -108,7 +108,8 @@ type writer struct {
 	terse bool // give one ratio in place of a range, because the sentence has another ratio
 	plain bool // give neither ratios nor rivals
 
-	medians bool // give the medians behind a regression
+	medians      bool // give the medians behind a regression
+	rankingFirst bool // see [Summary.StatementsAfterVerdict]
 }
 
 func (s *Summary) writer() writer { return writer{Summary: s, words: s.Metric.Phrasing()} }
@@ -124,11 +125,14 @@ func (s *Summary) Headline() string {
 }
 
 // Statements states all findings in full. It returns nil if there is no claim.
-func (s *Summary) Statements() []Statement {
+func (s *Summary) Statements() []Statement { return s.writer().statements() }
+
+func (w writer) statements() []Statement {
+	s := w.Summary
 	if s.Claim == nil {
 		return nil
 	}
-	all := s.Claim.statements(s.writer().withoutIntervals())
+	all := s.Claim.statements(w.withoutIntervals())
 	all = append(all, Statement{Topic: "Precision", Text: s.StateMissedGoal()})
 	all = slices.DeleteFunc(all, func(st Statement) bool { return st.Text == "" })
 	if len(all) > 0 {

@@ -7,9 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/metric"
-	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -138,23 +136,4 @@ func withAllMetrics(d *difference.Differences) *difference.Differences {
 	all.AddTables(l.Metrics())
 	difference.Criteria{Margin: d.Margin}.Judge([]*difference.Differences{all})
 	return all
-}
-
-// unexpectedFailures returns the worst failures for a headline, or nil.
-func unexpectedFailures(l *comparison.Workload, d *difference.Differences) *finding.Failures {
-	all := verdict.Failures(l, d)
-	worst, found := verdict.WorstFailures(all)
-	if !found {
-		return nil
-	}
-	others := slices.DeleteFunc(all, func(f verdict.OperationFailures) bool { return f.Series == worst.Series && f.Side == worst.Side })
-	f := &finding.Failures{Rate: worst.String(), Op: worst.Op}
-	_, f.Several = verdict.WorstFailures(others)
-	if worst.Shared {
-		f.On = worst.Side
-	} else if len(l.Series) > 1 {
-		f.On = shortNames(l)(worst.Series)
-	}
-	f.On = storename.Of(l.Runs).Series(f.On)
-	return f
 }

@@ -37,6 +37,7 @@ func (s *Summary) conclude(l *comparison.Workload) {
 	if len(s.Ranking) > 0 {
 		s.claimRanking(l, found)
 		s.notePairing(l)
+		found.Concerns.FaultFailures = faultFailures(l, s.Differences)
 	} else {
 		found.Claim = s.unranked(l)
 		s.Guarantees = finding.StateGuarantees(selection.ValuesOf(l.Runs, comparison.PromiseKey))
@@ -45,6 +46,7 @@ func (s *Summary) conclude(l *comparison.Workload) {
 		_, found.Impact = s.opening(l)
 	}
 	found.Concerns.Failures = unexpectedFailures(l, s.Differences)
+	found.Concerns.MissedRates = missedRates(l)
 	s.addAnomalies(l, found)
 	s.Findings = found
 	s.Headline, s.Sentences = found.LeadingHeadline(), found.Sentences()

@@ -15,7 +15,12 @@ type OperationFailures struct {
 	Side     string // empty without sides
 	Shared   bool   // other sides have runs of the series too, as in two archives
 	Op       string
-	expected bool // a fault was injected in the phase
+	Expected bool // a fault was injected in the phase
+}
+
+// HasSameSource reports whether other failures occurred in the same series and on the same side.
+func (f OperationFailures) HasSameSource(other OperationFailures) bool {
+	return f.Series == other.Series && f.Side == other.Side
 }
 
 func (f OperationFailures) clause() string {
@@ -47,7 +52,7 @@ func Failures(l *comparison.Workload, d *difference.Differences) (all []Operatio
 				}
 				f := &sides[i]
 				f.Failed, f.Total = f.Failed+r.Errors, f.Total+r.Ops+r.Errors
-				f.expected = f.expected || r.HasFaultsIn(r.Phase)
+				f.Expected = f.Expected || r.HasFaultsIn(r.Phase)
 			}
 			for _, f := range sides {
 				f.Shared = len(sides) > 1
@@ -64,7 +69,7 @@ func Failures(l *comparison.Workload, d *difference.Differences) (all []Operatio
 // a headline.
 func WorstFailures(all []OperationFailures) (worst OperationFailures, found bool) {
 	for _, f := range all {
-		if !f.expected && f.Rate() > max(worst.Rate(), difference.DefaultErrorRate.Share) {
+		if !f.Expected && f.Rate() > max(worst.Rate(), difference.DefaultErrorRate.Share) {
 			worst, found = f, true
 		}
 	}

@@ -24,8 +24,8 @@ type Section struct {
 	Heading  string // the conditions that all rows share
 	Sides    []string
 	Differs  []Setting
-	Alerts   []Note // what is violated, invalid, unlike, anomalous or not as the user asked
-	Finding  []string
+	Alerts   []Note         // what is violated, invalid, unlike, anomalous or not as the user asked
+	Finding  []string       // the verdict on the sides, with which the only section of an answer begins
 	Tables   []Table        // of faults and of operations
 	Appendix document.Block // the tables of other questions, such as targets
 	Warnings []Note

@@ -25,11 +25,11 @@ func (a Answer) Document() document.Document {
 	var last document.Block
 	for i, s := range a.Sections {
 		doc.Add(last)
-		last = s.document(func(b document.Block) document.Block {
+		last = s.document(len(a.Sections) == 1, func(b document.Block) document.Block {
 			return document.Optional{Rank: RankMainTable, Full: b, Cut: true}
 		})
 		if i > 0 {
-			whole := s.document(func(b document.Block) document.Block { return b })
+			whole := s.document(false, func(b document.Block) document.Block { return b })
 			last = document.Optional{Rank: RankTable, Full: whole, Short: document.Compact{document.Paragraph(s.Headline), alerts(s.Alerts)}}
 		}
 	}
@@ -44,7 +44,7 @@ func (a Answer) Document() document.Document {
 	return append(doc, ending)
 }
 
-func (s Section) document(fit func(tables document.Block) document.Block) document.Block {
+func (s Section) document(alone bool, fit func(tables document.Block) document.Block) document.Block {
 	var tables document.Document
 	for _, t := range s.Tables {
 		tables.Add(t.Block())
@@ -57,12 +57,23 @@ func (s Section) document(fit func(tables document.Block) document.Block) docume
 		notes = append(notes, document.Facts(s.Further)...)
 	}
 	return document.Document{
-		document.Caption{Title: s.Heading},
-		s.differs(),
-		document.Compact{alerts(s.Alerts), document.Sentences(s.Finding)},
+		s.opening(alone),
 		fit(append(tables, s.Appendix)),
 		document.Compact{notes, document.ByWidth(s.footer)},
 	}
+}
+
+// opening returns what precedes the tables. A section that is alone begins with its finding, and only the notice that
+// this is invalid comes earlier. Among several sections, the heading must first say which workload is meant.
+func (s Section) opening(alone bool) document.Block {
+	conditions := document.Document{document.Caption{Title: s.Heading}, s.differs()}
+	invalid := slices.DeleteFunc(slices.Clone(s.Alerts), func(n Note) bool { return !n.Invalid })
+	others := slices.DeleteFunc(slices.Clone(s.Alerts), func(n Note) bool { return n.Invalid })
+	finding := document.Compact{alerts(invalid), document.Sentences(s.Finding), alerts(others)}
+	if alone && len(s.Finding) > 0 {
+		return document.Document{finding, conditions}
+	}
+	return document.Document{conditions, finding}
 }
 
 // footer explains only the columns and intervals that fit the width.

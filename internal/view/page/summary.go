@@ -210,7 +210,7 @@ func (s Section) withAnswer(c *conclusion.Comparison, l *conclusion.Workload, sa
 	b := terminal.Terminal{More: "the appendix"}.NewBuilder(c, nil)
 	g := b.GridOf(b.SubjectOf(l, l.Summarize().AskedSides()))
 	own := b.Section(g)
-	stated := append(terminal.StateAnomalies(summary), withFailover("", summary))
+	stated := append(terminal.StateConcerns(summary), withFailover("", summary))
 	for _, n := range slices.Concat(b.Alerts([]*terminal.Grid{g}), own.Alerts, own.Warnings) {
 		if !slices.Contains(b.Rename.Each(stated), n.Text) {
 			s.Conclusion.Alerts = append(s.Conclusion.Alerts, Alert{Invalid: n.Invalid, Text: strings.TrimSuffix(n.String(), ".") + "."})

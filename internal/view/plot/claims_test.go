@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -11,6 +12,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // pairedMatrix returns paired rounds of two stores and four sizes. ZooKeeper is twice as fast, unless `change` says otherwise.
@@ -89,6 +91,32 @@ func TestAWithheldLeadHasNoFactor(t *testing.T) {
 			explained := kind == "answers" || strings.Contains(text, finding.MostlyFailed.NoLead()) == failing
 			if strings.Contains(text, "2.00×") == failing || !explained {
 				t.Errorf("%s, failing %v: %q", kind, failing, text)
+			}
+		}
+	}
+}
+
+func TestNoChartGivesALeadInLatencyToManyFailures(t *testing.T) {
+	d, err := workloads.Find("create-latency")
+	if err != nil {
+		t.Fatal(err)
+	}
+	factor := regexp.MustCompile(`\d×`)
+	for _, failed := range []int64{0, 19000} { // besides 20,000 that succeeded
+		all := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: []string{"etcd", "zookeeper"}, Repeats: 6}, 1)
+		for i := range all {
+			all[i].Throughput = 1000 // so that only a latency can have a factor
+			if all[i].Store == "etcd" {
+				all[i].Errors = failed
+			}
+		}
+		for _, kind := range []string{"answers", "latency", "verdict"} {
+			text := ""
+			for _, picture := range figureOf(t, kind, all).Pictures() {
+				text += visibleText(t, picture)
+			}
+			if factor.MatchString(text) != (failed == 0) {
+				t.Errorf("%s with %d failures: %q", kind, failed, text)
 			}
 		}
 	}

@@ -63,6 +63,7 @@ func (b *Builder) build() (a answer.Answer) {
 	var grids []*Grid
 	for _, l := range b.Workloads {
 		g := b.GridOf(b.SubjectOf(l, b.askedOf(l)))
+		g.printsVerdict = true
 		grids = append(grids, g)
 		a.Sections = append(a.Sections, b.Section(g))
 	}
@@ -132,8 +133,8 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	s.Warnings = without(s.Warnings, g.explainsNoCell)
 	s.Finding = b.finding(g)
 	var facts []string
-	if !g.statesFinding() { // which has the anomalies
-		facts = StateAnomalies(g.Concluded)
+	if !g.statesFinding() { // which has them
+		facts = without(StateConcerns(g.Concluded), among(s.Finding))
 	}
 	facts = append(facts, format.If(g.Sides != nil && !g.compares, "The sides have no setup in common, so nothing is compared."))
 	for _, text := range without(append(facts, condition.StateFailover(shown.Runs)), equalTo("")) {
@@ -168,12 +169,12 @@ func (b *Builder) Section(g *Grid) (s answer.Section) {
 	return s
 }
 
-// StateAnomalies also returns the summary's claim if the primary metric is itself an anomaly.
-func StateAnomalies(s *summary.Summary) (sentences []string) {
+// StateConcerns returns the anomalies and shortfalls. It also returns the summary's claim if the primary metric is itself an anomaly.
+func StateConcerns(s *summary.Summary) (sentences []string) {
 	if s.Findings.Metric.Aggregation == metric.Worst && len(s.Sentences) > 0 {
 		sentences = []string{s.Sentences[0]}
 	}
-	return append(sentences, s.Findings.StateAnomalies()...)
+	return slices.Concat(sentences, s.Findings.StateAnomalies(), s.Findings.StateShortfalls())
 }
 
 func (t Terminal) namedMetrics() (figures []workload.Figure) {
@@ -204,8 +205,8 @@ func (g *Grid) differingSettings() (sides []string, settings []answer.Setting) {
 	return sides, settings
 }
 
-// finding returns who meets the targets, the verdicts of the shown experiments, and the summary's sentences
-// without those on scaling.
+// finding returns who meets the targets, the verdict on the sides, and those of the shown experiments. It has no
+// sentence on scaling.
 func (b *Builder) finding(g *Grid) (sentences []string) {
 	if g.Concluded.Targets != "" && !slices.Contains(tables.TargetsInVerdict(b.Comparison), g.Concluded.Targets) {
 		sentences = append(sentences, g.Concluded.Targets)
@@ -214,7 +215,10 @@ func (b *Builder) finding(g *Grid) (sentences []string) {
 	judged := without(g.Concluded.Experiments, func(e summary.ExperimentFinding) bool {
 		return !b.detailed() && (e.Verdict == nil || !slices.Contains(shown, e.Experiment))
 	})
-	for _, st := range g.Concluded.Findings.Statements() {
+	if g.statesVerdict() && !g.statesFinding() {
+		sentences = append(sentences, without([]string{g.Concluded.Findings.Verdict()}, equalTo(""))...)
+	}
+	for _, st := range g.Concluded.Findings.StatementsAfterVerdict() {
 		isScaling := st.Topic == finding.Nodes.Topic() || st.Topic == finding.Threads.Topic()
 		if g.statesFinding() && !isScaling {
 			sentences = append(sentences, st.Text)

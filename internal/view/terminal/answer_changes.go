@@ -232,7 +232,13 @@ func (g *Grid) isSummarized() bool {
 	return sameKeys && len(d.Sides) == len(g.Names) && len(d.Workload.Runs) == len(g.Runs)
 }
 
-// statesFinding reports whether the summary decides between the grid's stores, at least in one result.
+// statesVerdict reports whether the summary can give a verdict on the grid's sides. A gate has its own, and a sweep has none.
+func (g *Grid) statesVerdict() bool {
+	return g.gate == nil && g.isSummarized() && !ranksAxis(g.Concluded)
+}
+
+// statesFinding reports whether the summary decides between the grid's stores, at least in one result. The verdict
+// then has all its sentences.
 func (g *Grid) statesFinding() bool {
 	if !g.asLeads || !g.isSummarized() {
 		return false

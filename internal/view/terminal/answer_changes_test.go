@@ -63,8 +63,8 @@ func TestTableOfChanges(t *testing.T) {
 		want              []string
 		unwanted          string
 	}{
-		"worse": {build: laterBuild{0.5, 2, 2}, unwanted: `p50|as fast`,
-			want: []string{`old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
+		"worse": {build: laterBuild{0.5, 2, 2}, unwanted: `p50`,
+			want: []string{`^a with build old is 2.0× as fast`, `old\W+young`, `set/s\W+1,105\W+55\d\W+−50 % \(−\d+ to −\d+\)\W+worse`, `set p99.*\+100 % \(\+\d+ to \+\d+\)\W+worse`}},
 		"better":               {build: laterBuild{2, 0.5, 0.5}, unwanted: `p50|worse`, want: []string{`set/s.*\+100 %.*better`, `set p99.*−50 %.*better`}},
 		"noise":                {build: laterBuild{1.02, 1, 1}, unwanted: `p50|better`, want: []string{`set/s.*\+2\.0 %.*unclear`}},
 		"named":                {build: laterBuild{0.5, 2, 2}, metric: "p50", unwanted: `Also`, want: []string{`set p50.*worse`}},
@@ -105,7 +105,8 @@ func TestASweepOfAnOptionHasTheTableOfChanges(t *testing.T) {
 	}
 	_, screen := printScreen(t, records, 80)
 	want := regexp.MustCompile(`(?s)batch +value +change\nset/s +1 .*\n +10 +2,005 +\+100 % [^\n]*better\n.*set p99 .* 100 +3.00 ms +\+200 % [^\n]*worse\n`)
-	if !want.MatchString(screen) || strings.Contains(screen, "as fast") {
+	verdict := regexp.MustCompile(`(?s)^a with batch 100 is 1.50× as fast .* but\s+p99\s+latency.* worse`)
+	if !want.MatchString(screen) || !verdict.MatchString(screen) {
 		t.Errorf("no match for %s in:\n%s", want, screen)
 	}
 }

@@ -127,8 +127,9 @@ func (g *Grid) describeChanges(all []answer.Table) (sentences []string) {
 	if s.equivalent {
 		sentences = append(sentences, "equivalent means within "+tables.Margin(g.Sides.Margin))
 	}
+	inVerdict := g.printsVerdict && g.statesVerdict() && g.Concluded.Findings.LacksRepeats()
 	return append(sentences,
-		format.If(s.untested, "too few runs for a verdict"+format.If(s.tested, " where there is "+cmp.Or(format.If(hasInterval, "no interval"), "none"))),
+		format.If(s.untested && !inVerdict, finding.TooFewRuns+format.If(s.tested, " where there is "+cmp.Or(format.If(hasInterval, "no interval"), "none"))),
 		format.If(s.unlikeValues, finding.UnlikeValues),
 	)
 }

@@ -23,6 +23,8 @@ type Grid struct {
 	detailed bool       // adds the intervals of the values, and the tests
 	notes    []footnote // those that may mark a cell
 
+	printsVerdict bool // the view prints the section's finding, whereas a page has its own
+
 	keys     []string // tell the setups apart
 	setups   []*gridSetup
 	unshared int // counts the setups that have no row, because no side can be compared there

@@ -59,6 +59,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 	staysDown := func(r *comparisontest.Record) { r.Faults[0].Recovery.FirstAck = nil }
 	failsMost := func(r *comparisontest.Record) { r.Errors = r.Ops }
 	failsSome := func(r *comparisontest.Record) { r.Errors = r.Ops / 100 }
+	failsOften := func(r *comparisontest.Record) { r.Errors = r.Ops / 10 }
 	healthy := func(*comparisontest.Record) {}
 	for _, c := range []struct {
 		name, workload, row, want string
@@ -71,6 +72,7 @@ func TestALeadNeedsTwoRealValuesThatDiffer(t *testing.T) {
 		{"against a side that stays down", "leader-kill", "all throughput", "etcd ", of("zookeeper", staysDown)},
 		{"to a side that mostly fails", "create-latency", "create p50", "none (mostly failed)", of("etcd", failsMost)},
 		{"against a side that mostly fails", "create-latency", "create p50", "etcd ", of("zookeeper", failsMost)},
+		{"in throughput to a side that often fails", "sequence", "create-sequential throughput", "etcd ", of("etcd", failsOften)},
 		{"to a side that rarely fails", "create-latency", "create p50", "etcd ", of("etcd", failsSome)},
 		{"equal latencies", "create-latency", "create p50", "none", func(r *comparisontest.Record) { r.P50 = time.Millisecond }},
 		{"no stale read on either side", "read-freshness", " stale-reads", "none", healthy},

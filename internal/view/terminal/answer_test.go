@@ -61,7 +61,10 @@ func printPlain(t *testing.T, records []comparisontest.Record) string {
 	return out.String()
 }
 
-var contest = regexp.MustCompile(`(?i)inconclusive|runner-up|rank\b|as fast`)
+var (
+	contest    = regexp.MustCompile(`(?i)inconclusive|runner-up|rank\b|as fast`)
+	asMeasured = regexp.MustCompile(`(?s)As measured.*?\n\n`)
+)
 
 func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 	for name, c := range map[string]struct {
@@ -73,11 +76,11 @@ func TestAPlainRunGetsAShortAnswer(t *testing.T) {
 		"sweep":          {plainPlan{1, 1, 4, 2, 1, false}, 16, `\n +4 +4,000 +█{6} .* 8.00 ms\n`},
 		"repeated sweep": {plainPlan{1, 1, 4, 2, 6, false}, 16, `\n +4 +4,00\d █{6} +± `},
 		"two axes":       {plainPlan{1, 2, 4, 3, 1, false}, 34, `(?s)\n3 nodes:\n.* 8 +8,000 `},
-		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 17, `\ncreate +1 +1,000 .* 2,000 .* ZooKeeper 2.0×\n`},
+		"two stores":     {plainPlan{2, 2, 1, 3, 1, false}, 19, `(?s)^Too few runs for a verdict.*\ncreate +1 +1,000 [^\n]* 2,000 [^\n]* ZooKeeper 2.0×\n`},
 		"fault":          {plainPlan{1, 1, 1, 2, 1, true}, 15, `outage.*\nkill:leader +1.60 s`},
 	} {
 		screen := printPlain(t, c.plan.records())
-		if strings.Count(screen, "\n") > c.lines || contest.MatchString(screen) || !regexp.MustCompile(c.want).MatchString(screen) {
+		if strings.Count(screen, "\n") > c.lines || contest.MatchString(asMeasured.ReplaceAllString(screen, "")) || !regexp.MustCompile(c.want).MatchString(screen) {
 			t.Errorf("%s: want %s in at most %d lines, and no ranking:\n%s", name, c.want, c.lines, screen)
 		}
 	}

@@ -41,7 +41,7 @@ func TestTerminalShowsTheMostSevereNotes(t *testing.T) {
 	}
 	for _, text := range []string{report.String(), compare.String()} {
 		for _, want := range []string{
-			`(?s)\n¹ Invalid result.*other processes used.*as fast as a`,
+			`(?s)^¹ Invalid result.*other processes used.*as fast as a`,
 			` 1,982 ¹ `,
 			` 1,006  `,
 			`\n\n! remark [^…\n]{1,170}\n· 5 more warnings: add MORE`,
@@ -76,7 +76,7 @@ func TestConclusionLeadsWithOutageOrRate(t *testing.T) {
 	} {
 		var b strings.Builder
 		records := comparisontest.Changed(viewtest.Measured(6, viewtest.Side{Store: "a", Factor: 1, Durability: driver.DurableFsync, Nodes: one}, viewtest.Side{Store: "b", Factor: 2, Durability: driver.DurableFsync, Nodes: one}), change)
-		if err := (Terminal{}).Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.Contains(b.String(), "\n\n"+want) {
+		if err := (Terminal{}).Print(&b, comparisontest.Compare(t, records)); err != nil || !strings.HasPrefix(b.String(), want) {
 			t.Errorf("%v:\n%s\nwant\n%s", err, &b, want)
 		}
 	}
