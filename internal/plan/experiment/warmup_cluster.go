@@ -31,8 +31,12 @@ const (
 	clusterWarmUpKeysPerThread = 2
 )
 
-// shortWarmUpLeast is the minimum of an automatic warm-up under [design.Run.ShortWarmUp].
-const shortWarmUpLeast = 2 * time.Second
+// Bounds of an automatic warm-up under [design.Run.ShortWarmUp].
+const (
+	shortWarmUpLeast = 2 * time.Second
+	// shortWarmUpMostAtRate ends an open loop, whose few requests may never show that there is no trend.
+	shortWarmUpMostAtRate = 6 * time.Second
+)
 
 // AddClusterWarmUps gives each deployed cluster of a new plan the warm-up that its driver asks for, unless the
 // user chose a warm-up. All stores then get a short warm-up of the workload, so that they are treated alike.
@@ -99,8 +103,12 @@ func (r Run) bind() (*load.Load, map[string]string, error) {
 		}
 	}
 	for i, phase := range l.Phases {
-		if phase.Auto != nil && phase.Auto.Least == load.WarmUpLeast && phase.For == load.WarmUpMost {
-			l.Phases[i].Auto = &load.Auto{Least: shortWarmUpLeast, Brief: true}
+		if phase.Auto == nil || phase.Auto.Least != load.WarmUpLeast || phase.For != load.WarmUpMost {
+			continue
+		}
+		l.Phases[i].Auto = &load.Auto{Least: shortWarmUpLeast, Brief: true}
+		if l.Offered(phase, r.Threads) > 0 {
+			l.Phases[i].For = shortWarmUpMostAtRate
 		}
 	}
 	return l, params, nil

@@ -161,6 +161,16 @@ func checkWarmUpsResume(t *testing.T, plan *experiment.Plan, d *workload.Definit
 	}
 }
 
+func TestALightLoadWarmsUpOnlyForSeconds(t *testing.T) {
+	plan := warmedPlan(t, ownWorkload(t, "- {name: load, mix: {create: 1}, for: 1s, rate: 5}\n"), func(*experiment.Spec) {})
+	for _, run := range plan.Runs {
+		first := run.Load.Phases[0]
+		if !first.Warmup || first.For > 10*time.Second {
+			t.Errorf("%s begins with %+v", run.Store, first)
+		}
+	}
+}
+
 func TestTheEstimateOfAClusterWarmUpIgnoresTheWorkloadsPace(t *testing.T) {
 	estimate := func(pace string) time.Duration {
 		plan := warmedPlan(t, ownWorkload(t, "- {name: load, mix: {put: 1}, for: 1s"+pace+"}\n"), func(*experiment.Spec) {})
