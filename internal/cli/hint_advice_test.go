@@ -264,7 +264,6 @@ func TestDerivedCommandsPlan(t *testing.T) {
 				nextcommand.OnSlowerDisks(command),
 				nextcommand.WithNodeCores(command, 2),
 				nextcommand.OnRemoteHosts(command, 3),
-				nextcommand.AsComparisonSuite(command),
 			}
 			if strings.Contains(start, nextcommand.ComparisonSuite) {
 				derived = append(derived, nextcommand.WithBudget(command, time.Hour))

@@ -47,6 +47,7 @@ func tryArguments(args []string, getenv func(string) string) (trial, error) {
 	if err != nil {
 		return t, err
 	}
+	spec = spec.Adapt()
 	t.spec = &spec
 	t.plan, err = experiment.NewPlan(spec)
 	return t, err

@@ -31,12 +31,12 @@ func TestComparisonPlansEveryWorkload(t *testing.T) {
 				t.Errorf("%s %s: %v", d.Name, flags, err)
 				continue
 			}
-			said := got.plan.Suite.Adapted
+			said := got.plan.Adapted
 			if got.plan.Paired == strings.Contains(fmt.Sprint(said), "unpaired") {
 				t.Errorf("%s %s: paired is %t, but the suite says %q", d.Name, flags, got.plan.Paired, said)
 			}
-			if again := got.spec.Adapt(); !slices.Equal(again.Suite.Adapted, said) || !slices.Equal(again.Threads, got.spec.Threads) {
-				t.Errorf("%s %s: adapting twice gives %q, and once %q", d.Name, flags, again.Suite.Adapted, said)
+			if again := got.spec.Adapt(); !slices.Equal(again.Adapted, said) || !slices.Equal(again.Threads, got.spec.Threads) {
+				t.Errorf("%s %s: adapting twice gives %q, and once %q", d.Name, flags, again.Adapted, said)
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func TestComparisonOfRunningServers(t *testing.T) {
 func TestRepeatedStoreInEndpointsIsOneCluster(t *testing.T) {
 	tried, err := tryComparison("--endpoints a=x:1,a=y:1")
 	orFatal(t, err)
-	expectMentions(t, fmt.Sprint(tried.plan.Suite.Adapted), "one cluster", "--endpoints a/old=URL")
+	expectMentions(t, fmt.Sprint(tried.plan.Adapted), "one cluster", "--endpoints a/old=URL")
 	if got := tried.plan.Runs[0].Endpoints; len(got) != 2 {
 		t.Errorf("the cluster has the endpoints %q", got)
 	}

@@ -44,8 +44,6 @@ func (s *Summary) Advice() string {
 		return s.unfinished.Advice()
 	case s.Findings.MakesFair:
 		return "To compare like for like:"
-	case s.usesSuite:
-		return "This suite repeats a comparison of writes until it is decided:"
 	case s.Command != "" && s.Command == s.Findings.SharpeningCommand():
 		return finding.ToSharpen
 	case s.RepeatsNeeded == 0 && s.lacksClusters() && s.Command == "":
@@ -98,5 +96,4 @@ func (s *Summary) adviseRerun(l *comparison.Workload, command string) {
 		pace = *l.Runs[0].Pace
 	}
 	s.Command, s.Findings.Lengthens = nextcommand.Rerun(command, repeats, pace, tooShort(l)...)
-	s.adviseSuite(command)
 }

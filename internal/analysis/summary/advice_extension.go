@@ -15,7 +15,7 @@ import (
 // AdviseExtension makes the summary of a workload advise more repeats of its experiment instead of a
 // new experiment. That advice stays if the phases must be lengthened, or the sides need fresh clusters.
 func (s *Summary) AdviseExtension(l *comparison.Workload, e difference.Extension) {
-	if s.Command == "" || s.Findings.MakesFair || s.usesSuite || s.comparesReusedClusters() {
+	if s.Command == "" || s.Findings.MakesFair || s.comparesReusedClusters() {
 		return
 	}
 	s.couldBePaired = e.CouldBePaired && !l.Answers.Has(metric.SlowestSecond) // paired runs have none

@@ -109,8 +109,7 @@ type Summary struct {
 	mainTests []pairTest // behind the headline, if it describes the main setup
 
 	unfinished    *Unfinished
-	usesSuite     bool // Command runs the suite that repeats until the headline is decided
-	extendTo      int  // the repeats to which Command extends the experiment, or 0
+	extendTo      int // the repeats to which Command extends the experiment, or 0
 	couldBePaired bool
 	paired        bool // all sides were measured in alternating slices
 }

@@ -60,7 +60,7 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		return slices.ContainsFunc(stores, func(s storeSizes) bool { return !slices.Contains(s.accepted, n) })
 	})
 	using := func(storeSizes) []int { return chosen }
-	keepsPairs := spec.Adaptable != nil && len(chosen) > 0 && len(sizesOfPairs(stores, all)) > len(chosen)
+	keepsPairs := spec.Adapts() && len(chosen) > 0 && len(sizesOfPairs(stores, all)) > len(chosen)
 	if keepsPairs {
 		all = sizesOfPairs(stores, all)
 	}
@@ -87,9 +87,9 @@ func (r Runner) withSupportedSizes(ctx context.Context, spec experiment.Spec, pl
 		}
 		warned[s.store] = true
 		switch {
-		case spec.Adaptable != nil && slices.Equal(using(s), chosen):
+		case spec.Adapts() && slices.Equal(using(s), chosen):
 			spec.NoteAdaptation(fmt.Sprintf("only %s, because %s", describeSizes(chosen), s.reason))
-		case spec.Adaptable != nil:
+		case spec.Adapts():
 			spec.NoteAdaptation(fmt.Sprintf("some cluster sizes without %s, because %s", s.store, s.reason))
 		default:
 			r.warn(fmt.Sprintf("using %s instead of the %s cluster sizes: %s", describeSizes(using(s)), replaced, s.reason))

@@ -15,7 +15,7 @@ import (
 
 func usesExistingCluster(run experiment.Run) bool { return len(run.Endpoints) > 0 }
 
-// prepareForExisting inspects the existing clusters of an adaptable spec, and prepares the spec that
+// prepareForExisting inspects the existing clusters of a spec that adapts its defaults, and prepares the spec that
 // suits them.
 func (r Runner) prepareForExisting(ctx context.Context, spec experiment.Spec, plan *experiment.Plan) (*Job, error) {
 	probe, err := r.quiet().newJob(plan, plan.Runs)

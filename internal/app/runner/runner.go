@@ -17,7 +17,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/launch"
 	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/execute/launcher"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/secret"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -114,7 +113,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
-	if spec.Adaptable != nil && !r.inspected && slices.ContainsFunc(plan.Runs, usesExistingCluster) {
+	if spec.Adapts() && !r.inspected && slices.ContainsFunc(plan.Runs, usesExistingCluster) {
 		return r.prepareForExisting(ctx, spec, plan)
 	}
 	spec, resized, err := r.withSupportedSizes(ctx, spec, plan)
@@ -173,9 +172,6 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 	if unpaired, changed := spec.Unpair(err); changed {
 		return r.Prepare(ctx, unpaired)
 	}
-	if err == nil && spec.Adaptable != nil && spec.Adaptable.Budget {
-		plan.FitBudget()
-	}
 	if err == nil {
 		err = j.checkGate()
 	}
@@ -186,7 +182,7 @@ func (r Runner) prepareJob(ctx context.Context, spec experiment.Spec, plan *expe
 		j.Runs, err = missingRuns(ctx, plan, experiment.Earlier{}, nil)
 	}
 	if err == nil {
-		r.noteAdaptations(plan.Suite)
+		r.noteAdaptations(plan.Adapted)
 		for _, warning := range slices.Concat(warnings, implausibleDurations(plan), secret.LabelNotices(spec.Labels)) {
 			r.warn(warning)
 		}
@@ -224,9 +220,9 @@ func (r Runner) quiet() Runner {
 	return r
 }
 
-// noteAdaptations says in one line how a suite has changed its defaults.
-func (r Runner) noteAdaptations(suite *design.Suite) {
-	if r.Note != nil && suite != nil && len(suite.Adapted) > 0 {
-		r.Note("adapted: " + strings.Join(suite.Adapted, "; "))
+// noteAdaptations says in one line how the planner has changed the defaults.
+func (r Runner) noteAdaptations(clauses []string) {
+	if r.Note != nil && len(clauses) > 0 {
+		r.Note("adapted: " + strings.Join(clauses, "; "))
 	}
 }

@@ -98,7 +98,7 @@ func (x *execution) dryRun(ctx context.Context, job *runner.Job) error {
 	if slices.ContainsFunc(runs, func(r experiment.Run) bool { return !r.Here() }) {
 		fmt.Fprintln(a.Stdout, "the hosts have passed their check")
 	}
-	if plan.Kind().Slides {
+	if writesSlides(plan.Terms, f) {
 		fmt.Fprintf(a.Stdout, "the report and the slides will be written to %s\n", reportDirectory(a, plan, f))
 	}
 	if len(plan.Require) > 0 {
@@ -246,7 +246,7 @@ func formatRunCount(runs, of int) string {
 func describeStoppingRule(plan *experiment.Plan) string {
 	rule := plan.Kind().Rule
 	repeats := repeatsOf(plan)
-	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	fewest := plan.FirstStop()
 	if strings.Contains(rule, "REPEATS") && repeats <= fewest {
 		rule = "it stops after " + format.Count(repeats, "repeat") + ", or when its budget of BUDGET ends"
 	}

@@ -127,7 +127,7 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	if !awaitsFirstRepeat(plan, needed) {
 		return ""
 	}
-	fewest := design.FirstStop(plan.Paired, plan.Precision)
+	fewest := plan.FirstStop()
 	if plan.Adaptive() {
 		fewest = stats.FirstLookEach
 	}
@@ -143,6 +143,8 @@ func describeLeastTime(plan *experiment.Plan, needed []experiment.Run) string {
 	case len(firstRepeats(allowed, fewest)) < len(required):
 		enough := design.BudgetFor(fewest, slowestRepeat(plan, required))
 		return text + ", and will probably stop before that: use --budget " + format.ExactDuration(enough)
+	case plan.SoftBudget && least.Typical > plan.Budget:
+		return text + ", and exceeds its default budget for that first verdict"
 	case len(allowed) > len(required):
 		return text + ", and up to " + roughly(plan.Estimate(allowed)) + " if it goes on"
 	}

@@ -46,7 +46,8 @@ func newExecution(a *cmdenv.App, f *runFlags) *execution {
 
 // run executes a new experiment.
 func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec) error {
-	if err := checkReport(a, spec.Terms, f); err != nil {
+	adapted := spec.Adapt()
+	if err := checkReport(a, adapted.Terms, f); err != nil {
 		return err
 	}
 	x := newExecution(a, f)
@@ -58,7 +59,7 @@ func run(ctx context.Context, a *cmdenv.App, f *runFlags, spec experiment.Spec) 
 		return err
 	}
 	defer job.Close()
-	x.continuable = continuableSpec(job.Plan, spec)
+	x.continuable = continuableSpec(job.Plan, adapted)
 	return x.execute(ctx, job)
 }
 
@@ -145,7 +146,7 @@ func (x *execution) finish(ctx context.Context, job *runner.Job, result *runner.
 // showsResults reports whether to print an experiment's results, and says why if it has none yet.
 func (x *execution) showsResults(ctx context.Context, result *runner.Result) bool {
 	plan := result.Plan
-	if ctx.Err() == nil || plan.Suite == nil || plan.Kind().Search {
+	if ctx.Err() == nil || plan.Suite == nil && plan.Budget == 0 || plan.Kind().Search {
 		return true
 	}
 	if result.Outcome.Complete == 0 {

@@ -84,15 +84,16 @@ func (f *runFlags) register(cmd *cobra.Command) {
 		"inject a fault in each measured phase, as `ACTION:TARGET@TIME`, "+
 			"such as kill:leader@5s to kill the leader 5 s into the phase and restart it immediately; "+
 			"kill:any@5s+2s keeps one node down for 2 s, and delay=50ms:any@5s+2s also gives the fault's size (repeatable; see docs/guides/failures.md)")
-	flags.IntVar(&f.repeat, "repeat", defaults.Repeat,
-		"run each combination `N` times; most verdicts need at least 4, and those between separate commands often 5 or more")
+	flags.IntVar(&f.repeat, "repeat", 0,
+		"run each combination `N` times; most verdicts need at least 4, and those between separate commands often 5 or more "+
+			"(default: a comparison repeats until its headline is decided, and anything else runs once)")
 	flags.StringVar(&f.untilDecided, "until-decided", "",
 		"repeat until each pair of stores or setups is shown to differ or to be equivalent within `MARGIN`, such as 5%; --repeat is then the maximum")
 	flags.StringSliceVar(&f.profile, "profile", nil,
 		"capture these `KINDS` of profile from the servers in each measured phase: cpu, heap, mutex, block (see docs/results/metrics.md)")
 	flags.BoolVar(&f.paired, "paired", false,
 		"deploy the compared stores or setups together and measure them in short alternating slices, "+
-			"which cancels most of the machine's noise (see docs/guides/trust.md)")
+			"which cancels most of the machine's noise; a comparison without --repeat does so if it can (see docs/guides/trust.md)")
 	flags.BoolVar(&f.fair, "fair", defaults.Fair,
 		"with several stores, choose the read mode and the options that make them like for like, unless you set those; turn off with --fair=false. "+
 			"If you pass --fair, it also applies to a single store, and chooses the read mode despite a target (see docs/measuring/experiments.md)")
@@ -103,7 +104,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.DurationVar(&f.budget, "budget", 0,
 		"for a gate, repeat each workload only until its results have passed or regressed, and stop after `DURATION` in total; "+
 			"--repeat is then the maximum. For a capacity search, DURATION is the time limit for each store, "+
-			"and for the suite compare-stores the total time limit")
+			"and for a comparison the total time limit (default: 10m, or what its first verdict needs)")
 	cmdenv.InconclusiveFlag(flags, &f.strict)
 	flags.Uint64Var(&f.seed, "seed", 0, "use `N` as the random seed for the order of runs and for the operations (default: the workload's seed)")
 	flags.StringArrayVar(&f.options, "option", nil, "set a driver option, as `STORE.KEY=VALUE,...`; each value gets its own runs (repeatable)")

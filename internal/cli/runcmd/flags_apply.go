@@ -108,6 +108,9 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 		}
 	}
 	if given("repeat") {
+		if err := experiment.CheckRepeat(f.repeat); err != nil {
+			return spec, &cmdenv.UsageError{Err: err}
+		}
 		spec.Repeat = f.repeat
 	}
 	if given("fair") {
@@ -123,13 +126,49 @@ func (f *runFlags) override(spec experiment.Spec, fromFile bool, given func(flag
 		return spec, err
 	}
 	shareOptions(spec)
-	return spec, f.applyParams(spec.Workloads, given)
+	if err := f.applyParams(spec.Workloads, given); err != nil {
+		return spec, err
+	}
+	f.fixGiven(&spec.Origins, given)
+	return spec, f.applyComparisonBudget(&spec, given)
+}
+
+// fixGiven keeps the planner from changing the settings that flags have chosen.
+func (f *runFlags) fixGiven(origins *experiment.Origins, given func(flag string) bool) {
+	byFlag := map[string]*experiment.Origin{
+		"paired":  &origins.Pairing,
+		"nodes":   &origins.Nodes,
+		"threads": &origins.Threads,
+		"repeat":  &origins.Repeat,
+		"budget":  &origins.Budget,
+	}
+	for flag, origin := range byFlag {
+		if given(flag) {
+			*origin = experiment.Fixed
+		}
+	}
+	if _, hasDuration := f.given["duration"]; hasDuration {
+		origins.Duration = experiment.Fixed
+	}
+}
+
+// applyComparisonBudget applies --budget to an experiment that has no budget of its own kind. It needs
+// the other flags to have been applied, because they decide whether anything is compared.
+func (f *runFlags) applyComparisonBudget(spec *experiment.Spec, given func(flag string) bool) error {
+	if !given("budget") || spec.Gate != nil || spec.Capacity != nil {
+		return nil
+	}
+	if spec.Budget == 0 && spec.LacksRivals() {
+		return cmdenv.Usagef("--budget needs an experiment with `fail_on`, or a comparison of stores, versions or options")
+	}
+	spec.Budget = f.budget
+	return nil
 }
 
 // applyGate applies the flags that need thresholds.
 func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool) error {
-	for _, name := range []string{"accept", "budget", "fail-on-inconclusive"} {
-		if given(name) && spec.Gate == nil && (name != "budget" || spec.Capacity == nil && spec.Budget == 0) {
+	for _, name := range []string{"accept", "fail-on-inconclusive"} {
+		if given(name) && spec.Gate == nil {
 			return cmdenv.Usagef("--%s needs an experiment with `fail_on`", name)
 		}
 	}
@@ -141,12 +180,10 @@ func (f *runFlags) applyGate(spec *experiment.Spec, given func(flag string) bool
 			return cmdenv.Usagef("--budget %v should be above 0", f.budget)
 		}
 		switch {
-		case spec.Budget > 0:
-			spec.Budget = f.budget
-		case spec.Gate == nil:
-			spec.Capacity.Budget = f.budget
-		default:
+		case spec.Gate != nil:
 			spec.SetBudget(f.budget)
+		case spec.Capacity != nil:
+			spec.Capacity.Budget = f.budget
 		}
 	}
 	if given("fail-on-inconclusive") {

@@ -57,7 +57,7 @@ func writeFiles(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *re
 	k := r.Plan.Kind()
 	file := reportFile(a, r.Plan, f)
 	switch {
-	case k.Slides && finished:
+	case writesSlides(r.Plan.Terms, f) && finished:
 		if k.OnePager && f.report != "" {
 			err = writeOnePager(a, r, f)
 		}

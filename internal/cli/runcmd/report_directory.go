@@ -27,13 +27,19 @@ func checkReportDirectory(dir string) error {
 	return cmdenv.CheckWritable("--report", dir+"/index.html")
 }
 
+// writesSlides reports whether an experiment ends with an HTML report and slides. Its name gives the
+// directory, so an experiment of flags alone has them only with --report.
+func writesSlides(terms design.Terms, f *runFlags) bool {
+	return terms.Kind().Slides && (terms.Name != "" || f.report != "")
+}
+
 // checkReport checks that the report can be written, before the runs start.
 func checkReport(a *cmdenv.App, terms design.Terms, f *runFlags) error {
 	switch k := terms.Kind(); {
 	case k.Slides && !k.OnePager:
 		return checkReportDirectory(f.report)
 	case !k.OnePager && f.report != "":
-		return cmdenv.Usagef("--report needs a suite, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: " +
+		return cmdenv.Usagef("--report needs a suite, a comparison without --repeat, or an experiment file with `scorecard`, `fail_on`, `raise` or `sizing`: " +
 			"otherwise use `benchctl report -o DIR`")
 	case f.report != "" && filepath.Clean(f.report) == filepath.Clean(a.ArchivePath): // the archive may not exist yet
 		return cmdenv.Usagef("--report %s is the archive: name another file", f.report)

@@ -37,6 +37,10 @@ lists. benchctl runs every combination of stores, nodes, threads and parameters
 --repeat times, in shuffled order. STORE is short for --store STORE, unless a
 workload or a file has that name.
 
+Without --repeat, a comparison of stores, versions or options repeats on three
+nodes until its headline is decided, for ten minutes or as long as the first
+verdict needs. Ctrl-C keeps the results so far. --repeat 1 is a quick look.
+
 FILE is a workload file, or an experiment file with its own setups, workloads and
 exclusions (see docs/measuring/experiments.md). A flag such as --threads replaces
 the corresponding list in the file.
@@ -46,6 +50,7 @@ to --resume. Only the missing runs are executed. With --repeat, the experiment
 is first extended to that many repeats in total. To end an unfinished extension
 early, pass a lower number than the one that it was started with.`,
 		Example: `  benchctl run
+  benchctl run lock etcd zookeeper
   benchctl run --nodes 1,3,5 --threads 1,10,50 --repeat 6
   benchctl run read-write --param reads=0,50,100 --duration 10s
   benchctl run read-write --nodes 3 --fault kill:leader@5s+3s --duration 20s

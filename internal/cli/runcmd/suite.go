@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
 
 // FindSuite returns a shipped suite, and the spec of its quick or its thorough form.
@@ -131,7 +130,7 @@ and docs/guides/sizing.md.`,
 	measureWith(a, cmd, f, func(args []string) (experiment.Spec, error) {
 		return f.suiteSpec(resolveSuite(a, args[0], f), thorough, args[1:], cmd.Flags().Changed)
 	})
-	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": "", "repeat": "0"} {
+	for name, zero := range map[string]string{"store": "[]", "nodes": "[]", "threads": "[]", "reads": ""} {
 		cmd.Flags().Lookup(name).DefValue = zero // the suite has its own defaults
 	}
 	cmd.Flags().BoolVar(&thorough, "thorough", false, "run the suite's longer, thorough form instead of the quick one")
@@ -146,7 +145,7 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, err
 	case given("store") && len(suite.Binaries) > 0:
 		return spec, cmdenv.Usagef("--store cannot be used with suite %s, which measures %s", suite.Name, spec.Stores[0])
-	case given("endpoints") && !spec.Kind().Search && suite.Name != nextcommand.ComparisonSuite:
+	case given("endpoints") && !spec.Kind().Search && !spec.Adapts():
 		return spec, cmdenv.Usagef("--endpoints cannot be used with suite %s, which deploys its clusters", suite.Name)
 	}
 	err = suite.SetMix(&spec, f.params)
@@ -169,8 +168,5 @@ func (f *runFlags) suiteSpec(ref string, thorough bool, args []string, given fun
 		return spec, &cmdenv.UsageError{Err: err}
 	}
 	spec.Suite.Overridden = slices.DeleteFunc(runFlagNames(), func(name string) bool { return !given(name) || !changesMeasurement(name) })
-	if suite.Name == nextcommand.ComparisonSuite {
-		spec = f.adapt(spec, given)
-	}
 	return spec, nil
 }

@@ -9,7 +9,6 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/app/runner"
-	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 )
@@ -20,7 +19,7 @@ import (
 // continuableSpec returns the spec from which a plan was made, if its experiment may go on with more
 // threads. Otherwise it returns nil.
 func continuableSpec(plan *experiment.Plan, spec experiment.Spec) *experiment.Spec {
-	if spec.Adaptable == nil || !spec.Adaptable.Threads {
+	if spec.Origins.Threads != experiment.Default {
 		return nil
 	}
 	// Others may depend on an existing cluster, and more load could miss a target that the first experiment met.
@@ -53,7 +52,7 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 	}
 	threads := nextcommand.MoreThreads(highest)
 	left := max(result.Plan.Budget-took, 0).Truncate(time.Second)
-	fewest := design.FirstStop(result.Plan.Paired, result.Plan.Precision)
+	fewest := result.Plan.FirstStop()
 	needed := took / time.Duration(rounds) * time.Duration(min(rounds, fewest))
 	switch {
 	case len(threads) == 0 || slices.Max(threads) > nextcommand.SafeThreads:
@@ -70,10 +69,8 @@ func (x *execution) planContinuation(result *runner.Result, took time.Duration) 
 func continueSpec(spec experiment.Spec, earlier int64, threads []int, budget time.Duration) experiment.Spec {
 	spec.Threads = threads
 	spec.Budget = budget
-	adaptable := *spec.Adaptable
-	adaptable.Threads = false
-	adaptable.Budget = false
-	spec.Adaptable = &adaptable
+	spec.Origins.Threads = experiment.Fixed
+	spec.Origins.Budget = experiment.Fixed
 	suite := *spec.Suite
 	suite.Continues = earlier
 	spec.Suite = &suite

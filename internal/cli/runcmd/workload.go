@@ -102,7 +102,7 @@ func checkFile(ctx context.Context, a *cmdenv.App, ref string, asJSON bool) erro
 		return nil
 	}
 	joinLibraries(ctx, a, spec)
-	plan, err := experiment.NewPlan(spec)
+	plan, err := experiment.NewPlan(spec.Adapt())
 	if err != nil {
 		return &cmdenv.UsageError{Err: err}
 	}

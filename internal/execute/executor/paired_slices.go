@@ -236,7 +236,7 @@ func (p *slicedPhase) expect(latency time.Duration) {
 // compares sides with the same threads, so their slices should be close together.
 func (p *slicedPhase) groups() [][]*tally {
 	scraped := slices.ContainsFunc(p.sides, func(s *side) bool { return s.shared.scraped() })
-	if !scraped && p.execution.plan.Precision == 0 {
+	if !scraped && p.execution.plan.Precision == 0 && !p.execution.plan.StopAtVerdict {
 		return [][]*tally{p.tallies}
 	}
 	return experiment.GroupBy(p.tallies, func(t *tally) string { return fmt.Sprint(t.run.Threads, t.run.SharesConnections, t.run.Latencies()) })

@@ -16,6 +16,9 @@ const fewestInTurns = 3
 // file sets `repeat`. Each further repeat that is allowed makes the verdicts of the earlier ones stricter.
 const HeadlineRepeats = 10
 
+// DefaultBudget is the budget of a comparison that sets neither a budget nor its repeats.
+const DefaultBudget = 10 * time.Minute
+
 // FewestRounds returns the number of rounds from which an experiment that repeats until its headline
 // is decided can have a verdict.
 func FewestRounds(paired bool) int {
@@ -26,7 +29,7 @@ func FewestRounds(paired bool) int {
 }
 
 // FirstStop returns the number of repeats after which such an experiment may first stop.
-func FirstStop(paired bool, precision float64) int { return FewestRounds(paired && precision > 0) }
+func (t Terms) FirstStop() int { return FewestRounds(t.Paired && (t.Precision > 0 || t.StopAtVerdict)) }
 
 // DescribeRefinement completes the stopping rule of an experiment that focuses on its main setup.
 func DescribeRefinement(precision float64, budget time.Duration) string {

@@ -12,10 +12,12 @@ const lengthenedBy = 30 * time.Second
 
 // Pace is how quickly an experiment spent its budget. The zero value is that of an experiment without one.
 type Pace struct {
-	Budget  time.Duration
-	repeat  time.Duration // the duration of the largest repeat
-	runs    int           // in that repeat
-	focused bool          // it may use only half of its budget to refine a decided headline
+	Budget time.Duration
+	// NeedsFlag means that the budget is a default, which a command with --repeat would not get.
+	NeedsFlag bool
+	repeat    time.Duration // the duration of the largest repeat
+	runs      int           // in that repeat
+	focused   bool          // it may use only half of its budget to refine a decided headline
 }
 
 // Pace needs all archived runs of the plan's experiment. Paired runs overlap, so a part of them
@@ -30,10 +32,11 @@ func (p *Plan) Pace(archived []*record.Run) Pace {
 	}
 	size := RepeatSize(p.Runs, func(r Run) int { return r.Repeat })
 	return Pace{
-		Budget:  budget,
-		repeat:  RepeatTime(archived, size),
-		runs:    size,
-		focused: p.Gate == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.WarmUpFactor > 0 }),
+		Budget:    budget,
+		NeedsFlag: p.SoftBudget && p.Suite == nil,
+		repeat:    RepeatTime(archived, size),
+		runs:      size,
+		focused:   p.Gate == nil && slices.ContainsFunc(p.Runs, func(r Run) bool { return r.WarmUpFactor > 0 }),
 	}
 }
 

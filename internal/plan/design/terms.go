@@ -61,6 +61,13 @@ type Terms struct {
 	// Precision, unless it is 0, also repeats such an experiment until the confidence intervals of its
 	// headline are within this fraction of their ratios.
 	Precision float64 `json:"precision,omitempty"`
+	// StopAtVerdict ends such an experiment as soon as its headline is decided. Without it and without a
+	// precision, a decided headline gets further repeats: see experiment.HeadlineRuns.
+	StopAtVerdict bool `json:"stop_at_verdict,omitempty"`
+	// SoftBudget lets the repeats that the first verdict needs exceed Budget, which the user did not choose.
+	SoftBudget bool `json:"soft_budget,omitempty"`
+	// Adapted says how the planner changed the experiment's defaults, and why.
+	Adapted []string `json:"adapted,omitempty"`
 	// Paired deploys the sides of each comparison together. The sides then take turns
 	// running their measured phases in short time slices. In a Plan, this field is set
 	// only if every run is paired: see experiment.Plan.IsPaired.
@@ -163,16 +170,13 @@ type Suite struct {
 	Form       string   `json:"form"`
 	SHA256     string   `json:"sha256"`
 	Overridden []string `json:"overridden,omitempty"` // the settings that the user changed
-	Adapted    []string `json:"adapted,omitempty"`    // how the suite changed its own defaults, and why
+	Adapted    []string `json:"adapted,omitempty"`    // [Terms.Adapted], in a plan of 0.14.0 or earlier
 	Continues  int64    `json:"continues,omitempty"`  // the experiment after which the suite went on with more threads, or 0
 }
 
-// NoteAdaptation adds a clause to [Suite.Adapted]. Copies of the terms do not get it.
+// NoteAdaptation adds a clause to [Terms.Adapted]. Copies of the terms do not get it.
 func (t *Terms) NoteAdaptation(clause string) {
-	if t.Suite == nil || slices.Contains(t.Suite.Adapted, clause) {
-		return
+	if !slices.Contains(t.Adapted, clause) {
+		t.Adapted = append(slices.Clip(t.Adapted), clause)
 	}
-	suite := *t.Suite
-	suite.Adapted = append(slices.Clip(suite.Adapted), clause)
-	t.Suite = &suite
 }

@@ -16,7 +16,7 @@ import (
 // 0. An adaptive gate's repeat count of 1 is raised to MostBlocks.
 func (s *Spec) SetBudget(budget time.Duration) {
 	s.Gate.Budget = budget
-	if budget > 0 && s.Repeat == 1 {
+	if budget > 0 && s.repeats() == 1 {
 		s.Repeat = MostBlocks
 	}
 }
@@ -122,9 +122,9 @@ func WithinBudget(p *Plan, pending []Run, archived []record.Run, undecided func(
 // if its headline stayed decided, or undecided. With [design.Terms.Precision], a decided headline must also be precise.
 //
 // A repeat in which a run has ended is always completed. Another begins only if it fits into the
-// budget even when it takes as long as the slowest so far. Unless a paired experiment has
-// reached its precision, a decided headline still gets the repeats that the confidence interval of a median
-// needs, as far as they fit into half of the budget.
+// budget even when it takes as long as the slowest so far, or if the budget is soft and the first verdict needs it.
+// Unless the experiment stops at its verdict, or is paired and has reached its precision, a decided headline still
+// gets the repeats that the confidence interval of a median needs, as far as they fit into half of the budget.
 func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) []Run {
 	spent, steps := timeSpent(p, archived)
 	repeats := map[int]time.Duration{}
@@ -137,9 +137,9 @@ func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) [
 		chosen[repeat] = true
 		slowest = max(slowest, took)
 	}
-	fewest := design.FirstStop(p.Paired, p.Precision)
+	fewest := p.FirstStop()
 	wanted := stats.Enough
-	if p.Paired && p.Precision > 0 {
+	if p.StopAtVerdict || p.Paired && p.Precision > 0 {
 		wanted = fewest
 	}
 	limit, most := p.Budget, max(wanted, len(chosen)+1)
@@ -147,7 +147,8 @@ func HeadlineRuns(p *Plan, pending []Run, archived []record.Run, decided bool) [
 		limit, most = p.Budget/2, wanted
 	}
 	for _, run := range pending {
-		if !chosen[run.Repeat] && len(chosen) < most && spent+slowest < limit {
+		allowed := spent+slowest < limit || p.SoftBudget && len(chosen) < fewest
+		if !chosen[run.Repeat] && len(chosen) < most && allowed {
 			chosen[run.Repeat] = true
 			spent += slowest
 		}

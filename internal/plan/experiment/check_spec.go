@@ -23,7 +23,7 @@ func (s Spec) check() error {
 	if len(s.Stores) == 0 {
 		return usererr.With(usererr.NameStore, usererr.Errorf(ErrNoStore, "no store is given"))
 	}
-	if err := checkNumber("repeats", usererr.ChangeRepeat, s.Repeat, limits.Runs.Int()); err != nil {
+	if err := CheckRepeat(s.repeats()); err != nil {
 		return err
 	}
 	if err := s.checkDecided(); err != nil {
@@ -54,6 +54,11 @@ func (s Spec) check() error {
 // checkKind rejects a spec that mixes kinds of experiment, or that its kind cannot execute.
 func (s Spec) checkKind() error {
 	return cmp.Or(s.Fields().Check(), s.checkHeadline(), s.checkGate(), s.checkCapacity(), s.checkSizing())
+}
+
+// CheckRepeat rejects a number of repeats that is out of range.
+func CheckRepeat(n int) error {
+	return checkNumber("repeats", usererr.ChangeRepeat, n, limits.Runs.Int())
 }
 
 func checkNumber(of string, remedy usererr.Remedy, n, most int) error {

@@ -5,7 +5,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -32,7 +31,7 @@ func (p *Plan) combinations() ([]Run, error) {
 // Fewer repeats than an earlier extension has planned end that extension there, unless a later
 // run is complete.
 func (p *Plan) Extend(document []byte, repeats int, earlier Earlier) ([]byte, error) {
-	if err := checkNumber("repeats", usererr.ChangeRepeat, repeats, limits.Runs.Int()); err != nil {
+	if err := CheckRepeat(repeats); err != nil {
 		return nil, err
 	}
 	switch k := p.Kind(); {

@@ -131,7 +131,10 @@ func (p *reading) terms(top map[string]yamlfile.Entry) {
 		}
 		p.Precision = precision
 	})
-	p.Field(top, "paired", func(e yamlfile.Entry) { p.Paired = p.Boolean(e) })
+	p.Field(top, "paired", func(e yamlfile.Entry) {
+		p.Paired = p.Boolean(e)
+		p.Origins.Pairing = Fixed
+	})
 	p.Field(top, "skip_unsupported", func(e yamlfile.Entry) { p.SkipUnsupported = p.Boolean(e) })
 	p.Field(top, "fair", func(e yamlfile.Entry) { p.SetFair(p.Boolean(e)) })
 	p.Field(top, "brief_single_node", func(e yamlfile.Entry) { p.BriefSingleNode = p.Boolean(e) })

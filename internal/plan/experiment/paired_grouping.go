@@ -104,7 +104,33 @@ func (p *Plan) FitRounds(memory int64, footprint func(Run) Footprint) (fallbacks
 		run.Position = i
 		p.Runs[i] = run
 	}
-	return f.fallbacks, p.checkPaired(f.narrowed)
+	return f.fallbacks, cmp.Or(p.checkPaired(f.narrowed), f.checkMemory())
+}
+
+// checkMemory rejects a plan that is paired only by default if even its smallest rounds are too large.
+func (f *fitter) checkMemory() error {
+	if !f.plan.mayUnpair {
+		return nil
+	}
+	for _, round := range f.plan.Rounds(f.plan.Runs) {
+		memory := 0.0
+		for _, run := range round {
+			memory += f.memoryOf(run)
+		}
+		if why := f.whyTooLarge(memory); why != "" && len(round) > 1 {
+			return &unpairable{&Refused{"cannot run paired: " + why}, why}
+		}
+	}
+	return nil
+}
+
+// whyTooLarge returns why a round that needs some bytes of memory does not fit, or "".
+func (f *fitter) whyTooLarge(memory float64) string {
+	if f.memory <= 0 || memory <= f.memory {
+		return ""
+	}
+	needed := format.Size(int64(min(memory, 1<<62)))
+	return fmt.Sprintf("a round would need about %s of memory, and this machine has %s", needed, format.Size(int64(f.memory)))
 }
 
 // fitter chooses the rounds of a plan.
@@ -186,12 +212,11 @@ func (f *fitter) join(runs []*Run, span design.Span) (why string) {
 			memory += f.memoryOf(*r)
 		}
 	}
-	switch {
-	case clusters > maxSides:
+	if clusters > maxSides {
 		return fmt.Sprintf("a round would have %d clusters, and the limit is %d", clusters, maxSides)
-	case f.memory > 0 && memory > f.memory:
-		needed := format.Size(int64(min(memory, 1<<62)))
-		return fmt.Sprintf("a round would need about %s of memory, and this machine has %s", needed, format.Size(int64(f.memory)))
+	}
+	if tooLarge := f.whyTooLarge(memory); tooLarge != "" {
+		return tooLarge
 	}
 	for _, line := range unshared {
 		f.fallBack("%s", line)

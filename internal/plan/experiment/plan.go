@@ -78,14 +78,16 @@ type Spec struct {
 	Setups    []Setup
 	Workloads []Workload
 	Threads   []int
-	Repeat    int
-	Exclude   []*selection.Expression
+	// Repeat is the number of runs of each combination. With 0, a comparison repeats until its headline is
+	// decided (see [Spec.Adapt]), and any other experiment runs once.
+	Repeat  int
+	Exclude []*selection.Expression
 	// SkipUnsupported asks the caller to list the combinations that cannot run in Skipped,
 	// instead of failing. If only one side of a paired workload remains, that side runs
 	// unpaired.
 	SkipUnsupported bool
-	// Adaptable, unless it is nil, lets the caller change a suite's defaults: see [Spec.Adapt].
-	Adaptable *Adaptable
+	// Origins says which settings are defaults, which [Spec.Adapt] may change.
+	Origins Origins
 	// Required lists the stores that must not be skipped as a whole.
 	Required []string
 	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
@@ -192,13 +194,13 @@ type Plan struct {
 	shortages  []string                        // see Spec.withSizingPhases
 	Clusters   ExistingClusters                `json:"-"` // see Admit
 
-	comparesSizes bool // of a new plan: see Spec.comparesSizes
+	mayUnpair bool // a new plan is paired only by default
 }
 
 // NewPlan expands a spec into runs. Each repeat executes every combination once, in an
 // order reshuffled from the seed, so that performance drift affects all combinations
 // equally. A run's seed depends only on its repeat, so within a repeat every store gets
-// the same operations.
+// the same operations. [Spec.Adapt] must have filled in the defaults of a comparison.
 func NewPlan(spec Spec) (*Plan, error) {
 	spec.rememberSecrets()
 	plan, err := newPlan(spec)
@@ -242,7 +244,7 @@ func newPlan(spec Spec) (*Plan, error) {
 		return nil, err
 	}
 	plan := &Plan{Terms: maskTerms(spec.Terms), shortages: shortages}
-	plan.comparesSizes = spec.comparesSizes(pointersTo(left))
+	plan.mayUnpair = spec.Origins.Pairing == Default
 	plan.Paired = spec.settlePairing(left)
 	if spec.Capacity == nil {
 		plan.addRuns(left)
@@ -268,6 +270,9 @@ var (
 	ErrHosts     = errors.New("unusable load generator hosts")
 )
 
+// repeats returns the number of runs of each combination.
+func (s Spec) repeats() int { return cmp.Or(s.Repeat, 1) }
+
 // size returns the number of runs before exclusions. It is a float because the product
 // could overflow an integer.
 func (s Spec) size() (runs float64) {
@@ -278,7 +283,7 @@ func (s Spec) size() (runs float64) {
 				deployed += float64(len(setup.Nodes)) * choices(setup.Options[store]) * setup.sweepSize()
 			}
 		}
-		runs += deployed * float64(len(own.Threads)) * choices(w.Params) * float64(own.Repeat)
+		runs += deployed * float64(len(own.Threads)) * choices(w.Params) * float64(own.repeats())
 	}
 	return runs
 }
@@ -332,7 +337,7 @@ type batch struct {
 func (b batch) expand(add func(Run)) {
 	for _, store := range b.Stores {
 		for _, run := range b.deployed(store) {
-			run.Paired, run.repeats = b.Paired, b.Repeat
+			run.Paired, run.repeats = b.Paired, b.repeats()
 			for _, threads := range b.Threads {
 				for _, load := range b.loads {
 					run.Threads = cmp.Or(load.Load.GroupThreads(), threads)

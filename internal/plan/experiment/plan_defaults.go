@@ -26,7 +26,6 @@ func Defaults() Spec {
 		Terms:   design.Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
 		Setups:  []Setup{{Nodes: []int{1, 3}}},
 		Threads: []int{10},
-		Repeat:  1,
 		Fair:    true,
 	}
 }

@@ -85,7 +85,7 @@ func (s Spec) checkWorkload(w Workload) error {
 		return errors.New("its own `repeat` cannot be combined with `until_decided`, which chooses the number of repeats")
 	}
 	own := s.of(w)
-	if err := checkNumber("repeats", usererr.ChangeRepeat, own.Repeat, limits.Runs.Int()); err != nil {
+	if err := CheckRepeat(own.repeats()); err != nil {
 		return err
 	}
 	for _, threads := range w.Threads {

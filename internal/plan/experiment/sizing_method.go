@@ -40,7 +40,7 @@ func (s Spec) fitMethod() (method ramp.Method, warnings []string, err error) {
 		return method, nil, err
 	}
 	w := s.Workloads[0]
-	sharing := ramp.Sharing(s.of(w).Repeat, s.SizingRuns)
+	sharing := ramp.Sharing(s.of(w).repeats(), s.SizingRuns)
 	method.Runs = sharing
 	if w.Params["duration"] == nil {
 		method.Hold = s.SizingHold / time.Duration(sharing)

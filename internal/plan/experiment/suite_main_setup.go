@@ -31,6 +31,8 @@ func (s Spec) withFocus(combinations []Run) []Run {
 			inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 			if s.OtherSetupsFor > 0 {
 				s.focus(run, main, comparesSizes)
+			} else if s.StopAtVerdict && s.Workloads[0].Params["warmup"] == nil { // each round has to warm up again
+				run.WarmUpFactor = warmUpFactor(run.Threads, run.Nodes)
 			}
 			if s.spares(run, main, runs) {
 				spared[run.Combination()] = true
@@ -59,7 +61,7 @@ func (s Spec) comparesSizes(runs []*Run) bool {
 
 // spares reports whether a run only shows the effect of threads, which its store also shows on the main size.
 func (s Spec) spares(run *Run, main design.Size, runs []*Run) bool {
-	chosen := s.Adaptable != nil && !s.Adaptable.Threads
+	chosen := s.Origins.Threads == Fixed
 	if s.OtherSizesFor == 0 || chosen || run.Nodes == main.Nodes || run.Threads == main.Threads || run.Threads == 1 {
 		return false
 	}
@@ -88,7 +90,7 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 	inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 	// A row of one round borrows its noise from the comparisons of the stores in the other rows.
 	canBorrow := s.Budget > 0 && len(s.Stores) > 1
-	run.Once = run.BriefWarmUp && !inMain && !comparesSizes && canBorrow && (s.Adaptable == nil || s.Adaptable.Repeat)
+	run.Once = run.BriefWarmUp && !inMain && !comparesSizes && canBorrow && s.Origins.Repeat != Fixed
 	limit := s.OtherSetupsFor
 	warmedAs := run.Nodes
 	if s.OtherSizesFor > 0 && !inMain && run.Threads == main.Threads {
@@ -96,7 +98,7 @@ func (s Spec) focus(run *Run, main design.Size, comparesSizes bool) {
 		warmedAs = max(run.Nodes, usualNodes)
 	}
 	run.WarmUpFactor = warmUpFactor(run.Threads, warmedAs)
-	if s.Adaptable != nil && !s.Adaptable.Duration {
+	if s.Origins.Duration == Fixed {
 		return
 	}
 	if run.NodeCPU != "" && limit > 0 {

@@ -62,6 +62,7 @@ func describeFocus(plan *experiment.Plan, store string) string {
 }
 
 func TestFocusedPlans(t *testing.T) {
+	fixed := experiment.Origins{Threads: experiment.Fixed, Duration: experiment.Fixed, Repeat: experiment.Fixed}
 	const others = "1×64/ 1s,1s 1; 3×1/ 1s,1s guest 0 1 2; 3×64/ 6s,3s 0 1 2"
 	for name, c := range map[string]struct {
 		store  string
@@ -71,7 +72,7 @@ func TestFocusedPlans(t *testing.T) {
 		"a store that shares":      {"a", func(*experiment.Spec) {}, others + "; 3×64/3 6s,3s guest 0 1 2"},
 		"a store that does not":    {"b", func(*experiment.Spec) {}, others},
 		"one repeat":               {"b", func(s *experiment.Spec) { s.Repeat = 1 }, "1×64/ 1s,1s 0; 3×1/ 1s,1s guest 0; 3×64/ 6s,3s 0"},
-		"the user's own choices":   {"b", func(s *experiment.Spec) { s.Adaptable = &experiment.Adaptable{} }, "1×64/ 6s,6s 0 1 2; 3×1/ 6s,6s guest 0 1 2; 3×64/ 6s,6s 0 1 2"},
+		"the user's own choices":   {"b", func(s *experiment.Spec) { s.Origins = fixed }, "1×64/ 6s,6s 0 1 2; 3×1/ 6s,6s guest 0 1 2; 3×64/ 6s,6s 0 1 2"},
 		"too few threads to share": {"a", func(s *experiment.Spec) { s.Threads = []int{3} }, "1×3/ 1s,1s 1; 3×3/ 6s,3s 0 1 2"},
 		"the user's connections": {"a", func(s *experiment.Spec) {
 			s.Setups[0].Options = map[string]map[string][]string{"a": {driver.OptionConnections: {"8"}}}
@@ -129,13 +130,13 @@ func TestOtherSizes(t *testing.T) {
 	const three = "3×1/ 1s,1s guest 0 1 2; 3×16/ 1s,1s guest 0 1 2; 3×64/ 6s,3s 0 1 2"
 	const one = "1×1/ 1s,1s guest 0 1 2; 1×64/ 3s,3s 0 1 2; "
 	for name, c := range map[string]struct {
-		nodes     []int
-		adaptable *experiment.Adaptable
-		want      string
+		nodes   []int
+		threads experiment.Origin
+		want    string
 	}{
-		"the default":   {[]int{1, 3}, nil, "1×1/ 1s,1s guest 1; 1×64/ 3s,3s 1; " + three},
-		"three or five": {[]int{1, 3, 5}, nil, one + three + "; 5×1/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
-		"the user's threads": {[]int{1, 3, 5}, &experiment.Adaptable{Duration: true, Repeat: true},
+		"the default":   {[]int{1, 3}, experiment.Stated, "1×1/ 1s,1s guest 1; 1×64/ 3s,3s 1; " + three},
+		"three or five": {[]int{1, 3, 5}, experiment.Stated, one + three + "; 5×1/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
+		"the user's threads": {[]int{1, 3, 5}, experiment.Fixed,
 			"1×1/ 1s,1s guest 0 1 2; 1×16/ 1s,1s guest 0 1 2; 1×64/ 3s,3s 0 1 2; " + three + "; 5×1/ 1s,1s guest 0 1 2; 5×16/ 1s,1s guest 0 1 2; 5×64/ 3s,3s 0 1 2"},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -143,7 +144,7 @@ func TestOtherSizes(t *testing.T) {
 				s.OtherSizesFor = 3 * time.Second
 				s.Threads = []int{1, 16, 64}
 				s.Setups[0].Nodes = c.nodes
-				s.Adaptable = c.adaptable
+				s.Origins.Threads = c.threads
 			})
 			got := describeFocus(plan, "b")
 			if got != c.want {
@@ -155,19 +156,5 @@ func TestOtherSizes(t *testing.T) {
 				}
 			}
 		})
-	}
-}
-
-func TestTheBudgetCoversAVerdictOnSeveralSizes(t *testing.T) {
-	plan := focusedPlan(t, func(s *experiment.Spec) {
-		s.Suite = &design.Suite{}
-		s.Budget = time.Minute
-		s.OtherSizesFor = 3 * time.Second
-		s.Setups[0].Nodes = []int{1, 3, 5}
-	})
-	plan.FitBudget()
-	needed := plan.Estimate(plan.Runs)
-	if plan.Budget < needed {
-		t.Errorf("the budget is %v, but three rounds take %v", plan.Budget, needed)
 	}
 }

@@ -27,7 +27,7 @@ func (s Spec) withBriefSingleNode(combinations []Run) []Run {
 			mostThreads[run.loadKey()] = max(mostThreads[run.loadKey()], run.Threads)
 		}
 	}
-	chosen := s.Adaptable != nil && !s.Adaptable.Threads
+	chosen := s.Origins.Threads == Fixed
 	var kept []Run
 	for _, run := range combinations {
 		most, brief := mostThreads[run.loadKey()]

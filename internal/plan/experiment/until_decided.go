@@ -27,7 +27,7 @@ func isMargin(share float64) bool { return share > 0 && share < 1 }
 // margin. A repeat count of 1 is raised to MostBlocks.
 func (s *Spec) DecideWithin(margin float64) {
 	s.UntilDecided = margin
-	if s.Repeat == 1 {
+	if s.repeats() == 1 {
 		s.Repeat = MostBlocks
 	}
 }
@@ -37,7 +37,7 @@ func (s Spec) checkDecided() error {
 	if s.UntilDecided == 0 {
 		return nil
 	}
-	if _, err := stats.PlanLooks(s.Repeat); err != nil {
+	if _, err := stats.PlanLooks(s.repeats()); err != nil {
 		invalid := usererr.Errorf(ErrNumber, "invalid repeat count for an experiment that runs until decided (each repeat is one block): %w", err)
 		return usererr.With(usererr.ChangeRepeat, invalid)
 	}

@@ -27,7 +27,7 @@ func Rerun(command string, n int, pace design.Pace, tooShort ...string) (line st
 	line = WithoutShort(command, tooShort...)
 	lengthens = line != command
 	budget := pace.BudgetFor(n, lengthens)
-	if budget > pace.Budget {
+	if budget > pace.Budget || pace.NeedsFlag {
 		line = WithBudget(line, budget)
 	}
 	return WithRepeats(line, n), lengthens

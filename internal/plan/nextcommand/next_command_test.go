@@ -46,22 +46,6 @@ func TestWithSettingsReplacesTheFlagsThatItOverrides(t *testing.T) {
 	}
 }
 
-func TestAsComparisonSuite(t *testing.T) {
-	const suite = "benchctl suite run compare-stores "
-	for command, want := range map[string]string{
-		"benchctl run --store a,b": suite + "--store a,b",
-		"benchctl run --paired --store=a,b --repeat 2 -v --option 'a.x=1 2'": suite + "--store=a,b --option 'a.x=1 2'",
-		"benchctl run lock --store a,b":                                      "",
-		"benchctl run --store a,b --param size=1000":                         "",
-		"benchctl run --store a,b --fault kill:any@1s":                       "",
-		"benchctl suite run x --store a,b":                                   "",
-	} {
-		if got := AsComparisonSuite(command); got != want {
-			t.Errorf("%s: got %q, want %q", command, got, want)
-		}
-	}
-}
-
 func TestWithTargets(t *testing.T) {
 	for command, want := range map[string]string{
 		"benchctl suite run sizing --require 'p99<50ms' --nodes 3 --require=outage<3s": "benchctl suite run sizing --nodes 3 --require 'p99<8ms'",

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// This file lowers a suite's defaults until the guards of existing clusters accept them. The guards
+// This file lowers an experiment's defaults until the guards of existing clusters accept them. The guards
 // still check every run, and reject whatever does not fit.
 
 // extent holds the settings that decide how many runs share a storage budget.
@@ -29,10 +29,10 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 	const usefulThreads = 16
 	e := extent{s.Threads, s.Repeat}
 	capped := func(threads, repeat int) extent {
-		if s.Adaptable.Threads {
+		if s.Origins.Threads == experiment.Default {
 			e.Threads = []int{min(slices.Max(e.Threads), threads)}
 		}
-		if s.Adaptable.Repeat {
+		if s.Origins.Repeat == experiment.Default {
 			e.Repeat = min(e.Repeat, repeat)
 		}
 		return e
@@ -47,14 +47,14 @@ func extents(s experiment.Spec) (preferred, lastResorts []extent) {
 	return preferred, lastResorts
 }
 
-// AdaptToExisting fits the [experiment.Adaptable] settings to the size, the connection limit and the storage budget
+// AdaptToExisting fits the [experiment.Default] settings to the size, the connection limit and the storage budget
 // of existing clusters. `admitted` has an admission for each run of one repeat on these clusters.
 func AdaptToExisting(s experiment.Spec, admitted []Admission) experiment.Spec {
-	if s.Adaptable == nil || len(admitted) == 0 {
+	if !s.Adapts() || len(admitted) == 0 {
 		return s
 	}
 	adoptSizes(&s, admitted)
-	if s.Adaptable.Threads { // one thread count stands for all
+	if s.Origins.Threads == experiment.Default { // one thread count stands for all
 		admitted = slices.DeleteFunc(slices.Clone(admitted), func(a Admission) bool { return a.Run.Threads != slices.Max(s.Threads) })
 		fitConnections(&s, admitted)
 	}
@@ -139,7 +139,7 @@ func largestExtent(s experiment.Spec, cluster []Admission) extent {
 func fitsStorage(s experiment.Spec, cluster []Admission, e extent, headroom float64) bool {
 	var runs []Admission
 	for _, a := range cluster {
-		if !s.Adaptable.Threads {
+		if s.Origins.Threads != experiment.Default {
 			runs = append(runs, a)
 			continue
 		}

@@ -23,30 +23,30 @@ func TestAdaptToExistingLowersOnlyDefaults(t *testing.T) {
 		return protocol.Inspection{WriteCost: driver.WriteCost{Copies: 1}, Connections: &driver.ConnectionLimit{Max: 60, InUse: inUse}}
 	}
 	all := []int{1, 4, 16, 64}
-	free := experiment.Adaptable{Nodes: true, Threads: true, Repeat: true}
+	free := experiment.Origins{Nodes: experiment.Default, Threads: experiment.Default, Repeat: experiment.Default}
 	cases := map[string]struct {
-		cluster   protocol.Inspection
-		adaptable experiment.Adaptable
-		threads   []int
-		repeat    int
-		fits      bool
+		cluster protocol.Inspection
+		origins experiment.Origins
+		threads []int
+		repeat  int
+		fits    bool
 	}{
 		"enough of both":      {withHistory(8 << 30), free, all, 10, true},
 		"60 connections":      {withConnections(0), free, []int{1, 4, 16, 32}, 10, true},
 		"half of them in use": {withConnections(30), free, []int{1, 4, 16}, 10, true},
 		"all of them in use":  {withConnections(60), free, all, 10, false},
-		"chosen threads":      {withConnections(0), experiment.Adaptable{Repeat: true}, all, 10, false},
+		"chosen threads":      {withConnections(0), experiment.Origins{Repeat: experiment.Default}, all, 10, false},
 		"less storage":        {withHistory(2 << 30), free, []int{64}, 10, true},
 		"little storage":      {withHistory(64 << 20), free, []int{16}, 6, true},
-		"chosen repeats":      {withHistory(64 << 20), experiment.Adaptable{Threads: true}, []int{16}, 10, true},
-		"everything chosen":   {withHistory(64 << 20), experiment.Adaptable{}, all, 10, false},
+		"chosen repeats":      {withHistory(64 << 20), experiment.Origins{Threads: experiment.Default}, []int{16}, 10, true},
+		"everything chosen":   {withHistory(64 << 20), experiment.Origins{}, all, 10, false},
 		"no storage":          {withHistory(1 << 20), free, all, 10, false},
 	}
 	for name, c := range cases {
 		t.Run(name, func(t *testing.T) {
 			spec := experiment.Defaults()
-			spec.Suite = &design.Suite{}
-			spec.Adaptable = &c.adaptable
+			spec.Budget = design.DefaultBudget
+			spec.Origins = c.origins
 			spec.Stores = []string{"a"}
 			spec.Threads = all
 			spec.Repeat = 10
@@ -71,8 +71,8 @@ func TestAdaptToExistingLowersOnlyDefaults(t *testing.T) {
 				t.Errorf("the guard returns %v", err)
 			}
 			lowered := !slices.Equal(got.Threads, all) || got.Repeat != spec.Repeat
-			if lowered != (len(got.Suite.Adapted) > 1) || len(spec.Suite.Adapted) > 0 {
-				t.Errorf("the suite says %q, and the original %q", got.Suite.Adapted, spec.Suite.Adapted)
+			if lowered != (len(got.Adapted) > 1) || len(spec.Adapted) > 0 {
+				t.Errorf("the suite says %q, and the original %q", got.Adapted, spec.Adapted)
 			}
 		})
 	}

@@ -302,8 +302,13 @@ func (r Review) planNotes() (notes []string) {
 		if err != nil {
 			continue
 		}
-		if plan.Suite != nil && len(plan.Suite.Adapted) > 0 {
-			add(fmt.Sprintf("Experiment %d adapted the suite %s: %s.", e.ID, plan.Suite.Ref, strings.Join(plan.Suite.Adapted, "; ")))
+		subject, adapted := "its defaults", plan.Adapted
+		if plan.Suite != nil {
+			subject = "the suite " + plan.Suite.Ref
+			adapted = slices.Concat(plan.Suite.Adapted, adapted)
+		}
+		if len(adapted) > 0 {
+			add(fmt.Sprintf("Experiment %d adapted %s: %s.", e.ID, subject, strings.Join(adapted, "; ")))
 		}
 		if plan.Kind() == design.HeadlineKind {
 			goal := design.DescribeGoal(plan.Precision)
@@ -312,7 +317,7 @@ func (r Review) planNotes() (notes []string) {
 			}
 			add(fmt.Sprintf("After %d repeats, an experiment with a budget may stop once its headline is %s. The rows share their estimate of the noise. "+
 				"A leader is named only after a correction for the many rows and for stopping early, so a confidence interval alone does not name one.",
-				design.FirstStop(plan.Paired, plan.Precision), goal))
+				plan.FirstStop(), goal))
 		}
 		for _, run := range plan.Runs {
 			switch {
