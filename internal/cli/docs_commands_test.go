@@ -285,7 +285,7 @@ func (s shell) try(t *testing.T, line string) {
 	case strings.Contains(line, "plot grid"): // needs a sweep over two parameters
 		if _, err := os.Stat(filepath.Join(s.dir, "grid.db")); err != nil {
 			s.must(t, "benchctl run read-write --store etcd,memory --nodes 1 --threads 1 --param reads=20,80 --param size=10,100 --param keys=10"+
-				" --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 100ms --warmup 20ms --archive grid.db")
+				" --option etcd.heartbeat=10ms --option etcd.election=50ms --duration 100ms --warmup 20ms --repeat 1 --archive grid.db")
 		}
 		s.must(t, line+" --archive grid.db")
 	case strings.Contains(line, "plot history --brief"), strings.Contains(line, "plot history --preset slide"): // needs a comparison that was repeated

@@ -91,7 +91,7 @@ var flagSummaries = map[string]string{
 	"published":       "the results' source, or the name of a bundled set",
 	"reason":          "why the change is acceptable (required)",
 	"remove":          "remove the keys instead of listing them",
-	"repeat":          "run each combination N times; 6 for a comparison",
+	"repeat":          "run each combination N times; 1 for a quick look",
 	"repo":            "the server's git repository",
 	"report":          "where to write the report",
 	"require":         "a target to meet, such as 'p99<50ms'",

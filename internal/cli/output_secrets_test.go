@@ -278,6 +278,7 @@ func TestSecretsStaySecret(t *testing.T) {
 	c.write(file, strings.ReplaceAll(`name: e # PGPASSWORD: PW-comment
 stores: [indiscreet]
 threads: 1
+repeat: 1
 labels: {api-key: "PW-file-label"}
 workloads: [`+filepath.Join(c.dir, "w.yaml")+`]
 setups:

@@ -103,7 +103,7 @@ func TestLibrariesInThePlan(t *testing.T) {
 		}
 	})
 	t.Run("a driver keeps its own option", func(t *testing.T) {
-		plan, _ := dryRun(t, cmdenv.ExitDone, "run latency-at-rate --store own --option own.libraries=x,y")
+		plan, _ := dryRun(t, cmdenv.ExitDone, "run latency-at-rate --store own --option own.libraries=x,y --repeat 1")
 		var values []string
 		for _, run := range plan.Runs {
 			values = append(values, run.Options["libraries"])

@@ -309,7 +309,7 @@ func (m measuredExample) checkStepsStayInside() {
 	}
 	g := m.copied()
 	searched := g.listed().Workloads[0]
-	g.benchctl(cmdenv.ExitDone, "run", "large.yaml", "--store", "memory,planted", "--nodes", "1", "--threads", "1")
+	g.benchctl(cmdenv.ExitDone, "run", "large.yaml", "--store", "memory,planted", "--nodes", "1", "--threads", "1", "--repeat", "1")
 	for _, command := range []string{"compare memory planted", "compare --by store", "history store:memory"} {
 		text := g.benchctl(cmdenv.ExitDone, strings.Fields(command)...)
 		if strings.Contains(text, searched+"@") || !strings.Contains(text, "Left out: experiment 1") {

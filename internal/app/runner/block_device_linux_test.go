@@ -38,7 +38,7 @@ const (
 
 	deviceWorkload = `{name: creates, version: 1, summary: Creates, source: this benchmark, keys: {space: thread}, values: {size: %d},
   phases: [{name: warm-up, warmup: true, mix: {create: 1}, for: %v}, {name: create, mix: {create: 1}, for: %v}]}`
-	deviceExperiment = `{name: block-device, paired: true, stores: [%[1]s], threads: [1, 16], workloads: [creates.yaml], setups: [
+	deviceExperiment = `{name: block-device, paired: true, repeat: 1, stores: [%[1]s], threads: [1, 16], workloads: [creates.yaml], setups: [
   {name: device, nodes: %[2]d, options: {%[3]s}, env: {` + onDevice + `: "1"}},
   {name: emulated, nodes: %[2]d, options: {%[3]s}, disk: %[4]v}]}`
 )

@@ -58,7 +58,7 @@ case $1 in
 "number of labels") plan $(repeat "$n" '--label k%d=v ') ;;
 "number of blocks") plan --until-decided 5% --repeat "$n" ;;
 "number of pairs to decide") plan --until-decided 5% --store a --threads "$(repeat $((n - 1)) '%d,')$n" ;;
-"number of paired sides") plan --paired $(repeat $((n - 1)) '--store s%d ') ;;
+"number of paired sides") plan --paired --repeat 1 $(repeat $((n - 1)) '--store s%d ') ;;
 "key prefix length") plan --key-prefix "/$(repeat $((n - 1)) x)" ;;
 "number of key prefix parts") plan --key-prefix "$(repeat "$n" /x)" ;;
 "number of key parts")

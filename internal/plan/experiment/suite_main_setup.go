@@ -31,8 +31,6 @@ func (s Spec) withFocus(combinations []Run) []Run {
 			inMain := run.Nodes == main.Nodes && run.Threads == main.Threads
 			if s.OtherSetupsFor > 0 {
 				s.focus(run, main, comparesSizes)
-			} else if s.StopAtVerdict && s.Workloads[0].Params["warmup"] == nil { // each round has to warm up again
-				run.WarmUpFactor = warmUpFactor(run.Threads, run.Nodes)
 			}
 			if s.spares(run, main, runs) {
 				spared[run.Combination()] = true
