@@ -50,7 +50,7 @@ func TestHintsNameFlags(t *testing.T) {
 		"no data directory": {missing, "/nowhere: no such file or directory; fix the directory, or start over with another --data-dir"},
 		"no node directory": {unmade, "no such file or directory; fix the directory, or start over with another --data-dir"},
 		"no store":          {unplanned(func(s *experiment.Spec) { s.Stores = nil }), "no store is given; name at least one with --store"},
-		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = 0 }), "invalid number of repeats 0: want at least 1; change --repeat"},
+		"no repeat":         {unplanned(func(s *experiment.Spec) { s.Repeat = -1 }), "invalid number of repeats -1: want at least 1; change --repeat"},
 		"few blocks":        {unplanned(func(s *experiment.Spec) { s.UntilDecided = 0.05 }), "want 6 (the minimum for a verdict) to 200; change --repeat"},
 		"no thread":         {unplanned(func(s *experiment.Spec) { s.Threads = []int{0} }), "invalid number of threads 0: want at least 1; change --threads"},
 		"no node":           {unplanned(func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }), "invalid number of nodes 0: want at least 1; change --nodes"},

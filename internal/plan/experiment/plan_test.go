@@ -86,7 +86,7 @@ func TestRejectsInvalidSpecs(t *testing.T) {
 		want   string
 	}{
 		"no store":      {func(s *experiment.Spec) { s.Stores = nil }, "no store is given"},
-		"no repeat":     {func(s *experiment.Spec) { s.Repeat = 0 }, "repeats 0: want at least 1"},
+		"no repeat":     {func(s *experiment.Spec) { s.Repeat = -1 }, "repeats -1: want at least 1"},
 		"no node":       {func(s *experiment.Spec) { s.Setups[0].Nodes = []int{0} }, "nodes 0: want at least 1"},
 		"no thread":     {func(s *experiment.Spec) { s.Threads = []int{-1} }, "threads -1: want at least 1"},
 		"many threads":  {func(s *experiment.Spec) { s.Threads = []int{1<<32 + 1} }, "threads 4294967297: want at most 1000000"},
