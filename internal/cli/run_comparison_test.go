@@ -69,7 +69,7 @@ func TestAnUndecidedPlainComparisonAdvisesABudget(t *testing.T) {
 	t.Parallel()
 	l := newRoundsLab(t)
 	l.beforeRound = func(round int, stores map[string]storeModel, _ func()) {
-		stores["beta"] = storeWithLatency(time.Duration(4500+1500*(round%2)) * time.Microsecond)
+		stores["beta"] = storeWithLatency(time.Duration(4700+1500*(round%2)) * time.Microsecond)
 	}
 	stdout, _ := l.run(plainComparison, cmdenv.ExitDone)
 	if got := l.archivedRuns(); got != "20 on 3-3" {
