@@ -1,15 +1,16 @@
 name: disk-full
-version: 2
+version: 3
 summary: The leader's disk is temporarily full
 source: 'Ganesan, Alagappan, Arpaci-Dusseau, Arpaci-Dusseau, "Redundancy Does Not Imply Fault Tolerance", FAST 2017, which lets writes of single nodes fail'
 description: |
   Tests whether one full disk stops a cluster whose other nodes have free space. The
   node's files cannot grow. Stores that preallocate notice late, and others exit
   immediately. A node that exited is restarted when space is available again.
+nodes: 3
 params:
   lasts:
-    default: 25%
-    help: how long the disk is full, such as 5s, or a percentage of the duration
+    default: failover
+    help: how long the disk is full; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets
@@ -21,7 +22,7 @@ params:
     help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault is injected after a quarter of it
+    help: the least time for which the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -45,4 +46,4 @@ phases:
     for: $duration
     faults:
       - {do: full-disk, to: leader, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers: {figures: [outage, recovery], phases: [load]}

@@ -1,17 +1,18 @@
 name: leader-kill
-version: 2
+version: 3
 summary: The leader is killed while all threads read and set shared keys
 source: 'Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm (Extended Version)", 2014, section 9.3 and figure 16, which crash the leader of five servers'
 description: |
   Measures how long clients wait after a leader crash, while the other nodes detect it
-  and elect a new leader and the clients find that leader. The source measures the
-  leaderless time on the servers; this workload measures at the clients, including
-  delays in the client library. Results vary randomly, so repeat it: --repeat 20 --nodes
-  3,5. With --param down=0s the node is restarted immediately, as by a supervisor.
+  and elect a new leader. The source measures the leaderless time on the servers. Here
+  the outage ends when a new client can write, and the recovery when the load is back.
+  Results vary randomly, so repeat it: --repeat 20 --nodes 3,5. With --param down=0s
+  the node is restarted immediately, as by a supervisor.
+nodes: 3
 params:
   down:
-    default: 25%
-    help: how long the node is down, such as 5s, or a percentage of the duration
+    default: failover
+    help: how long the node is down; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets
@@ -23,7 +24,7 @@ params:
     help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault is injected after a quarter of it
+    help: the least time for which the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -47,4 +48,4 @@ phases:
     for: $duration
     faults:
       - {do: kill, to: leader, at: 25%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers: {figures: [outage, recovery], phases: [load]}

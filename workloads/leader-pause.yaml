@@ -1,17 +1,18 @@
 name: leader-pause
-version: 2
+version: 3
 summary: The leader is suspended and later resumed
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis hammer-time stops processes by SIGSTOP and lets them go on'
 description: |
   Measures the impact of a leader that stalls without crashing, as in a long garbage
   collection, a VM migration or a disk hang. Its connections stay open, so clients
-  notice only through timeouts, and on resuming it believes that it is still the leader.
-  Try pauses below and above the election timeout: --param pause=100ms,1s,5s. raftembed
-  needs --option raftembed.placement=processes.
+  notice only through timeouts. On resuming it believes that it is still the leader. To
+  resume it under load, try pauses below and above the election timeout:
+  --param pause=100ms,1s,5s. raftembed needs --option raftembed.placement=processes.
+nodes: 3
 params:
   pause:
-    default: 25%
-    help: how long the node is suspended, such as 5s, or a percentage of the duration
+    default: failover
+    help: how long the node is suspended; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets
@@ -23,7 +24,7 @@ params:
     help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault is injected after a quarter of it
+    help: the least time for which the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -47,4 +48,4 @@ phases:
     for: $duration
     faults:
       - {do: pause, to: leader, at: 25%, for: $pause}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers: {figures: [outage, recovery], phases: [load]}

@@ -1,5 +1,5 @@
 name: partition-leader
-version: 2
+version: 3
 summary: The leader is temporarily partitioned from the other nodes and from clients
 source: 'Alquraan, Takruri, Alfatafta, Al-Kiswany, "An Analysis of Network-Partitioning Failures in Cloud Systems", OSDI 2018, which found that most of 136 failures take no more than one node that is isolated'
 description: |
@@ -8,10 +8,11 @@ description: |
   for a while it believes that it is still the leader. It must not acknowledge writes
   that the other nodes do not have; --verify linearizable checks this. The nodes run in
   an emulated network on this machine (docs/guides/hardware.md).
+nodes: 3
 params:
   lasts:
-    default: 25%
-    help: how long the partition lasts, such as 5s, or a percentage of the duration
+    default: failover
+    help: how long the partition lasts; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets
@@ -23,7 +24,7 @@ params:
     help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault is injected after a quarter of it
+    help: the least time for which the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -47,4 +48,4 @@ phases:
     for: $duration
     faults:
       - {do: partition, to: leader, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers: {figures: [outage, recovery], phases: [load]}

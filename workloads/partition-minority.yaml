@@ -1,5 +1,5 @@
 name: partition-minority
-version: 2
+version: 3
 summary: The largest minority is partitioned from the other nodes; clients can reach all nodes
 source: 'Jepsen (github.com/jepsen-io/jepsen), whose nemesis partition-random-halves cuts the links between two halves of the nodes'
 description: |
@@ -7,10 +7,11 @@ description: |
   write, and must detect this and switch to another node. Whether they can read, and how
   stale the data is, depends on the consistency level (--reads). The nodes run in an
   emulated network on this machine (docs/guides/hardware.md).
+nodes: 3
 params:
   lasts:
-    default: 25%
-    help: how long the partition lasts, such as 5s, or a percentage of the duration
+    default: failover
+    help: how long the partition lasts; failover means until writes resume, for at most 30s or as in failover:2m. It also takes a time such as 5s, or a percentage of the duration
   reads:
     default: 50
     help: percentage of reads; the rest are sets
@@ -22,7 +23,7 @@ params:
     help: value size in bytes
   duration:
     default: 20s
-    help: how long the mix is measured; the fault is injected after a quarter of it
+    help: the least time for which the mix is measured; the fault is injected after a quarter of it
   warmup:
     default: auto
     help: how long the mix runs before the measurement
@@ -46,4 +47,4 @@ phases:
     for: $duration
     faults:
       - {do: partition, to: minority, from: nodes, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers: {figures: [outage, recovery], phases: [load]}

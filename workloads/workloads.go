@@ -47,8 +47,12 @@ func Find(ref string) (*workload.Definition, error) {
 		return d, err
 	} else if _, err := fs.Stat(files, ref+".yaml"); err == nil {
 		return parse(ref)
-	} else if ref == name+"@1" && d.Version == 2 {
-		return workload.Parse(ref+".yaml", []byte(withFixedWarmUp.Replace(string(d.Text()))))
+	} else if ref == name+"@1" {
+		second, err := Find(name + "@2")
+		if err != nil {
+			return nil, err
+		}
+		return workload.Parse(ref+".yaml", []byte(withFixedWarmUp.Replace(string(second.Text()))))
 	}
 	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
 }

@@ -71,6 +71,10 @@ func (a *Archive) faultImpacts(ctx context.Context, id int64, impact impactFunc)
 	if err != nil || len(faults) == 0 {
 		return nil, err
 	}
+	err = a.markHeld(ctx, []int64{id}, faults)
+	if err != nil {
+		return nil, err
+	}
 	events, err := read(ctx, a, doing, eventTable, "where run_id = ?", []int64{id})
 	if err != nil {
 		return nil, err

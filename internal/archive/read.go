@@ -353,6 +353,10 @@ func (a *Archive) storedFaults(ctx context.Context, ids ...int64) ([]record.Faul
 	if err != nil {
 		return nil, err
 	}
+	err = a.markHeld(ctx, ids, found)
+	if err != nil {
+		return nil, err
+	}
 	return found, a.soundIfSmall(ctx, doing, "faults")
 }
 

@@ -63,8 +63,8 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 				if o.PacketsDropped != (o.Failure == sizing.LeaderSilence && mayDrop) || (o.Remedied != nil) != (name == "all writers hang") {
 					t.Errorf("%+v has the remedy %+v", o, o.Remedied)
 				}
-				if o.Loopback != (o.Failure == sizing.LeaderSilence) {
-					t.Errorf("%+v: only a silence should be marked as measured on loopback", o)
+				if o.Loopback && (o.Failure != sizing.LeaderSilence || mayDrop) {
+					t.Errorf("%+v: only a silence whose buffers could not be limited should be marked as measured on loopback", o)
 				}
 				_, hasLibrary := c.driver.(driver.LibraryOpener)
 				if (o.Library != nil) != hasLibrary || hasLibrary && o.Library.Members != 6 || o.SessionTimeout == 0 {
@@ -83,12 +83,23 @@ func TestTheLeaderStaysDownUntilTheStoreIsBack(t *testing.T) {
 	}
 }
 
+func TestAShippedFaultOutlastsTheFailover(t *testing.T) {
+	t.Parallel()
+	testenv.Quiet(t) // the election must end before the requests time out
+	s := start(t, filepath.Join(t.TempDir(), "a.db"),
+		strings.Fields("run leader-pause --store etcd --threads 3 --repeat 1 --duration 4s --warmup 100ms --param keys=10 --timeout 8s --require outage<7s")...)
+	s.ends("leader-pause", cmdenv.ExitDone)
+	s.expect(`select r.nodes, lifted_ns >= p.ended_ns, outage_ns = v.value, ends_phase is null from faults f join runs r on r.id = f.run_id
+		join phases p on p.name = f.phase join phase_values v on v.name = 'store-outage'`, "3,1,1,1")
+	s.expect("select group_concat(kind, ' ' order by at_ns) from events where kind in ('node-killed', 'node-paused', 'node-resumed')", "node-paused node-resumed")
+}
+
 func TestARestartedPrimaryIsNoFailover(t *testing.T) {
 	t.Parallel()
 	testenv.Slow(t)
 	drivertest.Needs(t, redis.Driver())
 	kill := start(t, filepath.Join(t.TempDir(), "a.db"),
-		strings.Fields("run leader-kill --store redis --nodes 3 --threads 1 --repeat 1 --duration 4s --warmup 100ms --verify none --require outage<1m")...)
+		strings.Fields("run leader-kill --param down=1s --store redis --nodes 3 --threads 1 --repeat 1 --duration 4s --warmup 100ms --verify none --require outage<1m")...)
 	kill.ends("leader-kill", cmdenv.ExitThreshold)
 	got := failoversOf(t, startFailovers(t, "--store redis --require outage<2s --timeout 1s --verify none"+fewClients), 2)
 	for i, o := range got.Outages {

@@ -33,6 +33,7 @@ type canonicalForm struct {
 
 	Timeout   int64 `json:"timeout_ns,omitempty"`
 	LargeData bool  `json:"large_data,omitempty"`
+	Nodes     int   `json:"nodes,omitempty"`
 
 	SessionTimeout string `json:"session_timeout,omitempty"`
 }
@@ -83,11 +84,12 @@ type canonicalShare struct {
 func (d *Definition) Canonical() []byte { return d.form().document() }
 
 // WithoutFaults returns the canonical form without the definition's faults, targets, name,
-// version and parameter defaults.
+// version, and its defaults for parameters and nodes.
 func (d *Definition) WithoutFaults() string {
 	form := d.form()
 	form.Name, form.Version = "", 0
 	form.Require = nil
+	form.Nodes = 0
 	form.Params = slices.DeleteFunc(form.Params, func(p canonicalParam) bool { return p.Presets == nil })
 	for i := range form.Params {
 		form.Params[i].Default = ""
@@ -111,6 +113,7 @@ func (d *Definition) form() canonicalForm {
 		Clients:         d.top.used("clients", "0"),
 		Timeout:         d.Timeout.Nanoseconds(),
 		LargeData:       d.largeData,
+		Nodes:           d.Nodes,
 		SessionTimeout:  d.top.text("session-timeout", ""),
 		canonicalKeys:   d.keys.canonicalKeys(),
 		canonicalValues: d.values.canonical(),

@@ -24,6 +24,7 @@ type Definition struct {
 	Notes       []string // for the user, from the translation of another tool's file
 
 	Timeout   time.Duration // default timeout of an operation; 0 if the workload has none
+	Nodes     int           // default size of a deployed cluster; 0 if the workload has none
 	largeData bool
 
 	file    string

@@ -83,9 +83,10 @@ func parseFault(word string) (faultDefinition, error) {
 	if lasts != "" {
 		times["for"] = lasts
 		known.For = 1
+		known.Held = isHeld(lasts)
 	}
 	for name, text := range times {
-		spelled, err := spelledTime(text)
+		spelled, err := spelledField(name, text)
 		if err != nil {
 			return fault, err
 		}

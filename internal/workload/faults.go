@@ -60,7 +60,7 @@ func (p *reading) readFault(node yamlfile.Node) faultDefinition {
 			continue
 		}
 		var err error
-		if f.text, err = spelledTime(f.text); err != nil {
+		if f.text, err = spelledField(name, f.text); err != nil {
 			p.reject(f, "%s: %v", name, err)
 		}
 		fault.fields[name] = f
@@ -116,6 +116,7 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 			Do: load.Action(b.value(f.fields["do"])), By: b.amount(f.fields), To: load.Target(b.value(f.fields["to"])),
 			From: load.Peers(b.value(f.fields["from"])), Way: load.Way(b.value(f.fields["way"])),
 			At: b.timeOf(f, "at", phase), Every: b.timeOf(f, "every", phase), For: b.timeOf(f, "for", phase),
+			Held: isHeld(b.value(f.fields["for"])),
 		}
 		if f.place != (place{}) { // faults from ParamFaults have no position and are validated with the phase
 			if !b.failed[f.place] && !b.anyInvalid(f.fields) {
@@ -130,11 +131,15 @@ func (b *binder) faults(p phaseDefinition, phase *load.Phase) {
 	phase.Faulty = len(phase.Faults) > 0
 }
 
-// untilRecovered binds the field of that name, after the phase's duration and faults.
+// untilRecovered binds the field of that name, or the wait for a failover, after the phase's duration and faults.
 func (b *binder) untilRecovered(p phaseDefinition, phase *load.Phase) {
 	const name = "until-recovered"
 	f, longest := p.fields[name], b.duration(p.fields, name)
 	switch {
+	case f.given && phase.HoldsFault():
+		b.fail(f.place, "a fault that lasts until the failover has its own limit: remove `%s`, or give the fault a duration", name)
+	case phase.HoldsFault():
+		phase.Hold()
 	case f.given && longest <= 0:
 		b.fail(f.place, "%s: want a duration above 0", b.what(name, f))
 	case !p.endUnread && !b.turnedOff(p) && !b.invalid(p.fields["for"]) && len(phase.Faults) >= len(p.faults): // an invalid field has its own error
@@ -168,9 +173,13 @@ func (b *binder) timeOf(of faultDefinition, name string, phase *load.Phase) time
 		}
 		return time.Duration(percent / 100 * float64(phase.For)).Round(time.Millisecond)
 	}
-	d, err := input.Duration(text)
+	parse := input.Duration
+	if name == "for" && isHeld(text) {
+		parse = parseHeld
+	}
+	d, err := parse(text)
 	if err != nil {
-		_, err = spelledTime(text)
+		_, err = spelledField(name, text)
 		b.fail(f.place, "%s: %v", b.what(name, f), err)
 	}
 	return b.limited(name, f, d)

@@ -5,13 +5,14 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/text/input"
+	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
 func (p *reading) definition(node yamlfile.Node) {
 	top := p.Fields(node, "a definition",
 		"name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values",
-		"phases", "answers", "require", "timeout", "large-data", "session-timeout")
+		"phases", "answers", "require", "timeout", "nodes", "large-data", "session-timeout")
 	yamlfile.OmitEmpty(top, "summary", "source", "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
@@ -60,6 +61,7 @@ func (p *reading) header(top map[string]yamlfile.Entry) {
 	p.Seed = 1
 	p.Field(top, "seed", func(e yamlfile.Entry) { p.Seed = p.Whole(e, 0, 1<<63) })
 	p.Field(top, "timeout", p.readTimeout)
+	p.Field(top, "nodes", func(e yamlfile.Entry) { p.Nodes = int(p.Whole(e, 1, uint64(limits.Nodes.Max))) })
 	p.Field(top, "large-data", func(e yamlfile.Entry) { p.largeData = p.Boolean(e) })
 }
 

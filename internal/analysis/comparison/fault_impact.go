@@ -37,6 +37,8 @@ type Fault struct {
 	Stall     stats.Estimate `json:"stall_ns,omitzero"`
 	All       []record.Fault `json:"-"`
 
+	// NoFailover counts the faults that were held to their limit without a write being acknowledged. They are also Silent.
+	NoFailover int `json:"no_failover,omitempty"`
 	// LeaderChanges is the highest number of leader changes in the phase of any run. It is nil unless the
 	// servers' metrics show it for every run.
 	LeaderChanges *int `json:"leader_changes,omitempty"`
@@ -47,6 +49,9 @@ type Fault struct {
 	OutageIsTimeout   bool `json:"outage_is_timeout,omitempty"`
 	OfThreadIsTimeout bool `json:"thread_outage_is_timeout,omitempty"`
 }
+
+// LacksFailover reports whether the outage has no estimate because the store did not fail over. f may be nil.
+func (f *Fault) LacksFailover() bool { return f != nil && f.NoFailover > 0 && f.Outage.N == 0 }
 
 // FaultName returns a fault's action and target as on the command line, such as kill:leader.
 func FaultName(f record.Fault) string {
@@ -190,6 +195,9 @@ func FaultOf(of Part, runs []*Run) Fault {
 		if one.Recovery.FirstAck == nil {
 			f.Silent++
 		}
+		if one.NoFailover() {
+			f.NoFailover++
+		}
 		if one.Recovery.FirstAck == nil || one.Recovery.Recovered == nil && !one.EndsPhase {
 			f.NotBack++
 		}
@@ -198,15 +206,18 @@ func FaultOf(of Part, runs []*Run) Fault {
 }
 
 // lostOps returns the number of operations lost to a fault. It is unknown without a pre-fault
-// throughput.
-func lostOps(f record.Fault) (float64, bool) { return f.Recovery.LostOps, f.Recovery.RateBefore > 0 }
+// throughput, or without a failover.
+func lostOps(f record.Fault) (float64, bool) {
+	return f.Recovery.LostOps, f.Recovery.RateBefore > 0 && !f.NoFailover()
+}
 
 // lostTime returns how long the lost operations would take at the pre-fault throughput.
 func lostTime(f record.Fault) (ns float64, known bool) {
-	if f.Recovery.RateBefore == 0 {
+	lost, known := lostOps(f)
+	if !known {
 		return 0, false
 	}
-	return f.Recovery.LostOps / f.Recovery.RateBefore * float64(time.Second), true
+	return lost / f.Recovery.RateBefore * float64(time.Second), true
 }
 
 // actionDuration returns the duration of a fault that needs no undoing, such as a maintenance
@@ -284,7 +295,8 @@ func warnUnrecovered(l *Workload) (caveats []Caveat) {
 		of   func(Fault) int
 		kind *warning.Kind
 	}{
-		{func(f Fault) int { return f.Silent }, warning.OutageUnended},
+		{func(f Fault) int { return f.NoFailover }, warning.DidNotFailOver},
+		{func(f Fault) int { return f.Silent - f.NoFailover }, warning.OutageUnended},
 		{func(f Fault) int { return f.NotBack - f.Silent }, warning.NotRecovered},
 	} {
 		var worst Fault

@@ -84,7 +84,8 @@ func (s OutageSettings) IsOperationTimeout(phase string, outage time.Duration) b
 // addSettings notes the settings of the runs that the estimates were computed from.
 func (f *Fault) addSettings(runs []*Run) {
 	f.FailureDetection = failureDetection(runs)
-	f.OutageIsTimeout = f.isTimeout(f.Outage, OutageOf, runs)
+	sampled := slices.ContainsFunc(f.All, func(one record.Fault) bool { return !one.Probed() })
+	f.OutageIsTimeout = sampled && f.isTimeout(f.Outage, OutageOf, runs)
 	f.OfThreadIsTimeout = f.isTimeout(f.OfThread, ofThread, runs)
 }
 
@@ -113,8 +114,12 @@ func middle[T any](all []T, value func(T) float64) []T {
 }
 
 // RecoveryIsTimeout reports whether the recovery ended together with an outage that is a timeout.
+// After a held fault, the outage is the probe's, and the load's wait is that of its threads.
 func (f *Fault) RecoveryIsTimeout() bool {
 	const together = 1.1
+	if len(f.All) > 0 && f.All[0].Held && f.OfThreadIsTimeout && f.Recovered.N > 0 {
+		return f.Recovered.Value > together*f.Outage.Value && f.Recovered.Value <= together*f.OfThread.Value
+	}
 	return f.OutageIsTimeout && f.Recovered.N > 0 && f.Recovered.Value <= together*f.Outage.Value
 }
 

@@ -103,6 +103,7 @@ type Medians struct {
 type Result struct {
 	Name string // distinguishes it from the other results
 	stats.Estimate
+	NoFailover bool // it has no value because the store did not fail over
 }
 
 // Unmeasured names the results that have no value.
@@ -139,6 +140,10 @@ func (m Medians) clause(short bool) string {
 	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
 	measured := m.bestFirst()
 	without := m.Unmeasured()
+	if len(without) > 0 && !slices.ContainsFunc(m.Results, func(r Result) bool { return r.N == 0 && !r.NoFailover }) {
+		words.Missing = "unknown without a failover"
+		words.Unended = "did not fail over"
+	}
 	if len(measured) == 0 {
 		return subject + words.Missing
 	}

@@ -26,6 +26,14 @@ func NoFailover(down float64) Obstacle {
 	}
 }
 
+// HeldTooBriefly describes a failover that did not come, but could still have come in time for its target.
+func HeldTooBriefly(missing string) Obstacle {
+	return Obstacle{
+		Reason: missing + ", but the fault was held for less time than the target allows",
+		Remedy: "hold the fault for longer than the target's limit, with a duration such as failover:2m",
+	}
+}
+
 // OutageIsTimeout describes an outage in which the store may have been back while all writers still waited.
 func OutageIsTimeout(timeout float64) Obstacle {
 	return Obstacle{

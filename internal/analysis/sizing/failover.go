@@ -74,7 +74,8 @@ func (j sizingJudge) noteFailover(c *Candidate, s sizingStep, run CapacityRun, t
 			}
 		}
 		o.PacketsDropped = f.Detail == ramp.PacketsDropped
-		o.Loopback = s.role.Silent && s.OnLoopback()
+		_, limited := s.PhaseValue(f.Phase, metric.SendBuffer)
+		o.Loopback = s.role.Silent && s.OnLoopback() && !limited
 		o.SessionTimeout = cmp.Or(library.SessionTimeout, s.Setup.Duration(driver.OptionSessionTimeout))
 		c.Outages = append(c.Outages, o)
 	}

@@ -82,7 +82,8 @@ func (s *Summary) results(l *comparison.Workload, f workload.Figure) []finding.R
 		for _, part := range parts {
 			if e := series.Answer(f, part); e.N > 0 || f.OfFaults() && series.Fault(part) != nil {
 				partName := format.If(len(parts) > 1 || !f.OfPhase() && !f.OfFaults(), part.Name)
-				all = append(all, finding.Result{Name: format.JoinNames(name, partName), Estimate: e})
+				noFailover := f.OfFaults() && series.Fault(part).LacksFailover()
+				all = append(all, finding.Result{Name: format.JoinNames(name, partName), Estimate: e, NoFailover: noFailover})
 			}
 		}
 	}

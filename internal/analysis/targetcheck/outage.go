@@ -34,7 +34,8 @@ type Outage struct {
 	PacketsDropped bool `json:"packets_dropped,omitempty"`
 	// LeaderAccepted means that such a frozen process is known to have accepted new connections too.
 	LeaderAccepted bool `json:"leader_accepted,omitempty"`
-	// Loopback means that the leader went silent on a loopback interface, whose large socket buffers can prolong the clients' recovery.
+	// Loopback means that the leader went silent on a loopback interface, whose large socket buffers benchctl could not limit.
+	// They can prolong the clients' recovery.
 	Loopback bool `json:"loopback,omitempty"`
 	// SessionTimeout is that of the members' ephemeral keys, or 0 if it is not known.
 	SessionTimeout time.Duration `json:"session_timeout_ns,omitempty"`

@@ -28,7 +28,9 @@ func (r *Run) outageValue(f record.Fault) Value {
 	v := Value{Where: f.Phase + "/" + comparison.FaultName(f)}
 	probed, known := r.ProbedOutage(f)
 	switch {
-	case known:
+	case f.Probed():
+		return r.probedValue(v, f.Phase, Outage{Duration: f.StoreOutage})
+	case known && !f.Held:
 		return r.probedValue(v, f.Phase, probed)
 	case f.Recovery == nil:
 		v.missing = "the impact of " + v.Where + " was not measured"
@@ -42,6 +44,18 @@ func (r *Run) outageValue(f record.Fault) Value {
 	if r.OutageSettings().IsOperationTimeout(f.Phase, f.Recovery.Outage) {
 		v.excuse = judge.OutageIsTimeout(float64(r.Setup.Timeout))
 		v.excused = float64(r.Setup.Timeout)
+	}
+	return v
+}
+
+// noFailoverValue returns the value of a held fault after which writes did not resume. That misses any limit if
+// the cluster cannot fail over. Otherwise it only misses a limit that the wait has exceeded.
+func (r *Run) noFailoverValue(f record.Fault) Value {
+	v := Value{Where: f.Phase + "/" + comparison.FaultName(f), endless: true}
+	v.missing = "no failover after " + v.Where
+	if r.Nodes > 1 && !r.NoFailover() {
+		v.Value = float64(f.Recovery.Outage)
+		v.cutShort = judge.HeldTooBriefly(v.missing)
 	}
 	return v
 }

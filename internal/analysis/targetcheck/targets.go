@@ -191,6 +191,8 @@ func JudgeOne(
 func (r *Run) Evidence(t target.Target, v Value) judge.Evidence {
 	e := judge.Evidence{Absolute: true, Missing: v.missing, Invalid: v.invalid}
 	switch {
+	case v.endless && v.cutShort.Reason != "" && t.Meets(v.Value):
+		e.Confounder = v.cutShort
 	case v.endless:
 		e.Position = judge.Beyond
 		e.Confounder = r.SettingLimit()

@@ -322,6 +322,8 @@ func (r *Run) faultValues(m metric.Metric, phase string) (values []Value) {
 		v := Value{Where: phase + "/" + comparison.FaultName(f)}
 		if m.Actions != nil {
 			v = periodValue(m, f)
+		} else if f.NoFailover() {
+			v = r.noFailoverValue(f)
 		} else if m.Name == outageMetric {
 			v = r.outageValue(f)
 		} else if f.Recovery == nil {

@@ -112,7 +112,7 @@ func (j *Job) whyNoLibraries(run experiment.Run) string {
 	declared := j.declared[run.Deployment()]
 	plugin := declared.plugin.Of(declared.guarantees)
 	measures := func(other experiment.Run) bool {
-		hasFailover := slices.ContainsFunc(other.Load.Phases, func(p load.Phase) bool { return p.Failover })
+		hasFailover := slices.ContainsFunc(other.Load.Phases, load.Phase.SizesFailover)
 		return hasFailover && other.Nodes > 1 && other.Store == run.Store && slices.Equal(other.Libraries, run.Libraries)
 	}
 	switch {

@@ -96,7 +96,7 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
-	spec = spec.Adapt()
+	spec = spec.WithWorkloadNodes().Adapt()
 	plan, err := experiment.NewPlan(spec)
 	if err != nil {
 		return nil, usererr.MarkUsage(err)

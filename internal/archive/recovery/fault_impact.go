@@ -44,14 +44,14 @@ func (c *timeline) impacts(faults []record.Fault, events []record.Event, all Sam
 		return nil, err
 	}
 	for i, f := range faults {
-		costs[i] = c.cost(int64(f.Injected), events)
+		costs[i] = c.cost(f, events)
 	}
 	return costs, nil
 }
 
-// cost returns the impact of the fault injected at the given time.
-func (c *timeline) cost(injected int64, events []record.Event) *record.Recovery {
-	s := c.windows[c.later(injected)+1]
+// cost returns the impact of a fault.
+func (c *timeline) cost(f record.Fault, events []record.Event) *record.Recovery {
+	s := c.windows[c.later(int64(f.Injected))+1]
 	if c.last < s.from {
 		return nil
 	}
@@ -63,6 +63,9 @@ func (c *timeline) cost(injected int64, events []record.Event) *record.Recovery 
 	}
 	if s.firstAck < math.MaxInt64 && !s.outage.unended {
 		r.FirstAck = new(time.Duration(s.firstAck - s.from))
+	}
+	if f.StoreOutage > 0 && r.FirstAck != nil {
+		r.Outage = s.probedOutage(f.StoreOutage)
 	}
 	if s.back >= 0 {
 		r.Recovered = new(time.Duration(int64(s.back) * step))
@@ -81,6 +84,15 @@ func (c *timeline) cost(injected int64, events []record.Event) *record.Recovery 
 		}
 	}
 	return r
+}
+
+// probedOutage returns the outage of a fault after which a probe could write again. The load may have waited longer,
+// but only for its own requests to time out. The probe stops at its success, so it cannot excuse a later outage.
+func (s *window) probedOutage(probed time.Duration) time.Duration {
+	if s.outage.from > s.from+int64(probed) {
+		return max(probed, time.Duration(s.outage.length()))
+	}
+	return probed
 }
 
 func p99(h *stats.Histogram) time.Duration { return time.Duration(h.Percentile(99)) }

@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/app/runner"
 	"github.com/benchctl/benchctl/internal/archive/recovery"
-	"github.com/benchctl/benchctl/internal/execute/executor"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/plan/design"
@@ -161,7 +160,7 @@ func decisionsSoFar(ctx context.Context, job *runner.Job) (*terminal.Decisions, 
 func faultsOf(runs []experiment.Run) (lines []string) {
 	seen := map[string]bool{}
 	for _, run := range runs {
-		for _, line := range executor.Faults(run) {
+		for _, line := range run.Load.DescribeFaults() {
 			if !seen[line] {
 				seen[line] = true
 				lines = append(lines, line)

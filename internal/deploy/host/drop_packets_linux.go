@@ -4,9 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"path/filepath"
-	"strconv"
-	"strings"
 
 	"golang.org/x/sys/unix"
 )
@@ -17,11 +14,13 @@ import (
 func (p *localProcess) DropPackets() error {
 	total := 0
 	for _, pid := range p.tree.Find() {
-		filtered, err := filterSockets(pid)
+		err := eachSocket(pid, func(socket, domain int) error {
+			total++
+			return filterSocket(socket, domain)
+		})
 		if err != nil {
 			return fmt.Errorf("filter the sockets of process %d: %w", pid, err)
 		}
-		total += filtered
 	}
 	if total == 0 { // a wrapper may have started the server elsewhere
 		return errors.New("the process has no network socket")
@@ -42,51 +41,12 @@ func CheckDropPackets() error {
 		return fmt.Errorf("trace a process: %w", err)
 	}
 	defer unix.Close(handle)
-	_, err = filterSocket(handle, socket)
-	return err
+	return withSocket(handle, socket, filterSocket)
 }
 
-// filterSockets returns the number of a process's network sockets.
-func filterSockets(pid int) (filtered int, err error) {
-	handle, err := unix.PidfdOpen(pid, 0)
-	if err != nil {
-		return 0, err
-	}
-	defer unix.Close(handle)
-	dir := filepath.Join("/proc", strconv.Itoa(pid), "fd")
-	files, err := os.ReadDir(dir)
-	if err != nil {
-		return 0, err
-	}
-	for _, file := range files {
-		target, _ := os.Readlink(filepath.Join(dir, file.Name()))
-		number, err := strconv.Atoi(file.Name())
-		if err != nil || !strings.HasPrefix(target, "socket:") {
-			continue
-		}
-		isNetwork, err := filterSocket(handle, number)
-		if err != nil {
-			return filtered, err
-		}
-		if isNetwork {
-			filtered++
-		}
-	}
-	return filtered, nil
-}
-
-func filterSocket(handle, number int) (isNetwork bool, err error) {
-	socket, err := unix.PidfdGetfd(handle, number, 0)
-	if err != nil {
-		return false, fmt.Errorf("trace a process: %w", err)
-	}
-	defer unix.Close(socket)
-	domain, err := unix.GetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_DOMAIN)
-	if err != nil || domain != unix.AF_INET && domain != unix.AF_INET6 {
-		return false, err
-	}
+func filterSocket(socket, domain int) error {
 	acceptNothing := unix.SockFprog{Len: 1, Filter: &unix.SockFilter{Code: unix.BPF_RET | unix.BPF_K}}
-	err = unix.SetsockoptSockFprog(socket, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &acceptNothing)
+	err := unix.SetsockoptSockFprog(socket, unix.SOL_SOCKET, unix.SO_ATTACH_FILTER, &acceptNothing)
 	listens, _ := unix.GetsockoptInt(socket, unix.SOL_SOCKET, unix.SO_ACCEPTCONN)
 	if errors.Is(err, unix.EOPNOTSUPP) && listens != 0 {
 		err = fillListener(socket, domain)
@@ -94,7 +54,7 @@ func filterSocket(handle, number int) (isNetwork bool, err error) {
 	if errors.Is(err, unix.EPERM) {
 		err = fmt.Errorf("a socket filter needs CAP_NET_ADMIN: %w", err)
 	}
-	return true, err
+	return err
 }
 
 // fillListener makes a listening socket ignore new connections, by shrinking its backlog to one and filling that.

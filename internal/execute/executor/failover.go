@@ -5,6 +5,7 @@ import (
 	"errors"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/deploy/host"
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/loadgen/failover"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
@@ -68,6 +69,26 @@ func (f *faults) dropPackets(leader string) string {
 	return ramp.PacketsDropped
 }
 
+type bufferLimiter interface {
+	LimitBuffers(names []string) (release func(), err error)
+}
+
+var _ bufferLimiter = (*node.Cluster)(nil)
+
+// limitBuffers keeps loopback's large socket buffers from hiding that some nodes are paused. Where that is
+// impossible, the phase lacks the value, and the results name loopback as a condition.
+func (f *faults) limitBuffers(stage load.Stage, nodes []string) (release func()) {
+	limiter, ok := f.store.cluster.(bufferLimiter)
+	if !ok {
+		return func() {}
+	}
+	release, err := limiter.LimitBuffers(nodes)
+	if err == nil {
+		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.SendBuffer, Value: host.EthernetSendBuffer})
+	}
+	return release
+}
+
 // startOutageTimer starts the probe for a leader that is about to fail. Stop the timer before the probe is closed.
 func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader string) *failover.OutageTimer {
 	return failover.StartOutageTimer(f.coming, f.zero.Add(r.Injected), fault.For, f.transit.generator, func(ctx context.Context) error {
@@ -77,22 +98,39 @@ func (f *faults) startOutageTimer(fault load.Fault, r record.Fault, leader strin
 
 // awaitFailover archives the store's outage, and returns when the leader may come back. If the store has
 // recovered, that is after the phase, because the leader's return would release the clients that wait for it.
+// The phase of a held fault ends at the fault's limit, so that fault always outlasts it.
 func (f *faults) awaitFailover(stage load.Stage, fault load.Fault, r record.Fault) {
 	done := f.contact.timeOutage(f.zero.Add(r.Injected))
-	outage, ended, err := f.outageTimer.Wait()
+	outage, ended, err := f.awaitWrites(fault)
 	done()
 	switch {
 	case err != nil:
 		f.warn(warning.RecoveryUnmeasured.New(warning.String("fault", fault.String()), warning.String("reason", err.Error())))
 	case ended:
 		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutage, Value: float64(outage)})
+		if fault.Held {
+			sleepUntil(f.coming, time.Now().Add(f.store.setup.Timeout+load.RecoveryWatch))
+		}
 		f.allowEnd(stage)
 		<-f.coming.Done()
 		f.observeLibrary(r, outage, true)
+	case fault.Held:
+		<-f.coming.Done()
+		if f.running.Err() == nil { // an interrupted run does not show that the store fails to recover
+			writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
+		}
 	default:
 		writePhaseValue(f.writer, record.PhaseValue{Phase: stage.Name, Name: metric.StoreOutageAtLeast, Value: float64(outage)})
 		f.observeLibrary(r, outage, false)
 	}
+}
+
+// awaitWrites returns the results of the outage timer. A single node has none, because no other can take over.
+func (f *faults) awaitWrites(fault load.Fault) (outage time.Duration, ended bool, err error) {
+	if f.outageTimer == nil {
+		return fault.For, false, nil
+	}
+	return f.outageTimer.Wait()
 }
 
 // archiveMembers archives how many clients lost their ephemeral key. Unlike the metric lost-leases, it

@@ -117,12 +117,12 @@ var faultHandlers = map[load.Action]faultHandler{
 	},
 }
 
-// handlerIn returns the handler of an action in a stage. The silent leader of a failover stands for
+// handlerIn returns the handler of an action in a stage. The silent leader of a sizing stands for
 // a machine without power, so it comes back as a new process. A resumed one would briefly act as the leader
 // again, and etcd's can then revoke every lease that has expired by its own clock.
 func handlerIn(stage load.Stage, action load.Action) faultHandler {
 	handler := faultHandlers[action]
-	if stage.Failover && action == load.Pause {
+	if stage.SizesFailover() && action == load.Pause {
 		handler.do = toEach(pauseNode, restartNode)
 	}
 	return handler

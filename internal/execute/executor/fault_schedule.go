@@ -30,7 +30,8 @@ func (f *faults) injectInOrder(stage load.Stage, began time.Time) {
 			f.warn(warning.DiskSyncFailed.New(warning.Detail(err.Error())))
 		}
 	}
-	if stage.Failover {
+	f.hasLibrary = false
+	if stage.SizesFailover() {
 		f.openLibrary(stage)
 	}
 	var coming []*scheduledFault

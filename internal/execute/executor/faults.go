@@ -40,7 +40,7 @@ type faults struct {
 	report sync.WaitGroup // see reportOver
 
 	hasLibrary  bool                  // the clients of the store's own library are open
-	outageTimer *failover.OutageTimer // of a failover's only fault
+	outageTimer *failover.OutageTimer // of a failover's only fault; nil for a single node
 
 	mu          sync.Mutex
 	recorded    []record.Fault   // all faults so far, as they began
@@ -122,7 +122,8 @@ func (f *faults) warn(w record.Warning) {
 func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) {
 	handler := handlerIn(stage, fault.Do)
 	defer f.release(nodes, handler.takesDown)
-	if stage.Failover {
+	probed := stage.SizesFailover() || fault.Held && len(f.store.names()) > 1 // the probe needs a node without the fault
+	if probed {
 		err := f.openProbe(nodes[0])
 		if err != nil {
 			f.skip(fault, "the probe could not write to the healthy cluster: "+err.Error())
@@ -130,7 +131,7 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 		}
 		defer f.closeProbe(nodes[0])
 	}
-	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), EndsPhase: stage.UntilRecovered > 0}
+	r := record.Fault{Phase: stage.Name, Action: string(fault.Do), Target: fault.Whom(), EndsPhase: stage.EndsWithFaults()}
 	doing, cancel := f.within(stage, r)
 	defer cancel()
 	stalls, stalled := has(r, metric.Stall), func(bool) time.Duration { return 0 }
@@ -142,7 +143,7 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	}
 	delay := toInject(f.transit, fault.Do, nodes)
 	r.Injected = time.Since(f.zero) + delay
-	if stage.Failover {
+	if probed {
 		f.outageTimer = f.startOutageTimer(fault, r, nodes[0])
 		defer f.outageTimer.Stop()
 	}
@@ -155,6 +156,9 @@ func (f *faults) injectInto(stage load.Stage, fault load.Fault, nodes []string) 
 	r.Stall = stalled(err == nil)
 	r.Nodes, r.Detail = affected, f.store.detail(fault, affected)
 	if err == nil && stage.Failover && fault.Do == load.Pause {
+		defer f.limitBuffers(stage, nodes)()
+	}
+	if err == nil && stage.SizesFailover() && fault.Do == load.Pause {
 		r.Detail = f.dropPackets(nodes[0])
 	}
 	switch {
@@ -263,24 +267,4 @@ func (f *faults) all() []record.Fault {
 	f.mu.Lock()
 	defer f.mu.Unlock()
 	return slices.Clone(f.recorded)
-}
-
-// Faults describes the run's faults for display, with one line for each phase that has
-// faults.
-func Faults(r experiment.Run) []string {
-	var lines []string
-	for _, phase := range r.Load.Phases {
-		var words []string
-		for _, fault := range phase.Faults {
-			text := fault.String()
-			if phase.Failover {
-				text = strings.Replace(text, " for ", " until the store recovers, for at most ", 1)
-			}
-			words = append(words, text)
-		}
-		if len(words) > 0 {
-			lines = append(lines, phase.Name+": "+strings.Join(words, ", "))
-		}
-	}
-	return lines
 }

@@ -527,8 +527,8 @@ func TestParsePlanRestoresFaults(t *testing.T) {
 		if run.Params[workload.ParamFaults] == given {
 			want = said
 		}
-		if got, _, _ := strings.Cut(strings.Join(Faults(run), "\n"), "\n"); got != want || !slices.Equal(Faults(run), Faults(plan.Runs[i])) {
-			t.Errorf("run %d with %q: %q", i, run.Params[workload.ParamFaults], Faults(run))
+		if got, _, _ := strings.Cut(strings.Join(run.Load.DescribeFaults(), "\n"), "\n"); got != want || !slices.Equal(run.Load.DescribeFaults(), plan.Runs[i].Load.DescribeFaults()) {
+			t.Errorf("run %d with %q: %q", i, run.Params[workload.ParamFaults], run.Load.DescribeFaults())
 		}
 	}
 	if len(read.Runs) != 2 {

@@ -3,7 +3,10 @@ package load
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
+
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Fault is a fault to inject during a measured phase. Its times are relative to the phase
@@ -17,6 +20,7 @@ type Fault struct {
 	At    time.Duration // time of a single injection
 	Every time.Duration // interval of repeated injections; if 0, At applies
 	For   time.Duration // duration; if 0, the fault is undone immediately
+	Held  bool          // lasts until the store has failed over, and For is only the limit: see [Phase.Hold]
 }
 
 // Action is a kind of fault.
@@ -193,10 +197,32 @@ func (f Fault) String() string {
 	} else {
 		text += " at " + f.At.String()
 	}
+	if f.Held {
+		text += " until writes resume,"
+	}
 	if f.For > 0 {
-		text += " for " + f.For.String()
+		text += " for " + format.If(f.Held, "at most ") + f.For.String()
 	}
 	return text
+}
+
+// DescribeFaults returns one line for each phase that has faults.
+func (l *Load) DescribeFaults() []string {
+	var lines []string
+	for _, phase := range l.Phases {
+		var words []string
+		for _, fault := range phase.Faults {
+			text := fault.String()
+			if phase.SizesFailover() {
+				text = strings.Replace(text, " for ", " until the store recovers, for at most ", 1)
+			}
+			words = append(words, text)
+		}
+		if len(words) > 0 {
+			lines = append(lines, phase.Name+": "+strings.Join(words, ", "))
+		}
+	}
+	return lines
 }
 
 // Breach validates the fault for a phase and returns the first error, or nil.
@@ -223,6 +249,7 @@ func (f Fault) Breach(p Phase) *Breach {
 		rule(f.From == "" || slices.Contains(AllPeers, f.From), "from", "from: %q is not one of %s", f.From, AllPeers),
 		rule(f.Way == "" || slices.Contains(Ways, f.Way), "way", "way: %q is not one of %s", f.Way, Ways),
 		rule(f.To != ToEach || f.Every > 0, "to", "target `each` picks the next node on every repetition: use `every` instead of `at`"),
+		f.validateHeld(p),
 		rule(needs.Time != Must || f.For > 0, "do", "%s needs a duration, such as @1s+5s (in YAML, `for: 5s`)", f.Do),
 		rule(needs.Time != No || f.For == 0, "for", "%s takes no duration: remove `for`", f.Do),
 		rule(f.Every == 0 || f.For < f.Every, "for", "a fault that lasts %v and repeats every %v never ends: make `for` shorter than `every`", f.For, f.Every),
@@ -240,6 +267,8 @@ func (p Phase) validateFaults() *Breach {
 		rule(len(p.Faults) <= MaxFaults, "faults", "too many faults in one phase: %d (the maximum is %d)", len(p.Faults), MaxFaults),
 		rule(!p.Warmup, "faults", "a warm-up phase cannot have faults: move them to a measured phase"),
 		rule(!p.Fill, "faults", "a fill phase cannot have faults: move them to another phase"),
+		rule(len(p.Faults) == 1 || !p.HoldsFault(), "faults",
+			"a fault that lasts until the failover must be the only fault of its phase: give it a duration, such as 5s"),
 		rule(p.Until == nil, "faults", "faults would distort a rate search: remove `until` or `faults`"),
 	)
 	for i := 0; i < len(p.Faults) && broken == nil; i++ {

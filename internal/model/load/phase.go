@@ -37,6 +37,7 @@ type Phase struct {
 	UntilRecovered time.Duration `json:"until_recovered_ns,omitempty"`
 	// Failover marks a phase with UntilRecovered whose one fault takes the leader down. The leader stays
 	// down until the store and then all threads have recovered. Fault.For limits the wait for the store.
+	// A sizing adds such phases, and a workload gets one through [Phase.Hold].
 	Failover bool `json:"failover,omitempty"`
 
 	// Auto, if set, ends a warm-up as soon as performance is steady. The field For is then

@@ -18,6 +18,7 @@ func (p Phase) validateUntilRecovered() *Breach {
 	const field = "until-recovered"
 	barrier := slices.ContainsFunc(p.Mix, func(s Share) bool { return s.Op.Target() == sample.TargetBarrier })
 	return cmp.Or(
+		rule(p.For > 0 || !p.HoldsFault(), "faults", "a fault that lasts until the failover needs a phase with a duration (`for`)"),
 		rule(p.For > 0 && (p.Faulty || len(p.Faults) > 0), field, "`until-recovered` needs `for` and `faults`"),
 		rule(p.UntilRecovered >= p.For, field,
 			"until-recovered: %v is the phase's longest duration, so it must be at least `for` (%v)", p.UntilRecovered, p.For),

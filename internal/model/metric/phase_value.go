@@ -59,6 +59,7 @@ const (
 	StoreOutageAtLeast = "store-outage-at-least" // replaces StoreOutage if the store did not recover
 	Members            = "members"               // the clients that had an ephemeral key
 	MembersLost        = "members-lost"          // those whose key was gone after the phase
+	SendBuffer         = "send-buffer"           // in bytes, to which the connections to a paused node were limited
 )
 
 // LibraryEvent is the kind of event that reports on the clients of the store's own library in a failover.
@@ -77,6 +78,8 @@ func UnitOfValue(name string) Unit {
 		return Nanoseconds
 	case Members, MembersLost:
 		return Count
+	case SendBuffer:
+		return Bytes
 	}
 	return Of(name).Unit
 }

@@ -28,6 +28,23 @@ type Fault struct {
 	// EndsPhase means that the phase lasted only until its faults were over, which is too early
 	// to see throughput recover.
 	EndsPhase bool `json:"ends_phase,omitempty"`
+
+	// Held means that the fault lasted until writes resumed, or else until its limit. Like StoreOutage, it is
+	// stored as a value of the phase.
+	Held bool `json:"held,omitempty"`
+	// StoreOutage is the time after which the probe of a held fault could write again, or 0 if it never could.
+	StoreOutage time.Duration `json:"-"`
+}
+
+// NoFailover reports whether writes did not resume for as long as the fault was held. The times and
+// counts of its impact then only tell how long benchctl waited.
+func (f Fault) NoFailover() bool {
+	return f.Held && f.StoreOutage == 0 && f.Recovery != nil && f.Recovery.FirstAck == nil
+}
+
+// Probed reports whether the fault's outage is that of the probe, which no timeout of the load affects.
+func (f Fault) Probed() bool {
+	return f.StoreOutage > 0 && f.Recovery != nil && f.Recovery.Outage == f.StoreOutage
 }
 
 // Recovery is a fault's impact on clients. It is computed from the samples up to the next

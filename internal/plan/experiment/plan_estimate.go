@@ -28,6 +28,9 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 	fault := phase.Faults[0]
 	outage := typicalElection
 	clients := p.Timeout + load.FailoverCalm
+	if fault.Held {
+		return p.estimateHeldFault(run, phase)
+	}
 	if fault.Do == load.Pause {
 		outage += typicalDetection
 		if p.plugins[storename.Driver(run.Store)].Has(driver.CapabilityLibraryClients) {
@@ -39,6 +42,20 @@ func (p *Plan) estimateFailover(run Run, phase load.Phase) time.Duration {
 	}
 	failure := fault.At + time.Duration(len(run.Libraries))*typicalAdapterStart
 	return min(failure+min(outage, fault.For)+clients, phase.UntilRecovered) + typicalRecovery
+}
+
+// estimateHeldFault estimates a phase that waits for a failover, which a single node never has.
+func (p *Plan) estimateHeldFault(run Run, phase load.Phase) time.Duration {
+	if run.Nodes == 1 {
+		return phase.UntilRecovered + typicalRecovery
+	}
+	fault := phase.Faults[0]
+	outage := typicalElection
+	if fault.Do != load.Kill {
+		outage += typicalDetection
+	}
+	recovered := fault.At + outage + p.Timeout + load.RecoveryWatch
+	return min(max(phase.For, recovered), phase.UntilRecovered) + typicalRecovery
 }
 
 // Typical durations and rates on a machine with two cores.

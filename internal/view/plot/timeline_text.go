@@ -87,6 +87,8 @@ func (t timed) stateOutage(l *conclusion.Workload, store string) []string {
 	length := format.Duration(worst.Recovery.Outage)
 	effect := store + " accepted no writes for " + format.If(len(t.faults) > 1, "up to ") + length
 	switch {
+	case worst.NoFailover():
+		effect = store + " did not fail over"
 	case slices.ContainsFunc(t.faults, func(f record.Fault) bool { return f.Recovery.FirstAck == nil }):
 		effect = store + " accepted no writes for at least " + length
 	case !metric.StoppedWrites(worst):

@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -139,6 +140,9 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	}
 	if v.N == 0 && unended {
 		v.Instead = "not over"
+	}
+	if v.N == 0 && m.Scope == metric.Fault && m.Actions == nil && m.Name != faultCount.Name && m.Name != leaderChanges.Name && f.LacksFailover() {
+		v.Instead = finding.NoFailoverCell
 	}
 	o := s.Operation(at.Part)
 	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/wallclock"
@@ -96,8 +97,11 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 	if r == nil {
 		return strings.Split(strings.Repeat("–", 8), "")
 	}
+	if f.NoFailover() {
+		return append([]string{finding.NoFailoverCell}, strings.Split(strings.Repeat("–", 7), "")...)
+	}
 	marked := func(outage time.Duration) string {
-		if r.FirstAck != nil && settings.IsTimeout(f.Phase, outage) {
+		if r.FirstAck != nil && outage != f.StoreOutage && settings.IsTimeout(f.Phase, outage) {
 			return format.Duration(outage) + timeoutMark
 		}
 		return format.Duration(outage)

@@ -16,11 +16,8 @@ const silenceSuffix = "silence"
 // PacketsDropped is the detail of the fault of a silent leader whose kernel no longer acknowledged packets.
 const PacketsDropped = "packets dropped"
 
-// The leader stays down for at most usualWait, or else for the limit of a target, up to LongestWait.
-const (
-	usualWait   = 30 * time.Second
-	LongestWait = 10 * time.Minute
-)
+// LongestWait bounds how long the leader stays down for the limit of a target, in place of [load.FailoverLimit].
+const LongestWait = 10 * time.Minute
 
 const (
 	beforeFailure = 2 * time.Second
@@ -49,7 +46,7 @@ func hasWrites(phase load.Phase) bool {
 }
 
 func (m Method) withFailure(origin load.Phase, suffix string, action load.Action) load.Phase {
-	wait := cmp.Or(m.Wait, usualWait)
+	wait := cmp.Or(m.Wait, load.FailoverLimit)
 	phase := withLeaderKill(atPeak(origin))
 	phase.Name = origin.Name + "_" + suffix
 	phase.Failover = true

@@ -73,7 +73,7 @@ type Faults []record.Fault
 // Planned returns the faults of a phase.
 func Planned(phase load.Phase) (faults Faults) {
 	for _, f := range phase.Faults {
-		faults = append(faults, record.Fault{Phase: phase.Name, Action: string(f.Do), EndsPhase: phase.UntilRecovered > 0})
+		faults = append(faults, record.Fault{Phase: phase.Name, Action: string(f.Do), EndsPhase: phase.EndsWithFaults()})
 	}
 	return faults
 }

@@ -1,0 +1,48 @@
+name: disk-full
+version: 2
+summary: The leader's disk is temporarily full
+source: 'Ganesan, Alagappan, Arpaci-Dusseau, Arpaci-Dusseau, "Redundancy Does Not Imply Fault Tolerance", FAST 2017, which lets writes of single nodes fail'
+description: |
+  Tests whether one full disk stops a cluster whose other nodes have free space. The
+  node's files cannot grow. Stores that preallocate notice late, and others exit
+  immediately. A node that exited is restarted when space is available again.
+params:
+  lasts:
+    default: 25%
+    help: how long the disk is full, such as 5s, or a percentage of the duration
+  reads:
+    default: 50
+    help: percentage of reads; the rest are sets
+  keys:
+    default: 1000
+    help: number of shared keys
+  size:
+    default: 100
+    help: value size in bytes
+  duration:
+    default: 20s
+    help: how long the mix is measured; the fault is injected after a quarter of it
+  warmup:
+    default: auto
+    help: how long the mix runs before the measurement
+keys:
+  space: shared
+  choose: uniform
+  count: $keys
+values:
+  size: $size
+phases:
+  - name: fill
+    warmup: true
+    mix: {create: 1}
+    fill: true
+  - name: warm-up
+    warmup: true
+    mix: {get: $reads, set: rest}
+    for: $warmup
+  - name: load
+    mix: {get: $reads, set: rest}
+    for: $duration
+    faults:
+      - {do: full-disk, to: leader, at: 25%, for: $lasts}
+answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
