@@ -15,7 +15,7 @@ func TestLongerFaultNamesTheParameters(t *testing.T) {
 		{"leader-kill", "load", "kill:leader", map[string]string{"duration": "2m"}, map[string]string{"down": "20s"}},
 		{"leader-pause", "load", "pause:leader", nil, map[string]string{"pause": "20s", "duration": "40s"}},
 		{"partition-leader", "load", "partition:leader", nil, map[string]string{"lasts": "20s", "duration": "40s"}},
-		{"leader-kill", "load", "pause:any", map[string]string{"faults": "pause:any@1s+2s"}, map[string]string{"faults": "pause:any@1s+20s", "duration": "35s"}},
+		{"leader-kill@2", "load", "pause:any", map[string]string{"faults": "pause:any@1s+2s"}, map[string]string{"faults": "pause:any@1s+20s", "duration": "35s"}},
 		{"hunt-figure-8", "load", "kill:leader", nil, nil},
 	} {
 		d, err := Find(c.workload)

@@ -58,6 +58,7 @@ func (c cleanups) anyGroupMostlyFailed() string {
 // mostlyFailed returns the condition for a measured row of summaries or group_summaries.
 func (c cleanups) mostlyFailed(row, group string) string {
 	return fmt.Sprintf(`iif(%[1]s.errors > 0 and %[1]s.errors >= %[2]g * (%[1]s.ops + %[1]s.errors)%[3]s, not exists (select 1 from faults f
-               where (f.run_id, f.phase) = (%[1]s.run_id, %[1]s.phase) and f.ends_phase and (%[1]s.ops > 0 or f.first_ack_ns is not null)), 0)`,
-		row, warning.OperationsFailed.Grade.Invalid, c.unless(row+".run_id", row+".phase", group, row+".op"))
+               where (f.run_id, f.phase) = (%[1]s.run_id, %[1]s.phase) and (%[1]s.ops > 0 or f.first_ack_ns is not null)
+                 and (f.ends_phase or exists (select 1 from phase_values v where (v.run_id, v.phase) = (f.run_id, f.phase) and %[4]s))), 0)`,
+		row, warning.OperationsFailed.Grade.Invalid, c.unless(row+".run_id", row+".phase", group, row+".op"), isProbeValue)
 }

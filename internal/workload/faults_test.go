@@ -58,7 +58,7 @@ func TestRejectsInvalidFaultStrings(t *testing.T) {
 		"kill":                    "invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)",
 		"kill:leader@soon":        `"soon" is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%`,
 		"kill:leader@1s+":         "invalid fault: want a form such as kill:leader@5s, pause:any@5s+2s (with a duration) or delay=50ms:any@5s+2s (with an amount)",
-		"kill:leader@1s+101%":     `"101%" is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%`,
+		"kill:leader@1s+101%":     `"101%" is not a duration such as 500ms, 10s or 2m, or a percentage of the phase such as 25%, or the word failover`,
 		"slow-disk:any@1s+1s":     "slow-disk needs an amount (`by`): the added latency, such as 50ms",
 		"slow-disk=x:any@1s+1s":   `invalid amount "x": want a positive value such as 50ms, 5% or 10Mbit`,
 		"kill=1s:any@1s":          "kill takes no amount: remove `by`",

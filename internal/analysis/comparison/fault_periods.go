@@ -84,7 +84,7 @@ func (s *Series) recoveredIn(phase string) (recovered bool) {
 		if f.Phase != phase {
 			continue
 		}
-		if recovered = f.Silent == 0 && f.All[0].EndsPhase; !recovered {
+		if recovered = f.Silent == 0 && f.All[0].FillsPhase(); !recovered {
 			break
 		}
 	}

@@ -56,8 +56,8 @@ func failed(l *Workload, why failureIndex) []Caveat {
 			warning.Detail(reason),
 			warning.Int("cases", len(all)).If(len(all) > few),
 		)
-		// A phase with `until-recovered` consists mostly of its outage.
-		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.EndsPhase }) {
+		// A phase that waits for the store to recover consists mostly of its outage.
+		if f.op.Ops > 0 && slices.ContainsFunc(f.op.Rows[0].Faults, func(fault record.Fault) bool { return fault.Phase == f.op.Phase && fault.FillsPhase() }) {
 			w.Severity = record.SeverityNote
 		}
 		if l.AboutAnomalies() && f.op.Rows[0].HasFaultsIn(f.op.Phase) && metric.Of(l.Answers.Figures[0]).Anomaly {

@@ -42,6 +42,9 @@ func (f Fault) NoFailover() bool {
 	return f.Held && f.StoreOutage == 0 && f.Recovery != nil && f.Recovery.FirstAck == nil
 }
 
+// FillsPhase reports whether the fault decided how long its phase lasted, which may then consist mostly of the outage.
+func (f Fault) FillsPhase() bool { return f.EndsPhase || f.Held }
+
 // Probed reports whether the fault's outage is that of the probe, which no timeout of the load affects.
 func (f Fault) Probed() bool {
 	return f.StoreOutage > 0 && f.Recovery != nil && f.Recovery.Outage == f.StoreOutage

@@ -17,13 +17,13 @@ func Invalidates(details []record.Warning, phase string, hasResults func(phase s
 }
 
 // MostlyFailed reports whether [OperationsFailed], which is never archived, invalidates a result of a run with the
-// given faults. It spares a phase that ended once the store had recovered, which consists mostly of its outage.
+// given faults. It spares a phase that waited for the store to recover, which consists mostly of its outage.
 func MostlyFailed(s *record.Summary, faults []record.Fault) bool {
 	if s.Warmup || s.Errors == 0 || float64(s.Errors) < OperationsFailed.Grade.Invalid*float64(s.Ops+s.Errors) {
 		return false
 	}
 	return !slices.ContainsFunc(faults, func(f record.Fault) bool {
 		served := s.Ops > 0 || f.Recovery != nil && f.Recovery.FirstAck != nil
-		return f.Phase == s.Phase && f.EndsPhase && served
+		return f.Phase == s.Phase && f.FillsPhase() && served
 	})
 }
