@@ -21,6 +21,16 @@ var removingActions = []load.Action{load.Kill, load.Stop, load.Pause, load.Power
 // NoFailover reports whether the run's cluster has no failover: see [published.NoFailover].
 func (r *Run) NoFailover() bool { return published.NoFailover(r.Run, r.Setup, r.Guarantees) }
 
+// HeldFault reports whether the run held a fault until writes resumed.
+func (r *Run) HeldFault() bool {
+	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Held })
+}
+
+// LacksFailoverIn reports whether writes did not resume while a fault of a phase was held.
+func (r *Run) LacksFailoverIn(phase string) bool {
+	return slices.ContainsFunc(r.Faults, func(f record.Fault) bool { return f.Phase == phase && f.NoFailover() })
+}
+
 // NeededLeader reports whether writes resumed only after benchctl had begun to bring the leader back. A
 // minority that was chosen in another way counts as the leader if writes stopped for a second without it.
 func (r *Run) NeededLeader(f record.Fault) bool {

@@ -28,11 +28,23 @@ func (g *Grid) tables(named []workload.Figure) (tables []answer.Table) {
 	if len(g.faults) > 0 {
 		tables = append(tables, g.table(g.FaultMetrics()))
 	}
-	tables = append(tables, g.operationsTable(g.operationMetrics(named)))
+	if len(named) > 0 || !g.onlyAboutHeldFaults() {
+		tables = append(tables, g.operationsTable(g.operationMetrics(named)))
+	}
 	if !g.Primary().OfFaults() && g.Answers.Declared {
 		slices.Reverse(tables)
 	}
 	return without(tables, func(t answer.Table) bool { return len(t.Rows) == 0 })
+}
+
+// onlyAboutHeldFaults reports whether the operations are left to the details. The phase of a held fault lasts
+// as long as benchctl waits, which decides its throughput.
+func (g *Grid) onlyAboutHeldFaults() bool {
+	aboutLoad := slices.ContainsFunc(g.Answers.Figures, func(f workload.Figure) bool { return !f.OfFaults() })
+	if g.detailed || g.gate != nil || len(g.faults) == 0 || aboutLoad || !g.Answers.Declared {
+		return false
+	}
+	return !slices.ContainsFunc(g.Runs, func(r *comparison.Run) bool { return !r.HeldFault() })
 }
 
 // operationsTable has metrics beside the value only if all rows have the same metric, which then heads its column.

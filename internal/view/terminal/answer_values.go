@@ -141,7 +141,11 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	if v.N == 0 && unended {
 		v.Instead = "not over"
 	}
-	if v.N == 0 && m.Scope == metric.Fault && m.Actions == nil && m.Name != faultCount.Name && m.Name != leaderChanges.Name && f.LacksFailover() {
+	isImpact := m.Scope == metric.Fault && m.Actions == nil && !slices.Contains([]string{faultCount.Name, leaderChanges.Name, usualGap.Name, doneAfter.Name}, m.Name)
+	isRate := m.Name == string(workload.FigureThroughput) || m.Name == string(workload.FigurePerThread)
+	waitedOnly := !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return !r.LacksFailoverIn(at.Phase) })
+	if isImpact && v.N == 0 && f.LacksFailover() || isRate && waitedOnly {
+		v.Estimate = stats.Estimate{}
 		v.Instead = finding.NoFailoverCell
 	}
 	o := s.Operation(at.Part)
