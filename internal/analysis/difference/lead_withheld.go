@@ -2,6 +2,7 @@ package difference
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
@@ -51,7 +52,10 @@ func flawOf(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 			down++
 		}
 	}
+	waited := slices.ContainsFunc(rows, func(r *comparison.Row) bool { return r.LacksFailoverIn(r.Phase) })
 	switch {
+	case waited:
+		return finding.NotReplaced
 	case 2*down >= len(rows):
 		return finding.NeverBack
 	case failed > 0 && failed >= succeeded:
@@ -69,12 +73,15 @@ func flawOfFault(m comparison.Metric, rows []*comparison.Row) finding.Flaw {
 	return ""
 }
 
-// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout does
-// so on either side. The other flaws do so only on the side that is ahead, because they can flatter a value but never explain a loss away.
+// decidingFlaw returns the flaw that withholds the lead between a baseline and a side, which differs from it by `effect`. A timeout or a missing
+// failover does so on either side. The other flaws do so only on the side that is ahead, because they can flatter a value but never
+// explain a loss away.
 func decidingFlaw(m comparison.Metric, baseline, side standing, effect float64) finding.Flaw {
 	switch {
 	case baseline.flaw == finding.Timeout, side.flaw == finding.Timeout:
 		return finding.Timeout
+	case baseline.flaw == finding.NotReplaced, side.flaw == finding.NotReplaced:
+		return finding.NotReplaced
 	case effect == 0:
 		return cmp.Or(baseline.flaw, side.flaw)
 	case effect > 0 == (m.Better == metric.Higher):

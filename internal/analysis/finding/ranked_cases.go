@@ -16,6 +16,7 @@ type Results struct {
 	Cases       []Case
 	Omitted     []Omission
 	Unrecovered []string // the setups whose outage did not end, and which therefore have no rank
+	NoFailover  bool     // the outages of all of them lasted for as long as their faults were held
 	Unranked    string   // why sides have no cases, as a clause
 }
 
@@ -59,7 +60,11 @@ func (r Results) headline(w writer) string {
 
 func (r Results) stateUnrecovered() string {
 	names := listOrCount(r.Unrecovered, "setup")
-	return format.If(len(r.Unrecovered) > 0, names+" did not recover within the run")
+	outcome := "did not recover within the run"
+	if r.NoFailover {
+		outcome = didNotFailOver
+	}
+	return format.If(len(r.Unrecovered) > 0, names+" "+outcome)
 }
 
 func (r Results) statements(w writer) []Statement {

@@ -27,6 +27,7 @@ type Flaw string
 const (
 	Timeout      Flaw = "timeout"         // the value is benchctl's own timeout
 	NeverBack    Flaw = "never came back" // the side acknowledged no write after a fault
+	NotReplaced  Flaw = NoFailoverCell    // the side's value depends on how long benchctl held a fault
 	MostlyFailed Flaw = "mostly failed"   // at least half of the side's requests failed
 	ManyFailed   Flaw = "over 1 % failed" // the side's latency omits many failed requests, and a larger share than its rival's
 )

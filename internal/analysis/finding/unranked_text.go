@@ -106,6 +106,13 @@ type Result struct {
 	NoFailover bool // it has no value because the store did not fail over
 }
 
+const didNotFailOver = "did not fail over"
+
+// LacksFailovers reports whether some results have no value, all because their stores did not fail over.
+func (m Medians) LacksFailovers() bool {
+	return len(m.Unmeasured()) > 0 && !slices.ContainsFunc(m.Results, func(r Result) bool { return r.N == 0 && !r.NoFailover })
+}
+
 // Unmeasured names the results that have no value.
 func (m Medians) Unmeasured() (names []string) {
 	for _, r := range m.Results {
@@ -140,9 +147,9 @@ func (m Medians) clause(short bool) string {
 	subject := "the " + cmp.Or(m.Quantity, words.Quantity) + " is "
 	measured := m.bestFirst()
 	without := m.Unmeasured()
-	if len(without) > 0 && !slices.ContainsFunc(m.Results, func(r Result) bool { return r.N == 0 && !r.NoFailover }) {
+	if m.LacksFailovers() {
 		words.Missing = "unknown without a failover"
-		words.Unended = "did not fail over"
+		words.Unended = didNotFailOver
 	}
 	if len(measured) == 0 {
 		return subject + words.Missing

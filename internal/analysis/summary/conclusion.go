@@ -98,7 +98,9 @@ func (s *Summary) ranked(l *comparison.Workload, cases []finding.Case) finding.R
 	claim := finding.Results{Cases: cases}
 	claim.Opening, _ = s.opening(l)
 	if s.Metric.Fault {
-		claim.Unrecovered = s.medians(l, workload.FigureOutage).Unmeasured()
+		outages := s.medians(l, workload.FigureOutage)
+		claim.Unrecovered = outages.Unmeasured()
+		claim.NoFailover = outages.LacksFailovers()
 	} else {
 		claim.Omitted = s.primaryGaps(l)
 	}

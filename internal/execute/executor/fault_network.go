@@ -10,7 +10,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/model/record"
 )
 
 // links is a deployment's emulated network. Its hosts are the nodes, in order, followed by
@@ -118,63 +117,6 @@ func (l *links) state(direction network.Way) (s network.Shape, cut bool) {
 	return s, cut
 }
 
-// partition is the two groups of hosts that a network fault separates.
-type partition struct {
-	nodes     []int // the target nodes
-	others    []int // the hosts on the other side: nodes, the load generator or both
-	direction load.Way
-}
-
-// partitionGroups returns the groups that a fault separates, given the fault's target nodes
-// (targetNodes). The targets can still reach each other. The exception is a fault that
-// targets all nodes, which isolates every node.
-func partitionGroups(f load.Fault, targetNodes []int, nodes int) partition {
-	s := partition{nodes: targetNodes, direction: f.Way}
-	for i := range nodes {
-		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(targetNodes, i)) {
-			s.others = append(s.others, i)
-		}
-	}
-	if f.From != load.FromNodes {
-		s.others = append(s.others, nodes)
-	}
-	return s
-}
-
-// directions returns the affected link directions, without duplicates.
-func (s partition) directions() []network.Way {
-	var directions []network.Way
-	if s.direction != load.In {
-		directions = network.Ways(s.nodes, s.others)
-	}
-	if s.direction != load.Out {
-		for _, direction := range network.Ways(s.others, s.nodes) {
-			if !slices.Contains(directions, direction) {
-				directions = append(directions, direction)
-			}
-		}
-	}
-	return directions
-}
-
-// describe names the hosts on each side of the fault, and its direction.
-func (s partition) describe(names []string) string {
-	list := func(places []int) string {
-		var words []string
-		for _, i := range places {
-			words = append(words, append(slices.Clone(names), record.ClientNode)[i])
-		}
-		return strings.Join(words, ", ")
-	}
-	switch s.direction {
-	case load.In:
-		return "from " + list(s.others) + " to " + list(s.nodes)
-	case load.Out:
-		return "from " + list(s.nodes) + " to " + list(s.others)
-	}
-	return "between " + list(s.nodes) + " and " + list(s.others)
-}
-
 // upTo returns the integers from 0 to n-1.
 func upTo(n int) []int {
 	numbers := make([]int, n)
@@ -185,20 +127,20 @@ func upTo(n int) []int {
 }
 
 // partitionOf returns the groups that a fault on the named nodes separates.
-func (v faultTarget) partitionOf(f load.Fault, nodes []string) partition {
+func (v faultTarget) partitionOf(f load.Fault, nodes []string) network.Sides {
 	names := v.names()
 	places := make([]int, len(nodes))
 	for i, name := range nodes {
 		places[i] = slices.Index(names, name)
 	}
-	return partitionGroups(f, places, len(names))
+	return network.SidesOf(f, places, len(names))
 }
 
 // detail describes the magnitude of a fault and, for a network fault, the affected links.
 func (v faultTarget) detail(f load.Fault, nodes []string) string {
 	text := f.By.String()
 	if f.NeedsNetwork() {
-		text = strings.TrimSpace(text + " " + v.partitionOf(f, nodes).describe(v.names()))
+		text = strings.TrimSpace(text + " " + v.partitionOf(f, nodes).Describe(v.names()))
 	}
 	return text
 }
@@ -206,7 +148,7 @@ func (v faultTarget) detail(f load.Fault, nodes []string) string {
 // injectLinkFault injects a network fault. The returned function removes it and waits until the
 // nodes are ready.
 func injectLinkFault(ctx context.Context, v faultTarget, f load.Fault, nodes []string) ([]string, func(context.Context) error, error) {
-	h := &linkFault{directions: v.partitionOf(f, nodes).directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
+	h := &linkFault{directions: v.partitionOf(f, nodes).Directions(), shape: network.Shape{Delay: f.By.Time, Loss: f.By.Share, Rate: f.By.Rate}}
 	if err := v.links.begin(ctx, h); err != nil {
 		return nil, nil, err
 	}
