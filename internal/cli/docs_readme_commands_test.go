@@ -40,10 +40,12 @@ func newcomerShell(t *testing.T, script string) shell {
 const (
 	// makeDemo uses the programs in bin/ instead of building them.
 	makeDemo = "make --old-file=build MAKE=true demo"
-	// shortSuite holds the flags with which a suite takes seconds.
-	shortSuite = " --repeat 1 --warmup 100ms --duration 500ms --param keys=20"
+	// shortRun and shortSuite hold the flags with which a comparison and a suite take seconds.
+	shortRun   = " --repeat 1 --warmup 100ms --duration 500ms"
+	shortSuite = shortRun + " --param keys=20"
 	// withShortRuns is a script for [newcomerShell].
 	withShortRuns = `[ "$1" != suite ] || set -- "$@"` + shortSuite + `
+[ "$1" != run ] || set -- "$@"` + shortRun + `
 exec "$REAL" "$@"`
 )
 
@@ -59,11 +61,12 @@ func TestREADMEFromTopToBottom(t *testing.T) {
 	needSeccomp(t)
 	text := docPage(t, "../README.md")
 	// Fewer setups and shorter timeouts save time, and the tests have a plugin named mystore already.
+	const quickZooKeeper = " --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags=" + quickCompiler
 	adapt := strings.NewReplacer(
 		"--nodes 3,5", "--nodes 3 --param session-timeout=5s",
-		"etcd,zookeeper", "etcd,zookeeper --option zookeeper.tick-time=500ms --option zookeeper.jvm-flags="+quickCompiler,
-		"etcd/old,etcd", "etcd/old,etcd --nodes 3 --threads 64",
-		"run etcd --nodes 1", "run etcd --nodes 1 --warmup 100ms --duration 500ms",
+		"etcd,zookeeper", "etcd,zookeeper"+quickZooKeeper,
+		"etcd zookeeper", "etcd zookeeper"+quickZooKeeper,
+		"--archive ", "--param keys=20 --archive ",
 		"mystore", "another",
 	)
 	var lines []string

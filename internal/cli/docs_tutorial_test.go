@@ -38,7 +38,7 @@ var (
 //   - A block that starts with "```LANGUAGE file=NAME" is saved as NAME in the current directory.
 //   - In a "```console" block, each line that starts with "$ " is a command, which must succeed.
 //     The lines below it must appear in its output, unless they contain a digit or "…".
-//   - A suite gets short phases, and may miss a target, because that depends on the machine.
+//   - A run or a suite gets short phases, and may miss a target, because that depends on the machine.
 //   - The commands must write a file with the name of each picture on the page, in any directory.
 func followTutorial(t *testing.T, text string) {
 	s := shell{t.TempDir(), append(os.Environ(), "XDG_DATA_HOME="+t.TempDir(), "BENCHCTL_ARCHIVE=benchctl.db")}
@@ -83,6 +83,9 @@ func (s shell) follow(t *testing.T, line, shown string) shell {
 	}
 	if strings.HasPrefix(line, "benchctl suite run ") {
 		line += shortSuite
+	}
+	if strings.HasPrefix(line, "benchctl run ") {
+		line += shortRun
 	}
 	stdout, stderr, code, err := s.run(line)
 	missed := code == cmdenv.ExitThreshold && strings.Contains(line, "--require")

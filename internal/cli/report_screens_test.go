@@ -3,12 +3,16 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"regexp"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 )
+
+// ageOfResults matches a note that depends on today's date.
+var ageOfResults = regexp.MustCompile(`· the newest selected result is .*\n`)
 
 // These files pin the layout of answers, so that other tests need not. UPDATE=1 rewrites them.
 func TestAnswerScreens(t *testing.T) {
@@ -30,6 +34,7 @@ func TestAnswerScreens(t *testing.T) {
 			s.env = append(s.env, "COLUMNS=80", "LC_ALL=C.UTF-8", "TZ=UTC")
 			orFatal(t, os.Rename(unpackArchive(t, "archives/"+c.archive+".db.gz"), filepath.Join(s.dir, cmdenv.DefaultArchive)))
 			got := "$ benchctl " + c.command + "\n" + s.expectExit(t, "benchctl "+c.command, c.code)
+			got = ageOfResults.ReplaceAllString(got, "")
 			golden := filepath.Join("testdata", "answers", c.name+".golden")
 			if os.Getenv("UPDATE") != "" {
 				writeFile(t, golden, got)
