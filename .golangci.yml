@@ -140,7 +140,7 @@ linters:
             - {pkg: github.com/benchctl/benchctl/internal/analysis/judge, desc: "a command displays the verdict of internal/analysis/results, and judges nothing itself"}
         sqlite:
           list-mode: lax
-          files: ["**/*.go", "!**/internal/archive/**", "!$test"]
+          files: ["**/*.go", "!**/internal/archive/**", "!**/internal/testing/**", "!$test"]
           deny:
             - {pkg: github.com/mattn/go-sqlite3, desc: only internal/archive knows SQLite}
             - {pkg: database/sql, desc: only internal/archive knows SQL}

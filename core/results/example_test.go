@@ -15,16 +15,16 @@ func ExampleOf() {
 	ctx := context.Background()
 	past, err := archive.OpenReadOnly(ctx, "benchctl.db")
 	if err != nil {
-		log.Fatal(err)
+		log.Panic(err)
 	}
 	defer past.Close()
 	selected, err := selection.Parse("experiment:11")
 	if err != nil {
-		log.Fatal(err)
+		log.Panic(err)
 	}
 	result, err := results.Of(ctx, past, results.Query{Selection: selected, Require: []string{"throughput>=20000"}})
 	if err != nil {
-		log.Fatal(err)
+		log.Panic(err)
 	}
 	for _, workload := range result.Workloads {
 		fmt.Println(workload.Name, workload.Series[0].Store)

@@ -32,7 +32,8 @@ func curatedMetrics() []driver.ServerMetric {
 		disk, server, network = "etcd_disk_", "etcd_server_", "etcd_network_"
 		mvcc, debugging       = "etcd_mvcc_", "etcd_debugging_mvcc_"
 	)
-	compaction := servermetric.Compaction.Histogram("compaction_duration", "compaction duration", servermetric.Milliseconds, debugging+"db_compaction_total_duration_milliseconds")
+	compaction := servermetric.Compaction.Histogram("compaction_duration", "compaction duration", servermetric.Milliseconds,
+		debugging+"db_compaction_total_duration_milliseconds")
 	compaction.Begun = "index_compaction"
 	return append([]driver.ServerMetric{
 		servermetric.Disk.Histogram("wal_fsync", "WAL fsync time", servermetric.Seconds, disk+"wal_fsync_duration_seconds"),
@@ -58,9 +59,12 @@ func curatedMetrics() []driver.ServerMetric {
 		servermetric.Requests.Counter("ranges", "range reads and comparisons", servermetric.Count, mvcc+"range_total", debugging+"range_total"),
 		servermetric.Requests.Counter("puts", "puts", servermetric.Count, mvcc+"put_total", debugging+"put_total"),
 
-		servermetric.Compaction.Histogram("compaction_pause", "compaction pause", servermetric.Milliseconds, debugging+"db_compaction_pause_duration_milliseconds"),
-		servermetric.Compaction.Counter("compaction_pauses", "compaction pauses", servermetric.Count, debugging+"db_compaction_pause_duration_milliseconds_count"),
-		servermetric.Compaction.Histogram("index_compaction", "index compaction time", servermetric.Milliseconds, debugging+"index_compaction_pause_duration_milliseconds"),
+		servermetric.Compaction.Histogram("compaction_pause", "compaction pause", servermetric.Milliseconds,
+			debugging+"db_compaction_pause_duration_milliseconds"),
+		servermetric.Compaction.Counter("compaction_pauses", "compaction pauses", servermetric.Count,
+			debugging+"db_compaction_pause_duration_milliseconds_count"),
+		servermetric.Compaction.Histogram("index_compaction", "index compaction time", servermetric.Milliseconds,
+			debugging+"index_compaction_pause_duration_milliseconds"),
 		compaction,
 		servermetric.Compaction.Counter("compacted_keys", "compacted keys", servermetric.Count, debugging+"db_compaction_keys_total"),
 		servermetric.Compaction.Index("compacted_revisions", "compacted revisions", debugging+"compact_revision"),

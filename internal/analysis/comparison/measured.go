@@ -48,7 +48,7 @@ type Measured struct {
 	Corrupt  []CorruptRun
 	evidence map[int64][]record.PhaseValue // by run; if nil, Values is used
 	NodeCPU  map[int64][]record.PhaseValue // by run, recorded or derived; if nil, Values is used
-	Servers  serverReadings
+	Servers  ServerReadings
 	Designs  map[int64]RunDesign // by run
 	Required *Requirements       // nil if no target is required
 	// impliedOptions holds the result of storeoption.Implied.

@@ -26,12 +26,12 @@ type readingsSource interface {
 	ServerReadings(ctx context.Context, metrics []string, ids ...int64) (record.ServerReadings, error)
 }
 
-// serverReadings holds server metrics by run and phase.
-type serverReadings map[int64]map[string]*metric.Servers
+// ServerReadings holds server metrics by run and phase.
+type ServerReadings map[int64]map[string]*metric.Servers
 
 // ReadServers reads what the server metrics among `names` need, and nothing if there are none.
 // The summaries must cover all operations, selected or not, because the servers counted them all.
-func ReadServers(ctx context.Context, from Source, names []string, summaries []record.Summary, ids []int64) (serverReadings, error) {
+func ReadServers(ctx context.Context, from Source, names []string, summaries []record.Summary, ids []int64) (ServerReadings, error) {
 	var inputs []string
 	for _, name := range names {
 		if m := metric.Of(name); m.Server != nil {
@@ -46,7 +46,7 @@ func ReadServers(ctx context.Context, from Source, names []string, summaries []r
 	if err != nil {
 		return nil, err
 	}
-	catalogs, all := map[int64][]record.ServerMetric{}, serverReadings{}
+	catalogs, all := map[int64][]record.ServerMetric{}, ServerReadings{}
 	for _, m := range found.Metrics {
 		catalogs[m.RunID] = append(catalogs[m.RunID], m)
 	}
@@ -91,14 +91,14 @@ func CountOperations(to *metric.Servers, s *record.Summary) {
 
 // ServerMetricValues computes the requested server metrics of the runs of one comparison.
 type ServerMetricValues struct {
-	readings    serverReadings
+	readings    ServerReadings
 	Defined     map[string]metric.Metric // by name
 	declared    map[string]bool          // some run has the metric in its catalog
 	Uncorrected []string                 // the counters that include the cost of scrapes, because no run measured it
 }
 
 // DefineServerMetrics defines each server metric among `names` as the newest run declares it.
-func DefineServerMetrics(names []string, readings serverReadings) *ServerMetricValues {
+func DefineServerMetrics(names []string, readings ServerReadings) *ServerMetricValues {
 	s := &ServerMetricValues{readings: readings, Defined: map[string]metric.Metric{}, declared: map[string]bool{}}
 	var phases []*metric.Servers
 	for _, id := range slices.Backward(slices.Sorted(maps.Keys(readings))) {

@@ -22,7 +22,7 @@ import (
 type mixture struct {
 	Input  *Measured
 	All    *Workload // with every selected run
-	Survey func() *survey
+	Survey func() *Survey
 	// History returns the changes of all runs. The survey calls it at most once.
 	History func() LevelChanges
 
@@ -30,8 +30,8 @@ type mixture struct {
 	subsets map[string]*Workload
 }
 
-// survey describes the experiments of a workload.
-type survey struct {
+// Survey describes the experiments of a workload.
+type Survey struct {
 	*runchoice.Candidates
 	Metric      Metric
 	Setups      []*surveyedSetup
@@ -116,7 +116,7 @@ func (l *Workload) BasisFor(q runchoice.Question) *Workload {
 func notIn(runs map[int64]bool) func(*Run) bool { return func(r *Run) bool { return !runs[r.ID] } }
 
 // surveyExperiments describes the workload's runs to package runchoice.
-func (m *mixture) surveyExperiments() *survey {
+func (m *mixture) surveyExperiments() *Survey {
 	l := m.All
 	found := l.DescribeExperiments(nil)
 	l.SurveyResults(found.Metric, found.Runs, func(r *Row) bool { return found.Metric.Fault || l.Answers.Of(r.Phase, r.Op) })
@@ -149,12 +149,12 @@ func (m *mixture) surveyExperiments() *survey {
 }
 
 // DescribeExperiments returns a survey without results. If `side` is not nil, each side has its own setups.
-func (l *Workload) DescribeExperiments(side func(run int64) int) *survey {
+func (l *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 	distinct := OnePerConfiguration(l.Runs)
 	var setups runchoice.Setups
 	irrelevant := func(key string) bool { return !runchoice.IsSetting(key) || !selection.Varies(distinct, key) }
 	setups.Keys = slices.DeleteFunc(selection.KeysOf(distinct), irrelevant)
-	found := &survey{Metric: l.Primary()}
+	found := &Survey{Metric: l.Primary()}
 	groups := selection.GroupBy(distinct, setups.Keys...)
 	groupOf := map[*Run]int{}
 	for i, g := range groups {

@@ -33,14 +33,14 @@ type caseKey struct {
 // cases holds the rows of each case, by side.
 type cases map[caseKey][]SideRows
 
-// runPlace locates a run in a comparison of sides.
-type runPlace struct{ Side, Block, Series int32 }
+// RunPlace locates a run in a comparison of sides.
+type RunPlace struct{ Side, Block, Series int32 }
 
-// caseIndex splits the rows of a workload into the cases of its tables.
-type caseIndex struct {
+// CaseIndex splits the rows of a workload into the cases of its tables.
+type CaseIndex struct {
 	workload      *comparison.Workload
 	sides         []*Side
-	Places        map[*comparison.Run]runPlace
+	Places        map[*comparison.Run]RunPlace
 	series        [][]string // the values of Differences.Keys, in order
 	Rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
 	byOp, byPhase cases      // computed on demand
@@ -48,8 +48,8 @@ type caseIndex struct {
 }
 
 // NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
-func NewCaseIndex(l *comparison.Workload, sides []*Side, keys []string) *caseIndex {
-	x := &caseIndex{workload: l, sides: sides, Places: PlacesOf(sides)}
+func NewCaseIndex(l *comparison.Workload, sides []*Side, keys []string) *CaseIndex {
+	x := &CaseIndex{workload: l, sides: sides, Places: PlacesOf(sides)}
 	var distinct []*comparison.Run
 	for _, s := range sides {
 		distinct = append(distinct, comparison.OnePerConfiguration(s.RunList)...)
@@ -96,8 +96,8 @@ func inRunOrder(runs []*comparison.Run) []*comparison.Run {
 }
 
 // PlacesOf assigns a side and a block number to each run, and sets Side.Blocks.
-func PlacesOf(sides []*Side) map[*comparison.Run]runPlace {
-	numbers, places := map[Block]int32{}, make(map[*comparison.Run]runPlace, CountRuns(sides))
+func PlacesOf(sides []*Side) map[*comparison.Run]RunPlace {
+	numbers, places := map[Block]int32{}, make(map[*comparison.Run]RunPlace, CountRuns(sides))
 	var lastSide []int // by block of the baseline
 	for i, s := range sides {
 		s.Blocks = 0
@@ -109,7 +109,7 @@ func PlacesOf(sides []*Side) map[*comparison.Run]runPlace {
 				block = int32(len(numbers))
 				numbers[of] = block
 			}
-			places[r] = runPlace{Side: int32(i), Block: block}
+			places[r] = RunPlace{Side: int32(i), Block: block}
 			if int(block) < len(lastSide) && lastSide[block] != i {
 				lastSide[block] = i
 				s.Blocks++
@@ -123,7 +123,7 @@ func PlacesOf(sides []*Side) map[*comparison.Run]runPlace {
 }
 
 // CasesOf returns the parts of a metric's table, and the cases in which to look them up.
-func (x *caseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
+func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
 	l := x.workload
 	switch {
 	case m.Fault:
@@ -157,11 +157,11 @@ func (x *caseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
 }
 
 // split sorts rows into cases. It skips the runs that belong to no side.
-func (x *caseIndex) split(rows []*comparison.Row, byPhase bool) cases {
+func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) cases {
 	type placed struct{ cell, block int32 }
 	numbers, places := map[caseKey]int32{}, make([]placed, len(rows))
 	var counts []int // by cell
-	var at runPlace
+	var at RunPlace
 	var sided bool
 	for i, r := range rows {
 		if i == 0 || r.Run != rows[i-1].Run {
@@ -216,7 +216,7 @@ func SidesIn(all []cases, series int32, part comparison.Part, byPhase bool) []Si
 }
 
 // sidesOf is like SidesIn, for a row of the tables.
-func (x *caseIndex) sidesOf(all []cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
+func (x *CaseIndex) sidesOf(all []cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
 	if x.Rows == nil {
 		return SidesIn(all, int32(row), part, byPhase)
 	}

@@ -45,7 +45,7 @@ type Differences struct {
 	Split       split      `json:"-"`
 	Gated       bool       `json:"-"` // Judge was given thresholds
 	askedMargin float64    // the margin that Judge was given, or 0
-	Index       *caseIndex `json:"-"`
+	Index       *CaseIndex `json:"-"`
 }
 
 // Side is a group of runs that is compared with other groups.
@@ -168,7 +168,7 @@ type Cell struct {
 
 	Merged     bool              `json:"-"` // the runs of a reused cluster count as one value
 	sequential *sequentialResult // set if the difference is that of an interim analysis
-	extended   *earlierLooks     // nil unless the experiment was extended
+	extended   *EarlierLooks     // nil unless the experiment was extended
 	Adaptive   int               `json:"-"` // the most repeats, if the sides come from an adaptive gate
 
 	untilHeadline bool         // the adaptive experiment is not a gate

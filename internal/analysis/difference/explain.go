@@ -99,7 +99,7 @@ type explainer struct {
 	sources [2]ServerSource // indexed by ArchiveSideOf
 	rows    map[*comparison.Run][]*comparison.Row
 	read    map[*comparison.Run]map[string]explain.Run // caches phasesOf
-	places  map[*comparison.Run]runPlace
+	places  map[*comparison.Run]RunPlace
 }
 
 func (e explainer) side(ctx context.Context, side *Side) (Explanation, error) {

@@ -15,12 +15,12 @@ import (
 // An experiment can be extended after its verdict was seen. Each such look is another chance of a
 // false verdict, so the later looks use a stricter level: see stats.LevelAfter.
 
-// earlierLooks holds the sizes of a comparison each time that its experiment was extended.
-type earlierLooks []stats.Sizes
+// EarlierLooks holds the sizes of a comparison each time that its experiment was extended.
+type EarlierLooks []stats.Sizes
 
 // looksAt returns the earlier looks at the comparison of two groups of rows, which now have the
 // given numbers of values.
-func looksAt(a, b []*comparison.Row, now stats.Sizes) (looks earlierLooks) {
+func looksAt(a, b []*comparison.Row, now stats.Sizes) (looks EarlierLooks) {
 	ofA, ofB := valuesAtLooks(a), valuesAtLooks(b)
 	for i := range max(len(ofA), len(ofB)) {
 		look := now
@@ -61,12 +61,12 @@ func valuesAtLooks(rows []*comparison.Row) []int {
 }
 
 // Level returns the part of a significance level that the earlier looks leave to a difference.
-func (looks earlierLooks) Level(d *stats.Difference, level float64) float64 {
+func (looks EarlierLooks) Level(d *stats.Difference, level float64) float64 {
 	return stats.LevelAfter(looks, d.Paired, level)
 }
 
 // looks returns the earlier looks at the cell.
-func (c *Cell) looks() earlierLooks {
+func (c *Cell) looks() EarlierLooks {
 	if c.extended == nil {
 		return nil
 	}

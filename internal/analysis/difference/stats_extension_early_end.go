@@ -15,7 +15,7 @@ import (
 
 // reserveLooks appends the looks that an unfinished extension reserves. They have more values than
 // the comparison has now, which distinguishes them from those that took place.
-func reserveLooks(looks earlierLooks, a, b []*comparison.Row, now stats.Sizes) earlierLooks {
+func reserveLooks(looks EarlierLooks, a, b []*comparison.Row, now stats.Sizes) EarlierLooks {
 	if len(looks) == 0 {
 		return nil
 	}
@@ -25,7 +25,7 @@ func reserveLooks(looks earlierLooks, a, b []*comparison.Row, now stats.Sizes) e
 	}
 	last := looks[len(looks)-1]
 	end := stats.Sizes{A: max(planned, now.A+1), B: max(planned, now.B+1)}
-	return append(looks, slices.Repeat(earlierLooks{end}, max(now.A-last.A, now.B-last.B, 1))...)
+	return append(looks, slices.Repeat(EarlierLooks{end}, max(now.A-last.A, now.B-last.B, 1))...)
 }
 
 func unreachedRepeats(rows []*comparison.Row) (planned int) {
@@ -38,7 +38,7 @@ func unreachedRepeats(rows []*comparison.Row) (planned int) {
 }
 
 // PastLooks returns the earlier looks at the cell, without the reserved ones.
-func (c *Cell) PastLooks() earlierLooks {
+func (c *Cell) PastLooks() EarlierLooks {
 	looks := c.looks()
 	if i := slices.IndexFunc(looks, func(look stats.Sizes) bool { return look.A > len(c.values[0]) }); i >= 0 {
 		return looks[:i]

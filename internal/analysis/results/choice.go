@@ -240,7 +240,7 @@ func (c *chooser) candidateOf(ctx context.Context, l *conclusion.Workload, runs 
 			ids[r.ID] = true
 		}
 		part.LeftOut = slices.DeleteFunc(slices.Clone(l.Selected().Runs), func(r *comparison.Run) bool { return ids[r.ID] })
-		own, err := ForChart(ctx, c.from, slices.Sorted(maps.Keys(ids)), c.Query.Selection, difference.Needs{Latency: true, Alike: c.Needs.Alike})
+		own, err := ForChart(ctx, c.from, slices.Sorted(maps.Keys(ids)), c.Selection, difference.Needs{Latency: true, Alike: c.Needs.Alike})
 		if err != nil || len(own.Workloads) == 0 {
 			return part, cmp.Or(err, fmt.Errorf("the runs of %s were removed while they were read", l.Ref()))
 		}

@@ -38,7 +38,7 @@ func (b *reviewBuilder) addFeatures() {
 		cells := map[int]scorecard.Cell{}
 		for column, cell := range p.Cells {
 			if cell.State != scorecard.NotMeasured {
-				cells[column] = scorecard.Cell{State: scorecard.State(cell.State), Text: cell.Text}
+				cells[column] = scorecard.Cell{State: cell.State, Text: cell.Text}
 			}
 		}
 		b.addRow(minor, strings.ToLower(p.Name), cells)

@@ -271,9 +271,9 @@ func (g *setupGrid) describe(row *setupRow, emulated []string) (setup finding.Se
 	return setup, rankings
 }
 
-func (s *setupRow) seriesNames() []string {
-	names := make([]string, len(s.series))
-	for store, series := range s.series {
+func (row *setupRow) seriesNames() []string {
+	names := make([]string, len(row.series))
+	for store, series := range row.series {
 		if series != nil {
 			names[store] = series.Name
 		}
@@ -281,10 +281,10 @@ func (s *setupRow) seriesNames() []string {
 	return names
 }
 
-func (s *setupRow) values(keys []string) []string {
+func (row *setupRow) values(keys []string) []string {
 	values := make([]string, len(keys))
 	for i, key := range keys {
-		values[i] = s.run.Value(key)
+		values[i] = row.run.Value(key)
 	}
 	return values
 }

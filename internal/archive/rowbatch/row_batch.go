@@ -13,7 +13,7 @@ import (
 	"math"
 	"sync"
 
-	_ "github.com/mattn/go-sqlite3"
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that table.c calls
 )
 
 // #cgo CFLAGS: -std=gnu11 -O2

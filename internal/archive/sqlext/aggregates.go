@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"sync"
 
-	_ "github.com/mattn/go-sqlite3"
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that aggregates.c calls
 )
 
 // This file adds the SQL aggregates median, percentile and stddev to every connection that this process

@@ -19,7 +19,7 @@ import (
 	"sync"
 	"unsafe"
 
-	_ "github.com/mattn/go-sqlite3"
+	_ "github.com/mattn/go-sqlite3" // links the SQLite library that table.c calls
 
 	"github.com/benchctl/benchctl/core/sample"
 )

@@ -14,6 +14,7 @@ const Selects = "select"
 
 var (
 	dashed = regexp.MustCompile(`^-+([A-Za-z][\w.-]*:.*)`)
+	// AsTerm matches an argument that is written as a term of a selection.
 	AsTerm = regexp.MustCompile(`^[\w.-]+:`)
 )
 

@@ -115,8 +115,8 @@ func (a *App) noteExpansions(notes []string) {
 	}
 }
 
-// sideArguments holds the expanded arguments of `compare`.
-type sideArguments struct {
+// SideArguments holds the expanded arguments of `compare`.
+type SideArguments struct {
 	Selections []string
 	ListKey    string // the key whose listed values are the sides, if any
 }
@@ -124,7 +124,7 @@ type sideArguments struct {
 // ExpandSides expands the arguments of `compare`, which are two selections unless a flag chooses
 // the sides. Other arguments that list several stores, experiments or the like, as in
 // `etcd nats redis nodes:3`, become one selection.
-func (a *App) ExpandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (sides sideArguments, err error) {
+func (a *App) ExpandSides(ctx context.Context, args []string, sidesChosen, twoArchives bool) (sides SideArguments, err error) {
 	if twoArchives {
 		sides.Selections, err = a.expandAgainst(ctx, args)
 		return sides, err

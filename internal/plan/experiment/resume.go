@@ -77,8 +77,8 @@ func shortChecksum(sha256 string) string { return fmt.Sprintf("%.12s…", sha256
 // MachineWarnings warns if complete runs were executed on another machine.
 func (e Earlier) MachineWarnings(now record.Environment) []record.Warning {
 	for _, c := range e.Complete {
-		if describeMachine(c.Environment) != describeMachine(now) {
-			return []record.Warning{warning.MachineChanged.New(warning.String("machine", describeMachine(now)), warning.String("earlier", describeMachine(c.Environment)))}
+		if machine, earlier := describeMachine(now), describeMachine(c.Environment); machine != earlier {
+			return []record.Warning{warning.MachineChanged.New(warning.String("machine", machine), warning.String("earlier", earlier))}
 		}
 	}
 	return nil

@@ -36,10 +36,10 @@ func NewAccount(r record.Account) Page {
 		if part.Text != "" {
 			s.Text = []string{part.Text}
 		}
-		if part.Id == "verified" {
+		if part.ID == "verified" {
 			s.Files = histories(r)
 		}
-		add(part.Id, part.Title, s)
+		add(part.ID, part.Title, s)
 	}
 	results := terminal.MainResults(r)
 	if len(results.Rows) > 0 {

@@ -141,7 +141,7 @@ func explainEndless(f *chart.Figure, note string) {
 
 // stateOutages returns a title with the outage of each of one or two stores, or "" if that needs more words.
 func stateOutages(l *conclusion.Workload, opening string, of func(*comparison.Fault) float64) string {
-	if len(l.ComparedFaults()) != 1 || len(l.Faults) != 1 || len(l.Series) > 2 || len(l.Series) > len(selection.ValuesOf(l.Runs, "store")) || !mayStateValues(l) {
+	if len(l.ComparedFaults()) != 1 || len(l.Faults) != 1 || len(l.Series) > min(2, len(selection.ValuesOf(l.Runs, "store"))) || !mayStateValues(l) {
 		return ""
 	}
 	var clauses []string

@@ -218,6 +218,8 @@ func scoreStyle(c scorecard.Cell) document.Style {
 var (
 	//go:embed scorecard.html
 	scorecardHTML string
+	// ScorecardStyle is the style sheet of a scorecard.
+	//
 	//go:embed scorecard.css
 	ScorecardStyle string
 

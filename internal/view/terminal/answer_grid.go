@@ -244,7 +244,7 @@ func totalOf(p comparison.Part) comparison.Part {
 
 // shownRuns returns a copy of the workload that has only the series with a row, and the conditions that were read.
 func (g *Grid) shownRuns() *conclusion.Workload {
-	shown := g.Workload.Copy()
+	shown := g.Copy()
 	if g.Whole != nil && shown.Details.Environments == nil {
 		shown.Details = g.Whole.Details
 	}

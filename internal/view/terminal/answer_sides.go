@@ -238,7 +238,7 @@ func (g *Grid) inUserOrder(t answer.Table) answer.Table {
 		return t
 	}
 	order := make([]int, len(t.Sides))
-	compare := difference.SideOrder(g.Subject.Workload.Workload, g.NamedBy)
+	compare := difference.SideOrder(g.Workload.Workload, g.NamedBy)
 	for side := range order {
 		order[side] = side
 	}

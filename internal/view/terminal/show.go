@@ -100,7 +100,7 @@ func MainResults(r record.Account) tables.Table {
 
 // AccountPart is one table of a run's details.
 type AccountPart struct {
-	Id, Title, Text string // for its section on a page
+	ID, Title, Text string // for its section on a page
 	Table           tables.Table
 }
 
