@@ -141,7 +141,7 @@ func (p *Plan) Estimates(runs []Run) []RunEstimate {
 			took, archived := p.archivedDuration(run, phase)
 			if !archived {
 				took = p.estimatePhase(run, phase, fresh)
-				e.Guessed += guessedPart(run, phase, took)
+				e.Guessed += p.guessedPart(run, phase, took)
 			}
 			e.Typical, e.Archived = e.Typical+took, e.Archived || archived
 			if phase.Auto != nil {
@@ -176,12 +176,34 @@ func dependsOnSpeed(run Run, phase load.Phase) bool {
 	return phase.For == 0 && phase.Auto == nil && run.Load.Offered(phase, run.Threads) == 0
 }
 
+// expiryTime returns how long a thread waits for sessions to expire in a phase that ends after a count.
+func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
+	text := run.Options[driver.OptionSessionTimeout]
+	for _, option := range run.optionsFor(p.plugins[storename.Driver(run.Store)].Options) {
+		if option.Name == driver.OptionSessionTimeout {
+			text = cmp.Or(text, option.Default)
+		}
+	}
+	timeout, err := time.ParseDuration(text)
+	if err != nil || phase.For > 0 {
+		return 0
+	}
+	for _, own := range phase.Each() {
+		for _, share := range own.Mix {
+			if share.Op == sample.OpExpire {
+				longest = max(longest, timeFor(share.Weight*float64(phase.OpsOf(0, run.Threads))*timeout.Seconds(), 1))
+			}
+		}
+	}
+	return longest
+}
+
 // guessedPart returns the part of a phase's estimate that rests on an assumed speed of the store.
-func guessedPart(run Run, phase load.Phase, estimate time.Duration) time.Duration {
+func (p *Plan) guessedPart(run Run, phase load.Phase, estimate time.Duration) time.Duration {
 	if !dependsOnSpeed(run, phase) || estimate == phase.TimeLimit {
 		return 0
 	}
-	return estimate - thinkTime(run, phase)
+	return estimate - thinkTime(run, phase) - p.expiryTime(run, phase)
 }
 
 // thinkTime returns the longest time for which a thread pauses in a phase that ends after a count.
@@ -215,7 +237,7 @@ func (p *Plan) estimatePhase(run Run, phase load.Phase, fresh bool) time.Duratio
 		ops := each * float64(run.Threads)
 		keys := ops * float64(max(phase.KeysPerTransaction, 1))
 		took := max(timeFor(keys, typicalKeysPerS), timeFor(each, 1/typicalLatency.Seconds())) + writing(keys)
-		took += thinkTime(run, phase)
+		took += thinkTime(run, phase) + p.expiryTime(run, phase)
 		if offered := run.Load.Offered(phase, run.Threads); offered > 0 {
 			took = timeFor(ops, offered)
 		}
