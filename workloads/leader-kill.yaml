@@ -5,7 +5,7 @@ source: 'Ongaro, Ousterhout, "In Search of an Understandable Consensus Algorithm
 description: |
   Measures how long clients wait after a leader crash, while the other nodes detect it
   and elect a new leader. The source measures the leaderless time on the servers. Here
-  the outage ends when a new client can write, and the recovery when the load is back.
+  the outage ends when some client can write, and the recovery when the load is back.
   Results vary randomly, so repeat it: --repeat 20 --nodes 3,5. With --param down=0s
   the node is restarted immediately, as by a supervisor.
 nodes: 3

@@ -89,7 +89,7 @@ func TestAShippedFaultOutlastsTheFailover(t *testing.T) {
 	s := start(t, filepath.Join(t.TempDir(), "a.db"),
 		strings.Fields("run leader-pause --store etcd --threads 3 --repeat 1 --duration 4s --warmup 100ms --param keys=10 --timeout 8s --require outage<7s")...)
 	s.ends("leader-pause", cmdenv.ExitDone)
-	s.expect(`select r.nodes, lifted_ns >= p.ended_ns, outage_ns = v.value, ends_phase is null from faults f join runs r on r.id = f.run_id
+	s.expect(`select r.nodes, lifted_ns >= p.ended_ns, outage_ns <= v.value, ends_phase is null from faults f join runs r on r.id = f.run_id
 		join phases p on p.name = f.phase join phase_values v on v.name = 'store-outage'`, "3,1,1,1")
 	s.expect("select group_concat(kind, ' ' order by at_ns) from events where kind in ('node-killed', 'node-paused', 'node-resumed')", "node-paused node-resumed")
 }

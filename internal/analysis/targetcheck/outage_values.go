@@ -29,7 +29,7 @@ func (r *Run) outageValue(f record.Fault) Value {
 	probed, known := r.ProbedOutage(f)
 	switch {
 	case f.Probed():
-		return r.probedValue(v, f.Phase, Outage{Duration: f.StoreOutage})
+		return r.probedValue(v, f.Phase, Outage{Duration: f.Recovery.Outage})
 	case known && !f.Held:
 		return r.probedValue(v, f.Phase, probed)
 	case f.Recovery == nil:

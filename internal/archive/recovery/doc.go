@@ -11,7 +11,7 @@
 //     samples. In an open loop (a phase with an offered rate), it starts with the intended
 //     start of a write. Outages of 10 ms or more are exact, and shorter ones may be
 //     underestimated. The longest outage of any single thread is recorded too.
-//   - If a fault was held until a failover, its probe times the outage that begins at the injection.
+//   - If a fault was held until a failover, the outage that begins at the injection also ends with the probe's write.
 //   - The load ends when a thread leaves the phase after a successful operation and no thread
 //     sends another. If all threads are blocked, it ends with their last operation.
 //   - The first acknowledgement counts only writes that started after the injection,

@@ -87,12 +87,14 @@ func (c *timeline) cost(f record.Fault, events []record.Event) *record.Recovery 
 }
 
 // probedOutage returns the outage of a fault after which a probe could write again. The load may have waited longer,
-// but only for its own requests to time out. The probe stops at its success, so it cannot excuse a later outage.
+// but only for its own requests to time out. It may also have been first, because the probe must connect.
+// The probe stops at its success, so it cannot excuse a later outage.
 func (s *window) probedOutage(probed time.Duration) time.Duration {
-	if s.outage.from > s.from+int64(probed) {
-		return max(probed, time.Duration(s.outage.length()))
+	sampled := time.Duration(s.outage.length())
+	if s.outage.from > s.from+int64(probed) && sampled > probed {
+		return sampled
 	}
-	return probed
+	return min(probed, max(sampled, time.Duration(s.firstAck-s.from)))
 }
 
 func p99(h *stats.Histogram) time.Duration { return time.Duration(h.Percentile(99)) }

@@ -19,11 +19,12 @@ func TestAProbeTimesOnlyTheOutageThatBeginsWithTheFault(t *testing.T) {
 		probe, outage      time.Duration
 		probed, noFailover bool
 	}{
-		"the load waits for its timeout": {samples: hanging(3*s, 12*s), probe: 1200 * ms, outage: 1200 * ms, probed: true},
-		"writes stop after the probe":    {samples: hanging(5*s, 12*s), probe: 20 * ms, outage: 5 * s},
-		"only the load writes again":     {samples: hanging(3*s, 12*s), outage: 5 * s},
-		"only the probe writes again":    {samples: hanging(3*s, 0), probe: 1200 * ms, outage: 5 * s},
-		"nobody writes again":            {samples: hanging(3*s, 0), outage: 5 * s, noFailover: true},
+		"the load waits for its timeout":   {samples: hanging(3*s, 12*s), probe: 1200 * ms, outage: 1200 * ms, probed: true},
+		"the load writes before the probe": {samples: hanging(3*s, 12*s), probe: 6 * s, outage: 5 * s, probed: true},
+		"writes stop after the probe":      {samples: hanging(5*s, 12*s), probe: 20 * ms, outage: 5 * s},
+		"only the load writes again":       {samples: hanging(3*s, 12*s), outage: 5 * s},
+		"only the probe writes again":      {samples: hanging(3*s, 0), probe: 1200 * ms, outage: 5 * s},
+		"nobody writes again":              {samples: hanging(3*s, 0), outage: 5 * s, noFailover: true},
 	} {
 		f := record.Fault{Injected: 3 * s, Held: true, StoreOutage: c.probe}
 		impacts, err := Of(record.Phase{Ended: 12 * s}, []record.Fault{f}, nil, func(take func(int, []sample.Sample)) error {

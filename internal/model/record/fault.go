@@ -45,9 +45,9 @@ func (f Fault) NoFailover() bool {
 // FillsPhase reports whether the fault decided how long its phase lasted, which may then consist mostly of the outage.
 func (f Fault) FillsPhase() bool { return f.EndsPhase || f.Held }
 
-// Probed reports whether the fault's outage is that of the probe, which no timeout of the load affects.
+// Probed reports whether the probe bounds the fault's outage, so that no timeout of the load has prolonged it.
 func (f Fault) Probed() bool {
-	return f.StoreOutage > 0 && f.Recovery != nil && f.Recovery.Outage == f.StoreOutage
+	return f.StoreOutage > 0 && f.Recovery != nil && f.Recovery.FirstAck != nil && f.Recovery.Outage <= f.StoreOutage
 }
 
 // Recovery is a fault's impact on clients. It is computed from the samples up to the next

@@ -101,7 +101,7 @@ func faultImpactCells(f record.Fault, settings comparison.OutageSettings) []stri
 		return append([]string{finding.NoFailoverCell}, strings.Split(strings.Repeat("–", 7), "")...)
 	}
 	marked := func(outage time.Duration) string {
-		if r.FirstAck != nil && outage != f.StoreOutage && settings.IsTimeout(f.Phase, outage) {
+		if r.FirstAck != nil && outage > f.StoreOutage && settings.IsTimeout(f.Phase, outage) {
 			return format.Duration(outage) + timeoutMark
 		}
 		return format.Duration(outage)
