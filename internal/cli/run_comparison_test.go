@@ -47,6 +47,18 @@ func TestAPlainComparisonStopsAtItsVerdict(t *testing.T) {
 	}
 }
 
+func TestAPlainComparisonOfOptionsStatesItsProvisionalLead(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	const command = "run put-get-mix --store memory --option memory.delay=1ms,100ms --threads 1 --param keys=2 --param reads=0 --warmup 0s --duration 300ms"
+	s := exitsWith(t, cmdenv.ExitDone, command+" --paired=false --budget 1h --repeat 2")
+	_, after, _ := strings.Cut(s.stderr.String(), "provisional, after 1 repeat: ")
+	line, _, _ := strings.Cut(after, "\n")
+	if !strings.Contains(line, "×") {
+		t.Errorf("the provisional result has no ratio:\n%s", &s.stderr)
+	}
+}
+
 func TestAnInterruptedPlainComparisonKeepsItsRounds(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()

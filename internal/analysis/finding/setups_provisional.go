@@ -1,8 +1,13 @@
 package finding
 
+import "cmp"
+
 // Provisional returns the ratio behind the headline as measured so far, whether or not it is decided.
 // Among several stores, it compares the first with the second.
 func (s *Summary) Provisional() string {
+	if results, ranked := s.Claim.(Results); ranked && len(results.Cases) > 0 && !s.Incomparable {
+		return cmp.Or(s.writer().stateMeasuredLead(scoped{cases: results.Cases, all: results.Cases}), s.Headline())
+	}
 	claim, _ := s.Claim.(Setups)
 	if len(claim.Stores) < 2 {
 		return s.Headline()

@@ -54,12 +54,17 @@ func (s *Summary) Verdict() string {
 	return s.noteMemory(w.qualifyHeadline(w.stateVerdict(main))) + "."
 }
 
-func (w writer) stateVerdict(s scoped) string {
+// stateMeasuredLead returns the lead as measured if all cases are undecided and have one order, and otherwise "".
+func (w writer) stateMeasuredLead(s scoped) string {
 	first := w.findings(s.cases)[0]
-	measured := ""
-	if first.Outcome == Inconclusive && len(first.Cases) == len(s.all) && hasOneOrder(first.Cases) {
-		measured = w.Summary.writer().forCases(first.Cases).stateLead(first)
+	if first.Outcome != Inconclusive || len(first.Cases) != len(s.all) || !hasOneOrder(first.Cases) {
+		return ""
 	}
+	return w.Summary.writer().forCases(first.Cases).stateLead(first)
+}
+
+func (w writer) stateVerdict(s scoped) string {
+	measured := w.stateMeasuredLead(s)
 	if w.LacksRepeats() {
 		return format.Capitalize(TooFewRuns) + format.If(measured != "", ". As measured"+prefix(" ", s.where)+", "+measured)
 	}
