@@ -65,7 +65,9 @@ func TestWhichRunsWarmUpTheirCluster(t *testing.T) {
 		return func(s *experiment.Spec) { s.Workloads[0].Params = map[string][]string{"warmup": {value}} }
 	}
 	existing := func(store string) func(*experiment.Spec) {
-		return func(s *experiment.Spec) { s.Setups[0].Endpoints = map[string][]string{store: {"127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"}} }
+		return func(s *experiment.Spec) {
+			s.Setups[0].Endpoints = map[string][]string{store: {"127.0.0.1:1", "127.0.0.1:2", "127.0.0.1:3"}}
+		}
 	}
 	unchanged := func(*experiment.Spec) {}
 	short, full := &load.Auto{Least: 2 * time.Second, Brief: true}, &load.Auto{Least: load.WarmUpLeast}
