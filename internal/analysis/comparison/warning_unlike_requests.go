@@ -64,18 +64,28 @@ func substitutes(l *Workload) (caveats []Caveat) {
 			p.affects = append(p.affects, Affected{Series: s.Name, Phase: part.Phase, Group: part.Group, Op: part.Op})
 		}
 	}
-	list := func(stores []string) string {
-		return finding.List(slices.Compact(slices.Sorted(slices.Values(stores))))
-	}
 	for _, feature := range features {
 		p := provisions[feature]
-		w := warning.BuiltByDriver.New(warning.String("feature", feature), warning.String("stores", list(p.built)))
+		built := listStores(p.built, p.native, "some")
+		w := warning.BuiltByDriver.New(warning.String("feature", feature), warning.String("stores", built))
 		if p.locks {
-			w = warning.NativeLock.New(warning.String("primitive", feature), warning.String("stores", list(p.native)), warning.String("others", list(p.built)))
+			native := listStores(p.native, p.built, "other")
+			w = warning.NativeLock.New(warning.String("primitive", feature), warning.String("stores", native), warning.String("others", built))
 		}
 		caveats = append(caveats, NewCaveat(w, p.affects...)...)
 	}
 	return caveats
+}
+
+// listStores lists distinct stores. A store that is also among the others is listed as, for example, "some setups of a".
+func listStores(stores, others []string, determiner string) string {
+	names := slices.Compact(slices.Sorted(slices.Values(stores)))
+	for i, store := range names {
+		if slices.Contains(others, store) {
+			names[i] = determiner + " setups of " + store
+		}
+	}
+	return finding.List(names)
 }
 
 // featureOf names the feature that an operation measures, and says who provided it in the run.

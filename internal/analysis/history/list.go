@@ -159,18 +159,21 @@ func (h *History) describeEnds(ends []*Shift) string {
 	alike := len(SidesOf(ends)) > 1
 	invalid := false
 	ignored := false
-	otherLoads := false
+	var loadChanges []Event
 	for _, s := range ends {
 		alike = alike && s.Exceeds(h.Margin) && s.resembles(ends[0])
 		invalid = invalid || s.Line.WhyInvalid(s.From)+s.Line.WhyInvalid(s.End) != ""
 		ignored = ignored || s.Line.hasIgnored()
-		otherLoads = otherLoads || slices.ContainsFunc(s.Line.Series.Events, Event.changesLoad)
+		loadChanges = append(loadChanges, slices.DeleteFunc(slices.Clone(s.Line.Series.Events), func(e Event) bool { return !e.changesLoad() })...)
 		between := slices.Clone(s.Line.Series.eventsIn(s.At, s.End))
 		events = append(events, slices.DeleteFunc(between, func(e Event) bool { return e.Routine || e.Kind == EventPlugin })...)
 	}
 	subject := "The newest" + format.If(ignored, " valid ones")
-	if otherLoads {
+	switch {
+	case slices.ContainsFunc(loadChanges, func(e Event) bool { return KindOf(e.Key) != EventSetup }):
 		subject = "Within one version of the workload, the last" + format.If(ignored, " valid ones")
+	case len(loadChanges) > 0:
+		subject = "With the same fair settings, the last" + format.If(ignored, " valid ones")
 	}
 	return subject + " differ from the first by " + finding.List(ranges) + format.If(alike, ", in all stores alike, "+mayBeTheMachine) +
 		format.If(invalid, ", but some of them are invalid") + format.If(len(events) > 0, ". In between, "+nameEvents(events))

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // changedDefaults says why a newer experiment has other defaults than that of a run, and how to measure as before.
@@ -16,7 +17,7 @@ func (h *History) changedDefaults(last *comparison.Run, newer record.Invocation)
 	earlier := h.earlierChoice(last, newer)
 	var reasons, flags []string
 	if !maps.Equal(earlier, newer.FairChoice) {
-		reasons = append(reasons, "chooses other fair settings")
+		reasons = append(reasons, describeChoice(newer.FairChoice))
 		reads := earlier[record.ReadsSetting]
 		delete(earlier, record.ReadsSetting)
 		flags = append(flags, nextcommand.OnlySettings(reads, earlier))
@@ -29,6 +30,13 @@ func (h *History) changedDefaults(last *comparison.Run, newer record.Invocation)
 		return "", ""
 	}
 	return "benchctl now " + strings.Join(reasons, " and "), "add `" + strings.Join(flags, " ") + "`"
+}
+
+func describeChoice(choice map[string]string) string {
+	if len(choice) == 0 {
+		return "chooses no fair settings"
+	}
+	return "chooses fair settings (" + format.Pairs(choice) + ")"
 }
 
 // earlierChoice returns the fair settings of a run's experiment. An old plan does not record them, so those of a newer
