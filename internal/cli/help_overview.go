@@ -25,10 +25,10 @@ var commandGroups = []struct{ title, commands string }{
 	{"About benchctl", "help man completion version"},
 }
 
-const rootExamples = `  benchctl suite run compare-stores --store etcd,nats   # which is faster?
-  benchctl suite run sizing --require 'p99<50ms'        # which meets my target?
-  benchctl run                                          # a quick try-out
-  benchctl report -o review                             # a report with charts`
+const rootExamples = `  benchctl run put-get-mix etcd nats              # which is faster?
+  benchctl suite run sizing --require 'p99<50ms'  # which meets my target?
+  benchctl run                                    # a quick try-out
+  benchctl report -o review                       # a report with charts`
 
 const exitCodesHelp = `Exit codes:
 

@@ -46,8 +46,14 @@ func (p plainPlan) records() (all []comparisontest.Record) {
 // printPlain also checks the width.
 func printPlain(t *testing.T, records []comparisontest.Record) string {
 	t.Helper()
+	return printPlanned(t, records, nil)
+}
+
+// printPlanned is like printPlain, for an experiment with a plan.
+func printPlanned(t *testing.T, records []comparisontest.Record, plan []byte) string {
+	t.Helper()
 	c := comparisontest.Compare(t, records)
-	c.Summarize(nil, []record.Experiment{{ID: 1, Command: "benchctl run --store etcd,zookeeper"}})
+	c.Summarize(nil, []record.Experiment{{ID: 1, Command: "benchctl run --store etcd,zookeeper", Plan: plan}})
 	out := &fixedWidth{columns: screenColumns}
 	err := Terminal{More: "--notes", Bars: true, Plot: "benchctl plot threads 1"}.PrintWithTargets(out, c)
 	if err != nil {

@@ -64,7 +64,7 @@ func TestOnlyTheRowsThatASettingOrASubstituteDecidesAreMarked(t *testing.T) {
 			})
 		}
 	}
-	text := printPlain(t, records)
+	text := printPlanned(t, records, []byte(`{"fair_settings": {"options": {"etcd.session-timeout": "10s"}}}`))
 	for op, want := range map[string]string{"set": "", "expire": "†", "create-sequential": "¹"} {
 		_, rest, found := strings.Cut(text, "\n"+op+" ")
 		row, _, _ := strings.Cut(rest, "\n")
