@@ -32,7 +32,7 @@ var (
 	advisingClause = regexp.MustCompile(`\b(?:write|add|adding|select|as in|such as|did you mean) [^;\n]*`)
 	advisedTerm    = regexp.MustCompile("(?:^|[ `'])((?:NOT )?[a-z][\\w.-]*:(?:\"[^\"]*\"|[^\\s`'\"?)])+)")
 	// otherNotation matches what only resembles a term: a pattern, a target, a fault, a URL, an address, a host or an image.
-	otherNotation = regexp.MustCompile(`key:value|user:password|[<>]|:\w+@\d+m?s|://|^(localhost|ssh|kube|auto|debian):`)
+	otherNotation = regexp.MustCompile(`key:value|user:password|[<>]|:\w+@\d+m?s|://|^(localhost|ssh|kube|auto|failover|debian):`)
 	meantWords    = regexp.MustCompile("did you mean ([^`\n]+?)\\?")
 	placeholder   = regexp.MustCompile(`\b(N|[A-Z][A-Z_]{2,}\d*)\b|…|\{`)
 	operator      = regexp.MustCompile(`\b(NOT|AND)\b`)

@@ -213,6 +213,9 @@ func (l *Workload) mergeFaultVariants(several []selection.Group[*Run]) {
 	// workloads. Such a parameter splits series only if it varies within one workload.
 	l.Keys = slices.DeleteFunc(l.Keys, func(key string) bool {
 		varies := func(g selection.Group[*Run]) bool { return selection.Varies(g.Rows, key) }
+		if key == "workload-version" { // each workload numbers its own versions
+			return !slices.ContainsFunc(selection.GroupBy(l.Runs, "workload"), varies)
+		}
 		return strings.HasPrefix(key, selection.ParamPrefix) && slices.Contains(selection.ValuesOf(l.Runs, key), "") && !slices.ContainsFunc(several, varies)
 	})
 }

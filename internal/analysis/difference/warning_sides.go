@@ -96,6 +96,8 @@ func warnConfounders(sides []*Side, keys, asked []string) []comparison.Caveat {
 				continue // expected to differ between stores
 			case workloads && strings.HasPrefix(name, selection.ParamPrefix) && slices.Contains(slices.Concat(a, b), ""):
 				continue // expected to differ between workloads
+			case workloads && name == "workload-version":
+				continue // each workload numbers its own versions
 			case name == "threads" && (grouped(sides[0]) || grouped(other)):
 				continue // follows from the parameters that size the client groups
 			case byFault && (name == "workload" || name == selection.ParamPrefix+workload.ParamFaults):

@@ -191,7 +191,9 @@ func omittedPhases(runs []experiment.Run) (lines []string) {
 func crowdedPhases(runs []experiment.Run) (phases []string) {
 	for _, run := range runs {
 		for _, phase := range run.Load.Phases {
-			if len(phase.Faults) > 0 && phase.UntilRecovered == 0 && !faultsAreSpaced(phase) && !slices.Contains(phases, phase.Name) {
+			crowded := len(phase.Faults) > 0 && phase.UntilRecovered == 0 && !faultsAreSpaced(phase)
+			early := phase.HoldsFault() && phase.Faults[0].At < recovery.Before // the phase leaves time after it
+			if (crowded || early) && !slices.Contains(phases, phase.Name) {
 				phases = append(phases, phase.Name)
 			}
 		}
