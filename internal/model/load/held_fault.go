@@ -48,6 +48,7 @@ func (f Fault) validateHeld(p Phase) *Breach {
 	return cmp.Or(
 		rule(f.Every == 0, "for", "%s cannot repeat: use `at`, or give it a duration", subject),
 		rule(f.To != ToMajority && f.To != ToAll, "for", "%s must spare a majority: target fewer nodes, or give it a duration", subject),
-		rule(p.RateTo == 0 && p.ActiveTo == 0 && !barrier, "for", "%s prolongs its phase, which a ramp or a barrier does not allow: give it a duration", subject),
+		rule(p.RateTo == 0 && p.ActiveTo == 0 && !barrier, "for",
+			"%s prolongs its phase, which a ramp or a barrier does not allow: give it a duration", subject),
 	)
 }

@@ -141,7 +141,8 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	if v.N == 0 && unended {
 		v.Instead = "not over"
 	}
-	isImpact := m.Scope == metric.Fault && m.Actions == nil && !slices.Contains([]string{faultCount.Name, leaderChanges.Name, usualGap.Name, doneAfter.Name}, m.Name)
+	unaffected := []string{faultCount.Name, leaderChanges.Name, usualGap.Name, doneAfter.Name}
+	isImpact := m.Scope == metric.Fault && m.Actions == nil && !slices.Contains(unaffected, m.Name)
 	isRate := m.Name == string(workload.FigureThroughput) || m.Name == string(workload.FigurePerThread)
 	waitedOnly := !slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return !r.LacksFailoverIn(at.Phase) })
 	if isImpact && v.N == 0 && f.LacksFailover() || isRate && waitedOnly {
