@@ -178,6 +178,7 @@ func TestEveryFieldIsStored(t *testing.T) {
 	kept(t, nodeSecondTable, "order by run_id desc", func(*record.NodeSecond) {})
 	kept(t, eventTable, "order by id", func(*record.Event) {}, "id")
 	kept(t, faultTable, "order by run_id desc", func(f *record.Fault) {
+		f.Held, f.StoreOutage = false, 0 // stored as a value of the phase
 		if !full(f.RunID) {
 			f.Nodes, f.Recovery = []string{}, &record.Recovery{}
 		}

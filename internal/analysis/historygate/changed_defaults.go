@@ -24,7 +24,7 @@ func (h *History) changedDefaults(last *comparison.Run, newer record.Invocation)
 	}
 	if newer.RepeatsByDefault && !last.Invocation.RepeatsByDefault {
 		reasons = append(reasons, "repeats a comparison until it is decided")
-		flags = append(flags, "--repeat 1")
+		flags = append(flags, nextcommand.OneRepeat)
 	}
 	if len(flags) == 0 {
 		return "", ""

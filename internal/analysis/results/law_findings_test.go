@@ -280,7 +280,7 @@ func checkViews(c *conclusion.Comparison) error {
 		}
 		for _, sentence := range sentences {
 			if !strings.Contains(view, sentence) {
-				return fmt.Errorf("%s lacks %q", name, sentence)
+				return fmt.Errorf("%s lacks %q:\n%s", name, sentence, view)
 			}
 		}
 	}
@@ -302,7 +302,7 @@ func sentencesOfTheAnswer(s *finding.Summary) (sentences []string) {
 	if s.Metric.Aggregation == metric.Worst {
 		return s.Sentences()[:1]
 	}
-	for _, st := range s.Statements() {
+	for _, st := range s.StatementsAfterVerdict() {
 		if s.Decided() && st.Topic != finding.Threads.Topic() {
 			sentences = append(sentences, st.Text)
 		}

@@ -2,6 +2,7 @@ package suites
 
 import (
 	"github.com/benchctl/benchctl/internal/plan/experiment"
+	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -14,7 +15,7 @@ func (s Suite) AddWarmUp(spec *experiment.Spec) error {
 		return nil
 	}
 	if len(spec.Setups[0].Endpoints) > 0 {
-		spec.NoteAdaptation("no warm-up, because the workload has none and a running cluster gets one only with --warmup auto")
+		spec.NoteAdaptation("no warm-up, because the workload has none and a running cluster gets one only with " + nextcommand.AutoWarmUp)
 		return nil
 	}
 	own, err := s.Spec(spec.Suite.Form)

@@ -9,6 +9,9 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
+// OneRepeat is the flag with which a comparison runs only once.
+const OneRepeat = "--repeat 1"
+
 // WithRepeats returns a command line that runs the same experiment with n repeats. It
 // returns "" if the command did not run an experiment.
 func WithRepeats(command string, n int) string {

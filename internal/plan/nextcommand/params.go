@@ -21,3 +21,6 @@ func ParamFlags(params map[string]string) string {
 	}
 	return strings.Join(flags, " ")
 }
+
+// AutoWarmUp is the flag that gives a workload an automatic warm-up.
+const AutoWarmUp = "--warmup auto"
