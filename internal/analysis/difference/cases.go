@@ -30,8 +30,8 @@ type caseKey struct {
 	part   comparison.Part // see comparison.Part.Key; only the phase for a per-phase metric
 }
 
-// cases holds the rows of each case, by side.
-type cases map[caseKey][]SideRows
+// Cases holds the rows of each case, by side.
+type Cases map[caseKey][]SideRows
 
 // RunPlace locates a run in a comparison of sides.
 type RunPlace struct{ Side, Block, Series int32 }
@@ -43,8 +43,8 @@ type CaseIndex struct {
 	Places        map[*comparison.Run]RunPlace
 	series        [][]string // the values of Differences.Keys, in order
 	Rows          [][]int32  // in a gate, the series of each side in each row; see Differences.pairResults
-	byOp, byPhase cases      // computed on demand
-	totals        cases
+	byOp, byPhase Cases      // computed on demand
+	totals        Cases
 }
 
 // NewCaseIndex also sets Side.Blocks. `keys` are the keys that distinguish the rows of tables.
@@ -123,7 +123,7 @@ func PlacesOf(sides []*Side) map[*comparison.Run]RunPlace {
 }
 
 // CasesOf returns the parts of a metric's table, and the cases in which to look them up.
-func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
+func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []Cases) {
 	l := x.workload
 	switch {
 	case m.Fault:
@@ -132,12 +132,12 @@ func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
 			runs[i] = s.RunList
 		}
 		parts, rows := comparison.FaultsOfSides(l, runs)
-		return l.FaultsWith(m.Name, parts), []cases{x.split(rows, m.Phase)}
+		return l.FaultsWith(m.Name, parts), []Cases{x.split(rows, m.Phase)}
 	case m.Phase:
 		if x.byPhase == nil {
 			x.byPhase = x.split(l.Rows, true)
 		}
-		return m.Parts(l), []cases{x.byPhase}
+		return m.Parts(l), []Cases{x.byPhase}
 	case x.byOp == nil:
 		x.byOp = x.split(l.Rows, false)
 	}
@@ -148,16 +148,16 @@ func (x *CaseIndex) CasesOf(m comparison.Metric) ([]comparison.Part, []cases) {
 		if x.totals == nil {
 			x.totals = x.split(l.PhaseTotals(), false)
 		}
-		return append(slices.Clone(parts), comparison.Part{Phase: l.Phases[0], Name: "all"}), []cases{x.byOp, x.totals}
+		return append(slices.Clone(parts), comparison.Part{Phase: l.Phases[0], Name: "all"}), []Cases{x.byOp, x.totals}
 	case l.Grouped():
 		parts, totals := comparison.GroupTotals(parts, l.Rows)
-		return parts, []cases{x.byOp, x.split(totals, false)}
+		return parts, []Cases{x.byOp, x.split(totals, false)}
 	}
-	return parts, []cases{x.byOp}
+	return parts, []Cases{x.byOp}
 }
 
 // split sorts rows into cases. It skips the runs that belong to no side.
-func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) cases {
+func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) Cases {
 	type placed struct{ cell, block int32 }
 	numbers, places := map[caseKey]int32{}, make([]placed, len(rows))
 	var counts []int // by cell
@@ -194,7 +194,7 @@ func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) cases {
 			cells[p.cell].Add(rows[i], p.block)
 		}
 	}
-	all := make(cases, len(numbers))
+	all := make(Cases, len(numbers))
 	for key, first := range numbers {
 		all[key] = cells[first:][:len(x.sides)]
 	}
@@ -202,7 +202,7 @@ func (x *CaseIndex) split(rows []*comparison.Row, byPhase bool) cases {
 }
 
 // SidesIn returns the rows that each side has of a series and part, or nil.
-func SidesIn(all []cases, series int32, part comparison.Part, byPhase bool) []SideRows {
+func SidesIn(all []Cases, series int32, part comparison.Part, byPhase bool) []SideRows {
 	key := caseKey{series, part.Key()}
 	if byPhase {
 		key.part = comparison.Part{Phase: part.Phase}
@@ -216,7 +216,7 @@ func SidesIn(all []cases, series int32, part comparison.Part, byPhase bool) []Si
 }
 
 // sidesOf is like SidesIn, for a row of the tables.
-func (x *CaseIndex) sidesOf(all []cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
+func (x *CaseIndex) sidesOf(all []Cases, row int, part comparison.Part, byPhase bool) (sides []SideRows) {
 	if x.Rows == nil {
 		return SidesIn(all, int32(row), part, byPhase)
 	}
@@ -238,7 +238,7 @@ func (d *Differences) AddTables(metrics []comparison.Metric) {
 	type table struct {
 		Table
 		parts   []comparison.Part
-		cases   []cases
+		cases   []Cases
 		primary func(comparison.Part) bool
 		all     []*Cells // including the rows in which nothing was measured
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
+	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/load"
 )
 
@@ -127,13 +128,13 @@ func upTo(n int) []int {
 }
 
 // partitionOf returns the groups that a fault on the named nodes separates.
-func (v faultTarget) partitionOf(f load.Fault, nodes []string) network.Sides {
+func (v faultTarget) partitionOf(f load.Fault, nodes []string) node.FaultSides {
 	names := v.names()
 	places := make([]int, len(nodes))
 	for i, name := range nodes {
 		places[i] = slices.Index(names, name)
 	}
-	return network.SidesOf(f, places, len(names))
+	return node.FaultSidesOf(f, places, len(names))
 }
 
 // detail describes the magnitude of a fault and, for a network fault, the affected links.

@@ -9,6 +9,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -97,7 +98,7 @@ func TestPartitions(t *testing.T) {
 		"all from each other":        {load.Fault{To: load.ToAll, From: load.FromNodes}, []int{0, 1, 2}, "12 13 21 23 31 32"},
 		"all, and from clients, too": {load.Fault{To: load.ToAll}, []int{0, 1, 2}, "12 13 1c 21 23 2c 31 32 3c c1 c2 c3"},
 	} {
-		h := &linkFault{directions: network.SidesOf(c.fault, c.nodes, 3).Directions()}
+		h := &linkFault{directions: node.FaultSidesOf(c.fault, c.nodes, 3).Directions()}
 		if err := l.begin(t.Context(), h); err != nil {
 			t.Fatal(err)
 		}

@@ -37,7 +37,7 @@ func (r *running) warmUpCluster(ctx context.Context, p prepared) error {
 		return nil
 	}
 	l, threads := r.run.ClusterWarmUpLoad(p.description.Of(p.guarantees))
-	if !r.deployment.firstWarmUp(fmt.Sprint(l.Ops())) {
+	if !r.deployment.firstWarmUp(fmt.Sprintf("%d", l.Ops())) {
 		return nil
 	}
 	warming, stop := context.WithCancel(ctx)

@@ -59,10 +59,10 @@ func warmUpForEach(t *testing.T, store driver.Driver, definitions []*workload.De
 		}
 		run.Threads = max(run.Load.GroupThreads(), 1)
 		l, threads := run.ClusterWarmUpLoad(description)
-		if seen[fmt.Sprint(l.Ops())] || len(experiment.Lacking(run.Load, description, driver.Guarantees{})) > 0 {
+		if seen[fmt.Sprintf("%d", l.Ops())] || len(experiment.Lacking(run.Load, description, driver.Guarantees{})) > 0 {
 			continue
 		}
-		seen[fmt.Sprint(l.Ops())] = true
+		seen[fmt.Sprintf("%d", l.Ops())] = true
 		last := &l.Phases[len(l.Phases)-1]
 		last.For = 300 * time.Millisecond
 		last.Auto = &load.Auto{Least: last.For}

@@ -5,8 +5,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // Fault is a fault to inject during a measured phase. Its times are relative to the phase
@@ -201,7 +199,11 @@ func (f Fault) String() string {
 		text += " until writes resume,"
 	}
 	if f.For > 0 {
-		text += " for " + format.If(f.Held, "at most ") + f.For.String()
+		text += " for "
+		if f.Held {
+			text += "at most "
+		}
+		text += f.For.String()
 	}
 	return text
 }

@@ -1,25 +1,26 @@
-package network
+package node
 
 import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/deploy/emulate/network"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// Sides is the two groups of hosts that a network fault separates. The nodes come first, and then the load generator.
-type Sides struct {
+// FaultSides is the two groups of hosts that a network fault separates. The nodes come first, and then the load generator.
+type FaultSides struct {
 	nodes     []int // the target nodes
 	others    []int // the hosts on the other side: nodes, the load generator or both
 	direction load.Way
 }
 
-// SidesOf returns the groups that a fault separates, given the fault's target nodes
+// FaultSidesOf returns the groups that a fault separates, given the fault's target nodes
 // (targetNodes). The targets can still reach each other. The exception is a fault that
 // targets all nodes, which isolates every node.
-func SidesOf(f load.Fault, targetNodes []int, nodes int) Sides {
-	s := Sides{nodes: targetNodes, direction: f.Way}
+func FaultSidesOf(f load.Fault, targetNodes []int, nodes int) FaultSides {
+	s := FaultSides{nodes: targetNodes, direction: f.Way}
 	for i := range nodes {
 		if f.From != load.FromClients && (f.To == load.ToAll || !slices.Contains(targetNodes, i)) {
 			s.others = append(s.others, i)
@@ -32,13 +33,13 @@ func SidesOf(f load.Fault, targetNodes []int, nodes int) Sides {
 }
 
 // Directions returns the affected link directions, without duplicates.
-func (s Sides) Directions() []Way {
-	var directions []Way
+func (s FaultSides) Directions() []network.Way {
+	var directions []network.Way
 	if s.direction != load.In {
-		directions = Ways(s.nodes, s.others)
+		directions = network.Ways(s.nodes, s.others)
 	}
 	if s.direction != load.Out {
-		for _, direction := range Ways(s.others, s.nodes) {
+		for _, direction := range network.Ways(s.others, s.nodes) {
 			if !slices.Contains(directions, direction) {
 				directions = append(directions, direction)
 			}
@@ -48,7 +49,7 @@ func (s Sides) Directions() []Way {
 }
 
 // Describe names the hosts on each side of the fault, and its direction.
-func (s Sides) Describe(names []string) string {
+func (s FaultSides) Describe(names []string) string {
 	list := func(places []int) string {
 		var words []string
 		for _, i := range places {
