@@ -162,7 +162,7 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 		case f == workload.FigureRecovery && g.detailed:
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
-			legend = "the max is the average of the runs' maxima, so one run may have had a slower request"
+			legend = "the max is the largest of all runs"
 		case f.OfLatency() && watches && !condition.HasImports(g.Runs):
 			legend = "watch delay counts from the write's acknowledgement, and is 0 if the event came first"
 		}
