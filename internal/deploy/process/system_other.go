@@ -8,4 +8,4 @@ func (*Tree) AwaitRoot() bool { return false }
 // isProcess returns false, because only Linux's /proc hides processes.
 func isProcess(int) bool { return false }
 
-func parentOf(process) (parent int, known bool) { return 0, false }
+func parentOf(entry) (parent int, known bool) { return 0, false }

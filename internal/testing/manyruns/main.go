@@ -10,6 +10,8 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+
+	"github.com/benchctl/benchctl/internal/testing/manyruns"
 )
 
 func main() {
@@ -20,9 +22,9 @@ func main() {
 	labels := flag.Bool("labels", false, "label the runs of each experiment with a build")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
-	err := Write(ctx, *output, *runs, *samples, *seed)
+	err := manyruns.Write(ctx, *output, *runs, *samples, *seed)
 	if err == nil && *labels {
-		err = Label(ctx, *output)
+		err = manyruns.Label(ctx, *output)
 	}
 	stop()
 	if err != nil {
