@@ -70,7 +70,7 @@ func rentedBin(t *testing.T) string {
 		args = append(args, "./plugins/"+store+"/cmd/...")
 	}
 	for _, build := range []*exec.Cmd{
-		exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", "."),
+		exec.CommandContext(t.Context(), "go", "build", "-ldflags=-s -w", "-o", dir+"/", testenv.Path("cmd/benchctl")),
 		exec.CommandContext(t.Context(), testenv.Path(".ci/build-static"), args...),
 	} {
 		out, err := build.CombinedOutput()
