@@ -93,7 +93,7 @@ func (i *inspector) overdue(waited time.Duration) string {
 // ends within the timeout.
 func longest(p load.Phase, timeout time.Duration) time.Duration {
 	if slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Recipe() }) {
-		return 2 * protocol.RecipeTimeouts * timeout // at a barrier, another round may follow
+		return 2*protocol.RecipeTimeouts*timeout + p.LongestHold() // at a barrier, another round may follow
 	}
 	return requests * timeout
 }

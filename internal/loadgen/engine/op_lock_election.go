@@ -28,6 +28,7 @@ func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
 		r.withdraw(c)
 		return
 	}
+	r.hold()
 	r.part(sample.OpUnlock, r.release(ctx, c))
 }
 
@@ -47,6 +48,7 @@ func (r *recipe) elect(ctx context.Context, prefix []byte) {
 		r.withdraw(c)
 		return
 	}
+	r.hold()
 	r.meeting.resigned.Store(int64(time.Since(r.zero)))
 	if err := r.release(ctx, c); err != nil {
 		r.noteCleanup(step("resign", err))
@@ -62,11 +64,9 @@ func (r *recipe) acquire(ctx context.Context, c claim) error {
 }
 
 func (r *recipe) release(ctx context.Context, c claim) error {
-	r.meeting.exclusion.releasing(c.prefix)
+	r.meeting.exclusion.releasing(c.prefix, r.thread)
 	err := c.release(ctx, []byte(c.prefix))
-	if err != nil {
-		r.meeting.exclusion.releaseFailed()
-	}
+	r.meeting.exclusion.released(c.prefix, r.thread, err)
 	return err
 }
 
@@ -79,7 +79,6 @@ func (r *recipe) withdraw(c claim) {
 	ctx, cancel := context.WithTimeout(r.run, r.setup.Timeout)
 	defer cancel()
 	if err := c.release(ctx, []byte(c.prefix)); err != nil && driver.Classify(err) != sample.NotFound {
-		r.meeting.exclusion.releaseFailed()
 		r.noteCleanup(err)
 	}
 }

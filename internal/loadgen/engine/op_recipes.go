@@ -33,8 +33,8 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 		nativeLock:     protocol.UsesNativeLock(phase, sample.OpLock, offered),
 		nativeElection: protocol.UsesNativeLock(phase, sample.OpElection, offered),
 	}
-	if phase.Native && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
-		m.exclusion = &exclusion{locks: map[string]holder{}}
+	if (phase.Native || phase.LongestHold() > 0) && !phase.Warmup && e.Verify != load.VerifyNone && e.own.First == 0 {
+		m.exclusion = newExclusion()
 	}
 	return m
 }
@@ -53,7 +53,7 @@ var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 // compose executes a recipe, and returns the end time and status of its last sample.
 func (w *worker) compose(ctx context.Context, op sample.Op, intended, start time.Duration) (end time.Duration, status sample.Status, ok bool) {
 	r := &recipe{worker: w, run: ctx, intended: intended, start: start}
-	within, cancel := context.WithTimeout(ctx, protocol.RecipeTimeouts*w.setup.Timeout)
+	within, cancel := context.WithTimeout(ctx, protocol.RecipeTimeouts*w.setup.Timeout+w.phase.HoldFor)
 	defer cancel()
 	recipes[op](r, within, bytes.Clone(w.operations.Key()))
 	return r.end, r.status, !r.cut

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"sync"
 
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -13,24 +15,53 @@ import (
 const propertyExclusion = "mutual-exclusion"
 
 // exclusion verifies mutual exclusion among the threads of one load generator in one
-// phase. Threads release a lock as soon as they have it, so two simultaneous holders would
-// rarely be observed. The check therefore also compares fencing tokens, which reveal a
-// thread that has overtaken another in the queue.
+// phase. Without `hold`, two simultaneous holders would rarely be observed. The check therefore
+// also compares fencing tokens, which reveal a thread that has overtaken another in the queue.
+//
+// A lock lasts only as long as its holder's session, and the holder learns of the loss when it
+// releases the lock. Two holders are therefore judged once both have released.
 //
 // A nil *exclusion checks nothing.
 type exclusion struct {
-	mu        sync.Mutex
-	locks     map[string]holder
-	checked   int64
-	violation string // the first violation
-	failed    bool   // a request failed, but may still have released a lock later
+	mu      sync.Mutex
+	locks   map[string]holder
+	pending map[int][]*overlap // by thread, the overlaps that wait for its release
+	checked int64
+
+	violation string // the first overlap of two holders whose releases succeeded
+	unknown   string // the first overlap in which a release has an unknown outcome
+	lost      string // the first overlap in which a holder found its lock gone
+	losses    int    // the number of such overlaps
 }
 
 // holder is the thread that acquired a lock last.
 type holder struct {
 	thread int
 	token  int64
-	holds  bool
+	state  tenure
+}
+
+// tenure is what is known about a holder. Of two final states, the greater explains an overlap better.
+type tenure uint8
+
+const (
+	tenureNone tenure = iota
+	tenureHolding
+	tenureReleasing
+	tenureKept    // the release succeeded, so the session had lasted
+	tenureUnknown // the release failed
+	tenureLost    // the release found the lock gone
+)
+
+// overlap is a pair of acquisitions that contradict each other if both sessions lasted.
+type overlap struct {
+	text    string
+	waiting int    // the holders that have not released yet
+	outcome tenure // the greatest state of the others
+}
+
+func newExclusion() *exclusion {
+	return &exclusion{locks: map[string]holder{}, pending: map[int][]*overlap{}}
 }
 
 // acquired records that the store has granted a lock to a thread.
@@ -41,56 +72,108 @@ func (x *exclusion) acquired(prefix string, thread int, token int64) {
 	x.mu.Lock()
 	defer x.mu.Unlock()
 	x.checked++
-	switch last := x.locks[prefix]; {
-	case x.violation != "":
-	case last.holds:
-		x.violation = fmt.Sprintf("thread %d acquired %s while thread %d held it", thread, prefix, last.thread)
+	last := x.locks[prefix]
+	x.locks[prefix] = holder{thread, token, tenureHolding}
+	var text string
+	switch {
+	case last.state == tenureHolding:
+		text = fmt.Sprintf("thread %d acquired %s while thread %d held it", thread, prefix, last.thread)
 	case token < last.token:
-		x.violation = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had held it with token %d",
+		text = fmt.Sprintf("thread %d acquired %s with fencing token %d after thread %d had held it with token %d",
 			thread, prefix, token, last.thread, last.token)
+	default:
+		return
 	}
-	x.locks[prefix] = holder{thread, token, true}
+	o := &overlap{text: text, waiting: 1, outcome: last.state}
+	x.pending[thread] = append(x.pending[thread], o)
+	if last.state < tenureKept {
+		o.waiting++
+		x.pending[last.thread] = append(x.pending[last.thread], o)
+	}
 }
 
 // releasing records that a thread is about to ask the store to release a lock.
-func (x *exclusion) releasing(prefix string) {
+func (x *exclusion) releasing(prefix string, thread int) {
 	if x == nil {
 		return
 	}
 	x.mu.Lock()
 	defer x.mu.Unlock()
+	x.advance(prefix, thread, tenureReleasing)
+}
+
+// released records the store's answer to a release. `err` must be nil only if the store has confirmed that
+// the thread still had the lock, and so not after a retry that found the lock gone.
+func (x *exclusion) released(prefix string, thread int, err error) {
+	if x == nil {
+		return
+	}
+	state := tenureUnknown
+	if err == nil {
+		state = tenureKept
+	} else if driver.Classify(err) == sample.NotFound {
+		state = tenureLost
+	}
+	x.mu.Lock()
+	defer x.mu.Unlock()
+	x.advance(prefix, thread, state)
+	for _, o := range x.pending[thread] {
+		o.outcome = max(o.outcome, state)
+		o.waiting--
+		if o.waiting == 0 {
+			x.settle(o)
+		}
+	}
+	delete(x.pending, thread)
+}
+
+// advance changes the state of a lock's holder, unless another thread has acquired the lock since.
+func (x *exclusion) advance(prefix string, thread int, state tenure) {
 	last := x.locks[prefix]
-	last.holds = false
-	x.locks[prefix] = last
-}
-
-// releaseFailed records a release whose outcome is unknown.
-func (x *exclusion) releaseFailed() {
-	if x == nil {
-		return
+	if last.thread == thread {
+		last.state = state
+		x.locks[prefix] = last
 	}
-	x.mu.Lock()
-	defer x.mu.Unlock()
-	x.failed = true
 }
 
-// verdict returns the result for the phase. If a holder's session expires, the holder
-// loses its lock without knowing. That does not count as a violation by the store.
+// settle files an overlap whose holders have both released.
+func (x *exclusion) settle(o *overlap) {
+	first := &x.unknown
+	if o.outcome == tenureKept {
+		first = &x.violation
+	}
+	if o.outcome == tenureLost {
+		first = &x.lost
+		x.losses++
+	}
+	if *first == "" {
+		*first = o.text
+	}
+}
+
+// verdict returns the result for the phase.
 func (x *exclusion) verdict(sessionsExpired, allThreads bool) record.Verdict {
 	x.mu.Lock()
 	defer x.mu.Unlock()
-	v := record.Verdict{Property: propertyExclusion, Result: record.Held, Checked: x.checked}
+	v := record.Verdict{Property: propertyExclusion, Result: record.Undecided, Checked: x.checked}
 	switch {
-	case x.violation != "" && (sessionsExpired || x.failed):
-		v.Result, v.Detail = record.Undecided, x.violation+", which an expired session or a failed release may explain"
 	case x.violation != "":
 		v.Result, v.Detail = record.Violated, x.violation
+	case x.unknown != "":
+		v.Detail = x.unknown + ", and a failed release leaves open whether both sessions had lasted"
+	case x.lost != "" && !sessionsExpired:
+		v.Detail = x.lost + ", and one of them found its lock gone, although the driver reported no expired session"
+	case len(x.pending) > 0:
+		v.Detail = "two threads acquired one lock, and the phase ended before both had released it"
 	case x.checked == 0:
-		v.Result, v.Detail = record.Undecided, "no lock or leadership was acquired"
+		v.Detail = "no lock or leadership was acquired"
 	case allThreads:
-		v.Detail = fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
+		v.Result, v.Detail = record.Held, fmt.Sprintf("none of %d acquisitions overlapped with another", x.checked)
 	default:
-		v.Detail = fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
+		v.Result, v.Detail = record.Held, fmt.Sprintf("the first load generator's %d acquisitions did not overlap with each other", x.checked)
+	}
+	if v.Result == record.Held && x.losses > 0 {
+		v.Detail += fmt.Sprintf(" while both sessions lasted; %d followed an expired session", x.losses)
 	}
 	return v
 }

@@ -78,6 +78,9 @@ type Phase struct {
 	// not multiply its rate, and a target on speed applies to it only by name.
 	Background bool `json:"background,omitempty"`
 
+	// HoldFor is how long a thread keeps a lock or a leadership before it releases it.
+	HoldFor time.Duration `json:"hold_ns,omitempty"`
+
 	// Native makes locks and elections use the store's own primitive if the driver has one.
 	Native bool `json:"native,omitempty"`
 

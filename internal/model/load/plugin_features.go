@@ -27,6 +27,7 @@ const (
 	FeatureProductionOps Feature = "production-operations"
 	FeaturePools         Feature = "pools"
 	FeatureNativeLocks   Feature = "native-locks"
+	FeatureHold          Feature = "hold"
 	// FeatureStrictRateSearch means that a rate search counts a timeout as too slow for its target,
 	// and judges an operation that ends another, such as an unlock, apart from the others.
 	FeatureStrictRateSearch Feature = "strict-rate-search"
@@ -47,6 +48,7 @@ var Features = []Feature{
 	FeatureFailover,
 	FeaturePools,
 	FeatureNativeLocks,
+	FeatureHold,
 	FeatureStrictRateSearch,
 }
 
@@ -73,6 +75,9 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.TimeLimit > 0 }) {
 		used = append(used, FeatureTimeLimit)
+	}
+	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.LongestHold() > 0 }) {
+		used = append(used, FeatureHold)
 	}
 	if l.LiveClients() > 0 {
 		used = append(used, FeatureLiveClients)

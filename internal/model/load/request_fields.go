@@ -21,6 +21,7 @@ func (p Phase) validateRequests() *Breach {
 		rule(ranges || p.Limit == 0, "limit", "`limit` needs range in the mix: add the operation, or remove the field"),
 		rule(ranges || p.PageSize == 0, "page-size", "`page-size` needs range in the mix: add the operation, or remove the field"),
 		p.validateTTL(),
+		p.validateHold(),
 		rule(p.CompactEvery == 0 || p.CompactEvery >= minCompactEvery, "compact-every",
 			"compact-every: %v is below the minimum of %v", p.CompactEvery, minCompactEvery),
 	)
