@@ -31,7 +31,7 @@ linters:
       rules:
         leaves:
           list-mode: lax
-          files: ["**/core/sample/*.go", "**/core/protocol/driverpb/*.go", "**/internal/model/record/*.go", "**/internal/text/spelling/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/deploy/emulate/disk/*.go", "!$test"]
+          files: ["**/core/sample/*.go", "**/core/protocol/driverpb/*.go", "**/internal/model/record/*.go", "**/internal/text/usererr/*.go", "**/internal/loadgen/verify/keysample/*.go", "**/internal/deploy/emulate/disk/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
         files:
@@ -39,7 +39,7 @@ linters:
           files: ["**/internal/text/yamlfile/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
-          allow: [github.com/benchctl/benchctl/internal/text/spelling$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/limits$, github.com/benchctl/benchctl/internal/text/secret$]
+          allow: [github.com/benchctl/benchctl/internal/text/usererr$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/limits$, github.com/benchctl/benchctl/internal/text/secret$]
         network:
           list-mode: lax
           files: ["**/internal/deploy/emulate/network/*.go", "!$test"]
@@ -71,7 +71,7 @@ linters:
           files: ["**/core/driver/*.go", "!$test"]
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "an author reads this package, so it imports only core/sample and helpers for text"}
-          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/spelling$]
+          allow: [github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/input$, github.com/benchctl/benchctl/internal/text/usererr$]
         protocol:
           list-mode: lax
           files: ["**/internal/loadgen/protocol/*.go", "!$test"]
@@ -114,7 +114,7 @@ linters:
           deny:
             - {pkg: github.com/benchctl/benchctl, desc: "this package may import only those that its rule allows"}
             - {pkg: testing, desc: "benchctl runs the suite too"}
-          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/spelling$]
+          allow: [github.com/benchctl/benchctl/internal/deploy/client$, github.com/benchctl/benchctl/core/driver$, github.com/benchctl/benchctl/internal/model/load$, github.com/benchctl/benchctl/internal/deploy/node$, github.com/benchctl/benchctl/internal/loadgen/protocol$, github.com/benchctl/benchctl/internal/model/record$, github.com/benchctl/benchctl/core/sample$, github.com/benchctl/benchctl/internal/text/usererr$]
         drivertest:
           list-mode: lax
           files: ["**/core/driver/drivertest/*.go", "!$test"]

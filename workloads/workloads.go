@@ -10,7 +10,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -42,7 +42,7 @@ func Find(ref string) (*workload.Definition, error) {
 	name, _, versioned := strings.Cut(ref, "@")
 	meant := ""
 	if shipped := names(); !slices.Contains(shipped, name) {
-		meant = spelling.Meant(name, shipped)
+		meant = usererr.DidYouMean(name, shipped)
 	} else if d, err := parse(name); err != nil || !versioned || ref == d.Ref() {
 		return d, err
 	} else if _, err := fs.Stat(files, ref+".yaml"); err == nil {

@@ -14,7 +14,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // OptionType is the type of an option's value.
@@ -97,7 +97,7 @@ func FillOptions(store string, options []Option, given map[string]string) (map[s
 			continue
 		}
 		if family < 0 {
-			meant := spelling.MeantSetting(name, names)
+			meant := usererr.DidYouMeanSetting(name, names)
 			own := optionInHelp(name, options)
 			if own != "" {
 				meant = " (did you mean " + own + "?)"

@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // SQLite has no error codes for unknown and ambiguous names, so these patterns match its messages.
@@ -42,7 +42,7 @@ func (a *Archive) explainNames(ctx context.Context, query string, cause error) e
 	maps.DeleteFunc(columns, func(name string, _ []string) bool { return strings.HasPrefix(name, "sqlite_") })
 	tables := slices.Sorted(maps.Keys(columns))
 	if table != nil {
-		return queryError(fmt.Sprintf("query: %v%s; the tables are %s", cause, spelling.Meant(table[1], tables), strings.Join(tables, ", ")))
+		return queryError(fmt.Sprintf("query: %v%s; the tables are %s", cause, usererr.DidYouMean(table[1], tables), strings.Join(tables, ", ")))
 	}
 	var lists, candidates []string
 	for _, name := range namedTables(query) {
@@ -75,7 +75,7 @@ func suggestColumn(name string, candidates []string, columns tableColumns) strin
 	if slices.Contains(candidates, name+"_ns") {
 		return " (did you mean " + name + "_ns?)"
 	}
-	return spelling.Meant(name, candidates)
+	return usererr.DidYouMean(name, candidates)
 }
 
 // queryWord matches a string, a comment, a name or a comma.

@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // helpWidth is the column at which flag descriptions wrap.
@@ -96,7 +96,7 @@ func helpCommand() *cobra.Command {
 			of, left, err := cmd.Root().Find(args)
 			if err != nil || len(left) > 0 {
 				return cmdenv.Usagef("there is no command %q%s: `%s --help` lists them", strings.Join(args, " "),
-					spelling.Meant(strings.Join(left, " "), helpSubjects(of)), cmd.Root().Name())
+					usererr.DidYouMean(strings.Join(left, " "), helpSubjects(of)), cmd.Root().Name())
 			}
 			return of.Help()
 		},

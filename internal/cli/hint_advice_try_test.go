@@ -17,7 +17,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/reportcmd"
-	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -66,13 +65,13 @@ func trySpelling(after []string, word string) error {
 		mistakes = append(mistakes, name, selection.Short(name))
 	}
 	mistakes = slices.DeleteFunc(mistakes, func(name string) bool {
-		near := spelling.Nearest(name, []string{word, selection.Short(word), strings.TrimSuffix(word, "_ns")}) != ""
-		return name == word || !near && spelling.MeantSetting(name, []string{word}) == ""
+		near := usererr.NearestWord(name, []string{word, selection.Short(word), strings.TrimSuffix(word, "_ns")}) != ""
+		return name == word || !near && usererr.DidYouMeanSetting(name, []string{word}) == ""
 	})
 	if len(mistakes) == 0 {
 		return errNotApplicable
 	}
-	mistake := spelling.Nearest(word, mistakes)
+	mistake := usererr.NearestWord(word, mistakes)
 	if mistake == "" {
 		mistake = mistakes[len(mistakes)-1]
 	}

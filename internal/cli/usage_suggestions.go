@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/cli/runcmd"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -164,7 +164,7 @@ func insteadOf(name string, synonyms []synonym) string {
 	return ""
 }
 
-// commandMeant suggests a command for a word that is not a subcommand, in the form of [spelling.Meant].
+// commandMeant suggests a command for a word that is not a subcommand, in the form of [usererr.DidYouMean].
 func commandMeant(a *cmdenv.App, cmd *cobra.Command, word string) string {
 	_, noSuite := suites.Find(word)
 	_, noWorkload := workloads.Find(word)
@@ -181,7 +181,7 @@ func commandMeant(a *cmdenv.App, cmd *cobra.Command, word string) string {
 		command = insteadOf(word, commandSynonyms)
 	}
 	if command == "" {
-		return spelling.Meant(word, subcommands(cmd))
+		return usererr.DidYouMean(word, subcommands(cmd))
 	}
 	return " (did you mean `benchctl " + command + "`?)"
 }
@@ -208,8 +208,8 @@ func flagMeant(cmd *cobra.Command, err error) string {
 	add := func(flag *pflag.Flag) { known = append(known, flag.Name) }
 	cmd.Flags().VisitAll(add)
 	cmd.InheritedFlags().VisitAll(add)
-	if nearest := spelling.Nearest(name, known); nearest != "" {
-		return spelling.Meant("--"+name, []string{"--" + nearest})
+	if nearest := usererr.NearestWord(name, known); nearest != "" {
+		return usererr.DidYouMean("--"+name, []string{"--" + nearest})
 	}
 	return ""
 }

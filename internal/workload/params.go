@@ -10,7 +10,7 @@ import (
 	"time"
 
 	"github.com/benchctl/benchctl/internal/text/input"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
@@ -74,7 +74,7 @@ func (d *Definition) ParamValue(name, value string) (string, error) {
 	}
 	if i < 0 {
 		return "", d.errorf(place{Line: 1, Column: 1}, "workload %s has no parameter %q%s; it has %s",
-			d.Ref(), name, spelling.MeantSetting(name, d.params()), d.paramNames())
+			d.Ref(), name, usererr.DidYouMeanSetting(name, d.params()), d.paramNames())
 	}
 	canonical, err := d.Params[i].Unit.canonical(d.Params[i].Type, value)
 	if err == nil {

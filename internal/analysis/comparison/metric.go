@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
@@ -123,7 +123,7 @@ func ParseMetrics(list string) ([]string, error) {
 
 // DescribeUnknownMetric returns the error message for a name that is no metric, with a suggestion and the valid names.
 func DescribeUnknownMetric(name string) string {
-	meant := spelling.Meant(name, append(MetricNames(), metric.ServerNames(metric.Bundled())...))
+	meant := usererr.DidYouMean(name, append(MetricNames(), metric.ServerNames(metric.Bundled())...))
 	return fmt.Sprintf("unknown metric %.40q%s; the metrics are %s, %s", name, meant, strings.Join(MetricNames(), ", "), metric.ServerHint)
 }
 

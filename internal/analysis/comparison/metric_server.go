@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -270,7 +269,7 @@ func undeclared(name string, catalog []record.ServerMetric) error {
 			usual, all = append(usual, own[0]), append(all, own...)
 		}
 	}
-	meant := cmp.Or(spelling.Meant(name, all), spelling.Meant(strings.TrimPrefix(name, metric.ServerPrefix), all))
+	meant := cmp.Or(usererr.DidYouMean(name, all), usererr.DidYouMean(strings.TrimPrefix(name, metric.ServerPrefix), all))
 	slices.Sort(usual)
 	return fmt.Errorf("no server metric %.80q%s%s", name, meant, format.If(len(usual) > 0, "; there are "+strings.Join(usual, ", ")))
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // The aspects in which two sides must be alike before a threshold can be judged.
@@ -27,7 +27,7 @@ var Aspects = []string{aspectDurability, aspectHeldBy, aspectReads, aspectTransp
 func CheckAccept(names []string) error {
 	for _, name := range names {
 		if !slices.Contains(Aspects, name) {
-			return fmt.Errorf("unknown difference %.60q%s; the differences are %s", name, spelling.Meant(name, Aspects), strings.Join(Aspects, ", "))
+			return fmt.Errorf("unknown difference %.60q%s; the differences are %s", name, usererr.DidYouMean(name, Aspects), strings.Join(Aspects, ", "))
 		}
 	}
 	return nil

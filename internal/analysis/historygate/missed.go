@@ -7,8 +7,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -67,7 +67,7 @@ func (h *History) judgedExperiments(roles []history.Role) map[int64]bool {
 func adviceAfter(last *comparison.Run, newer record.Invocation) string {
 	old := last.Invocation
 	switch {
-	case suitefile.Successor(old.Suite) != "":
+	case design.SuiteSuccessor(old.Suite) != "":
 		return fmt.Sprintf("; %s has been removed, so the series cannot continue", old.Suite)
 	case old.Hardware == selection.Fsync && newer.Hardware == selection.Disk:
 		return toContinueSeries + nextcommand.PinHardware(last.Setup.Fsync, last.Setup.Distance)

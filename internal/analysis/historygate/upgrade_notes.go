@@ -8,8 +8,8 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -58,7 +58,7 @@ func (h *History) adviceAt(e history.Event, before, after *comparison.Run) strin
 		return format.If(pin != "", "That is because "+reason+". "+toContinue+pin)
 	case e.Key == history.HardwareKey && before.Setup.Fsync != "":
 		return toContinue + nextcommand.PinHardware(before.Setup.Fsync, before.Setup.Distance)
-	case e.Key == history.SuiteKey && suitefile.Successor(e.From) != "":
+	case e.Key == history.SuiteKey && design.SuiteSuccessor(e.From) != "":
 		return "The earlier version has been removed, so keep the job running until its new results are the reference"
 	case e.Key == history.SuiteKey && e.From != "":
 		return toContinue + nextcommand.PinSuite(e.From)

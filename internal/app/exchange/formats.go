@@ -5,7 +5,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -79,5 +78,5 @@ func (f Format) Check(of Of) error {
 		}
 		return usererr.Errorf(ErrFormat, "format %s does not support %s, only %s; use csv, jsonl or parquet", f, of, strings.Join(has, " and "))
 	}
-	return usererr.Errorf(ErrFormat, "unknown format %q: want one of %s%s", f, strings.Join(names, ", "), spelling.Meant(string(f), names))
+	return usererr.Errorf(ErrFormat, "unknown format %q: want one of %s%s", f, strings.Join(names, ", "), usererr.DidYouMean(string(f), names))
 }

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/input"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // columnSource says how a column got its meaning. Of two columns with one meaning, the higher source wins.
@@ -235,7 +235,7 @@ func (t *csvTable) askAboutMisspellings() {
 		}
 		own := columnOf(c.title)
 		isWord := own.name != "" || own.omitted || slices.Contains([]string{"note", "notes", "status"}, headerKey(c.title))
-		meant := spelling.Nearest(strings.ToLower(c.title), absent)
+		meant := usererr.NearestWord(strings.ToLower(c.title), absent)
 		if meant != "" && !isWord && !t.has(meant) {
 			// Without its unit, the suggested name cannot turn milliseconds into nanoseconds.
 			problem := fmt.Sprintf("unknown column %s (did you mean %s?): give its meaning, or ignore", input.Quote(c.title), headingName(meant))

@@ -1,4 +1,4 @@
-// Package suites makes the experiments that benchctl ships from the files of package suitefile.
+// Package suites makes the experiments that benchctl ships from [design.SuiteFiles].
 package suites
 
 import (
@@ -8,8 +8,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -63,16 +62,16 @@ func Find(ref string) (Suite, error) {
 			return s, nil
 		}
 	}
-	if successor := suitefile.Successor(ref); successor != "" {
+	if successor := design.SuiteSuccessor(ref); successor != "" {
 		return Suite{}, fmt.Errorf("suite %s has been removed: name %s instead", ref, successor)
 	}
-	return Suite{}, fmt.Errorf("there is no suite %q%s: `benchctl suite list` shows the suites", ref, spelling.Meant(ref, Names()))
+	return Suite{}, fmt.Errorf("there is no suite %q%s: `benchctl suite list` shows the suites", ref, usererr.DidYouMean(ref, Names()))
 }
 
 // Spec returns the experiment of one form of the suite.
 func (s Suite) Spec(form string) (experiment.Spec, error) {
 	file := s.Ref() + "." + form + ".yaml"
-	source, err := suitefile.Files.ReadFile(file)
+	source, err := design.SuiteFiles.ReadFile("suites/" + file)
 	if err != nil {
 		return experiment.Spec{}, err
 	}

@@ -5,8 +5,8 @@ import (
 	"regexp"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
 )
 
 // TestReleasedSuitesAreUnchanged checks that no suite's file has changed, and that each
@@ -60,7 +60,7 @@ func TestReleasedSuitesAreUnchanged(t *testing.T) {
 			}
 		}
 	}
-	if all, _ := fs.Glob(suitefile.Files, "*"); len(all) != 2*len(shipped) || len(all) != len(released) {
+	if all, _ := fs.Glob(design.SuiteFiles, "suites/*"); len(all) != 2*len(shipped) || len(all) != len(released) {
 		t.Errorf("%d files for %d suites and %d hashes", len(all), len(shipped), len(released))
 	}
 }

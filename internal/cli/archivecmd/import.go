@@ -19,7 +19,7 @@ import (
 	"github.com/benchctl/benchctl/internal/text/escape"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/text/input"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/workloads"
@@ -179,7 +179,7 @@ func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlag
 		return nil, cmdenv.Usagef("--format, --set and --column apply to files: name a file, or omit the flag")
 	case len(files) == 0 && !known:
 		return nil, cmdenv.Usagef("--published %s is not a bundled result set%s: choose from %s, or name a FILE",
-			input.Quote(source), spelling.Meant(source, names), strings.Join(names, ", "))
+			input.Quote(source), usererr.DidYouMean(source, names), strings.Join(names, ", "))
 	}
 	archived := map[string]record.Workload{}
 	loads := func(ref string) (record.Workload, bool) {

@@ -13,7 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/archive"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/escape"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/tables"
 	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
@@ -95,7 +95,7 @@ func nearestKey(key string, keys []string) string {
 			names = append(names, selection.Short(other))
 		}
 	}
-	if nearest := spelling.Nearest(name, names); nearest != "" {
+	if nearest := usererr.NearestWord(name, names); nearest != "" {
 		return kind + nearest
 	}
 	if i := slices.IndexFunc(keys, func(other string) bool { return selection.Short(other) == name }); i >= 0 {

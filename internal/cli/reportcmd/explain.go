@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
@@ -114,7 +114,7 @@ A warning ends with its severity and code, such as [note: cpu-steal]. The severi
 func explain(a *cmdenv.App, code string, asJSON bool) error {
 	kind := warning.Lookup(code)
 	if kind == nil {
-		return cmdenv.Usagef("unknown warning code %.80q%s: `benchctl explain` lists the codes", code, spelling.Meant(code, warning.Codes()))
+		return cmdenv.Usagef("unknown warning code %.80q%s: `benchctl explain` lists the codes", code, usererr.DidYouMean(code, warning.Codes()))
 	}
 	e := explanationOf(kind)
 	if asJSON {

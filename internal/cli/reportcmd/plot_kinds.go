@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/plotting"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
@@ -65,7 +65,7 @@ func kindsWith(flag string) string {
 }
 
 func unknownKind(name string) error {
-	suggestion := cmp.Or(suggestKind(name), spelling.Meant(name, plotting.KindNames()))
+	suggestion := cmp.Or(suggestKind(name), usererr.DidYouMean(name, plotting.KindNames()))
 	return cmdenv.Usagef("unknown chart %q%s; choose from %s", name, suggestion, strings.Join(plotting.KindNames(), ", "))
 }
 

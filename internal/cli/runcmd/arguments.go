@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/app/suites"
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
 	"github.com/benchctl/benchctl/internal/deploy/launch"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -48,7 +48,7 @@ func storeMeant(a *cmdenv.App, cmd *cobra.Command, args []string) string {
 	if len(args) == 0 || IsWorkloadOrFile(args[0]) {
 		return ""
 	}
-	store := spelling.Nearest(strings.ToLower(args[0]), launch.NewSearch(a.Getenv).Names())
+	store := usererr.NearestWord(strings.ToLower(args[0]), launch.NewSearch(a.Getenv).Names())
 	if NamesStores(a, args[0]) {
 		store = args[0]
 	}
@@ -63,7 +63,7 @@ func storeMeant(a *cmdenv.App, cmd *cobra.Command, args []string) string {
 
 func resemblesWorkload(word string) bool {
 	shipped, _ := workloads.All() // on error there is no suggestion
-	return slices.ContainsFunc(shipped, func(d *workload.Definition) bool { return spelling.Nearest(word, []string{d.Name}) != "" })
+	return slices.ContainsFunc(shipped, func(d *workload.Definition) bool { return usererr.NearestWord(word, []string{d.Name}) != "" })
 }
 
 // checkWorkloadFlag rejects a --workload that canonicalArguments could not turn into the argument.

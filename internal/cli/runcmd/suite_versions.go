@@ -10,7 +10,6 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/emulate/disk"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
@@ -24,7 +23,7 @@ func resolveSuite(a *cmdenv.App, ref string, f *runFlags) string {
 	kept, err := suites.Find(f.kept.suite)
 	if err == nil {
 		suite = kept
-	} else if suitefile.Successor(f.kept.suite) != "" {
+	} else if design.SuiteSuccessor(f.kept.suite) != "" {
 		note := fmt.Sprintf("%s, %s, has been removed, so the name means %s; check the earlier series with `benchctl history`",
 			f.kept.suite, f.kept.reason(), suite.Ref())
 		tables.WriteNotes(a.Stderr, "!", []string{note})

@@ -17,7 +17,7 @@ import (
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/model/load"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Subject is the plugin under test. Its store must be running.
@@ -175,7 +175,7 @@ func Cases() []string {
 func Known(names []string) error {
 	for _, name := range names {
 		if !slices.Contains(Cases(), name) {
-			return fmt.Errorf("unknown conformance case %q%s", name, spelling.Meant(name, Cases()))
+			return fmt.Errorf("unknown conformance case %q%s", name, usererr.DidYouMean(name, Cases()))
 		}
 	}
 	return nil

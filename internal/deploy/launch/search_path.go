@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/deploy/prereq"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Found is a plugin binary found by a Search.
@@ -145,7 +145,7 @@ func (s Search) Find(store string) (string, error) {
 		there = "available plugins: " + strings.Join(names, ", ")
 	}
 	return "", client.Failf(nil, "no plugin for store %q%s: %s; put %s%s in benchctl's directory, on PATH or on $BENCHCTL_PLUGIN_PATH",
-		store, spelling.Meant(store, names), there, protocol.BinaryPrefix, store)
+		store, usererr.DidYouMean(store, names), there, protocol.BinaryPrefix, store)
 }
 
 func notExecutable(path string) error {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // The published results of etcd's fio test on cloud disks. docs/guides/hardware.md has the sources.
@@ -34,5 +34,5 @@ func Find(name string) (Latencies, error) {
 			return n.Latencies, nil
 		}
 	}
-	return Latencies{}, fmt.Errorf("unknown hardware %.40q%s; the names are %s", name, spelling.Meant(name, names), strings.Join(names, ", "))
+	return Latencies{}, fmt.Errorf("unknown hardware %.40q%s; the names are %s", name, usererr.DidYouMean(name, names), strings.Join(names, ", "))
 }

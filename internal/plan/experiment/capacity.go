@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -73,7 +72,7 @@ func (s *Spec) ChooseAxes(names []string) error {
 	}
 	for _, name := range names {
 		if !slices.Contains(known, name) {
-			return fmt.Errorf("there is no axis %.60q%s; the axes are %s", name, spelling.Meant(name, known), strings.Join(known, ", "))
+			return fmt.Errorf("there is no axis %.60q%s; the axes are %s", name, usererr.DidYouMean(name, known), strings.Join(known, ", "))
 		}
 	}
 	s.Workloads = slices.DeleteFunc(slices.Clone(s.Workloads), func(w Workload) bool {

@@ -4,7 +4,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/plan/suitefile"
+	"github.com/benchctl/benchctl/internal/plan/design"
 )
 
 // ComparisonSuite is the suite that compares stores until its headline is decided.
@@ -43,7 +43,7 @@ func WithShippedSuite(command string) string {
 		return command
 	}
 	ref := arguments[2]
-	successor := suitefile.Successor(ref)
+	successor := design.SuiteSuccessor(ref)
 	if successor == "" {
 		return command
 	}

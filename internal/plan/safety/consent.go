@@ -15,7 +15,6 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/spelling"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
@@ -40,7 +39,7 @@ func ParseEffects(names []string) (effects []load.Effect, err error) {
 	for _, name := range names {
 		effect := load.Action(name).Effect()
 		if _, action := load.Action(name).Needs(); !action && !slices.Contains(known, name) {
-			return nil, fmt.Errorf("unknown effect %.60q%s; the effects are %s", name, spelling.Meant(name, known), strings.Join(known, ", "))
+			return nil, fmt.Errorf("unknown effect %.60q%s; the effects are %s", name, usererr.DidYouMean(name, known), strings.Join(known, ", "))
 		}
 		if !slices.Contains(effects, effect) {
 			effects = append(effects, effect)

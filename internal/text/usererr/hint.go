@@ -1,4 +1,4 @@
-// Package usererr gives an error its kind, such as a usage error, and its remedy.
+// Package usererr gives an error its kind, such as a usage error, and its remedy, such as the right spelling.
 //
 // Lower packages do not know the command line, so an error's message states only the cause.
 // A [Hint] names the remedy as a value, and internal/cli turns it into the flag to use. Hints

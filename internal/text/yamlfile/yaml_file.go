@@ -11,7 +11,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/secret"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Node is a value in a file: a scalar, a list or a mapping.
@@ -140,9 +140,9 @@ func (f *File) Fields(node Node, what string, allowed ...string) map[string]Entr
 		if name, _, colon := strings.Cut(e.Name, ":"); colon && slices.Contains(allowed, name) { // as in {size:100}
 			f.Fail(Place{e.At.Line, e.At.Column + len(name)}, "add a space after %q", name+":")
 		}
-		f.Report(e.At, "%s has no field %q%s%s", what, e.Name, spelling.Meant(e.Name, allowed), listed)
+		f.Report(e.At, "%s has no field %q%s%s", what, e.Name, usererr.DidYouMean(e.Name, allowed), listed)
 		listed = ""
-		e.Name = spelling.Nearest(e.Name, allowed)
+		e.Name = usererr.NearestWord(e.Name, allowed)
 		if _, set := fields[e.Name]; e.Name != "" && !set {
 			fields[e.Name] = e
 		}

@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -83,7 +83,7 @@ func (s *servers) named(list string, run int64) ([]record.ServerMetric, error) {
 	for _, name := range strings.Split(list, ",") {
 		i := slices.Index(names, name)
 		if i < 0 {
-			return nil, fmt.Errorf("run %d has no server metric %q%s; choose from %s", run, name, spelling.Meant(name, names), strings.Join(names, ", "))
+			return nil, fmt.Errorf("run %d has no server metric %q%s; choose from %s", run, name, usererr.DidYouMean(name, names), strings.Join(names, ", "))
 		}
 		if !slices.Contains(chosen, known[i]) {
 			chosen = append(chosen, known[i])

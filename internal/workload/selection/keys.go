@@ -8,7 +8,7 @@ import (
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/hardware"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Key is an attribute by which runs and operations are selected and grouped.
@@ -202,7 +202,7 @@ func named(of func(Key) bool) (names []string) {
 // and the valid keys.
 func NoKeyOfRuns(word string) string {
 	ofRuns := func(k Key) bool { return k.Of == Runs }
-	return fmt.Sprintf("unknown run key %q%s; the keys are %s", word, spelling.Meant(word, named(ofRuns)), Names(ofRuns))
+	return fmt.Sprintf("unknown run key %q%s; the keys are %s", word, usererr.DidYouMean(word, named(ofRuns)), Names(ofRuns))
 }
 
 // Short returns a key without its prefix: "sync" for "option.sync".

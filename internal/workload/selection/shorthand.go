@@ -10,7 +10,7 @@ import (
 	"unicode"
 
 	"github.com/benchctl/benchctl/internal/text/limits"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Shorthand expands the short forms that people type into terms that [Parse] accepts:
@@ -253,7 +253,7 @@ func (x *expander) keyOf(v value) (string, error) {
 	}
 	slices.Sort(all)
 	meant := ""
-	if name := spelling.Nearest(v.text, append(all, Last, "today", "yesterday")); name != "" {
+	if name := usererr.NearestWord(v.text, append(all, Last, "today", "yesterday")); name != "" {
 		meant = " (did you mean " + asWord(name) + "?)"
 	}
 	return "", shorthandErrorf("invalid term %q: the archive has no store, workload or setup of that name%s; "+

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // choice is one value of a term, with the information needed to check whether any item has
@@ -86,7 +86,7 @@ func (s *Seen) Missing() []Missing {
 		case !c.exact:
 			continue
 		case !quantityOf(c.value).known():
-			m.Meant = spelling.Nearest(c.value, slices.Sorted(maps.Keys(seen)))
+			m.Meant = usererr.NearestWord(c.value, slices.Sorted(maps.Keys(seen)))
 		}
 		if !slices.ContainsFunc(missing, func(other Missing) bool { return other.Text == m.Text }) {
 			missing = append(missing, m)
@@ -105,7 +105,7 @@ type UnknownKey struct {
 
 func (e *UnknownKey) Error() string {
 	near := slices.Clone(e.Near)
-	if word := spelling.Nearest(e.Key, words()); word != "" && len(near) == 0 {
+	if word := usererr.NearestWord(e.Key, words()); word != "" && len(near) == 0 {
 		near = []string{word}
 	}
 	for i, key := range near {
@@ -127,14 +127,14 @@ func (e *UnknownKey) Error() string {
 // closest spelling.
 func (e *UnknownKey) Meant(keys []string) {
 	e.Near = slices.DeleteFunc(slices.Clone(keys), func(key string) bool { return Short(key) != e.Key })
-	if len(e.Near) > 0 || spelling.Nearest(e.Key, words()) != "" {
+	if len(e.Near) > 0 || usererr.NearestWord(e.Key, words()) != "" {
 		return
 	}
 	var names []string
 	for _, key := range keys {
 		names = append(names, Short(key))
 	}
-	if i := slices.Index(names, spelling.Nearest(e.Key, names)); i >= 0 {
+	if i := slices.Index(names, usererr.NearestWord(e.Key, names)); i >= 0 {
 		e.Near = []string{keys[i]}
 	}
 }

@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/text/secret"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // value is one value of a term.
@@ -71,7 +71,7 @@ func (v value) meaning(key string) (s span, ranged bool, err error) {
 		return s, false, c.reject(v.term(key))
 	}
 	if known := ValuesOfKey(key); known != nil && key != "op" && !slices.Contains(known, v.text) {
-		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), spelling.Meant(v.text, known))
+		return s, false, fmt.Errorf("%s:%s: %s must be one of %s%s", key, v.text, key, strings.Join(known, ", "), usererr.DidYouMean(v.text, known))
 	}
 	if takesDates(key) {
 		s, err = dates(key, v.text)

@@ -10,7 +10,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
@@ -239,5 +239,5 @@ func (t Target) misplaced(name string, all []Clients, finest int) error {
 	slices.Sort(known)
 	known = slices.Compact(known)
 	return fmt.Errorf("there is no measured phase, group or operation %.40q%s; the workload has %s",
-		name, spelling.Meant(name, known), strings.Join(known, ", "))
+		name, usererr.DidYouMean(name, known), strings.Join(known, ", "))
 }

@@ -12,7 +12,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/text/input"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // Target is a limit on one metric.
@@ -81,7 +81,7 @@ func findMetric(name string) (metric.Metric, error) {
 	if m := metric.Of(name); m.Server != nil {
 		return m, nil
 	}
-	meant := spelling.Meant(name, slices.Concat(names, metric.ServerNames(metric.Bundled())))
+	meant := usererr.DidYouMean(name, slices.Concat(names, metric.ServerNames(metric.Bundled())))
 	return metric.Metric{}, fmt.Errorf("unknown metric %.40q%s; the metrics are %s, %s", name, meant, strings.Join(names, ", "), metric.ServerHint)
 }
 

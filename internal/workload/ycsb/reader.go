@@ -10,7 +10,7 @@ import (
 	"github.com/magiconair/properties"
 
 	"github.com/benchctl/benchctl/internal/text/input"
-	"github.com/benchctl/benchctl/internal/text/spelling"
+	"github.com/benchctl/benchctl/internal/text/usererr"
 )
 
 // reader reads typed properties and collects every problem.
@@ -89,7 +89,7 @@ func (r *reader) ignored() string {
 		if slices.Contains(r.known, name) {
 			continue
 		}
-		if meant := spelling.Meant(name, r.known); meant != "" && !slices.Contains(unrelated, name) && !strings.Contains(name, ".") {
+		if meant := usererr.DidYouMean(name, r.known); meant != "" && !slices.Contains(unrelated, name) && !strings.Contains(name, ".") {
 			r.refuse(name, "not a property of YCSB's core workload%s", meant)
 		}
 		if quoted := input.Quote(name); quoted != `"`+name+`"` {

@@ -1,4 +1,4 @@
-package suitefile
+package design
 
 import "testing"
 
@@ -14,7 +14,7 @@ func TestOnlyARemovedVersionHasASuccessor(t *testing.T) {
 		"mine@1":          "",
 		"":                "",
 	} {
-		if got := Successor(ref); got != want {
+		if got := SuiteSuccessor(ref); got != want {
 			t.Errorf("the successor of %q is %q, want %q", ref, got, want)
 		}
 	}

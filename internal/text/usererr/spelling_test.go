@@ -1,4 +1,4 @@
-package spelling
+package usererr
 
 import (
 	"strings"
@@ -11,11 +11,11 @@ func TestTheNearestWord(t *testing.T) {
 		"ectd": "etcd", "zookeper": "zookeeper", "raft-embed": "raftembed", "memroy": "memory", "ops": "op", "MEMORY": "memory",
 		"consul": "", "x": "", "": "", "größe": "", strings.Repeat("a", 1<<16): "",
 	} {
-		if got := Nearest(word, known); got != want {
+		if got := NearestWord(word, known); got != want {
 			t.Errorf("%.20q: %q, want %q", word, got, want)
 		}
 	}
-	if got := Meant("ectd", known) + Meant("consul", known); got != " (did you mean etcd?)" {
+	if got := DidYouMean("ectd", known) + DidYouMean("consul", known); got != " (did you mean etcd?)" {
 		t.Errorf("%q", got)
 	}
 }
@@ -30,7 +30,7 @@ func TestSettingsAreSuggestedByTheirWords(t *testing.T) {
 		if want != "" {
 			want = " (did you mean " + want + "?)"
 		}
-		if got := MeantSetting(name, known); got != want {
+		if got := DidYouMeanSetting(name, known); got != want {
 			t.Errorf("%q: %q, want %q", name, got, want)
 		}
 	}

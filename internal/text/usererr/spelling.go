@@ -1,5 +1,4 @@
-// Package spelling suggests corrections for misspelled words.
-package spelling
+package usererr
 
 import (
 	"cmp"
@@ -9,10 +8,10 @@ import (
 	"unicode"
 )
 
-// Nearest returns the known word that equals word ignoring case or, failing that, has the
+// NearestWord returns the known word that equals word ignoring case or, failing that, has the
 // smallest edit distance from it. It returns "" if more than a third of the letters would
 // have to change.
-func Nearest(word string, known []string) string {
+func NearestWord(word string, known []string) string {
 	if len(word) > longest {
 		return ""
 	}
@@ -30,23 +29,23 @@ func Nearest(word string, known []string) string {
 	return best
 }
 
-// Meant returns " (did you mean X?)" for appending to an error message, or "" if no known
+// DidYouMean returns " (did you mean X?)" for appending to an error message, or "" if no known
 // word is close.
-func Meant(word string, known []string) string {
-	if nearest := Nearest(word, known); nearest != "" {
+func DidYouMean(word string, known []string) string {
+	if nearest := NearestWord(word, known); nearest != "" {
 		return fmt.Sprintf(" (did you mean %s?)", nearest)
 	}
 	return ""
 }
 
-// MeantSetting is like [Meant] for the name of an option or a parameter. Unless the name is a mere typo, it
+// DidYouMeanSetting is like [DidYouMean] for the name of an option or a parameter. Unless the name is a mere typo, it
 // suggests the known name whose words fit best, such as "election" for "election-timeout".
-func MeantSetting(name string, known []string) string {
+func DidYouMeanSetting(name string, known []string) string {
 	if len(name) > longest {
 		return ""
 	}
 	const typo = 2
-	best := Nearest(name, known)
+	best := NearestWord(name, known)
 	if best == "" || distance([]rune(strings.ToLower(name)), []rune(strings.ToLower(best))) > typo {
 		best = cmp.Or(bestByWords(name, known), bestByWords(strings.Join(wordsOf(name), ""), known))
 	}
