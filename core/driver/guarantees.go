@@ -93,6 +93,9 @@ type Guarantees struct {
 	// Setup.LogDir, their logs. They are empty if that is unknown. A driver does not set these fields.
 	DataMount string `json:"data_mount,omitempty"`
 	LogMount  string `json:"log_mount,omitempty"`
+	// MemoryIncludesProgram means that Setup.NodeMemory included the pages of the server's program. It is false
+	// without a limit, and in runs before 0.15.0. A driver does not set this field.
+	MemoryIncludesProgram bool `json:"memory_includes_program,omitempty"`
 
 	// ClientLibrary names the library that the sessions use, with its version, such as "clientv3 3.7.4".
 	// It only describes a run: comparisons and histories ignore it.

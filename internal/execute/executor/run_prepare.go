@@ -133,6 +133,7 @@ func (e *execution) prepare(ctx context.Context, run experiment.Run, d *deployme
 	p.guarantees.Notes = append(p.guarantees.Notes, p.site.notes...)
 	p.guarantees.DataMount = hardware.JoinMounts(p.site.dataMounts)
 	p.guarantees.LogMount = hardware.JoinMounts(p.site.logMounts)
+	p.guarantees.MemoryIncludesProgram = run.NodeMemory != ""
 	p.warn(p.site.warnings...)
 	return p, nil
 }
