@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"time"
 
 	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
 	"go.etcd.io/etcd/api/v3/mvccpb"
@@ -44,7 +45,10 @@ func (s *session) Lock(ctx context.Context, prefix []byte) (int64, error) {
 
 // Unlock corresponds to Mutex.Unlock.
 func (s *session) Unlock(ctx context.Context, prefix []byte) error {
-	return s.Delete(ctx, contender(prefix, s.lease.current()))
+	key := s.contender(prefix, s.lease.current())
+	err := s.Delete(ctx, key)
+	s.dequeued(ctx, prefix, key, err)
+	return err
 }
 
 // Campaign corresponds to Election.Campaign.
@@ -57,14 +61,15 @@ func (s *session) Campaign(ctx context.Context, prefix []byte) (revision int64, 
 
 // Resign corresponds to Election.Resign.
 func (s *session) Resign(ctx context.Context, prefix []byte) error {
-	key := contender(prefix, s.lease.current())
 	if s.campaign == 0 { // the campaign's write returned an error, but may have taken effect
-		return s.Delete(ctx, key)
+		return s.Unlock(ctx, prefix)
 	}
+	key := s.contender(prefix, s.lease.current())
 	resp, err := s.commit(ctx, &pb.TxnRequest{
 		Compare: createdAt(key, s.campaign),
 		Success: []*pb.RequestOp{{Request: &pb.RequestOp_RequestDeleteRange{RequestDeleteRange: &pb.DeleteRangeRequest{Key: key}}}},
 	})
+	s.dequeued(ctx, prefix, key, err)
 	if err == nil && !resp.Succeeded {
 		return driver.ErrNotFound
 	}
@@ -78,7 +83,7 @@ func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.Reques
 	if err != nil {
 		return nil, 0, nil, err
 	}
-	key = contender(prefix, id)
+	key = s.contender(prefix, id)
 	put := &pb.RequestOp{Request: &pb.RequestOp_RequestPut{RequestPut: &pb.PutRequest{Key: key, Lease: int64(id)}}}
 	get := &pb.RequestOp{Request: &pb.RequestOp_RequestRange{RequestRange: &pb.RangeRequest{Key: key}}}
 	resp, err = s.commit(ctx, &pb.TxnRequest{
@@ -88,6 +93,7 @@ func (s *session) enqueue(ctx context.Context, prefix []byte, also ...*pb.Reques
 	})
 	switch {
 	case err != nil:
+		s.doubt(ctx, prefix, err)
 		return nil, 0, nil, err
 	case resp.Succeeded:
 		return key, resp.Header.Revision, resp, nil
@@ -130,9 +136,57 @@ func (s *session) awaitDelete(ctx context.Context, key []byte, revision int64) e
 	return ctx.Err()
 }
 
-// contender returns the key that represents a lease's holder in the queue below a prefix.
-func contender(prefix []byte, lease clientv3.LeaseID) []byte {
-	return fmt.Appendf(nil, "%s%x", prefix, lease)
+// contender returns the key that represents the session in the queue below a prefix.
+func (s *session) contender(prefix []byte, lease clientv3.LeaseID) []byte {
+	key := fmt.Appendf(nil, "%s%x", prefix, lease)
+	if n := s.queues[string(prefix)].retired; n > 0 {
+		key = fmt.Appendf(key, "-%d", n)
+	}
+	return key
+}
+
+// queueState records a session's unanswered writes to one queue. A node that was paused or cut off may execute
+// such a write after later ones. A late put would block the queue, and a late delete would take the lock from its
+// holder. The session therefore retires the key, and uses another from then on.
+type queueState struct {
+	inDoubt bool // a write of the current key got no answer
+	retired int  // the number of earlier keys
+}
+
+// doubt notes a failed write to a queue, if it may still take effect.
+func (s *session) doubt(ctx context.Context, prefix []byte, err error) {
+	if class := driver.Classify(err); class != driver.Timeout && class != driver.Unavailable && ctx.Err() == nil {
+		return
+	}
+	if s.queues == nil {
+		s.queues = map[string]queueState{}
+	}
+	s.queues[string(prefix)] = queueState{inDoubt: true, retired: s.queues[string(prefix)].retired}
+}
+
+// dequeued is called with the outcome of deleting the session's key. It retires a key that is gone, but in doubt.
+func (s *session) dequeued(ctx context.Context, prefix, key []byte, err error) {
+	if err != nil && !errors.Is(err, driver.ErrNotFound) {
+		s.doubt(ctx, prefix, err)
+		return
+	}
+	state := s.queues[string(prefix)]
+	if !state.inDoubt {
+		return
+	}
+	s.queues[string(prefix)] = queueState{retired: state.retired + 1}
+	s.monitoring.Go(func() { s.keepAbsent(key) })
+}
+
+// keepAbsent deletes a retired key whenever it appears, until the session ends.
+func (s *session) keepAbsent(key []byte) {
+	handle := newHandle(s.store, s.connection)
+	handle.lifetime = s.lifetime
+	defer handle.guard.Release()
+	for handle.AwaitPresent(s.lifetime, key) == nil {
+		_ = handle.Delete(s.lifetime, key) // after a failure, the key is still present
+		time.Sleep(retryPause)
+	}
 }
 
 // byCreation returns a request for the oldest or the newest key below prefix.

@@ -6,7 +6,10 @@ import (
 	"testing"
 	"time"
 
+	pb "go.etcd.io/etcd/api/v3/etcdserverpb"
+	"go.etcd.io/etcd/api/v3/v3rpc/rpctypes"
 	"go.etcd.io/etcd/client/v3/concurrency"
+	"google.golang.org/grpc"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/driver/drivertest"
@@ -79,4 +82,59 @@ func TestNativeLockAndElection(t *testing.T) {
 			t.Errorf("a second release: %v", err)
 		}
 	})
+}
+
+// A node that was paused may execute a request long after the session has given up on it.
+func TestLateWritesDoNotAffectALock(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	setup := drivertest.Deploy(t, Driver(), driver.Setup{Timeout: time.Minute, Options: map[string]string{"sync": "false", "session-timeout": "60s"}}).Setup
+	sessions := openAll(t, setup, 2)
+	s, other := sessions[0], sessions[1]
+	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
+	defer cancel()
+	must := func(_ any, err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	prefix := []byte("/l/")
+	delayed := &delayingKV{KVClient: s.kv}
+	s.kv = delayed
+	if _, err := s.Lock(ctx, prefix); !errors.Is(err, driver.ErrUnavailable) {
+		t.Fatalf("the delayed Lock: %v", err)
+	}
+	if err := s.Unlock(ctx, prefix); !errors.Is(err, driver.ErrUnavailable) {
+		t.Fatalf("the delayed Unlock: %v", err)
+	}
+	s.kv = delayed.KVClient
+	if err := s.Unlock(ctx, prefix); !errors.Is(err, driver.ErrNotFound) {
+		t.Fatalf("the repeated Unlock: %v", err)
+	}
+
+	must(other.kv.Txn(ctx, delayed.put))
+	must(other.Lock(ctx, prefix))
+	must(nil, other.Unlock(ctx, prefix))
+
+	must(s.Lock(ctx, prefix))
+	must(other.kv.DeleteRange(ctx, delayed.delete))
+	must(nil, s.Unlock(ctx, prefix))
+}
+
+// delayingKV keeps writes instead of sending them.
+type delayingKV struct {
+	pb.KVClient
+	put    *pb.TxnRequest
+	delete *pb.DeleteRangeRequest
+}
+
+func (d *delayingKV) Txn(_ context.Context, r *pb.TxnRequest, _ ...grpc.CallOption) (*pb.TxnResponse, error) {
+	d.put = r
+	return nil, rpctypes.ErrGRPCNoLeader
+}
+
+func (d *delayingKV) DeleteRange(_ context.Context, r *pb.DeleteRangeRequest, _ ...grpc.CallOption) (*pb.DeleteRangeResponse, error) {
+	d.delete = &pb.DeleteRangeRequest{Key: r.Key}
+	return nil, rpctypes.ErrGRPCNoLeader
 }

@@ -39,6 +39,8 @@ type session struct {
 	sequences map[string]int64 // last known value of each prefix's sequence counter
 	campaign  int64            // create revision of the last Campaign's key; 0 if unknown
 
+	queues map[string]queueState // by prefix; empty until a write to a queue gets no answer
+
 	closing    sync.Once
 	lifetime   context.Context // cancelled when the session ends
 	leave      context.CancelFunc
