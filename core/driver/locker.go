@@ -34,8 +34,12 @@ type Locker interface {
 	// holders. benchctl uses the tokens to verify mutual exclusion. A store without
 	// fencing tokens returns 0.
 	Lock(ctx context.Context, prefix []byte) (token int64, err error)
-	// Unlock releases the lock. It is also called after a failed Lock, to leave the queue.
-	// It fails with ErrNotFound if the session neither holds the lock nor waits for it.
+	// Unlock releases the lock. It fails with ErrNotFound if the session neither holds the
+	// lock nor waits for it.
+	//
+	// It is also called after a failed Lock or Unlock, and is repeated while it fails with
+	// ErrTimeout or ErrUnavailable. It must then remove whatever the failed call may have left
+	// in the store, and never another session's entry.
 	Unlock(ctx context.Context, prefix []byte) error
 }
 

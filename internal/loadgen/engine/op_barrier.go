@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -41,26 +42,75 @@ func meets(p load.Phase) bool {
 	return slices.ContainsFunc(p.Mix, func(s load.Share) bool { return s.Op.Target() == sample.TargetBarrier })
 }
 
+var errBrokenBarrier = driver.Classed(sample.Unavailable, errors.New("another thread has given up this barrier"))
+
+// barrierRound ends a barrier for all threads once one has given it up. A thread that went on waiting would
+// stay a round behind the others for the rest of the phase.
+type barrierRound struct {
+	intact context.Context
+	giveUp context.CancelFunc
+}
+
+func (m *meeting) round(keyPrefix string) *barrierRound {
+	fresh := new(barrierRound)
+	fresh.intact, fresh.giveUp = context.WithCancel(context.Background())
+	round, _ := m.rounds.LoadOrStore(keyPrefix, fresh)
+	return round.(*barrierRound)
+}
+
 // enterAndLeave passes a double barrier (Hunt et al., 2010). Each thread waits until all
 // threads have entered, and then waits again until all threads have left.
 func (r *recipe) enterAndLeave(ctx context.Context, key []byte) {
 	keyPrefix := string(key)
-	own := fmt.Appendf(nil, "%st%d", keyPrefix, r.thread)
-	open := strings.TrimSuffix(keyPrefix, "/") + "-open"
-	err := step("create the participant's key", r.able.ephemeral.CreateEphemeral(ctx, own, nil))
-	if err == nil {
-		err = r.awaitAll(ctx, keyPrefix, string(own), open)
-	}
-	if !r.part(sample.OpBarrierEnter, err) {
+	round := r.meeting.round(keyPrefix)
+	if round.intact.Err() != nil {
+		r.part(sample.OpBarrierEnter, errBrokenBarrier)
 		return
 	}
-	err = step("delete the participant's key", r.session.Delete(ctx, own))
-	if err == nil {
-		err = r.awaitNone(ctx, keyPrefix)
+	ctx, cancel := context.WithCancelCause(ctx)
+	defer cancel(nil)
+	forget := context.AfterFunc(round.intact, func() { cancel(errBrokenBarrier) })
+	defer forget()
+	own := fmt.Appendf(nil, "%st%d", keyPrefix, r.thread)
+	open := strings.TrimSuffix(keyPrefix, "/") + "-open"
+	enter := func(again bool) error {
+		err := r.able.ephemeral.CreateEphemeral(ctx, own, nil)
+		if err != nil && (!again || driver.Classify(err) != sample.Exists) {
+			return step("create the participant's key", err)
+		}
+		return r.awaitAll(ctx, keyPrefix, string(own), open)
 	}
-	if r.part(sample.OpBarrierLeave, err) && r.thread == 0 {
+	leave := func(again bool) error {
+		err := r.session.Delete(ctx, own)
+		if err != nil && (!again || driver.Classify(err) != sample.NotFound) {
+			return step("delete the participant's key", err)
+		}
+		return r.awaitNone(ctx, keyPrefix)
+	}
+	passed := r.pass(ctx, sample.OpBarrierEnter, enter) && r.pass(ctx, sample.OpBarrierLeave, leave)
+	if !passed {
+		round.giveUp()
+		return
+	}
+	if r.thread == 0 {
+		r.meeting.rounds.Delete(keyPrefix)
 		_ = r.session.Delete(ctx, []byte(open)) // a later round uses a different key
 	}
+}
+
+// pass executes one half of a barrier, and reports whether the thread got through. The other threads wait for it,
+// so it begins again if a request gets no answer. The sample still has the first attempt's error.
+func (r *recipe) pass(ctx context.Context, op sample.Op, half func(again bool) error) bool {
+	first := half(false)
+	if first != nil && errors.Is(context.Cause(ctx), errBrokenBarrier) {
+		first = errBrokenBarrier
+	}
+	last := first
+	if unanswered(first) && ctx.Err() == nil {
+		last = untilAnswered(ctx, func() error { return half(true) })
+	}
+	r.part(op, first)
+	return last == nil && !r.cut
 }
 
 // awaitAll returns once all threads have entered. A thread that sees that all have entered

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -25,11 +26,13 @@ func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
 		c.acquire, c.release = locker.Lock, locker.Unlock
 	}
 	if !r.part(sample.OpLock, r.acquire(ctx, c)) {
-		r.withdraw(c)
+		r.withdraw(ctx, c)
 		return
 	}
 	r.hold()
-	r.part(sample.OpUnlock, r.release(ctx, c))
+	if !r.part(sample.OpUnlock, r.release(ctx, c)) {
+		r.withdraw(ctx, c)
+	}
 }
 
 // elect campaigns for leadership and resigns as soon as the thread is the leader, so that
@@ -45,17 +48,21 @@ func (r *recipe) elect(ctx context.Context, prefix []byte) {
 		r.start, r.intended = resigned, resigned
 	}
 	if !r.part(sample.OpElection, err) {
-		r.withdraw(c)
+		r.withdraw(ctx, c)
 		return
 	}
 	r.hold()
 	r.meeting.resigned.Store(int64(time.Since(r.zero)))
 	if err := r.release(ctx, c); err != nil {
 		r.noteCleanup(step("resign", err))
+		r.withdraw(ctx, c)
 	}
 }
 
 func (r *recipe) acquire(ctx context.Context, c claim) error {
+	if err := r.leaveQueue(); err != nil {
+		return step("leave the queue of an earlier attempt", err)
+	}
 	token, err := c.acquire(ctx, []byte(c.prefix))
 	if err == nil {
 		r.meeting.exclusion.acquired(c.prefix, r.thread, token)
@@ -70,17 +77,36 @@ func (r *recipe) release(ctx context.Context, c claim) error {
 	return err
 }
 
-// withdraw leaves the queue after a failed attempt. If leaving fails too, the other
-// threads are blocked until this session ends, so the run gets a warning.
-func (r *recipe) withdraw(c claim) {
+// withdraw leaves the queue after a failed acquisition or release. The thread's entry may exist, and would block
+// the other threads for as long as its session lives. So the thread tries until the store answers or ctx ends.
+// If it fails, its next acquisition tries again first.
+func (r *recipe) withdraw(ctx context.Context, c claim) {
 	if r.run.Err() != nil {
 		return
 	}
-	ctx, cancel := context.WithTimeout(r.run, r.setup.Timeout)
-	defer cancel()
-	if err := c.release(ctx, []byte(c.prefix)); err != nil && driver.Classify(err) != sample.NotFound {
+	if r.unreleased == nil { // otherwise acquire has not even begun this claim
+		r.unreleased = &c
+	}
+	err := untilAnswered(ctx, r.leaveQueue)
+	if err != nil {
 		r.noteCleanup(err)
 	}
+	r.end = time.Since(r.zero)
+}
+
+// leaveQueue tries once to release the claim that the thread has given up, if there is one.
+// It has the run's context, because the operation's may have ended. The driver limits each request.
+func (r *recipe) leaveQueue() error {
+	c := r.unreleased
+	if c == nil {
+		return nil
+	}
+	err := c.release(r.run, []byte(c.prefix))
+	if err != nil && driver.Classify(err) != sample.NotFound {
+		return err
+	}
+	r.unreleased = nil
+	return nil
 }
 
 // noteCleanup records a failure to leave a queue. It has no sample, because the workload asked for no such operation.
@@ -94,45 +120,94 @@ func (r *recipe) noteCleanup(err error) {
 // queued returns a claim that uses the generic recipe: the "lock without herd effect" from
 // Hunt et al. (2010), in which each thread waits only for its predecessor.
 func (r *recipe) queued(prefix string) claim {
-	var place string
+	var entry struct {
+		place   string
+		unknown bool // the store may have created an entry without saying so
+	}
 	return claim{
 		prefix: prefix,
 		acquire: func(ctx context.Context, _ []byte) (_ int64, err error) {
-			place, err = r.queue(ctx, prefix)
+			entry.place, err = r.queue(ctx, prefix)
+			entry.unknown = entry.place == "" && (unanswered(err) || ctx.Err() != nil)
 			return 0, err
 		},
 		release: func(ctx context.Context, _ []byte) error {
-			if place == "" {
+			switch {
+			case entry.unknown:
+				return r.removeOwnEntries(ctx, prefix)
+			case entry.place == "":
 				return driver.ErrNotFound
 			}
-			return r.session.Delete(ctx, []byte(place))
+			return r.session.Delete(ctx, []byte(entry.place))
 		},
 	}
 }
 
+// signature returns the value of the thread's queue entries. Their keys cannot name the thread,
+// because keys share a sequence only if they have the same prefix.
+func (r *recipe) signature() string { return strconv.Itoa(r.thread) }
+
+// join adds an entry to the queue below a prefix.
+func (r *recipe) join(ctx context.Context, keyPrefix string) (place string, err error) {
+	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(keyPrefix+"n-"), []byte(r.signature()))
+	if err != nil {
+		return "", step("join the queue", err) // a key that comes with an error may be another thread's
+	}
+	return place, nil
+}
+
+// removeOwnEntries deletes the entries that have the thread's signature. It first adds another, because a
+// listing alone could precede the create that got no answer, or come from a replica that lacks it.
+func (r *recipe) removeOwnEntries(ctx context.Context, keyPrefix string) error {
+	last, err := r.join(ctx, keyPrefix)
+	if err != nil {
+		return err
+	}
+	places, err := r.listQueue(ctx, keyPrefix, last)
+	if err != nil {
+		return err
+	}
+	for _, place := range slices.Clone(places[:len(places)-1]) { // the next request may reuse the listing
+		value, err := r.session.Get(ctx, []byte(place))
+		if err == nil && string(value) == r.signature() {
+			err = r.session.Delete(ctx, []byte(place))
+		}
+		if err != nil && driver.Classify(err) != sample.NotFound {
+			return step("remove the thread's entries", err)
+		}
+	}
+	return r.session.Delete(ctx, []byte(last))
+}
+
 // queue joins the queue below a prefix, and returns once the thread's key is the first.
 func (r *recipe) queue(ctx context.Context, keyPrefix string) (place string, err error) {
-	place, err = r.able.ephemeralSequential.CreateEphemeralSequential(ctx, []byte(keyPrefix+"n-"), nil)
+	place, err = r.join(ctx, keyPrefix)
 	if err != nil {
-		return place, step("join the queue", err)
+		return "", err
 	}
 	for {
-		places, err := r.listAfterCreate(ctx, keyPrefix, place)
-		if err != nil {
-			return place, step("list the queue", err)
+		places, err := r.listQueue(ctx, keyPrefix, place)
+		if err != nil || len(places) == 1 {
+			return place, err
 		}
-		slices.SortFunc(places, func(a, b string) int { return strings.Compare(number(a), number(b)) })
-		at := slices.Index(places, place)
-		switch {
-		case at == 0:
-			return place, nil
-		case at < 0:
-			return place, driver.Classed(sample.Unavailable, fmt.Errorf("queue entry %s is gone: its session has expired", place))
-		}
-		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(places[at-1])); err != nil {
+		if err := r.able.awaiter.AwaitAbsent(ctx, []byte(places[len(places)-2])); err != nil {
 			return place, step("wait for the predecessor", err)
 		}
 	}
+}
+
+// listQueue returns the queue in order, up to and including the thread's entry `own`.
+func (r *recipe) listQueue(ctx context.Context, keyPrefix, own string) ([]string, error) {
+	places, err := r.listAfterCreate(ctx, keyPrefix, own)
+	if err != nil {
+		return nil, step("list the queue", err)
+	}
+	slices.SortFunc(places, func(a, b string) int { return strings.Compare(number(a), number(b)) })
+	at := slices.Index(places, own)
+	if at < 0 {
+		return nil, driver.Classed(sample.Unavailable, fmt.Errorf("queue entry %s is gone: its session has expired", own))
+	}
+	return places[:at+1], nil
 }
 
 // number returns the sequence number that the store appended to a queue key.

@@ -16,9 +16,9 @@ import (
 	"github.com/benchctl/benchctl/plugins/memory"
 )
 
-var errStuck = driver.Classed(driver.Unavailable, errors.New("the queue is stuck"))
+var errStuck = errors.New("the queue is stuck")
 
-// stuck is the memory store, except that no key can be deleted, and that every second attempt to join a queue fails.
+// stuck is the memory store, except that it refuses two of every three deletes.
 type stuck struct{ driver.Driver }
 
 func (d stuck) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
@@ -35,24 +35,27 @@ func (s stuckStore) Session(ctx context.Context, thread int) (driver.Session, er
 
 type stuckSession struct {
 	driver.Session
-	attempts int
+	deletes int
 }
 
-func (s *stuckSession) CreateEphemeralSequential(context.Context, []byte, []byte) (string, error) {
-	s.attempts++
-	if s.attempts%2 == 0 {
-		return "n-1", driver.ErrUnavailable
-	}
+func (*stuckSession) CreateEphemeralSequential(context.Context, []byte, []byte) (string, error) {
 	return "n-1", nil
 }
 
+func (s *stuckSession) Delete(context.Context, []byte) error {
+	s.deletes++
+	if s.deletes%3 == 0 {
+		return nil
+	}
+	return errStuck
+}
+
 func (*stuckSession) List(context.Context, []byte) ([]string, error) { return []string{"n-1"}, nil }
-func (*stuckSession) Delete(context.Context, []byte) error           { return errStuck }
 func (*stuckSession) AwaitAbsent(context.Context, []byte) error      { return nil }
 func (*stuckSession) AwaitPresent(context.Context, []byte) error     { return nil }
 
 func TestFailedCleanupIsNoOperation(t *testing.T) {
-	for op, want := range map[sample.Op][]string{sample.OpLock: {"lock", "unlock"}, sample.OpElection: {"election"}} {
+	for op, want := range map[sample.Op][]string{sample.OpLock: {"unlock"}, sample.OpElection: nil} {
 		w := reads(4)
 		w.Keys.Space = load.SpaceShared
 		w.Keys.Choose = load.ChooseUniform
@@ -69,8 +72,8 @@ func TestFailedCleanupIsNoOperation(t *testing.T) {
 		var failed []string
 		for _, f := range s.failures {
 			failed = append(failed, f.Op)
-			if f.Count != 2 {
-				t.Errorf("%s: %s failed %d times, want 2", op, f.Op, f.Count)
+			if f.Count != 4 {
+				t.Errorf("%s: %s failed %d times, want 4", op, f.Op, f.Count)
 			}
 		}
 		slices.Sort(failed)

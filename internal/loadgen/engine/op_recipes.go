@@ -5,6 +5,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"sync"
 	"sync/atomic"
 	"time"
 
@@ -21,6 +22,7 @@ type meeting struct {
 	resigned  atomic.Int64 // when the last leader began to resign, in nanoseconds since the run start
 	lastRound atomic.Int64 // the barrier round after which all threads end the phase; 0 if not decided
 	ending    atomic.Bool  // the phase must end early
+	rounds    sync.Map     // by prefix, the *barrierRound of each barrier that is in progress or broken
 
 	nativeLock, nativeElection bool       // use the store's native implementation
 	exclusion                  *exclusion // nil if mutual exclusion is not verified
@@ -85,6 +87,20 @@ func (r *recipe) part(op sample.Op, err error) (ok bool) {
 	r.status, r.cut = status, !whole
 	r.intended, r.start = r.end, r.end
 	return whole && err == nil
+}
+
+// untilAnswered calls the function `try`, and repeats that while the store gives no answer and ctx has not ended.
+func untilAnswered(ctx context.Context, try func() error) error {
+	for {
+		err := try()
+		if !unanswered(err) {
+			return err
+		}
+		time.Sleep(driver.ReconnectPause)
+		if ctx.Err() != nil {
+			return err
+		}
+	}
 }
 
 // listAfterCreate lists a prefix below which the thread has created the key `own`. A stale read may come from a

@@ -34,6 +34,7 @@ type worker struct {
 	zero       time.Time // the run start
 	alarm      alarm     // nil if the workload never sleeps
 	meeting    *meeting  // state shared with the other threads
+	unreleased *claim    // see recipe.withdraw
 
 	ahead    Ahead           // the session if it supports pipelining, otherwise nil
 	coming   *load.Generator // generates the pipelined operations

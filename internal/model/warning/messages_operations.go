@@ -46,7 +46,7 @@ var (
 		FollowsFaults: true,
 		Template:      "leaving the queue of a lock or an election failed {times}, first with {detail}",
 		Meaning:       "A thread could not withdraw after a failed attempt, or could not resign as the leader. This is not counted as a failed operation.",
-		Effect:        "Other threads may have waited behind it until its session ended.",
+		Effect:        "Other threads may have waited behind it until a later attempt succeeded.",
 		Remedy:        "Unless a fault was injected, fix the cause of the error.",
 	})
 	FillIncomplete = define(Kind{
