@@ -44,6 +44,8 @@ type Deployment struct {
 	// Wrap, if not nil, returns the command line that replaces each of a node's command lines. It
 	// gets the node's index.
 	Wrap func(node int, command []string) []string
+
+	unstarted bool // the nodes are only described
 }
 
 // Deploy starts a new cluster and returns once every node is ready. If a node fails to
@@ -74,6 +76,7 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 // Describe returns the nodes that a deployment would have, without starting them.
 func Describe(ctx context.Context, d Deployment) (nodes []driver.Node, err error) {
 	d.Own, d.Keep = nil, false // not needed, since no node is started
+	d.unstarted = true
 	c, err := d.describe(ctx)
 	if err != nil {
 		return nil, err
@@ -150,6 +153,9 @@ func (d Deployment) provision(ctx context.Context, g *allocation) (*Cluster, err
 		c.findLeader = d.findLeaderAmong
 	}
 	if err := d.placeOwn(ctx, c); err != nil {
+		return c, err
+	}
+	if err := d.copyPrograms(c); err != nil {
 		return c, err
 	}
 	d.wrap(c)

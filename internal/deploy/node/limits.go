@@ -1,8 +1,10 @@
 package node
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
+	"slices"
 	"syscall"
 	"time"
 
@@ -33,6 +35,44 @@ func (c *Cluster) limit(setup driver.Setup) error {
 		m.limited, err = cgroup.New(limits)
 		if err != nil {
 			return fmt.Errorf("limit node %s: %w", m.Name, err)
+		}
+	}
+	return nil
+}
+
+// copyPrograms makes each node with a memory limit run its own copy of its programs, so that the limit includes
+// them. The copies are outside the node's directory, which is measured as its data and may get a faulty disk.
+func (d Deployment) copyPrograms(c *Cluster) error {
+	if d.Setup.NodeMemory == "" || d.unstarted {
+		return nil
+	}
+	for _, m := range c.nodes {
+		if !m.host.About().Here { // Cluster.limit refuses it
+			continue
+		}
+		commands := [][]string{m.Command}
+		for _, h := range m.Helpers {
+			commands = append(commands, h.Command)
+		}
+		root := m.place.Dir + "-programs"
+		copies, err := cgroup.CopyPrograms(root, commands...)
+		if err != nil {
+			return fmt.Errorf("copy the program of node %s, which counts against its memory limit: %w", m.Name, err)
+		}
+		withCopies := func(command []string) (own []string) { // nodes may share a slice
+			for _, word := range command {
+				own = append(own, cmp.Or(copies[word], word))
+			}
+			return own
+		}
+		m.Command = withCopies(m.Command)
+		m.Helpers = slices.Clone(m.Helpers)
+		for i, h := range m.Helpers {
+			m.Helpers[i].Command = withCopies(h.Command)
+		}
+		for name, user := range m.users {
+			user.Reaches = append(slices.Clip(user.Reaches), m.place.Dir) // its parent holds the copies
+			m.users[name] = user
 		}
 	}
 	return nil

@@ -83,6 +83,16 @@ func TestEachNodeHasItsOwnCgroup(t *testing.T) {
 	if helper != first || restarted != first || second == first {
 		t.Errorf("a is in %s, its helper in %s, its restart in %s, and b in %s", first, helper, restarted, second)
 	}
+	programOf := func(node string) os.FileInfo {
+		info, err := os.Stat(fmt.Sprintf("/proc/%d/exe", c.processes()[node].pid))
+		if err != nil {
+			t.Fatal(err)
+		}
+		return info
+	}
+	if os.SameFile(programOf("a"), programOf("b")) {
+		t.Error("the nodes share the pages of one program")
+	}
 	eventually(t, "the busy node is throttled", func() bool { return c.Throttling()["a"].Throttled > 0 })
 	err = errors.Join(c.LiftCPUQuota(true), c.LiftCPUQuota(false), c.Close(false))
 	after, _ := os.ReadFile("/proc/self/cgroup")

@@ -2,6 +2,11 @@
 
 package cgroup
 
-import "errors"
+import (
+	"errors"
+	"os"
+)
 
 func eventfd() (int, error) { return 0, errors.ErrUnsupported }
+
+func evict(*os.File) error { return errors.ErrUnsupported }
