@@ -103,6 +103,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"live-clients@1":       "cc34a84424d13393aa9386bcd109258d4a3af116f3e2a60ca4605a34074e5562",
 		"lock@1":               "ecd8b8cde8709862128de9858e06a948a6f5ea7fe80c2fcb988604e3ddec18ae",
 		"lock@2":               "8d821f7334ee18b4a772c9734f8aa11f2206d7cc778667060dbcfc53592d0efb",
+		"lock@3":               "66116e35b580eabc3101af9bc6d37a6a9a26bff44d8201e052f1f6a5dc305277",
 		"majority-lost@1":      "eb17aee1cb0863dd876de81a13e44b24896d3ddafdc9c02633c57ab8ce249b15",
 		"majority-lost@2":      "559d787bbc62bc9d9b2fe8d7cbd0913ac41f03a9a770dccc7ba2da7f966b2239",
 		"partition-leader@1":   "2acc72e3d26c5625edb733fb50c949cd2c988835a1f1f1000aa93b6b551b7bb7",
@@ -183,7 +184,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 // TestUnits checks the unit of every parameter against its name.
 func TestUnits(t *testing.T) {
 	units := map[string]workload.Unit{
-		"duration": workload.UnitDuration, "warmup": workload.UnitDuration,
+		"duration": workload.UnitDuration, "warmup": workload.UnitDuration, "hold": workload.UnitDuration,
 		"size": workload.UnitBytes,
 		"rate": workload.UnitRate, "from": workload.UnitRate, "to": workload.UnitRate,
 		"reads": workload.UnitPercent, "writes": workload.UnitPercent,

@@ -55,6 +55,7 @@ func (c completer) ofFlags() map[string]cobra.CompletionFunc {
 		"env":               cobra.NoFileCompletions,
 		"endpoints":         cobra.NoFileCompletions,
 		"duration":          cobra.NoFileCompletions,
+		"rate":              cobra.NoFileCompletions,
 		"warmup":            completeWords("auto"),
 		"budget":            cobra.NoFileCompletions,
 		"timeout":           cobra.NoFileCompletions,

@@ -29,7 +29,6 @@ var benchmarkFlags = []benchmarkFlag{
 	{"val-size", "`--param size=N`", []string{"--param value-size=N", "--param size=N"}, "read-write"},
 	{"key-space-size", "the workload `read-write` with `--param keys=N`", []string{"--param keys=N"}, "read-write"},
 	{"key-size", "`length: N` in the keys of a workload file", nil, ""},
-	{"rate", "the workload `latency-at-rate` with `--param rate=N`", []string{"--param writes=N", "--param rate=N"}, "latency-at-rate"},
 	{"target-leader", "`--clients leader`", nil, ""},
 	{"consistency", "`--reads linearizable` or `--reads sequential`", nil, ""},
 }

@@ -16,7 +16,6 @@ func TestFlagsOfEtcdsBenchmarkAreTranslated(t *testing.T) {
 		"suite run sizing --clients 50":            {"`--param clients=50`"},
 		"run kubernetes --clients 50":              {"`benchctl run read-write --threads 50`"},
 		"run --store etcd --clients 100":           {"--threads 100"},
-		"suite run choose-a-store --rate 500":      {"--param rate=500"},
 		"run --clients leader --key-space-size 10": {"--param keys=10"},
 	} {
 		s := start(t, filepath.Join(t.TempDir(), "a.db"), strings.Fields(line)...)

@@ -129,6 +129,7 @@ func (a actor) warmUpClients(filled bool) load.Phase {
 		Limit:              a.Limit,
 		PageSize:           a.PageSize,
 		TTL:                a.TTL,
+		HoldFor:            a.HoldFor,
 		InFlight:           a.InFlight,
 		Background:         a.Background,
 	}

@@ -54,6 +54,9 @@ func (b *binder) load() *load.Load {
 		if p.warmup && len(l.Groups) > 0 && len(phase.Groups) == 0 {
 			continue // all groups of the phase are turned off, so there is nothing to warm up
 		}
+		if d.autoThreads && phase.Rate > 0 {
+			l.Pool = defaultMaxThreads // deriveThreads lowers it
+		}
 		b.validatePhase(p, phase, l)
 		if !b.turnedOff(p) {
 			l.Phases = append(l.Phases, phase)

@@ -36,6 +36,7 @@ type canonicalForm struct {
 	Nodes     int   `json:"nodes,omitempty"`
 
 	SessionTimeout string `json:"session_timeout,omitempty"`
+	AutoThreads    bool   `json:"auto_threads,omitempty"`
 }
 
 type canonicalParam struct {
@@ -71,6 +72,7 @@ type canonicalPhase struct {
 	Optional           bool             `json:"optional,omitempty"`
 	LiveClients        string           `json:"live_clients,omitempty"`
 	When               string           `json:"when,omitempty"`
+	Hold               string           `json:"hold,omitempty"`
 }
 
 type canonicalShare struct {
@@ -115,6 +117,7 @@ func (d *Definition) form() canonicalForm {
 		LargeData:       d.largeData,
 		Nodes:           d.Nodes,
 		SessionTimeout:  d.top.text("session-timeout", ""),
+		AutoThreads:     d.autoThreads,
 		canonicalKeys:   d.keys.canonicalKeys(),
 		canonicalValues: d.values.canonical(),
 		Params:          []canonicalParam{}, Phases: []canonicalPhase{},
@@ -162,6 +165,7 @@ func (p phaseDefinition) canonical() canonicalPhase {
 		UntilRecovered:     p.fields.text("until-recovered", ""),
 		LiveClients:        p.fields.used("live-clients", "0"),
 		When:               p.fields.text("when", ""),
+		Hold:               p.fields.used("hold", "0s"),
 	}
 	for _, own := range p.groups {
 		form.Groups = append(form.Groups, own.canonical())

@@ -23,9 +23,10 @@ type Definition struct {
 	Params      []Param
 	Notes       []string // for the user, from the translation of another tool's file
 
-	Timeout   time.Duration // default timeout of an operation; 0 if the workload has none
-	Nodes     int           // default size of a deployed cluster; 0 if the workload has none
-	largeData bool
+	Timeout     time.Duration // default timeout of an operation; 0 if the workload has none
+	Nodes       int           // default size of a deployed cluster; 0 if the workload has none
+	largeData   bool
+	autoThreads bool // `threads: auto` at the top level
 
 	file    string
 	text    []byte

@@ -2,6 +2,7 @@ package workload
 
 import (
 	"cmp"
+	"maps"
 	"math"
 	"slices"
 	"time"
@@ -9,11 +10,12 @@ import (
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/text/input"
 	"github.com/benchctl/benchctl/internal/text/limits"
+	"github.com/benchctl/benchctl/internal/text/yamlfile"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
-// autoThreads is the value of `threads` that derives them from the group's rate. Archived runs are
+// autoThreads is the value of `threads` that derives them from the rate. Archived runs are
 // bound again when they are read, so the rule in this file must not change.
 const autoThreads = "auto"
 
@@ -78,24 +80,53 @@ func (b *binder) alwaysIdle(g groupDefinition) (idle bool) {
 	return idle
 }
 
-// deriveThreads gives each pooled group the threads that its busiest phase needs.
-func deriveThreads(l *load.Load, params map[string]string) {
-	limit, _ := input.Duration(cmp.Or(params[target.LimitParam], "0s")) // ParamValue has validated it
-	for i, g := range l.Groups {
-		if !g.Pooled {
-			continue
-		}
-		needed := 0.0
-		for _, phase := range l.Phases {
-			own, _ := phase.Of(g.Name)
-			rate := max(own.Rate, own.RateTo)
-			stated := rate / max(ramp.RoleOf(phase.Name).Multiple, ramp.Stated)
-			needed = max(needed, threadsFor(rate, limit), threadsFor(stated, assumedLatency))
-			writes := slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })
-			if writes && phase.Faulty && params[target.NoOutageParam] == "" {
-				needed = max(needed, threadsFor(rate, assumedDetection))
-			}
-		}
-		l.Groups[i].Threads = int(min(needed, float64(g.Threads)))
+// readThreads reads the top-level field `threads`.
+func (p *reading) readThreads(e yamlfile.Entry) {
+	switch {
+	case p.TextOf(e) != autoThreads:
+		p.Fail(e.At, "a workload's `threads` can only be auto: set a number when you run it")
+	case p.groups != nil:
+		p.Fail(e.At, "the workload has groups: move `threads` into a group")
 	}
+	p.autoThreads = true
+}
+
+// paceOf returns the fields that set a phase's pace. With a top-level `threads: auto`, a rate of 0 is a
+// closed loop, so that one parameter chooses between both loops.
+func (b *binder) paceOf(p phaseDefinition) fields {
+	if !b.definition.autoThreads || !b.zeroRate(p) {
+		return p.fields
+	}
+	closed := maps.Clone(p.fields)
+	delete(closed, "rate")
+	delete(closed, "per")
+	delete(closed, "arrivals")
+	return closed
+}
+
+// deriveThreads gives each pool the threads that its busiest phase needs.
+func deriveThreads(l *load.Load, params map[string]string) {
+	if l.Pool > 0 {
+		l.Pool = int(min(neededThreads(l, "", params), float64(l.Pool)))
+	}
+	for i, g := range l.Groups {
+		if g.Pooled {
+			l.Groups[i].Threads = int(min(neededThreads(l, g.Name, params), float64(g.Threads)))
+		}
+	}
+}
+
+func neededThreads(l *load.Load, group string, params map[string]string) (needed float64) {
+	limit, _ := input.Duration(cmp.Or(params[target.LimitParam], "0s")) // ParamValue has validated it
+	for _, phase := range l.Phases {
+		own, _ := phase.Of(group)
+		rate := max(own.Rate, own.RateTo)
+		stated := rate / max(ramp.RoleOf(phase.Name).Multiple, ramp.Stated)
+		needed = max(needed, threadsFor(rate, limit+own.HoldFor), threadsFor(stated, assumedLatency+own.HoldFor))
+		writes := slices.ContainsFunc(own.Mix, func(s load.Share) bool { return s.Op.Writes() })
+		if writes && phase.Faulty && params[target.NoOutageParam] == "" {
+			needed = max(needed, threadsFor(rate, assumedDetection+own.HoldFor))
+		}
+	}
+	return needed
 }

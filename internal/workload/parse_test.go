@@ -116,7 +116,7 @@ func TestBindKeysAndValues(t *testing.T) {
 // mistakes gives the expected error, with its position, for each invalid edit.
 var mistakes = map[string]struct{ old, new, want string }{
 	"no YAML":             {"name: mixed", "name: [", "w.yaml:3:8: invalid YAML: did not find expected ',' or ']' (while parsing a flow sequence at 1:7)"},
-	"unknown field":       {"version: 2", "version: 2\nphase: 3", `w.yaml:3:1: a definition has no field "phase" (did you mean phases?); it can have name, version, summary, source, description, seed, params, clients, keys, values, phases, answers, require, timeout, nodes, large-data, session-timeout`},
+	"unknown field":       {"version: 2", "version: 2\nphase: 3", `w.yaml:3:1: a definition has no field "phase" (did you mean phases?); it can have name, version, summary, source, description, seed, params, clients, keys, values, phases, answers, require, timeout, nodes, large-data, session-timeout, threads`},
 	"field twice":         {"version: 2", "version: 2\nversion: 3", `w.yaml:3:1: field "version" is already set on line 2`},
 	"missing field":       {"version: 2\n", "", "w.yaml:1:1: the workload is missing the field \"version\""},
 	"wrong type":          {"version: 2", "version: two", `w.yaml:2:10: version: "two" is not an integer`},

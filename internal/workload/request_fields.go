@@ -14,6 +14,7 @@ const defaultKeysPerTransaction = 2
 var clientFields = slices.Concat([]fieldType{
 	{"keys-per-transaction", ParamInt, UnitNone}, {"watchers", ParamInt, UnitNone}, {"in-flight", ParamInt, UnitNone},
 	{"limit", ParamInt, UnitNone}, {"page-size", ParamInt, UnitNone}, {"ttl", ParamDuration, UnitDuration},
+	{"hold", ParamDuration, UnitDuration},
 }, paceFields)
 
 // clients binds the mix and the clientFields of a phase, or of a group in a phase.
@@ -23,7 +24,7 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 		phase.Mix = []load.Share{{Op: sample.OpCreate, Weight: 1}} // suits every phase
 		b.partial = true
 	}
-	b.pace(p.fields, phase)
+	b.pace(b.paceOf(p), phase)
 	phase.KeysPerTransaction = int(b.integer(p.fields, "keys-per-transaction", load.Limits.KeysPerTransaction))
 	switch {
 	case phase.Transacts():
@@ -37,6 +38,7 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 	phase.Limit = int(b.integer(p.fields, "limit", keys))
 	phase.PageSize = int(b.integer(p.fields, "page-size", keys))
 	phase.TTL = b.duration(p.fields, "ttl")
+	phase.HoldFor = b.duration(p.fields, "hold")
 	weightless := func(op sample.Op) bool { // as above, a sweep can begin with 0
 		return !phase.Has(op) && slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == op })
 	}
@@ -45,5 +47,8 @@ func (b *binder) clients(p phaseDefinition, phase *load.Phase) {
 	}
 	if weightless(sample.OpCreateLeased) {
 		phase.TTL = 0
+	}
+	if (weightless(sample.OpLock) || weightless(sample.OpElection)) && !phase.Has(sample.OpLock, sample.OpElection) {
+		phase.HoldFor = 0
 	}
 }

@@ -12,7 +12,7 @@ import (
 func (p *reading) definition(node yamlfile.Node) {
 	top := p.Fields(node, "a definition",
 		"name", "version", "summary", "source", "description", "seed", "params", "clients", "keys", "values",
-		"phases", "answers", "require", "timeout", "nodes", "large-data", "session-timeout")
+		"phases", "answers", "require", "timeout", "nodes", "large-data", "session-timeout", "threads")
 	yamlfile.OmitEmpty(top, "summary", "source", "params", "answers", "require")
 	required := func(names ...string) {
 		for _, name := range names {
@@ -41,6 +41,7 @@ func (p *reading) definition(node yamlfile.Node) {
 	default:
 		required("keys", "values")
 	}
+	p.Field(top, "threads", p.readThreads)
 	p.Field(top, "answers", p.readAnswers)
 	p.Field(top, "require", p.readRequire)
 	p.settleParams(top["params"].At)

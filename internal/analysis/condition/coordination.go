@@ -3,6 +3,7 @@ package condition
 import (
 	"math"
 	"slices"
+	"time"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
@@ -73,10 +74,19 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 		all.count("active thread", activeThreads),
 		all.count("watcher", watchers),
 		all.count("lock", locks),
+		all.common(describeHold),
 		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
 		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
 		format.If(l.Answers.Has(metric.DiskSize), stored),
 	)
+}
+
+func describeHold(l *load.Load) string {
+	var longest time.Duration
+	for _, phase := range l.Phases {
+		longest = max(longest, phase.LongestHold())
+	}
+	return format.If(longest > 0, "a hold of "+format.ExactDuration(longest))
 }
 
 // activeThreads returns 0 if all threads are active, or if their number changes.

@@ -90,6 +90,8 @@ func describeShare(l *conclusion.Workload, name string) string {
 	switch {
 	case l.AboutSizing() || selection.Varies(l.Runs, selection.ParamPrefix+name):
 		return ""
+	case unit == workload.UnitRate && l.Runs[0].Params[name] == "0" && !l.Grouped(): // a closed loop
+		return ""
 	case unit == workload.UnitPercent:
 		return value + " " + name
 	}

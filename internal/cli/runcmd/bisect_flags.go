@@ -19,7 +19,7 @@ import (
 
 // bisectRunFlags lists the flags of `run` that `bisect` accepts.
 var bisectRunFlags = append(dimension.Keys(),
-	"store", "nodes", "threads", "param", "duration", "warmup", "fault", "option", "env", "paired", "profile", "hosts", "hardware",
+	"store", "nodes", "threads", "param", "duration", "rate", "warmup", "fault", "option", "env", "paired", "profile", "hosts", "hardware",
 	"label", "seed", "timeout", "ready-timeout", "verify", "data-dir", "locked", "dry-run", "plot", "preset", "json",
 )
 
@@ -167,7 +167,7 @@ func applyBisectDefaults(spec *experiment.Spec, threadsGiven bool) {
 		w.Params["warmup"] = []string{bisectWarmup}
 	}
 	// With a rate per thread, more threads would be another load.
-	open := func(p load.Phase) bool { return !p.Warmup && p.Rate > 0 && p.Per != load.PerThread }
+	open := func(p load.Phase) bool { return !p.Warmup && p.Rate > 0 && p.Per != load.PerThread && bound.Pool == 0 }
 	if !threadsGiven && slices.Equal(spec.Threads, experiment.Defaults().Threads) && slices.ContainsFunc(bound.Phases, open) {
 		spec.Threads = []int{openLoopThreads}
 	}

@@ -23,7 +23,7 @@ type runFlags struct {
 	params       []string
 	faults       []string
 	accept       []string
-	given        map[string]param // parsed from --param, --duration, --warmup and --fault
+	given        map[string]param // parsed from --param, --duration, --rate, --warmup and --fault
 	options      []string
 	labels       []string
 	env          []string
@@ -46,6 +46,7 @@ type runFlags struct {
 	profile      []string
 	seed         uint64
 	duration     time.Duration
+	rate         string
 	warmup       string
 	timeout      time.Duration
 	ready        time.Duration
@@ -127,6 +128,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	registerEnv(flags, &f.env)
 	flags.StringArrayVar(&f.labels, "label", nil, "label the runs with `KEY=VALUE` (repeatable)")
 	flags.DurationVar(&f.duration, "duration", 0, "short for --param duration=`DURATION`")
+	flags.StringVar(&f.rate, "rate", "", "short for --param rate=`RATES`, the operations per second in workloads such as latency-at-rate and lock")
 	flags.StringVar(&f.warmup, "warmup", "",
 		"short for --param warmup=`DURATION`; auto warms up until performance is steady, "+
 			"and auto:10s-5m does so for at least 10 s and at most 5 min; a workload without a warm-up gets one for each kind of operation; "+

@@ -31,22 +31,21 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 	if given("fault") {
 		f.given[workload.ParamFaults] = param{"--fault", []string{strings.Join(f.faults, " ")}}
 	}
+	if given("rate") {
+		err := f.addSweep("--rate", "rate", f.rate)
+		if err != nil {
+			return err
+		}
+	}
 	for _, p := range f.params {
 		name, values, ok := strings.Cut(p, "=")
 		if name = input.Trim(name); !ok || name == "" || values == "" {
 			return cmdenv.Usagef("--param %q should be name=value or name=value,value,…", p)
 		}
-		if _, twice := f.given[name]; twice {
-			return cmdenv.Usagef("parameter %s is given twice: list its values with commas", name)
+		err := f.addSweep("--param "+name, name, values)
+		if err != nil {
+			return err
 		}
-		swept := strings.Split(values, ",")
-		for i := range swept {
-			swept[i] = input.Trim(swept[i])
-		}
-		if err := input.CheckList(swept); err != nil {
-			return cmdenv.Usagef("--param %s: %w", name, err)
-		}
-		f.given[name] = param{"--param " + name, swept}
 	}
 	for i := range all {
 		own := maps.Clone(f.given)
@@ -66,6 +65,22 @@ func (f *runFlags) applyParams(all []experiment.Workload, given func(flag string
 			all[i].Params[name] = p.values
 		}
 	}
+	return nil
+}
+
+// addSweep notes the values of a parameter, which are separated by commas.
+func (f *runFlags) addSweep(flag, name, values string) error {
+	if _, twice := f.given[name]; twice {
+		return cmdenv.Usagef("parameter %s is given twice: list its values with commas", name)
+	}
+	swept := strings.Split(values, ",")
+	for i := range swept {
+		swept[i] = input.Trim(swept[i])
+	}
+	if err := input.CheckList(swept); err != nil {
+		return cmdenv.Usagef("%s: %w", flag, err)
+	}
+	f.given[name] = param{flag, swept}
 	return nil
 }
 

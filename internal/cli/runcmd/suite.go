@@ -34,7 +34,7 @@ type FlagHeading struct{ Title, Flags string }
 var RunFlagHeadings = []FlagHeading{
 	{dimension.ClusterHeading, "store nodes" + dimensionsUnder(dimension.ClusterHeading) +
 		"fair option env endpoints key-prefix allow free-space storage-limit connection-limit"},
-	{"Workload", "workload threads param duration warmup timeout verify seed"},
+	{"Workload", "workload threads param duration rate warmup timeout verify seed"},
 	{"Repeats and statistics", "repeat until-decided raise axis budget paired require accept fail-on-inconclusive"},
 	{dimension.HardwareHeading, "hardware" + dimensionsUnder(dimension.HardwareHeading) + "fault"},
 	{"Deployment", "data-dir keep-data reuse-clusters ready-timeout locked server-metrics"},

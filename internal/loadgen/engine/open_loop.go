@@ -2,7 +2,6 @@ package engine
 
 import (
 	"context"
-	"slices"
 	"sync/atomic"
 	"time"
 
@@ -44,11 +43,6 @@ func (l *phaseLoop) begin(now time.Duration, phase load.Phase) {
 	if length := phase.Longest(); length > 0 {
 		l.deadline = now + min(l.ends, length)
 	}
-}
-
-// paced reports whether the threads of a workload ever sleep until a scheduled time.
-func paced(w *load.Load) bool {
-	return slices.ContainsFunc(w.Phases, func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 || p.HoldFor > 0 })
 }
 
 // Wake-up times are rounded up to a quantum, so that the kernel wakes several threads with

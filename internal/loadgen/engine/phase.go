@@ -71,6 +71,7 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	if !phase.Warmup && stage.Try == 0 {
 		encoder.still = newStallTracker(e.zero, e.began)
 		encoder.still.hasFaults, encoder.still.clock = phase.Faulty, e.Turns.stopwatch()
+		encoder.still.hold = phase.LongestHold()
 		if e.hops.store != nil {
 			e.hops.begin(encoder)
 		}

@@ -160,7 +160,7 @@ func (e *engine) newWorker(store driver.Store, thread int, session driver.Sessio
 	if a, ok := session.(Ahead); ok && a.Ahead() > 1 {
 		w.ahead, w.coming = a, load.NewGenerator(e.Load, e.Seed, thread, e.Threads, e.KeyPrefix)
 	}
-	if err := check(session, e.nonNativeOps(session)); err != nil || !paced(e.Load.Of(w.group.Group)) {
+	if err := check(session, e.nonNativeOps(session)); err != nil || !e.Load.Of(w.group.Group).Sleeps() {
 		return w, err
 	}
 	var err error

@@ -42,6 +42,7 @@ type stallTracker struct {
 	looked    time.Duration // time of the encoder's last poll
 	late      []gap         // periods in which the encoder overslept
 	hasFaults bool          // faults are injected, so store stalls are expected
+	hold      time.Duration // of a lock, for which all other threads may wait
 
 	clock *protocol.Stopwatch // in a paired run, used instead of the field `zero`; otherwise nil
 }
@@ -117,7 +118,7 @@ func (s *stallTracker) percentile(percent int64) time.Duration {
 
 // find returns the stalls of the load generator, and those of the store or the network.
 func (s *stallTracker) find() (client, store []gap) {
-	least := max(stallMinDuration, stallFactor*s.median())
+	least := max(stallMinDuration, stallFactor*s.median()) + s.hold
 	if len(s.late) > 0 {
 		idle := s.runs(func(word int) uint64 { return ^s.ended[word] }, briefStall)
 		client = slices.DeleteFunc(idle, func(g gap) bool { return s.overslept(g) <= g.long()/2 })

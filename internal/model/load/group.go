@@ -22,9 +22,9 @@ type Group struct {
 	Pooled bool `json:"pooled,omitempty"`
 }
 
-// Pooled reports whether the threads of any group share a [Schedule].
+// Pooled reports whether the threads of the load, or of any group, share a [Schedule].
 func (l *Load) Pooled() bool {
-	return slices.ContainsFunc(l.Groups, func(g Group) bool { return g.Pooled && g.Threads > 0 })
+	return l.Pool > 0 || slices.ContainsFunc(l.Groups, func(g Group) bool { return g.Pooled && g.Threads > 0 })
 }
 
 // Aim selects the nodes to which a group's sessions connect.
@@ -70,7 +70,7 @@ func (l *Load) GroupThreads() (n int) {
 // unnamed group that has all of the run's threads.
 func (l *Load) Members(threads int) []Members {
 	if len(l.Groups) == 0 {
-		return []Members{{Group: Group{Threads: threads, Keys: l.Keys, Values: l.Values}, Watchers: l.Watchers()}}
+		return []Members{{Group: Group{Threads: threads, Keys: l.Keys, Values: l.Values, Pooled: l.Pool > 0}, Watchers: l.Watchers()}}
 	}
 	var all []Members
 	thread, watcher := 0, 0

@@ -63,10 +63,7 @@ func (g Group) BreachIn(p Phase) *Breach {
 		rule(p.TotalOps == 0, "total-ops", "a phase with groups cannot have `total-ops`: use `ops`"),
 		rule(p.TimeLimit == 0, "time-limit", "a phase with groups cannot have `time-limit`: use `for`"),
 		rule(!barrier, "mix", "a barrier waits for all threads of the run, so a group cannot use it"),
-		rule(!g.Pooled || p.Fill && own.Rate == 0 || p.For > 0 && own.Rate > 0, "rate",
-			"`threads: auto` needs a `rate` and a phase with `for`, or a fill without a rate"),
-		rule(!g.Pooled || own.Per != PerThread, "per", "`threads: auto` needs the total rate: remove `per`"),
-		rule(!g.Pooled || own.Active == 0 && own.ActiveTo == 0, "active", "`threads: auto` uses any idle thread: remove `active` and `active-to`"),
+		own.validatePool(g.Pooled),
 		own.Breach(&Load{Keys: g.Keys, Values: g.Values}),
 	)
 }

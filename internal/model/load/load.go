@@ -23,6 +23,9 @@ type Load struct {
 	// Groups, if set, determines the number of threads in the run. Each group's keys and
 	// values replace those of the load.
 	Groups []Group `json:"groups,omitempty"`
+	// Pool, if above 0, makes the threads of a load without groups share one [Schedule] in each open loop. It
+	// is the number of threads that its rates need, and the default for a run. Plugins ignore the number.
+	Pool int `json:"pool,omitempty"`
 	// Leader is the 1-based number of the endpoint that is the leader at the run start.
 	// benchctl sets it if it deployed the cluster and has identified the leader.
 	Leader int `json:"leader,omitempty"`

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
 )
 
 // Per specifies whether a rate is the total or per thread.
@@ -71,6 +73,25 @@ func (p Phase) validatePace() *Breach {
 		rule(p.Steps == 0 || ramp || p.ActiveTo != 0, "steps", "`steps` needs a ramp: set `rate-to` or `active-to`"),
 		rule(p.Active == 0 || !p.Fill, "active", "a fill phase uses all threads: remove `active`"),
 	)
+}
+
+// validatePool checks a phase without groups, if its threads share their arrivals.
+func (p Phase) validatePool(pooled bool) *Breach {
+	if !pooled {
+		return nil
+	}
+	return cmp.Or(
+		rule(p.Fill && p.Rate == 0 || p.For > 0 && p.Rate > 0, "rate", "`threads: auto` needs a `rate` and a phase with `for`, or a fill without a rate"),
+		rule(p.Per != PerThread, "per", "`threads: auto` needs the total rate: remove `per`"),
+		rule(p.Active == 0 && p.ActiveTo == 0, "active", "`threads: auto` uses any idle thread: remove `active` and `active-to`"),
+		rule(p.Until == nil, "until", "`threads: auto` needs a known rate: remove `until`"),
+		rule(!p.Has(sample.OpBarrierEnter), "mix", "a barrier waits for all threads, but `threads: auto` uses any idle one: remove it"),
+	)
+}
+
+// Sleeps reports whether the threads of a load without groups ever sleep until a scheduled time.
+func (l *Load) Sleeps() bool {
+	return slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 || p.HoldFor > 0 })
 }
 
 // Searches reports whether the phase is a rate search, which tries each rate for the

@@ -119,6 +119,7 @@ func (p Phase) Breach(l *Load) *Breach {
 		validateMix(p.Mix),
 		p.validateCount(),
 		p.validatePace(),
+		p.validatePool(l.Pool > 0 && p.Rate > 0),
 		p.validateAuto(),
 		rule(!p.Fill || shared, "", "`fill` needs `space: shared`, but the key space is %s", space),
 		rule(!p.Fill || len(p.Mix) == 1 && p.Mix[0].Op == sample.OpCreate, "mix", "fill only creates keys: its mix can only be {create: 1}"),

@@ -28,6 +28,8 @@ const (
 	FeaturePools         Feature = "pools"
 	FeatureNativeLocks   Feature = "native-locks"
 	FeatureHold          Feature = "hold"
+	// FeatureAutoThreads is [Load.Pool]. FeaturePools covers only groups.
+	FeatureAutoThreads Feature = "auto-threads"
 	// FeatureStrictRateSearch means that a rate search counts a timeout as too slow for its target,
 	// and judges an operation that ends another, such as an unlock, apart from the others.
 	FeatureStrictRateSearch Feature = "strict-rate-search"
@@ -49,6 +51,7 @@ var Features = []Feature{
 	FeaturePools,
 	FeatureNativeLocks,
 	FeatureHold,
+	FeatureAutoThreads,
 	FeatureStrictRateSearch,
 }
 
@@ -78,6 +81,9 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.LongestHold() > 0 }) {
 		used = append(used, FeatureHold)
+	}
+	if l.Pool > 0 {
+		used = append(used, FeatureAutoThreads)
 	}
 	if l.LiveClients() > 0 {
 		used = append(used, FeatureLiveClients)

@@ -77,15 +77,20 @@ func (s *Spec) adaptDuration() {
 // adaptToClients drops the thread counts and the cluster size that the workload's clients cannot use.
 func (s *Spec) adaptToClients(loads []Run) {
 	followers := slices.ContainsFunc(s.Setups, func(setup Setup) bool { return slices.Contains(setup.Clients, string(load.AimFollowers)) })
-	grouped := true
+	grouped, pooled := true, true
 	for _, run := range loads {
 		grouped = grouped && len(run.Load.Groups) > 0
+		pooled = pooled && run.Load.Pool > 0
 		followers = followers || slices.ContainsFunc(run.Load.Groups, func(g load.Group) bool { return g.Aimed() && g.Target == load.AimFollowers })
 	}
-	if grouped && s.Origins.Threads == Default {
+	if (grouped || pooled) && s.Origins.Threads == Default {
 		s.Origins.Threads = Fixed
 		s.Threads = Defaults().Threads // see checkGroups
-		s.NoteAdaptation("the thread counts of the workload's client groups")
+		note := "the thread counts of the workload's client groups"
+		if pooled {
+			note = "the threads that the rate needs"
+		}
+		s.NoteAdaptation(note)
 	}
 	replicated := slices.DeleteFunc(slices.Clone(s.Setups[0].Nodes), func(n int) bool { return n == 1 })
 	if followers && s.SetNodes(replicated) {

@@ -91,9 +91,8 @@ func (p *Plan) PeakConnections(run Run, g driver.Guarantees) int {
 
 // timersOf returns the number of threads that wait on a timer file descriptor.
 func timersOf(l *load.Load, threads int) (timers int) {
-	paced := func(p load.Phase) bool { return p.Think > 0 || p.Rate > 0 || p.Active > 0 }
 	for _, m := range l.Members(threads) {
-		if runtime.GOOS == "linux" && slices.ContainsFunc(l.Of(m.Group).Phases, paced) {
+		if runtime.GOOS == "linux" && l.Of(m.Group).Sleeps() {
 			timers += m.Threads
 		}
 	}

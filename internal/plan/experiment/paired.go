@@ -181,6 +181,8 @@ func unsliceable(p load.Phase) string {
 		return "is an open loop, and pauses between time slices would hide the queueing that it measures"
 	case p.Think > 0:
 		return "has think time, and every slice would start all threads at the same time"
+	case p.HoldFor > 0:
+		return "holds its locks, and every slice would start with all of them free"
 	case p.Active > 0:
 		return "limits or ramps its active threads, but every time slice starts all threads"
 	case p.Watchers > 0:

@@ -340,7 +340,7 @@ func (b batch) expand(add func(Run)) {
 			run.Paired, run.repeats = b.Paired, b.repeats()
 			for _, threads := range b.Threads {
 				for _, load := range b.loads {
-					run.Threads = cmp.Or(load.Load.GroupThreads(), threads)
+					run.Threads = cmp.Or(b.ownThreads(load.Load), threads)
 					run.Workload, run.Params, run.Definition, run.Load = load.Workload, load.Params, load.Definition, load.Load
 					run.Axis = load.Axis
 					run.defaultWarmUp = load.defaultWarmUp

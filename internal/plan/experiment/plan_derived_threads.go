@@ -6,8 +6,17 @@ import (
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
+
+// ownThreads returns the threads that a load sets in place of the spec's, or 0. Those of a pool are only a default.
+func (s Spec) ownThreads(l *load.Load) int {
+	if l.Pool > 0 && slices.Equal(s.Threads, Defaults().Threads) {
+		return l.Pool
+	}
+	return l.GroupThreads()
+}
 
 // fitThreads returns the runs of one workload with the derived threads that the experiment needs.
 func (s Spec) fitThreads(runs []Run) ([]Run, error) {
@@ -21,7 +30,7 @@ func (s Spec) fitThreads(runs []Run) ([]Run, error) {
 	}
 	return withThreadParam(runs, target.LimitParam, func(run Run) string {
 		own, _ := run.Definition.Require(run.Params) // these parameters are already bound
-		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Load, run.Load.GroupThreads()))
+		limit := target.LatencyLimit(slices.Concat(own, s.Require), target.ClientsOf(run.Load, run.Load.GroupThreads()+run.Load.Pool))
 		if limit <= 0 {
 			return ""
 		}
@@ -57,7 +66,7 @@ func withThreadParam(runs []Run, name string, valueOf func(Run) string) ([]Run, 
 		if err != nil {
 			return nil, err
 		}
-		changed = changed || fitted[i].Load.GroupThreads() != run.Load.GroupThreads()
+		changed = changed || fitted[i].Load.GroupThreads() != run.Load.GroupThreads() || fitted[i].Load.Pool != run.Load.Pool
 	}
 	if !changed {
 		return runs, nil

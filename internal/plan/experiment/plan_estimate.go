@@ -209,7 +209,7 @@ func (p *Plan) guessedPart(run Run, phase load.Phase, estimate time.Duration) ti
 // thinkTime returns the longest time for which a thread pauses in a phase that ends after a count.
 func thinkTime(run Run, phase load.Phase) (longest time.Duration) {
 	for _, own := range phase.Each() {
-		longest = max(longest, timeFor(float64(phase.OpsOf(0, run.Threads))*own.Think.Seconds(), 1))
+		longest = max(longest, timeFor(float64(phase.OpsOf(0, run.Threads))*(own.Think+own.HoldFor).Seconds(), 1))
 	}
 	return longest
 }
@@ -305,8 +305,8 @@ func closedLoopRate(run Run, phase load.Phase) float64 {
 	case phase.Has(sample.OpLock):
 		rate = min(rate, typicalHandOvers*float64(max(run.Load.Keys.Count, 1)))
 	}
-	if phase.Think > 0 {
-		rate = min(rate, float64(run.Threads)/phase.Think.Seconds())
+	if pause := phase.Think + phase.HoldFor; pause > 0 {
+		rate = min(rate, float64(run.Threads)/pause.Seconds())
 	}
 	return rate
 }

@@ -44,3 +44,32 @@ func TestOnlyAWorkloadThatNeedsAMissingFeatureIsRefused(t *testing.T) {
 		})
 	}
 }
+
+func TestLockNeedsANewPluginAndOtherThreadsOnlyForItsParameters(t *testing.T) {
+	isNew := func(f load.Feature) bool { return f == load.FeatureHold || f == load.FeatureAutoThreads }
+	old := protocol.Description{Name: "a", Ops: sample.Ops(), LoadFeatures: slices.DeleteFunc(slices.Clone(load.Features), isNew)}
+	for settings, want := range map[string]struct {
+		threads []int
+		lacks   load.Feature
+	}{
+		"threads: 4":                      {[]int{4}, ""},
+		"threads: 4, params: {hold: 5ms}": {[]int{4}, load.FeatureHold},
+		"params: {rate: 200}":             {[]int{62}, load.FeatureAutoThreads},
+		"params: {rate: 200, hold: 1s}":   {[]int{290}, load.FeatureHold},
+		"threads: 4, params: {rate: 200}": {[]int{4}, load.FeatureAutoThreads},
+	} {
+		plan, err := plantest.ParseAndPlan("name: x\nstores: a\nworkloads: [{workload: lock, nodes: 1, " + settings + "}]\n")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var threads []int
+		for _, run := range plan.Runs {
+			threads = append(threads, run.Threads)
+		}
+		_, err = plan.DriverSetup(old, plan.Runs[0])
+		needsFeature := err != nil && strings.Contains(err.Error(), "the feature `"+string(want.lacks))
+		if !slices.Equal(threads, want.threads) || needsFeature != (want.lacks != "") {
+			t.Errorf("%s: threads %v and error %v, want %+v", settings, threads, err, want)
+		}
+	}
+}

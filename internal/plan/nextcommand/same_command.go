@@ -94,7 +94,7 @@ func flagParts(name, value string) (parts []string) {
 		return []string{name + " " + key}
 	case name == "param":
 		name, value, _ = strings.Cut(value, "=") // --duration is short for --param duration
-		if name != "duration" && name != "warmup" {
+		if name != "duration" && name != "rate" && name != "warmup" {
 			name = "param " + name
 		}
 	}

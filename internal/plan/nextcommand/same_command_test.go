@@ -10,6 +10,7 @@ func TestFingerprint(t *testing.T) {
 		"version":          {"suite run sizing lock", "suite run sizing@2 lock@1", true},
 		"default workload": {"run", "run create-set-delete@1", true},
 		"order and form":   {"run lock --store a,b --paired --duration 1s", "-v run --paired=true --param 'duration=1s' --store=b --store a -- lock", true},
+		"a rate":           {"run lock --rate 100,200", "run lock --param rate=200,100", true},
 		"labels":           {"run lock --label 'build=a b'", "run lock --label=night=2 --seed 7", true},
 		"outputs":          {"--archive a.db run lock --report 1.md --json", "run --dry-run lock --archive /b.db", true},
 		"directory":        {"run /builds/1/job.yaml", "run job.yaml", true},

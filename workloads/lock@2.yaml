@@ -1,0 +1,37 @@
+name: lock
+version: 2
+summary: All threads acquire shared locks and release them immediately
+source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.4, simple locks without herd effect'
+description: |
+  Measures how fast a contended lock passes from thread to thread. It uses the store's
+  native lock if the driver has one. Otherwise it uses the generic recipe, as version 1
+  does for all stores: a thread creates an ephemeral sequential key and waits until the
+  key before it is gone. The output says which. The lock operation lasts from the
+  request until the lock is held, including all waiting; unlock is the release.
+params:
+  locks:
+    default: 1
+    help: number of locks; each operation acquires one
+  duration:
+    default: 5s
+    help: how long the locks are contended
+  warmup:
+    default: auto
+    help: how long the mix runs before the measurement
+keys:
+  space: shared
+  choose: uniform
+  count: $locks
+values:
+  size: 8
+phases:
+  - name: warm-up
+    warmup: true
+    mix: {lock: 1}
+    native: true
+    for: $warmup
+  - name: contend
+    mix: {lock: 1}
+    native: true
+    for: $duration
+answers: {figures: [throughput, p50, p99]}
