@@ -72,15 +72,16 @@ func readEvidence(ctx context.Context, from queryer, id int64) (*evidence.Run, e
 	return found, nil
 }
 
-// collectEvidence computes the evidence of a run from its samples.
-func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits, summaries []record.Summary) (*evidence.Run, error) {
+// collectEvidence computes the evidence of a run from its samples. It completes `facts` from the archive.
+func (a *Archive) collectEvidence(ctx context.Context, run record.Run, limits evidence.Limits, facts evidence.Facts) (*evidence.Run, error) {
 	const doing = "collect evidence"
 	var setup driver.Setup
 	err := json.Unmarshal(run.Setup, &setup)
 	if err != nil {
 		return nil, a.disagree(doing, "run %d has an invalid setup: %v", run.ID, err)
 	}
-	facts := evidence.Facts{Run: &run, Timeout: setup.Timeout, Summaries: summaries}
+	facts.Run = &run
+	facts.Timeout = setup.Timeout
 	facts.Phases, err = a.Phases(ctx, run.ID)
 	if err != nil {
 		return nil, err
@@ -154,7 +155,7 @@ func (a *Archive) encodeEvidence(ctx context.Context, id int64) (*newEvidence, e
 	if err != nil {
 		return nil, err
 	}
-	collected, err := a.collectEvidence(ctx, run.Run, limits, summaries)
+	collected, err := a.collectEvidence(ctx, run.Run, limits, evidence.Facts{Summaries: summaries})
 	if err != nil {
 		return nil, err
 	}
@@ -220,9 +221,12 @@ func (v *verifier) evidence(ctx context.Context, run record.Run, hasSamples bool
 	if err != nil {
 		return v.damage(run.ID, err)
 	}
-	right, err := v.archive.collectEvidence(ctx, run, stored.Limits, summaries)
-	if err == nil && !bytes.Equal(stored.Encode(), right.Encode()) {
-		v.found(run.ID, "table evidence does not match the samples")
+	for _, countsAllEnds := range []bool{false, true} { // the row does not say which release wrote it
+		right, err := v.archive.collectEvidence(ctx, run, stored.Limits, evidence.Facts{Summaries: summaries, CountsAllEnds: countsAllEnds})
+		if err != nil || bytes.Equal(stored.Encode(), right.Encode()) {
+			return v.damage(run.ID, err)
+		}
 	}
-	return v.damage(run.ID, err)
+	v.found(run.ID, "table evidence does not match the samples")
+	return nil
 }

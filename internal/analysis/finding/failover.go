@@ -204,12 +204,15 @@ func (r *Recovery) beats(other *Recovery) bool {
 
 func exceeds(count, other *int) bool { return count != nil && other != nil && *count > *other }
 
-// Headline says which library's clients came to harm. If none did, it names a store only if it leads in
+// Headline says which library's clients came to harm, or else where the workload did. Otherwise it names a store only if it leads in
 // every figure of both failures.
 func (f LeaderFailures) Headline() string {
 	harm := f.harm()
 	if harm != "" {
 		return cmp.Or(f.compareStuckClients(), harm)
+	}
+	if stuck := f.stuckWorkload(); stuck != "" {
+		return stuck
 	}
 	if len(f.Stores) == 1 || f.HasAdapters() {
 		return f.slowest()

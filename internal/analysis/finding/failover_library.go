@@ -221,8 +221,31 @@ func (f LeaderFailures) compareStuckClients() string {
 	return "When " + f.StateFailure(true) + ", " + f.NameClients() + " of " + stuck[0] + ", and those of " + back[0] + "."
 }
 
-// Warnings says which library's clients came to harm, if any did.
-func (f LeaderFailures) Warnings() []string { return nonEmpty(f.harm()) }
+// stuckWorkload names the stores on which the workload's requests were not back although the store was, or
+// returns "". A library's clients only read and write, so their figures would hide a lock that hangs.
+func (f LeaderFailures) stuckWorkload() string {
+	for _, silence := range silenceFirst {
+		var stores []string
+		var waits []Wait
+		for _, s := range f.Stores {
+			r := s.After(silence)
+			if r != nil && r.Clients.AtLeast && !r.Store.AtLeast && r.hasOtherClients() {
+				stores = append(stores, s.label())
+				waits = append(waits, r.Clients)
+			}
+		}
+		if stores != nil {
+			shortest := slices.MinFunc(waits, Wait.compare)
+			return "When " + f.StateFailure(silence) + ", the workload itself on " + joinFewNames(stores) + " is " + shortest.StateBack() + "."
+		}
+	}
+	return ""
+}
+
+func (r *Recovery) hasOtherClients() bool { return r.Library != nil || len(r.Adapters) > 0 }
+
+// Warnings says which library's clients came to harm, and where the workload did.
+func (f LeaderFailures) Warnings() []string { return nonEmpty(f.harm(), f.stuckWorkload()) }
 
 // Remedies spells out the client settings that were measured, with the condition under which their figures hold.
 // If a plugin could not measure one, it is named only for clients that came to harm.

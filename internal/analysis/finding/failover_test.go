@@ -71,6 +71,22 @@ func TestALibrarysClientsDecideTheHeadline(t *testing.T) {
 	}
 }
 
+func TestALibrarysClientsDoNotHideAStuckWorkload(t *testing.T) {
+	for name, c := range map[string]struct{ storeIsDown, workloadIsStuck, warns bool }{
+		"all are back":      {},
+		"a lock hangs":      {workloadIsStuck: true, warns: true},
+		"the store is down": {storeIsDown: true, workloadIsStuck: true},
+	} {
+		s := withLibrary("alpha", 1, backIn(2, 0))
+		s.Crash.Store.AtLeast = c.storeIsDown
+		s.Crash.Clients = Wait{Time: 20 * time.Second, AtLeast: c.workloadIsStuck}
+		f := LeaderFailures{Stores: []FailingStore{s}}
+		if strings.Contains(f.Headline(), "workload") != c.warns || (len(f.Warnings()) > 0) != c.warns {
+			t.Errorf("%s: %s %q", name, f.Headline(), f.Warnings())
+		}
+	}
+}
+
 func TestUnknownMembersAreNotCounted(t *testing.T) {
 	f := LeaderFailures{Stores: []FailingStore{withLibrary("alpha", 1, notBack())}}
 	line := f.Lines(true)[0]

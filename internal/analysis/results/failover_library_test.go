@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
 // libraryImpact returns clients of which a share is served until they are back.
@@ -64,6 +65,23 @@ func sizeWithLibraries(t *testing.T, count int, change func(etcd []targetcheck.O
 	c.Verdict.Experiment = 1
 	check(t, c.Workloads[0].JudgeSizings(func(int64) (*verdict.Verdict, error) { return c.Verdict, nil }))
 	return c
+}
+
+func TestTheAnswerHasTheWorkloadsOwnRequests(t *testing.T) {
+	c := sizeWithLibraries(t, 2, func(etcd []targetcheck.Outage) {
+		etcd[0].Clients.Back = 43 * time.Second
+		etcd[0].Clients.AtLeast = true
+	})
+	s := c.Verdict.Sizing
+	var backs []string
+	for _, row := range tables.Failovers(s, s.Candidates, false)[0].Table.Rows {
+		if strings.Contains(row[0], "workload") {
+			backs = append(backs, row[2])
+		}
+	}
+	if len(backs) != 4 || backs[0] != "> 43.0 s" {
+		t.Errorf("the workload is back in %q, want a time for each store and failure, and > 43.0 s first", backs)
+	}
 }
 
 func TestTheAnswerLeadsWithTheLibrarysClients(t *testing.T) {

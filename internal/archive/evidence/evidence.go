@@ -54,6 +54,8 @@ type Facts struct {
 	Timeout time.Duration // of an operation
 
 	Summaries []record.Summary // they show which operations have failed
+	// CountsAllEnds reproduces the timelines of releases before 0.15.0, in which every unlock was a request.
+	CountsAllEnds bool
 }
 
 // Scanner provides the samples of runs.

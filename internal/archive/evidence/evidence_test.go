@@ -68,6 +68,21 @@ func (r requests) stored(t testing.TB, limits Limits) *Run {
 	return decoded
 }
 
+func TestQuickUnlocksDoNotDiluteAFailover(t *testing.T) {
+	const slow = int64(time.Second)
+	at := int64(failure)
+	run := requests{
+		{Op: sample.OpLock, Intended: at, Start: at, Latency: slow},
+		{Op: sample.OpUnlock, Intended: at, Start: at, Latency: 1},
+		{Op: sample.OpUnlock, Intended: at, Start: at, Latency: slow},
+		{Op: sample.OpUnlock, Intended: at, Start: at, Latency: 1, Status: sample.Unavailable},
+	}.stored(t, nil)
+	due, inTime := run.Failovers[0].Writes[failure/Interval].CountInTime(slow / 2)
+	if due != 3 || inTime != 0 {
+		t.Errorf("%d of %d requests were served in time, want 0 of 3", inTime, due)
+	}
+}
+
 // counts is everything that the judge of a percentile reads.
 type counts struct {
 	Blocks      [6]ramp.Block

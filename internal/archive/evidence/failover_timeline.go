@@ -5,6 +5,7 @@ import (
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/failover"
+	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
@@ -27,7 +28,8 @@ type Failover struct {
 	HasReads      bool
 	WithoutReads  time.Duration
 	// Writes and Reads hold the latencies of the requests that were due in each [Interval] from First on,
-	// which is relative to the failure. A request has succeeded if it was [failover.Served].
+	// which is relative to the failure. A request has succeeded if it was [failover.Served]. An operation
+	// that ends another, such as an unlock, counts only if it failed or stalled: quick ones would hide slow locks.
 	First         time.Duration
 	Writes, Reads []Outcomes
 }
@@ -50,6 +52,7 @@ type failoverCollector struct {
 	begins        time.Duration // First, as an offset from the run start
 	clients       *failover.Clients
 	writes, reads []outcomesCollector
+	countsAllEnds bool
 }
 
 // newFailoverCollectors returns a collector for each fault of a phase that had a probe.
@@ -74,6 +77,8 @@ func newFailoverCollectors(facts Facts, phase record.Phase) (all []*failoverColl
 			clients:  failover.NewClients(f.Injected, f.Injected+observed, outage, facts.Timeout),
 			writes:   make([]outcomesCollector, intervals),
 			reads:    make([]outcomesCollector, intervals),
+
+			countsAllEnds: facts.CountsAllEnds,
 		})
 	}
 	return all
@@ -82,13 +87,17 @@ func newFailoverCollectors(facts Facts, phase record.Phase) (all []*failoverColl
 func (c *failoverCollector) add(samples []sample.Sample, limits Limits) {
 	c.clients.Add(samples)
 	for _, s := range samples {
+		latency := s.End() - s.Intended
+		if s.Op.Ends() && !c.countsAllEnds && failover.Served(s) && latency <= int64(load.FailoverStall) {
+			continue
+		}
 		timeline := c.reads
 		if s.Op.Writes() {
 			timeline = c.writes
 		}
 		due := time.Duration(s.Intended) - c.begins
 		if i := int(due / Interval); s.Op.Origin() != sample.FromWatcher && due >= 0 && i < len(timeline) {
-			timeline[i].add(failover.Served(s), s.End()-s.Intended, limits)
+			timeline[i].add(failover.Served(s), latency, limits)
 		}
 	}
 }

@@ -32,7 +32,8 @@ func FailoverBlock(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) 
 }
 
 // Failovers returns a table for the clients of the stores' libraries, and one for benchctl's clients.
-// Unless it is `full`, the second has only the failovers that the first lacks. Empty tables are omitted.
+// Unless it is `full`, the second has only the failovers that the first lacks, and the first has a row for the
+// workload's own requests instead. Empty tables are omitted.
 func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tables []Named) {
 	examples := finding.FailuresOf(s.FailoverExamples())
 	if len(examples.Stores) == 0 {
@@ -46,8 +47,14 @@ func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tab
 	shown := finding.FailuresOf(candidates)
 	libraries := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"sessions lost", true}}}
 	own := Table{Columns: []Column{first, {"store back", true}, {"clients back", true}, {"failed", true}, {"reads", false}, {"sessions", true}}}
+	var hasWorkload bool
 	for _, failure := range []targetcheck.LeaderFailure{sizing.LeaderCrash, sizing.LeaderSilence} {
+		var workload [][]string // its row follows those of the store's libraries
 		for _, line := range shown.Lines(failure == sizing.LeaderSilence) {
+			if line.First() {
+				libraries.Rows = append(libraries.Rows, workload...)
+				workload = nil
+			}
 			r := shown.Stores[line.Store].After(failure == sizing.LeaderSilence)
 			if r == nil || line.Recovery == nil && line.Remedied && !line.Attempted {
 				continue
@@ -66,13 +73,20 @@ func Failovers(s *sizing.Sizing, candidates []*sizing.Candidate, full bool) (tab
 			case line.Library != nil || line.Attempted || len(r.Adapters) > 0: // the adapters' rows need a row above
 				libraries.Rows = append(libraries.Rows, libraryRow(name, shown.StoreBack(line), line))
 			}
-			if line.First() && (line.Library == nil || full) {
+			switch {
+			case !line.First():
+			case line.Library == nil || full:
 				own.Rows = append(own.Rows, failoverRow(name, shown.StoreBack(line), r.Clients, c.WorstOutage(failure)))
+			default:
+				workload = [][]string{workloadRow(r)}
+				hasWorkload = true
 			}
 		}
+		libraries.Rows = append(libraries.Rows, workload...)
 	}
 	if len(libraries.Rows) > 0 {
 		caption := "These are " + cmp.Or(examples.Libraries(), shown.Libraries(), shown.NameClients()) + shown.LibraryRate() + ". "
+		caption += format.If(hasWorkload, "The workload uses "+finding.OwnClients+", at its own rate. ")
 		caption += strings.Join(append(shown.Unmeasured(), shown.Remedies()), " ")
 		tables = append(tables, Named{Name: strings.TrimSpace(caption), Table: libraries})
 	}
@@ -113,6 +127,12 @@ func groupRow(line finding.FailoverLine) []string {
 		name = format.If(line.Label != "", "  ") + "with " + line.Remedy
 	}
 	return libraryRow("  "+name, "", line)
+}
+
+// workloadRow returns the row of the workload's own requests, which benchctl's clients send.
+func workloadRow(r *finding.Recovery) []string {
+	lost := finding.FailoverLine{Recovery: r}.Lost()
+	return []string{"  the workload", "", r.Clients.String(), format.Integer(r.Failed), cmp.Or(lost, UnknownCell)}
 }
 
 func libraryRow(name, storeBack string, line finding.FailoverLine) []string {
