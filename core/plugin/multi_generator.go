@@ -65,7 +65,7 @@ func (s *server) End(ctx context.Context, request *driverpb.EndRequest) (*driver
 	return &driverpb.EndReply{}, coordinationStatus(lead.End(int(request.Phase)))
 }
 
-// Acknowledged exchanges the acknowledgement times of writes, which watchers need.
+// Acknowledged exchanges the times of writes, which watchers need.
 func (s *server) Acknowledged(ctx context.Context, request *driverpb.AcknowledgedRequest) (*driverpb.AcknowledgedReply, error) {
 	lead, err := s.lead(ctx)
 	if err != nil {

@@ -23,7 +23,7 @@ const (
 	OpOpenSession                     // until the session can be used
 	OpCloseSession                    // closes the session gracefully
 	OpExpire                          // from a client's death until its ephemeral key is gone
-	OpWatch                           // from a change until a watcher receives the event
+	OpWatch                           // from a write's intended start until a watcher receives the event
 	OpLock                            // until the lock is held
 	OpUnlock                          // until the lock is released
 	OpElection                        // until the thread is the leader

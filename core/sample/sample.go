@@ -37,7 +37,8 @@ func (s Status) String() string {
 }
 
 // Sample is one executed operation. Times are nanoseconds on the load generator's
-// monotonic clock. Intended and Start are relative to the run start.
+// monotonic clock. Intended and Start are relative to the run start. A watch sample has the
+// intended start of its write, and starts with the write's acknowledgement or the event, whichever is first.
 type Sample struct {
 	Intended int64 // when it should have started; equals Start in a closed loop
 	Start    int64 // when it was issued

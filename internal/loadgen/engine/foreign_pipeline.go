@@ -193,7 +193,7 @@ func (w *worker) settle(ctx context.Context, intended time.Duration, x Executed)
 	end = start + x.Latency
 	status, _ = w.record(ctx, op, intended, start, end, x.Err)
 	w.account(op, status, start, end)
-	w.note(op, status, start, end)
+	w.note(op, status, intended, start, end)
 	if w.guard != nil && op.Writes() {
 		w.writes = appendWrites(w.writes[:0], w.operations, op)
 		w.reserved -= w.guard.settle(w.writes, status)

@@ -124,18 +124,18 @@ func (r *recipe) listAfterCreate(ctx context.Context, keyPrefix, own string) ([]
 // compareAndSet reads a key's version, and then writes the key if the version is
 // unchanged.
 func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
-	began := r.start
+	intended, began := r.intended, r.start // the application's change begins with the read
 	value, version, err := r.able.compareAndSetter.GetVersion(ctx, key)
 	r.noteRead(value, err)
 	ok := r.part(sample.OpGet, err)
-	r.note(sample.OpGet, r.status, began, r.end)
+	r.note(sample.OpGet, r.status, intended, began, r.end)
 	if !ok {
 		return
 	}
 	began = r.start
 	_, err = r.able.compareAndSetter.CompareAndSet(ctx, key, r.operations.Value(), version)
 	r.part(sample.OpCompareAndSet, err)
-	r.note(sample.OpCompareAndSet, r.status, began, r.end)
+	r.note(sample.OpCompareAndSet, r.status, intended, began, r.end)
 }
 
 // openAndClose opens an extra session and closes it. The session counts as open once it

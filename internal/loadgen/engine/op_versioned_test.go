@@ -49,7 +49,7 @@ func TestProductionOperationsAllocateNothing(t *testing.T) {
 				t.Fatal(err)
 			}
 			w.account(op, sample.OK, 1, 2)
-			w.note(op, sample.OK, 1, 2)
+			w.note(op, sample.OK, 1, 1, 2)
 		}
 	}); n > 0 {
 		t.Errorf("%v allocations in 200 operations", n)

@@ -42,7 +42,7 @@ type worker struct {
 
 	executed int64 // operations so far; a recipe counts once
 
-	acks *acks // acknowledgement times for watchers; nil if there are no watchers
+	acks *acks // the times of writes for watchers; nil if there are no watchers
 
 	versions *versions     // nil unless the load has versioned writes
 	steps    []driver.Step // reused by multi
@@ -199,7 +199,7 @@ func (w *worker) execute(ctx context.Context, op sample.Op, intended, start time
 		end = time.Since(w.zero)
 		status, ok = w.record(ctx, op, intended, start, end, err)
 		w.account(op, status, start, end)
-		w.note(op, status, start, end)
+		w.note(op, status, intended, start, end)
 	}
 	w.backlog.done(op, status, start)
 	if guarded {
@@ -216,7 +216,7 @@ func (w *worker) price(g *load.Generator, op sample.Op) int64 {
 }
 
 // note records an operation's effect for verification and for watchers.
-func (w *worker) note(op sample.Op, status sample.Status, start, end time.Duration) {
+func (w *worker) note(op sample.Op, status sample.Status, intended, start, end time.Duration) {
 	if w.remembers {
 		w.remember(op, status, start, end)
 		if w.history != nil {
@@ -224,7 +224,7 @@ func (w *worker) note(op sample.Op, status sample.Status, start, end time.Durati
 		}
 	}
 	if w.acks != nil {
-		w.acks.tell(op, w.operations, status, end)
+		w.acks.tell(op, w.operations, status, intended, end)
 	}
 }
 

@@ -88,7 +88,9 @@ func (w *warmUp) observe(samples []sample.Sample) {
 		}
 		w.windows[at].ops++
 		w.windows[at].latency += s.Latency
-		w.windows[at].delay += s.Start - s.Intended
+		if s.Op != sample.OpWatch { // a watch sample starts when its write has ended
+			w.windows[at].delay += s.Start - s.Intended
+		}
 	}
 }
 

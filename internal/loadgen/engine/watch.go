@@ -138,20 +138,18 @@ func (w *watcher) take(e driver.WatchEvent, at time.Duration) {
 	w.last[e.Key] = now
 }
 
-// settle records the events whose write was acknowledged, in order of arrival. An event
-// may reach the watcher before the acknowledgement reaches the writer, or appear to
-// because of clock offset. Its latency is then zero.
+// settle records the events whose write was acknowledged, in order of arrival.
 func (w *watcher) settle(all bool) {
 	done := 0
 	for _, t := range w.waiting {
-		at, known := w.engine.acks[t.thread].find(t.write)
+		times, known := w.engine.acks[t.thread].find(t.write)
 		if !known && !all && time.Since(w.engine.zero)-t.at < w.engine.Setup.Timeout+StopGrace {
 			break
 		}
 		done++
 		w.missBefore(t)
-		if known && at != unacknowledged {
-			w.record(time.Duration(at), t.at, sample.OK)
+		if times.succeeded() {
+			w.record(times, t.at, sample.OK)
 		}
 	}
 	if done > 0 {
@@ -159,13 +157,21 @@ func (w *watcher) settle(all bool) {
 	}
 }
 
-// record adds a watch sample. The sample starts when the write was acknowledged. It ends
-// when the watcher received the event, or when the event was found to be missing.
-func (w *watcher) record(acknowledged, known time.Duration, status sample.Status) {
-	known = max(known, w.engine.began)
-	start := min(acknowledged, known)
-	w.samples.push(sample.Sample{Intended: int64(start), Start: int64(start), Latency: int64(known - start), Op: sample.OpWatch, Status: status})
-	w.latest = known
+// record adds a watch sample, which ends when the watcher received the event or found it to be
+// missing. Its delay counts from the write's intended start, so that a store gains nothing by
+// holding back the write. Its service time counts from the acknowledgement, which the event may
+// overtake. Only a clock offset can put the event before the intended start.
+func (w *watcher) record(write writeTimes, end time.Duration, status sample.Status) {
+	end = max(end, w.engine.began)
+	start := min(write.Acknowledged, end)
+	w.samples.push(sample.Sample{
+		Intended: int64(min(write.Intended, start)),
+		Start:    int64(start),
+		Latency:  int64(end - start),
+		Op:       sample.OpWatch,
+		Status:   status,
+	})
+	w.latest = end
 }
 
 // setWatches establishes the watches of a phase's local watchers. They see every change

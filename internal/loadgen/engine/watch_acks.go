@@ -15,9 +15,8 @@ const (
 	unacknowledged = -1
 )
 
-// acks is a ring buffer of the times at which a thread's writes were acknowledged, from
-// which watchers compute their latency. Only the thread writes to it, and any number of
-// watchers read it.
+// acks is a ring buffer of the times of a thread's writes, from which watchers compute their
+// delay. Only the thread writes to it, and any number of watchers read it.
 type acks struct {
 	slots []ack
 	first atomic.Int64 // number of the thread's first write in the phase
@@ -44,9 +43,21 @@ func changesOf(workers []*worker) (all changes) {
 }
 
 type ack struct {
-	write atomic.Int64 // the write's number + 1
-	at    atomic.Int64 // time since the run start, or the constant [unacknowledged] if the write failed
+	write        atomic.Int64 // the write's number + 1
+	intended     atomic.Int64
+	acknowledged atomic.Int64
 }
+
+// writeTimes holds the times of a write, since the run start.
+type writeTimes struct {
+	Intended     time.Duration
+	Acknowledged time.Duration // the constant [unacknowledged] if the write failed
+}
+
+// noTimes stands for a write that failed, or whose times are lost.
+var noTimes = writeTimes{Acknowledged: unacknowledged}
+
+func (t writeTimes) succeeded() bool { return t.Acknowledged != unacknowledged }
 
 // newAcks returns a thread's buffer for up to `size` writes. The buffer is smaller if
 // there are many threads.
@@ -61,7 +72,7 @@ func (a *acks) slot(write int64) *ack { return &a.slots[write&int64(len(a.slots)
 
 // tell publishes the outcome of the thread's last write, or of all writes of its last
 // transaction.
-func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end time.Duration) {
+func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, intended, end time.Duration) {
 	if op.Effect() == sample.EffectNone {
 		return
 	}
@@ -70,21 +81,22 @@ func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end t
 		steps = len(g.Keys())
 	}
 	for i := range steps {
-		step, at := op, int64(unacknowledged)
+		step, times := op, noTimes
 		if op.Several() {
 			step = g.Step(op, i)
 		}
 		switch effect := step.Effect(); {
 		case effect == sample.EffectNone, effect == sample.EffectDelete && a.skipsDeletions:
 		case status == sample.OK:
-			if a.Acknowledged++; step.TakesValue() {
-				at = int64(end)
+			a.Acknowledged++
+			if step.TakesValue() {
+				times = writeTimes{intended, end}
 			}
 		case uncertain(status):
 			a.Doubtful++
 		}
 		if op.TakesValue() {
-			a.put(last-int64(steps-1-i), at)
+			a.put(last-int64(steps-1-i), times)
 		}
 	}
 	if op.TakesValue() {
@@ -92,33 +104,33 @@ func (a *acks) tell(op sample.Op, g *load.Generator, status sample.Status, end t
 	}
 }
 
-// put stores the time at which a write was acknowledged.
-func (a *acks) put(write, at int64) {
+// put stores the times of a write.
+func (a *acks) put(write int64, times writeTimes) {
 	slot := a.slot(write)
-	slot.at.Store(at)
+	slot.intended.Store(int64(times.Intended))
+	slot.acknowledged.Store(int64(times.Acknowledged))
 	slot.write.Store(write + 1)
 }
 
-// find returns the time at which a write was acknowledged. The result `known` is false
-// while the write is still in flight. The result `at` is the constant [unacknowledged] if
-// the write failed or its slot has been reused.
-func (a *acks) find(write int64) (at int64, known bool) {
+// find returns the times of a write, or noTimes if it is in flight, has failed or has lost its
+// slot. The result `known` is false while it is in flight.
+func (a *acks) find(write int64) (times writeTimes, known bool) {
 	slot := a.slot(write)
 	switch number := slot.write.Load(); {
 	case number < write+1:
-		return 0, false
+		return noTimes, false
 	case number > write+1:
-		return unacknowledged, true
+		return noTimes, true
 	}
-	at = slot.at.Load()
+	times = writeTimes{time.Duration(slot.intended.Load()), time.Duration(slot.acknowledged.Load())}
 	if slot.write.Load() != write+1 {
-		return unacknowledged, true
+		return noTimes, true
 	}
-	return at, true
+	return times, true
 }
 
 // failed reports whether a write is known to have ended without an acknowledgement.
 func (a *acks) failed(write int64) bool {
-	at, known := a.find(write)
-	return known && at == unacknowledged && a.slot(write).write.Load() == write+1
+	times, known := a.find(write)
+	return known && !times.succeeded() && a.slot(write).write.Load() == write+1
 }

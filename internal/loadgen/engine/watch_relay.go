@@ -11,7 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/loadgen/verify/ledger"
 )
 
-// relay gives watchers the acknowledgement times of writes made by other load generators.
+// relay gives watchers the times of writes made by other load generators.
 // During a phase with watchers, benchctl polls each load generator's relay a few times a
 // second and forwards the result to the others.
 type relay struct {
@@ -35,8 +35,8 @@ type writes struct {
 
 // written holds consecutive writes of one thread.
 type written struct {
-	First int64   // number of the first write
-	At    []int64 // acknowledgement times, as in ack.at
+	First int64 // number of the first write
+	Times []writeTimes
 }
 
 // over is a load generator's summary of a phase that its threads have finished.
@@ -79,8 +79,8 @@ func (x *relay) pass(a protocol.Acknowledgements) ([]byte, error) {
 	news, some := writes{First: x.own[0].thread}, a.Over
 	for i, w := range x.own {
 		since := w.acks.since(x.told[i])
-		x.told[i] = since.First + int64(len(since.At))
-		news.Threads, some = append(news.Threads, since), some || len(since.At) > 0
+		x.told[i] = since.First + int64(len(since.Times))
+		news.Threads, some = append(news.Threads, since), some || len(since.Times) > 0
 	}
 	if !some {
 		return nil, nil
@@ -108,8 +108,8 @@ func (x *relay) take(m protocol.Memory) error {
 	}
 	for i, w := range news.Threads {
 		x.acks[news.First+i].extend(w)
-		for n, at := range w.At {
-			x.acks[news.First+i].put(w.First+int64(n), at)
+		for n, times := range w.Times {
+			x.acks[news.First+i].put(w.First+int64(n), times)
 		}
 	}
 	if news.Over == nil {
@@ -132,22 +132,19 @@ func (a *acks) since(from int64) written {
 	next := a.next.Load()
 	w := written{First: max(from, next-int64(len(a.slots)))}
 	for n := w.First; n < next; n++ {
-		at, known := a.find(n)
-		if !known {
-			at = unacknowledged // the write was never sent
-		}
-		w.At = append(w.At, at)
+		times, _ := a.find(n) // an unknown write was never sent
+		w.Times = append(w.Times, times)
 	}
 	return w
 }
 
 // extend updates the range of known writes of a remote thread.
 func (a *acks) extend(w written) {
-	if len(w.At) == 0 {
+	if len(w.Times) == 0 {
 		return
 	}
 	if a.next.Load() == 0 {
 		a.first.Store(w.First)
 	}
-	a.next.Store(w.First + int64(len(w.At)))
+	a.next.Store(w.First + int64(len(w.Times)))
 }

@@ -64,7 +64,7 @@ func lastOf(acks []*acks) []int64 {
 	for thread, a := range acks {
 		last[thread] = -1
 		for write := a.next.Load() - 1; write >= a.first.Load(); write-- {
-			if at, known := a.find(write); known && at != unacknowledged {
+			if times, _ := a.find(write); times.succeeded() {
 				last[thread] = write
 				break
 			}
@@ -121,13 +121,13 @@ var errNotTold = errors.New("the watcher did not receive the event")
 // miss records that the watcher had not received the event for a write by the time
 // `until`. It ignores writes that were not acknowledged.
 func (w *watcher) miss(thread int, write int64, until time.Duration) {
-	at, known := w.engine.acks[thread].find(write)
-	if !known || at == unacknowledged {
+	times, _ := w.engine.acks[thread].find(write)
+	if !times.succeeded() {
 		return
 	}
 	w.samples.failures.Add(1)
 	w.failed.note(sample.OpWatch, sample.Timeout, until, errNotTold)
-	w.record(time.Duration(at), until, sample.Timeout)
+	w.record(times, until, sample.Timeout)
 }
 
 // missRest records the events that are still missing at the end of a phase. If watches
@@ -164,8 +164,8 @@ func (w *watcher) toldSince(key string, write ledger.Write) bool {
 	if !ok || seen == (stamp{write.Thread, write.Number}) {
 		return ok
 	}
-	at, known := w.engine.acks[seen.thread].find(seen.write)
-	return !known || at == unacknowledged || time.Duration(at) >= write.From
+	times, _ := w.engine.acks[seen.thread].find(seen.write)
+	return !times.succeeded() || times.Acknowledged >= write.From
 }
 
 // whileFaultsEnd waits until the cluster is healthy again and the watchers have received

@@ -72,7 +72,7 @@ func (d *delays) add(data []byte) (err error) {
 		return err
 	}
 	for i := range d.samples {
-		_ = d.latencies.RecordValue(min(d.samples[i].Latency, int64(time.Hour))) // the value is clamped to the histogram's range
+		_ = d.latencies.RecordValue(min(d.samples[i].End()-d.samples[i].Intended, int64(time.Hour))) // the value is clamped to the histogram's range
 	}
 	return nil
 }

@@ -174,10 +174,11 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 			r := request(t, watched)
 			r.Verify = load.VerifyNone
 			got := executeApart(t, newTelling(0), r, remoteHost{}, slices.Repeat([]remoteHost{{ahead: -time.Hour}}, n)...)
-			changes := 0
+			var writes []sample.Sample
 			for thread := range 5 {
-				changes += len(got.samples[fmt.Sprint("1/", thread)])
+				writes = append(writes, got.samples[fmt.Sprint("1/", thread)]...)
 			}
+			changes := len(writes)
 			for watcher := range 4 {
 				told := got.samples[fmt.Sprint("1/", 5+watcher)]
 				if len(told) != changes {
@@ -186,6 +187,12 @@ func TestWatchersAcrossGenerators(t *testing.T) {
 				for _, s := range told {
 					if s.End() > int64(got.ended[1])+int64(time.Minute) || s.Start < int64(got.began[1]) {
 						t.Fatalf("a change was told from %v to %v", time.Duration(s.Start), time.Duration(s.End()))
+					}
+					isItsWrite := func(w sample.Sample) bool {
+						return s.Intended == min(w.Intended, s.End()) && s.Start == min(w.End(), s.End())
+					}
+					if !slices.ContainsFunc(writes, isItsWrite) {
+						t.Fatalf("the event %+v has the times of no write", s)
 					}
 				}
 			}
