@@ -3,7 +3,7 @@ version: 1
 summary: Sets at a fixed rate under watchers, after a warm-up at full speed
 source: benchctl; the measured phase is that of watch-fanout
 description: |
-  Measures the time from a write's acknowledgement to its watch event. Unlike
+  Measures the time from a write's intended start to its watch event. Unlike
   watch-fanout, it warms up in a closed loop, so that a JIT-compiled server executes
   enough writes to reach steady state. The watchers join one second before the measurement.
 params:

@@ -9,7 +9,7 @@ import (
 
 const (
 	name          = "postgres"
-	driverVersion = "0.1.0"
+	driverVersion = "0.2.0"
 )
 
 // Driver returns the PostgreSQL driver.

@@ -108,7 +108,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		used[run.GroupIndex] |= ops.of(s.Op) // includes unselected operations, because operations affect each other
 		run.measured = true
 		run.noteThroughput(s)
-		run.groupTimes.note(s)
+		run.noteMethods(s)
 		if all = append(all, Row{run, s}); m.Keep == nil || m.Keep(&all[len(all)-1]) {
 			counts[run.GroupIndex]++
 		} else {
@@ -245,9 +245,11 @@ func (m Measured) loadsOf(rows [][]*Row) ([]*Workload, []repeats) {
 // loadOf aggregates the rows of one workload.
 func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats) {
 	runs := RunsOf(rows)
+	ownRows, watchStart := rows, commonWatchStart(runs)
+	rows = alignWatchDelays(rows, watchStart)
 	l := &Workload{
 		Name: runs[0].Workload, Version: runs[0].WorkloadVersion, SHA256: runs[0].WorkloadSHA256, Compared: len(runs), Runs: runs, Rows: rows,
-		Phases: phases(rows), Requested: m.Metrics,
+		Phases: phases(rows), Requested: m.Metrics, OwnRows: ownRows, WatchStart: watchStart,
 	}
 	l.From, l.Until = span(runs)
 	l.Parts = partsOf(rows, l.Phases)

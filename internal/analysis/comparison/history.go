@@ -1,13 +1,67 @@
 package comparison
 
 import (
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// This file describes runs to a history, including the time that the rates of their client groups cover: see [record.Group.OwnTime].
+// This file describes runs to a history, including the methods by which benchctl measured them.
 
-// groupTimeRule returns the run's value of history.GroupTimeKey.
+// noteMethods takes the run's summaries, selected or not, in the order of their phases.
+func (r *Run) noteMethods(s *record.Summary) {
+	r.groupTimes.note(s)
+	r.noteWatchStart(s)
+	r.listsOrLeases = r.listsOrLeases || opsThatListOrLease[s.Op]
+}
+
+var opsThatListOrLease = func() map[string]bool {
+	leases := func(c sample.Capability) bool {
+		return c == sample.CapabilityCreateEphemeral || c == sample.CapabilityEphemeralSequential || c == sample.CapabilityCreateLeased
+	}
+	names := map[string]bool{}
+	for _, op := range sample.Ops() {
+		names[op.String()] = op.Target() == sample.TargetFolder || slices.ContainsFunc(op.Needs(), leases)
+	}
+	return names
+}()
+
+// postgresDriver returns the run's value of history.PostgresKey.
+func (r *Run) postgresDriver() string {
+	const versionIn014 = "0.1.0"
+	if storename.Driver(r.Store) != "postgres" || r.Origin != nil {
+		return ""
+	}
+	isSetting := func(option string) bool { return strings.HasPrefix(option, "config.") }
+	configured := slices.ContainsFunc(slices.Collect(maps.Keys(r.Setup.Options)), isSetting)
+	switch {
+	case !r.listsOrLeases && !configured && r.Warned(warning.LiveClients.Code).Code == "":
+		return ""
+	case r.PluginVersion == versionIn014:
+		return "those of 0.14.0"
+	}
+	return "those of 0.15.0"
+}
+
+// memoryScope returns the run's value of history.MemoryScopeKey.
+func (r *Run) memoryScope() string {
+	switch {
+	case r.Setup.NodeMemory == "" || r.Origin != nil:
+		return ""
+	case r.Guarantees.MemoryIncludesProgram:
+		return "the server with its program"
+	}
+	return "the server without its program"
+}
+
+// groupTimeRule returns the run's value of history.GroupTimeKey: see [record.Group.OwnTime].
 func (r *Run) groupTimeRule() string {
 	for _, groups := range r.groups {
 		switch {
@@ -45,6 +99,35 @@ func (t *groupTimes) note(s *record.Summary) {
 // InHistory returns the run in the form that package history takes.
 func (r *Run) InHistory() history.Run {
 	return history.Run{Row: r, Run: r.Run, Invocation: r.Invocation, GroupsEndApart: r.groupTimes.apart}
+}
+
+// MethodChange describes how benchctl measured a store differently in two experiments, or returns "". It
+// omits the start of watch delays, because a comparison aligns those.
+func MethodChange(before, after []*Run) string {
+	for _, a := range byExperimentAndStore(before) {
+		for _, b := range byExperimentAndStore(after) {
+			if a[0].Store != b[0].Store || a[0].Experiment == b[0].Experiment {
+				continue
+			}
+			for _, e := range history.MethodChanges(a, b) {
+				if e.Key != history.WatchStartKey {
+					return e.Text
+				}
+			}
+		}
+	}
+	return ""
+}
+
+func byExperimentAndStore(runs []*Run) (groups [][]history.Run) {
+	for _, g := range selection.GroupBy(runs, "experiment", "store") {
+		var own []history.Run
+		for _, r := range g.Rows {
+			own = append(own, r.InHistory())
+		}
+		groups = append(groups, own)
+	}
+	return groups
 }
 
 func (m *Measured) assignInvocations(runs []*Run) {

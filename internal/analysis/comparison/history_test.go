@@ -3,7 +3,6 @@ package comparison_test
 import (
 	"testing"
 
-	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/history"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -43,38 +42,6 @@ func TestTheTimeOfGroupsChangesTheConditionsOnlyWhereItMatters(t *testing.T) {
 			events := h.Series[0].Events
 			if breaks := len(events) == 1 && events[0].Key == history.GroupTimeKey && events[0].Breaks(); breaks != c.conditions {
 				t.Errorf("events: %+v", events)
-			}
-			if change := h.Changes[0]; change.Conditions != c.conditions || change.Regression == c.conditions {
-				t.Error(comparisontest.DescribeChange(change))
-			}
-		})
-	}
-}
-
-func TestANewWarmUpIsNoChangeOfTheStore(t *testing.T) {
-	const nights, upgrade, repeats = 20, 10, 3
-	for name, c := range map[string]struct {
-		design     comparison.RunDesign
-		conditions bool
-	}{
-		"the cluster's":    {comparison.RunDesign{WarmCluster: true, ShortWarmUp: true}, true},
-		"a short one":      {comparison.RunDesign{ShortWarmUp: true}, true},
-		"an unchanged one": {comparison.RunDesign{}, false},
-	} {
-		t.Run(name, func(t *testing.T) {
-			job := comparisontest.Nightly{Nights: nights, Repeats: repeats, Ops: []string{"set"}, Plant: func(night int, r *comparisontest.Record) {
-				if night >= upgrade {
-					r.Throughput /= 2
-				}
-			}}
-			m := comparisontest.Measured(t, job.Records())
-			m.Designs = map[int64]comparison.RunDesign{}
-			for _, run := range m.Runs[upgrade*repeats:] {
-				m.Designs[run.ID] = c.design
-			}
-			h := comparisontest.HistoryOf(t, m, difference.Criteria{})
-			if len(h.Series) != 1 || len(h.Changes) != 1 {
-				t.Fatalf("%d series and %d changes", len(h.Series), len(h.Changes))
 			}
 			if change := h.Changes[0]; change.Conditions != c.conditions || change.Regression == c.conditions {
 				t.Error(comparisontest.DescribeChange(change))

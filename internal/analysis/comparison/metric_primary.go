@@ -13,7 +13,7 @@ import (
 
 // Primary returns the workload's primary metric, which is the first of its `answers`. If
 // the workload fixes the request rate, throughput is predetermined, so the first latency
-// metric is used instead. Watch delay is judged by p99. Client groups can differ in their
+// metric is used instead. Client groups can differ in their
 // primary metric; Primary then returns the first latency metric among them. The metric of a
 // required target takes precedence over all of these.
 func (l *Workload) Primary() Metric {
@@ -30,8 +30,9 @@ func (l *Workload) Primary() Metric {
 	if len(figures) == 0 {
 		return MetricOf(workload.FigureThroughput)
 	}
-	// Watch delay counts from the write's acknowledgement, so its median is often zero.
-	if figures[0] == workload.FigureP50 && l.Answers.Has(workload.FigureP99) && slices.Equal(l.Answers.Ops, []sample.Op{sample.OpWatch}) {
+	// Events often overtake the acknowledgement, so the median of the time since then ranks nothing.
+	onlyServiceTimes := l.WatchStart == FromAcknowledgement && slices.Equal(l.Answers.Ops, []sample.Op{sample.OpWatch})
+	if onlyServiceTimes && figures[0] == workload.FigureP50 && l.Answers.Has(workload.FigureP99) {
 		return MetricOf(workload.FigureP99)
 	}
 	offered := l.Answers.Has(workload.FigureOffered)

@@ -25,38 +25,40 @@ type Run struct {
 	Verified   record.Result      `json:"verified,omitempty"` // empty if verification was skipped or interrupted
 	Faults     []record.Fault     `json:"-"`
 
-	ComparedIn *Workload                 `json:"-"` // nil unless the run is compared
-	prototype  *Run                      // see Run.Configured
-	Series     string                    `json:"-"` // the name of the run's series in that workload
-	Used       Usage                     `json:"-"` // the guarantees that the workload depends on
-	load       string                    // identifies the workload without its faults; set if Measured.Alike
-	declared   string                    // all guarantees
-	Promise    string                    `json:"-"` // the guarantees that the workload uses
-	known      bool                      // whether those guarantees are known
-	Machine    int64                     `json:"-"` // the lowest ID among environments that differ only in the filesystem, or bed.Number
-	Bed        *testbed.Bed              `json:"-"` // nil unless the run used a remote host
-	Host       *history.Host             `json:"-"` // describes the machine
-	cores      int                       // that the machine lets benchctl use; 0 if unknown
-	Filesystem string                    `json:"-"` // the filesystem of the nodes' data; empty if no node stores any
-	GroupIndex int                       `json:"-"` // scratch index of the run's current group
-	Sample     *record.Coverage          `json:"-"` // nil unless read-back checked only a sample
-	Costs      map[string]record.Cost    `json:"-"` // by phase
-	Servers    *ServerMetricValues       `json:"-"` // shared by all runs
-	Offered    map[string]record.Offered `json:"-"`
-	groups     map[string][]record.Group // the client groups, by phase
-	groupTimes groupTimes
-	HasGroups  bool             `json:"-"` // the rows have client groups
-	achieved   map[Part]float64 // throughput of all operations, by fixed-rate phase or client group
-	controller int64            // the number of the machine that ran benchctl
-	rejected   bool             // see Comparison.RestoreSeverities
-	Copied     bool             `json:"-"` // see difference.CopiedRuns
-	InBaseline bool             `json:"-"` // a gate's candidate shares the run with the baseline's archive
-	Unsettled  bool             `json:"-"` // the run was not measured at steady state
-	measured   bool             // the run is compared, and has an operation in a measured phase
-	phases     map[string]bool  // the measured phases; nil unless the run has warnings
-	Ceilings   []string         `json:"-"` // the phases whose rate search ended at its ceiling
-	Timeouts   []record.Failure `json:"-"`
-	TimedOut   []string         `json:"-"` // the phases in which operations timed out
+	ComparedIn    *Workload                 `json:"-"` // nil unless the run is compared
+	prototype     *Run                      // see Run.Configured
+	Series        string                    `json:"-"` // the name of the run's series in that workload
+	Used          Usage                     `json:"-"` // the guarantees that the workload depends on
+	load          string                    // identifies the workload without its faults; set if Measured.Alike
+	declared      string                    // all guarantees
+	Promise       string                    `json:"-"` // the guarantees that the workload uses
+	known         bool                      // whether those guarantees are known
+	Machine       int64                     `json:"-"` // the lowest ID among environments that differ only in the filesystem, or bed.Number
+	Bed           *testbed.Bed              `json:"-"` // nil unless the run used a remote host
+	Host          *history.Host             `json:"-"` // describes the machine
+	cores         int                       // that the machine lets benchctl use; 0 if unknown
+	Filesystem    string                    `json:"-"` // the filesystem of the nodes' data; empty if no node stores any
+	GroupIndex    int                       `json:"-"` // scratch index of the run's current group
+	Sample        *record.Coverage          `json:"-"` // nil unless read-back checked only a sample
+	Costs         map[string]record.Cost    `json:"-"` // by phase
+	Servers       *ServerMetricValues       `json:"-"` // shared by all runs
+	Offered       map[string]record.Offered `json:"-"`
+	groups        map[string][]record.Group // the client groups, by phase
+	groupTimes    groupTimes
+	WatchStart    WatchStart       `json:"-"` // as measured; a comparison may use another: see Workload.WatchStart
+	listsOrLeases bool             // some operation lists keys or needs a lease
+	HasGroups     bool             `json:"-"` // the rows have client groups
+	achieved      map[Part]float64 // throughput of all operations, by fixed-rate phase or client group
+	controller    int64            // the number of the machine that ran benchctl
+	rejected      bool             // see Comparison.RestoreSeverities
+	Copied        bool             `json:"-"` // see difference.CopiedRuns
+	InBaseline    bool             `json:"-"` // a gate's candidate shares the run with the baseline's archive
+	Unsettled     bool             `json:"-"` // the run was not measured at steady state
+	measured      bool             // the run is compared, and has an operation in a measured phase
+	phases        map[string]bool  // the measured phases; nil unless the run has warnings
+	Ceilings      []string         `json:"-"` // the phases whose rate search ended at its ceiling
+	Timeouts      []record.Failure `json:"-"`
+	TimedOut      []string         `json:"-"` // the phases in which operations timed out
 
 	mount         string // see separateDisks
 	severalMounts bool

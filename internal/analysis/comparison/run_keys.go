@@ -69,6 +69,12 @@ func (r *Run) Value(key string) string {
 		return r.groupTimeRule()
 	case history.WarmUpKey:
 		return r.warmUp()
+	case history.WatchStartKey:
+		return string(r.WatchStart)
+	case history.MemoryScopeKey:
+		return r.memoryScope()
+	case history.PostgresKey:
+		return r.postgresDriver()
 	case history.PlacementKey:
 		return r.placement()
 	case selection.Paired:

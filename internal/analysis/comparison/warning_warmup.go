@@ -30,6 +30,8 @@ func (m *Measured) ReadUnsettled(ctx context.Context, from Source, ids []int64) 
 // warmUp returns the run's value of history.WarmUpKey.
 func (r *Run) warmUp() string {
 	switch {
+	case r.Origin != nil:
+		return ""
 	case r.WarmCluster:
 		return "one of the whole cluster"
 	case r.ShortWarmUp:

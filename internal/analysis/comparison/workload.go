@@ -41,7 +41,9 @@ type Workload struct {
 	LeftOut     []string         `json:"-"`                      // the warnings about excluded runs
 	Runs        []*Run           `json:"-"`                      // the compared runs
 	Rows        []*Row           `json:"-"`
-	Params      map[string]Param `json:"params,omitempty"` // set only on request: see difference.Needs.Params
+	OwnRows     []*Row           `json:"-"`                     // like Rows, but each watch delay counts from the start of its own run
+	WatchStart  WatchStart       `json:"watch_start,omitempty"` // the time from which the watch delays count
+	Params      map[string]Param `json:"params,omitempty"`      // set only on request: see difference.Needs.Params
 
 	// Pipelining describes the requests in flight per session, if threads shared sessions.
 	Pipelining string `json:"pipelining,omitempty"`

@@ -253,6 +253,9 @@ func evidence(k difference.Criteria, t difference.ThresholdTest, c difference.Co
 	}
 	if e.Position == judge.Beyond || e.ClearLoss {
 		e.Confounder = comparison.GeneratorLimitOf(c.RunsOf(c.Side), c.Table.Metric, c.Row.Part())
+		if change := comparison.MethodChange(c.RunsOf(0), c.RunsOf(c.Side)); change != "" {
+			e.Confounder = judge.OtherMethod(change)
+		}
 	}
 	if c.ReservedBy != "" {
 		e.Confounder = judge.ReservedMemory(c.ReservedBy)

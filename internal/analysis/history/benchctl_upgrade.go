@@ -18,10 +18,6 @@ const (
 	HardwareKey = "hardware"
 	SuiteKey    = "suite"
 	WorkloadKey = "workload-version"
-	// GroupTimeKey says which time the rates of client groups cover. It is empty for a run without several groups.
-	GroupTimeKey = "group-time"
-	// WarmUpKey says whether the plan or only the workload warmed up the store.
-	WarmUpKey = "warm-up"
 )
 
 // SuiteLabel is the key of the label that suites give to their runs.
@@ -223,21 +219,11 @@ func upgradesBetween(a, b *Setup, keys []string, at int) (events []Event) {
 		e := Event{At: at, Kind: EventWorkload, Key: SuiteKey, From: old.suite, To: now.suite}
 		events = append(events, e.withText(b.Store))
 	}
-	if groupTimeMatters(a, b) {
-		e := Event{At: at, Kind: KindOf(GroupTimeKey), Key: GroupTimeKey, From: a.Value(GroupTimeKey), To: b.Value(GroupTimeKey)}
-		events = append(events, e.withText(b.Store))
+	for _, e := range MethodChanges(a.Runs, b.Runs) {
+		e.At = at
+		events = append(events, e)
 	}
 	return events
-}
-
-// groupTimeMatters reports whether two setups have rates by different rules, and those rules disagree. Most
-// groups end together, and their series keep their reference.
-func groupTimeMatters(a, b *Setup) bool {
-	from, to := a.Value(GroupTimeKey), b.Value(GroupTimeKey)
-	if from == to || from == "" || to == "" {
-		return false
-	}
-	return slices.ContainsFunc(slices.Concat(a.Runs, b.Runs), func(r Run) bool { return r.GroupsEndApart })
 }
 
 func (s *Setup) emulatedStorage() string {

@@ -18,7 +18,7 @@ import (
 type Event struct {
 	At   int       `json:"-"` // the first point with the new value
 	Kind EventKind `json:"kind"`
-	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "warm-up", "hardware" or "suite"
+	Key  string    `json:"key"`  // a selection key, "kernel", "client-placement", "hardware", "suite" or a method such as "warm-up"
 	From string    `json:"from"` // empty if unset
 	To   string    `json:"to"`
 	Text string    `json:"text"` // a clause, such as "etcd went from 3.5.15 to 3.5.16"
@@ -67,7 +67,7 @@ var eventKinds = []EventKind{EventWorkload, EventMachine, EventVersion, EventSet
 // separates series.
 func KindOf(key string) EventKind {
 	switch key {
-	case WorkloadKey, GroupTimeKey, WarmUpKey:
+	case WorkloadKey:
 		return EventWorkload
 	case MachineKey, "filesystem", "generators", "hosts", selection.NodeHosts:
 		return EventMachine
@@ -81,6 +81,8 @@ func KindOf(key string) EventKind {
 		return EventPlugin
 	}
 	switch {
+	case IsMethod(key):
+		return EventWorkload
 	case strings.HasPrefix(key, selection.OptionPrefix), strings.HasPrefix(key, selection.EnvPrefix):
 		return EventSetup
 	case strings.HasPrefix(key, selection.LabelPrefix):
@@ -149,7 +151,7 @@ func eventsBetween(a, b *Setup, keys []string, at int) (events []Event) {
 	events = upgradesBetween(a, b, keys, at)
 	newSuite := slices.ContainsFunc(events, func(e Event) bool { return e.Key == SuiteKey })
 	for _, key := range keys {
-		if KindOf(key) == "" || newSuite && key == SuiteLabel {
+		if KindOf(key) == "" || IsMethod(key) || newSuite && key == SuiteLabel {
 			continue
 		}
 		if differs(key, a.Value(key), b.Value(key)) {
@@ -180,7 +182,8 @@ func CompareCauses(a, b string) int {
 
 // withText returns the event with its text.
 func (e Event) withText(store string) Event {
-	subject, unset, from, to := selection.Short(e.Key), "none", e.From, e.To
+	subject, unset := cmp.Or(methodOf(e.Key).subject, selection.Short(e.Key)), "none"
+	from, to := e.From, e.To
 	switch e.Key {
 	case "store-version":
 		subject, unset = store, "an unknown version"
@@ -193,10 +196,6 @@ func (e Event) withText(store string) Event {
 		subject = "the emulated hardware"
 	case SuiteKey:
 		subject = "the suite"
-	case GroupTimeKey:
-		subject = "the time that benchctl counts for a client group"
-	case WarmUpKey:
-		subject = "the warm-up"
 	case PlacementKey:
 		subject = "client placement"
 	case "promised":
@@ -231,10 +230,8 @@ func (e Event) Label(store string) string {
 		return store + " " + cmp.Or(storename.Version(strings.ToLower(store), e.To), "of unknown version")
 	case e.Key == MachineKey:
 		return "other machine"
-	case e.Key == GroupTimeKey:
-		return "rates over " + e.To
-	case e.Key == WarmUpKey:
-		return "other warm-up"
+	case IsMethod(e.Key):
+		return methodOf(e.Key).label
 	case e.Key == "plugin":
 		return "rebuilt plugin"
 	case e.Key == "promised":

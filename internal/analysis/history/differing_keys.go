@@ -28,7 +28,8 @@ func DifferingKeys(sides ...Settings) []string {
 
 // differs reports whether the values of a key are a difference between their sides.
 func differs(key string, values ...string) bool {
-	if key == "filesystem" || key == hardware.MountKey { // a store that writes nothing to disk has none, on any machine
+	// A store that writes nothing to disk has no filesystem, on any machine, and a method need not affect a run.
+	if key == "filesystem" || key == hardware.MountKey || IsMethod(key) {
 		return varies(slices.DeleteFunc(values, func(value string) bool { return value == "" }))
 	}
 	return varies(values)

@@ -41,8 +41,8 @@ func (h *History) addLines(series []*history.Series, loads []*comparison.Workloa
 	failing := false
 	for _, l := range loads {
 		var at place
-		for i, r := range l.Rows {
-			if i == 0 || r.Run != l.Rows[i-1].Run {
+		for i, r := range l.OwnRows {
+			if i == 0 || r.Run != l.OwnRows[i-1].Run {
 				at = places[r.Run]
 			}
 			add(at, r.Part(), r)

@@ -64,7 +64,7 @@ func (h *History) adviceAt(e history.Event, before, after *comparison.Run) strin
 		return toContinue + nextcommand.PinSuite(e.From)
 	case e.Key == history.WarmUpKey && !before.WarmCluster && !before.ShortWarmUp && before.Params["warmup"] != "":
 		return toContinue + "add " + nextcommand.ParamFlags(map[string]string{"warmup": before.Params["warmup"]})
-	case e.Key == history.WarmUpKey:
+	case history.IsMethod(e.Key):
 		return "Keep the job running until its new results are the reference"
 	case e.Key == history.WorkloadKey && isBuiltIn(before) && isBuiltIn(after):
 		return toContinue + nextcommand.PinWorkload(e.From)

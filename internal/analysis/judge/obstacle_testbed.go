@@ -96,3 +96,8 @@ func ChangedHosts() Obstacle {
 		Remedy: "start a new experiment on the present hosts",
 	}
 }
+
+// OtherMethod describes sides that benchctl measured differently.
+func OtherMethod(change string) Obstacle {
+	return Obstacle{"the conditions changed: " + change, "measure both sides with the same benchctl and plugins, preferably in one experiment"}
+}

@@ -77,6 +77,9 @@ func Details(ctx context.Context, l *comparison.Workload, from sizing.Detailed, 
 		if l.Details.Quantiles, err = quantiles(ctx, l, from); err != nil {
 			return err
 		}
+		if err := alignWatchQuantiles(ctx, l, from); err != nil {
+			return err
+		}
 	}
 	if of.Threads {
 		if l.Details.Threads, err = threads(ctx, l, from); err != nil {

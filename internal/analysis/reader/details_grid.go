@@ -20,6 +20,7 @@ type grid struct {
 	columns      int
 	phases       []record.Phase
 	grouped      bool // keep the phases' client groups apart
+	watchStart   comparison.WatchStart
 	wanted       func(record.Phase, comparison.Part) bool
 }
 
@@ -50,6 +51,7 @@ const operations = math.MaxUint8 + 1
 type counter struct {
 	begin, width int64
 	columns      int
+	fromAck      bool // watch delays count from the acknowledgement
 	slots        []slot
 	wanted       [][operations]bool // by slot and operation
 	counts       [][operations][]comparison.Tally
@@ -77,7 +79,7 @@ func (c *counter) slotOf(h sample.Header) int {
 }
 
 func (g *grid) counter() *counter {
-	c := &counter{begin: int64(g.begin), width: int64(g.width), columns: g.columns}
+	c := &counter{begin: int64(g.begin), width: int64(g.width), columns: g.columns, fromAck: g.watchStart == comparison.FromAcknowledgement}
 	for i := range g.phases {
 		groups := g.phases[i].Groups
 		if !g.grouped {
@@ -127,7 +129,11 @@ func (c *counter) take(h sample.Header, samples []sample.Sample) {
 			tallies[column].Errors++
 			continue
 		}
-		tallies[column].Latency.Add(end - s.Intended)
+		latency := end - s.Intended
+		if c.fromAck && s.Op == sample.OpWatch {
+			latency = s.Latency
+		}
+		tallies[column].Latency.Add(latency)
 	}
 }
 

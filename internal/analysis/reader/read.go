@@ -234,6 +234,9 @@ func complete(ctx context.Context, m *comparison.Measured, from comparison.Sourc
 	if err := m.ReadGroups(ctx, from, ids); err != nil {
 		return err
 	}
+	if err := readWatchDelays(ctx, m, from, want); err != nil {
+		return err
+	}
 	if want.offered || needs.Latency { // latency is measured from the intended start in an open loop
 		if m.Offered, err = from.Offered(ctx, ids...); err != nil {
 			return err

@@ -118,17 +118,13 @@ func isCondition(key string) bool {
 }
 
 func subjectOf(side string, r *comparison.Run, environments []record.Environment) overtime.Subject {
-	s := overtime.Subject{Side: side, Store: r.Store, Conditions: map[string]string{}, RunID: r.ID}
+	s := overtime.Subject{Side: side, Store: r.Store, Conditions: r.InHistory().Methods(), RunID: r.ID}
 	s.Version = versionOf(r.Run)
 	for _, key := range selection.KeysOf([]*comparison.Run{r}) {
 		if isCondition(key) {
 			s.Conditions[key] = r.Value(key)
 		}
 	}
-	if rule := r.Value(history.GroupTimeKey); rule != "" {
-		s.Conditions[history.GroupTimeKey] = rule
-	}
-	s.Conditions[history.WarmUpKey] = r.Value(history.WarmUpKey)
 	s.Conditions[overtime.VersionKey] = s.Version
 	s.Conditions[dimension.SharingKey] = r.Value(dimension.SharingKey) // it has a value even if the driver lacks the option
 	local := r.Value(history.MachineKey) == r.Value("controller")

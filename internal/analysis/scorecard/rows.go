@@ -124,7 +124,7 @@ func (b *scoring) addWorkload(l *scoredLoad, kind scoreKind) {
 		case scoreSearch:
 			b.addResult(scorePerformance, "Sustainable rate", l, m, part, l.Bound, l.phaseName(part))
 		case scoreWatch:
-			b.addResult(scorePerformance, "Watch delay, "+short, l, m, part, "after the ack", l.phaseName(part))
+			b.addResult(scorePerformance, "Watch delay, "+short, l, m, part, format.If(l.WatchStart == comparison.FromAcknowledgement, "after the ack"), l.phaseName(part))
 		case scoreRecipe:
 			b.addResult(scorePerformance, scoreRecipes[part.Op], l, m, part, l.phaseName(part))
 		default:
@@ -272,8 +272,6 @@ func scoreCell(s *comparison.Series, m comparison.Metric, part comparison.Part, 
 		return noResult(whyNoValue(m, rows), cell.Runs)
 	case cell.Estimate.Value == 0 && m.Name == string(workload.FigureRate):
 		cell.State, cell.Text, cell.Estimate = Failed, "no rate found", stats.Estimate{}
-	case cell.Estimate.Value == 0 && m.Unit == metric.Nanoseconds: // a watch event can arrive before the write's acknowledgement
-		cell.Text = "0 ms"
 	default:
 		cell.Text = format.If(cell.Estimate.AtLeast, "at least ") + m.Unit.Format(cell.Estimate.Value)
 		if m.Unit == metric.PerSecond {

@@ -72,8 +72,8 @@ type Recovery struct {
 	// no watchers.
 	WatchesMissed    *int64         `json:"watches_missed,omitempty"`        // events never delivered
 	WatchesLate      *int64         `json:"watches_late,omitempty"`          // events delayed longer than any event before the injection
-	WatchDelay       *time.Duration `json:"watch_delay_ns,omitempty"`        // the longest delivery delay
-	WatchDelayBefore *time.Duration `json:"watch_delay_before_ns,omitempty"` // the longest delivery delay before the injection
+	WatchDelay       *time.Duration `json:"watch_delay_ns,omitempty"`        // the longest time from a write's acknowledgement to its event
+	WatchDelayBefore *time.Duration `json:"watch_delay_before_ns,omitempty"` // the same before the injection
 	// p99 latency before the injection; the maximum if there were fewer than 100 operations, and 0 if there were none
 	P99Before time.Duration `json:"p99_before_ns"`
 	P99During time.Duration `json:"p99_during_ns"` // p99 latency of the operations affected by the fault, until throughput recovered

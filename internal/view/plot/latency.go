@@ -195,7 +195,11 @@ const fromRequest = "from request to reply"
 // depends on the operation, and on whether the load is an open or a closed loop.
 func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 	const answered, due = fromRequest, "from intended start to reply"
-	const told, gone = "from write acknowledgement to watch event", "from session loss until its key is deleted"
+	const gone = "from session loss until its key is deleted"
+	told := "from intended start of the write to watch event"
+	if l.WatchStart == comparison.FromAcknowledgement {
+		told = "from write acknowledgement to watch event"
+	}
 	type kind struct{ op, from string }
 	var kinds []kind
 	for _, p := range parts {

@@ -163,8 +163,10 @@ func (g *Grid) legends(tables []answer.Table) (legends []string) {
 			legend = finding.RecoveryLegend
 		case f == workload.FigureMax && g.Compared > len(g.Series):
 			legend = "the max is the largest of all runs"
+		case f.OfLatency() && watches && g.WatchStart == comparison.FromAcknowledgement:
+			legend = "watch delay counts from " + string(g.WatchStart) + ", because runs and plugins before 0.15.0 measure only that"
 		case f.OfLatency() && watches && !condition.HasImports(g.Runs):
-			legend = "watch delay counts from the write's acknowledgement, and is 0 if the event came first"
+			legend = "watch delay counts from " + string(comparison.FromIntendedStart)
 		}
 		if !slices.Contains(legends, legend) {
 			legends = append(legends, legend)

@@ -39,7 +39,7 @@ func faultsTable(r record.Account) tables.Table {
 		t.Columns = append(t.Columns,
 			tables.Column{Name: "watches missed", Right: true},
 			tables.Column{Name: "delivered late", Right: true},
-			tables.Column{Name: "max delay", Right: true},
+			tables.Column{Name: "max after ack", Right: true},
 		)
 	}
 	periods := slices.DeleteFunc(metric.Periods(), func(m metric.Metric) bool {
