@@ -1,12 +1,12 @@
 name: session-churn
-version: 2
-summary: Each thread repeatedly opens and closes sessions
+version: 3
+summary: Each thread repeatedly opens a session, registers an ephemeral key and leaves
 source: restarts of large fleets of clients, at which all of them connect at once
 description: |
-  Measures the cost of connections and sessions. open-session lasts until the new
-  session has responded, and close-session until it has closed gracefully. In ZooKeeper
-  both are transactions of the ensemble. In etcd a session is a connection, which gets a
-  lease only with its first ephemeral key.
+  Measures what it costs a client to join and to leave. register lasts until a new
+  session holds one ephemeral key, and close-session until the session has ended and the
+  key is deleted. The key makes every store create its lease or session. If a store has
+  no ephemeral keys, all stores run version 2, whose sessions only read.
 params:
   duration:
     default: 5s
@@ -17,13 +17,13 @@ params:
 keys:
   space: thread
 values:
-  size: 0
+  size: 100
 phases:
   - name: warm-up
     warmup: true
-    mix: {open-session: 1}
+    mix: {register: 1}
     for: $warmup
   - name: churn
-    mix: {open-session: 1}
+    mix: {register: 1}
     for: $duration
 answers: {figures: [throughput, p50, p99]}

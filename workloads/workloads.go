@@ -57,6 +57,21 @@ func Find(ref string) (*workload.Definition, error) {
 	return nil, fmt.Errorf("no workload %q is shipped%s: `benchctl workload list` shows those that are; a file's name ends in .yaml", ref, meant)
 }
 
+// Fallback returns the version that replaces a workload for stores without an operation that it has gained, or nil.
+func Fallback(d *workload.Definition) (*workload.Definition, error) {
+	older, has := fallbacks[d.Ref()]
+	if !has {
+		return nil, nil
+	}
+	shipped, err := Find(d.Ref())
+	if err != nil || shipped.SHA256() != d.SHA256() { // a user's file may have the same name
+		return nil, err
+	}
+	return Find(older)
+}
+
+var fallbacks = map[string]string{"session-churn@3": "session-churn@2"}
+
 // withFixedWarmUp converts the text of a workload's version 2 into its version 1. A test
 // pins the hash of every version, so it catches a change to version 2 that would alter
 // version 1.

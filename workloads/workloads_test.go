@@ -129,6 +129,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"service-discovery@2":  "745c6882fea02233b9a7ad69d7e6d3e99699f8789584d11653c7170287ccf262",
 		"session-churn@1":      "7a08763067c8ce340488b428dd7aab6c93dfa44cfafe2b024752db9833d9edfb",
 		"session-churn@2":      "292c3382b37f3f69cf47449898c7d11ca5c7683df27728b9038fa2dfd075f306",
+		"session-churn@3":      "82e3d79000165d6f9872319b9ca098f20950c611f818d13e196b3119b77aa364",
 		"session-expiry@1":     "cc045398213bdde63443c27505174893f6d2317450faf543368f7ada705fd420",
 		"slow-disk-follower@1": "0c03a064b04d1fe2df19877b29db2dd94ac49bccb0403b561ea53c026336fae8",
 		"slow-disk-follower@2": "0826976dce8dbfae0f66cfbc8d003ee3fd83a339ad3d4cc094d64e70e2e5f292",

@@ -34,6 +34,7 @@ const (
 	OpConditionalDelete               // deletes if the key has the remembered version
 	OpCreateLeased                    // creates a key on a lease that many keys share
 	OpMulti                           // creates, sets, deletes and checks keys atomically
+	OpRegister                        // until a new session holds an ephemeral key
 )
 
 // operation holds the store-independent properties of an Op. All code that depends on the
@@ -56,6 +57,7 @@ type operation struct {
 	passing  bool // writes, but leaves no lasting change
 	ends     bool // ends what another operation began, so both are one unit of work
 	expires  bool // lasts until a session has timed out
+	opens    bool // opens a session, which close-session then closes
 	locks    bool // takes or releases a lock
 
 	ephemeral bool // the created key is deleted with the session
@@ -117,7 +119,7 @@ var operations = [...]operation{
 	},
 	OpOpenSession: {
 		name: "open-session", depends: OnWrites, recipe: true,
-		plural: "opened sessions",
+		plural: "opened sessions", opens: true,
 	},
 	OpCloseSession: {
 		name: "close-session", depends: OnWrites, origin: FromRecipe, instead: "open-session closes its own sessions",
@@ -178,6 +180,11 @@ var operations = [...]operation{
 	OpMulti: {
 		name: "multi", depends: OnWrites, target: TargetSeveralKeys, requires: KeyPresent, effect: EffectWrite, value: true,
 		needs: []Capability{CapabilityMulti},
+	},
+	OpRegister: {
+		name: "register", depends: OnWrites, target: TargetClient, requires: KeyAbsent, value: true, recipe: true, passing: true,
+		plural: "registered sessions", opens: true,
+		needs: []Capability{CapabilityCreateEphemeral},
 	},
 }
 

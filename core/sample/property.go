@@ -40,7 +40,7 @@ const (
 	TargetFolder             // a prefix to list
 	TargetPrefix             // the name prefix of a sequential key
 	TargetLock               // one of the locks that threads share
-	TargetClient             // the ephemeral key of a client that dies
+	TargetClient             // the ephemeral key of a client that dies or leaves
 	TargetElection           // the election that all threads share
 	TargetBarrier            // the barrier that all threads share in a round
 )
@@ -129,6 +129,9 @@ func (o Op) InTotal() bool { return !o.Ends() && o.Origin() != FromWatcher }
 // Expires reports whether the operation lasts until a session has timed out, so that the session
 // timeout sets its latency.
 func (o Op) Expires() bool { return o.row().expires }
+
+// OpensSession reports whether the operation opens a session of its own, and then measures OpCloseSession.
+func (o Op) OpensSession() bool { return o.row().opens }
 
 // Locks reports whether the operation takes or releases a lock, which is also how a leader is elected.
 func (o Op) Locks() bool { return o.row().locks }

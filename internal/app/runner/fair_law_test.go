@@ -266,3 +266,26 @@ func TestAnExistingClusterKeepsItsOptions(t *testing.T) {
 		}
 	}
 }
+
+func TestAllStoresRunOneVersionOfSessionChurn(t *testing.T) {
+	ctx, _ := withBundledDrivers(t.Context())
+	for name, c := range map[string]struct{ stores, workload, want string }{
+		"all have ephemeral keys": {"etcd, zookeeper", "session-churn", "session-churn@3"},
+		"one has none":            {"etcd, nats", "session-churn", "session-churn@2"},
+		"a named version":         {"etcd, nats", "session-churn@3", "session-churn@3"},
+	} {
+		source := fmt.Sprintf("{name: x, repeat: 1, stores: [%s], workloads: [read-write, %s]}", c.stores, c.workload)
+		spec, err := experiment.ParseFile("x.yaml", []byte(source), workloads.Find)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		plan, err := experiment.NewPlan(spec)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
+		}
+		spec, _, err = Runner{}.withFallbacks(ctx, spec, plan)
+		if got := spec.Workloads[1].Definition.Ref(); got != c.want || err != nil {
+			t.Errorf("%s: got %s, want %s: %v", name, got, c.want, err)
+		}
+	}
+}

@@ -113,6 +113,12 @@ func (r Runner) Prepare(ctx context.Context, spec experiment.Spec) (*Job, error)
 	if err != nil {
 		return nil, err
 	}
+	spec, replaced, err := r.withFallbacks(ctx, spec, plan)
+	if err != nil {
+		return nil, err
+	} else if replaced {
+		return r.Prepare(ctx, spec)
+	}
 	if spec.Adapts() && !r.inspected && slices.ContainsFunc(plan.Runs, usesExistingCluster) {
 		return r.prepareForExisting(ctx, spec, plan)
 	}

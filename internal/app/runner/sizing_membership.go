@@ -23,10 +23,6 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	if !spec.SizingPooled || !w.Definition.Takes(membershipParam) || w.Params[membershipParam] != nil {
 		return spec, false, nil
 	}
-	lacking, err := r.storesThatReject(ctx, plan, spec.Stores)
-	if err != nil || len(lacking) == 0 {
-		return spec, false, err
-	}
 	reduced := spec
 	w.Params = withEntry(w.Params, membershipParam, []string{membershipOff})
 	reduced.Workloads = []experiment.Workload{w}
@@ -34,14 +30,23 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	if err != nil {
 		return spec, false, nil //nolint:nilerr // A target needs the membership, so the stores are rejected or skipped as usual.
 	}
-	unhelped, err := r.storesThatReject(ctx, reducedPlan, lacking)
-	helped := slices.DeleteFunc(lacking, func(store string) bool { return slices.Contains(unhelped, store) })
+	helped, err := r.storesHelped(ctx, plan, reducedPlan, spec.Stores)
 	if err != nil || len(helped) == 0 {
 		return spec, false, err
 	}
 	r.warn(fmt.Sprintf("measuring all candidates with %s=%s, because %s cannot run the workload with its ephemeral keys and watchers",
 		membershipParam, membershipOff, strings.Join(helped, " and ")))
 	return reduced, true, nil
+}
+
+// storesHelped returns those of the stores that can execute their runs of the reduced plan, but not of the full one.
+func (r Runner) storesHelped(ctx context.Context, full, reduced *experiment.Plan, stores []string) ([]string, error) {
+	lacking, err := r.storesThatReject(ctx, full, stores)
+	if err != nil || len(lacking) == 0 {
+		return nil, err
+	}
+	unhelped, err := r.storesThatReject(ctx, reduced, lacking)
+	return slices.DeleteFunc(lacking, func(store string) bool { return slices.Contains(unhelped, store) }), err
 }
 
 // storesThatReject returns those of the stores that cannot execute their runs of a plan.

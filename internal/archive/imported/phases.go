@@ -103,6 +103,7 @@ var followedBy = map[sample.Op]sample.Op{
 	sample.OpLock:         sample.OpUnlock,
 	sample.OpBarrierEnter: sample.OpBarrierLeave,
 	sample.OpOpenSession:  sample.OpCloseSession,
+	sample.OpRegister:     sample.OpCloseSession,
 }
 
 func opsOf(phase load.Phase) (ops []sample.Op) {

@@ -26,7 +26,7 @@ func FeatureOf(op sample.Op, f driver.Features) (string, driver.Support) {
 		return slices.ContainsFunc(op.Needs(), func(c sample.Capability) bool { return slices.Contains(some, c) })
 	}
 	switch {
-	case op == sample.OpOpenSession, op == sample.OpCloseSession:
+	case op.OpensSession(), op == sample.OpCloseSession:
 		return "sessions", f.Sessions
 	case needs(sample.CapabilityCreateEphemeral, sample.CapabilityCreateLeased):
 		return "ephemeral keys", f.EphemeralKeys

@@ -46,6 +46,7 @@ func (e *engine) newMeeting(phase load.Phase) *meeting {
 var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 	sample.OpCompareAndSet: (*recipe).compareAndSet,
 	sample.OpOpenSession:   (*recipe).openAndClose,
+	sample.OpRegister:      (*recipe).register,
 	sample.OpExpire:        (*recipe).expire,
 	sample.OpLock:          (*recipe).lockAndUnlock,
 	sample.OpElection:      (*recipe).elect,
@@ -141,16 +142,31 @@ func (r *recipe) compareAndSet(ctx context.Context, key []byte) {
 // openAndClose opens an extra session and closes it. The session counts as open once it
 // has completed a request, because many clients connect lazily.
 func (r *recipe) openAndClose(ctx context.Context, _ []byte) {
+	r.inExtraSession(ctx, sample.OpOpenSession, func(opened driver.Session) error {
+		_, err := opened.Get(ctx, slices.Concat(r.operations.Folder(), []byte("none")))
+		if driver.Classify(err) == sample.NotFound {
+			return nil
+		}
+		return err
+	})
+}
+
+// register is like openAndClose, but the session creates an ephemeral key. Some stores
+// create a lease only for that.
+func (r *recipe) register(ctx context.Context, key []byte) {
+	r.inExtraSession(ctx, sample.OpRegister, func(opened driver.Session) error {
+		return opened.(driver.EphemeralCreator).CreateEphemeral(ctx, key, r.operations.Value())
+	})
+}
+
+// inExtraSession measures the opening of a session with its first request as op, and then its closing.
+func (r *recipe) inExtraSession(ctx context.Context, op sample.Op, firstRequest func(driver.Session) error) {
 	opened, err := r.store.Session(ctx, r.number)
 	if err != nil {
-		r.part(sample.OpOpenSession, err)
+		r.part(op, err)
 		return
 	}
-	_, err = opened.Get(ctx, slices.Concat(r.operations.Folder(), []byte("none")))
-	if driver.Classify(err) == sample.NotFound {
-		err = nil
-	}
-	if !r.part(sample.OpOpenSession, err) {
+	if !r.part(op, firstRequest(opened)) {
 		_ = opened.Close() // not measured
 		return
 	}

@@ -2,7 +2,6 @@ package experiment
 
 import (
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -38,12 +37,12 @@ func Lacking(l *load.Load, plugin protocol.Description, g driver.Guarantees) []L
 		if detail, ok := checkOp(op, l, plugin, here); !ok {
 			add(op, "", "does not support it; "+detail)
 		}
+		if op.OpensSession() && g.SharedConnections > 0 && here.Has(driver.CapabilitySharedConnections) {
+			add(op, "", "opens no connection for a session")
+		}
 	}
 	if l.LiveClients() > 0 && !here.Can(sample.OpCreateEphemeral) {
 		add(sample.OpCreateEphemeral, "", "does not support it; it supports "+names(here.Ops))
-	}
-	if g.SharedConnections > 0 && here.Has(driver.CapabilitySharedConnections) && slices.Contains(l.Ops(), sample.OpOpenSession) {
-		add(sample.OpOpenSession, "", "opens no connection for a session")
 	}
 	if l.SharesSessions() && !here.Has(driver.CapabilityShare) {
 		lacks = append(lacks, Lack{"in-flight", "cannot have several requests in flight on a session"})

@@ -78,17 +78,21 @@ func Planned(phase load.Phase) (faults Faults) {
 	return faults
 }
 
-// firstStep maps the later step of a recipe to the operation that a mix names.
-var firstStep = map[sample.Op]sample.Op{
-	sample.OpCloseSession: sample.OpOpenSession, sample.OpUnlock: sample.OpLock, sample.OpBarrierLeave: sample.OpBarrierEnter,
+// firstStep maps the later step of a recipe to the operations that a mix names.
+var firstStep = map[sample.Op][]sample.Op{
+	sample.OpCloseSession: {sample.OpOpenSession, sample.OpRegister},
+	sample.OpUnlock:       {sample.OpLock},
+	sample.OpBarrierLeave: {sample.OpBarrierEnter},
 }
+
+// records reports whether an operation that a mix names has samples of op.
+func records(named, op sample.Op) bool { return named == op || slices.Contains(firstStep[op], named) }
 
 // Recorded returns the names of the operations for which a mix can have results.
 func Recorded(mix []sample.Op, watchers bool) []string {
 	var names []string
 	for _, op := range sample.Ops() {
-		first, step := firstStep[op]
-		if slices.Contains(mix, op) || step && slices.Contains(mix, first) || watchers && op == sample.OpWatch {
+		if slices.ContainsFunc(mix, func(named sample.Op) bool { return records(named, op) }) || watchers && op == sample.OpWatch {
 			names = append(names, op.String())
 		}
 	}

@@ -1,7 +1,6 @@
 package target
 
 import (
-	"cmp"
 	"slices"
 
 	"github.com/benchctl/benchctl/core/sample"
@@ -88,7 +87,7 @@ func (c Class) Rates(phase load.Phase) map[string]float64 {
 		var part, whole float64
 		for _, share := range own.Mix {
 			whole += share.Weight
-			if slices.ContainsFunc(sample.Ops(), func(op sample.Op) bool { return c.Has(op) && cmp.Or(firstStep[op], op) == share.Op }) {
+			if slices.ContainsFunc(sample.Ops(), func(op sample.Op) bool { return c.Has(op) && records(share.Op, op) }) {
 				part += share.Weight
 			}
 		}
