@@ -83,14 +83,16 @@ func (s *Spec) adaptToClients(loads []Run) {
 		pooled = pooled && run.Load.Pool > 0
 		followers = followers || slices.ContainsFunc(run.Load.Groups, func(g load.Group) bool { return g.Aimed() && g.Target == load.AimFollowers })
 	}
-	if (grouped || pooled) && s.Origins.Threads == Default {
+	if pooled && s.Origins.Threads == Default {
+		s.Origins.Threads = Stated
+		s.Threads = Defaults().Threads // see ownThreads
+		s.fileHasThreads = false
+		s.NoteAdaptation("the threads that the rate needs")
+	}
+	if grouped && s.Origins.Threads == Default {
 		s.Origins.Threads = Fixed
 		s.Threads = Defaults().Threads // see checkGroups
-		note := "the thread counts of the workload's client groups"
-		if pooled {
-			note = "the threads that the rate needs"
-		}
-		s.NoteAdaptation(note)
+		s.NoteAdaptation("the thread counts of the workload's client groups")
 	}
 	replicated := slices.DeleteFunc(slices.Clone(s.Setups[0].Nodes), func(n int) bool { return n == 1 })
 	if followers && s.SetNodes(replicated) {

@@ -52,11 +52,11 @@ func TestLockNeedsANewPluginAndOtherThreadsOnlyForItsParameters(t *testing.T) {
 		threads []int
 		lacks   load.Feature
 	}{
-		"threads: 4":                      {[]int{4}, ""},
-		"threads: 4, params: {hold: 5ms}": {[]int{4}, load.FeatureHold},
-		"params: {rate: 200}":             {[]int{62}, load.FeatureAutoThreads},
-		"params: {rate: 200, hold: 1s}":   {[]int{290}, load.FeatureHold},
-		"threads: 4, params: {rate: 200}": {[]int{4}, load.FeatureAutoThreads},
+		"threads: 4":                       {[]int{4}, ""},
+		"threads: 4, params: {hold: 5ms}":  {[]int{4}, load.FeatureHold},
+		"params: {rate: 200}":              {[]int{62}, load.FeatureAutoThreads},
+		"params: {rate: 200, hold: 1s}":    {[]int{290}, load.FeatureHold},
+		"threads: 10, params: {rate: 200}": {[]int{10}, load.FeatureAutoThreads},
 	} {
 		plan, err := plantest.ParseAndPlan("name: x\nstores: a\nworkloads: [{workload: lock, nodes: 1, " + settings + "}]\n")
 		if err != nil {
