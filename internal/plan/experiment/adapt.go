@@ -86,7 +86,7 @@ func (s *Spec) adaptToClients(loads []Run) {
 	if pooled && s.Origins.Threads == Default {
 		s.Origins.Threads = Stated
 		s.Threads = Defaults().Threads // see ownThreads
-		s.fileHasThreads = false
+		s.StatedThreads = false
 		s.NoteAdaptation("the threads that the rate needs")
 	}
 	if grouped && s.Origins.Threads == Default {

@@ -87,7 +87,7 @@ func (p *reading) experiment(root yamlfile.Node) {
 	p.Field(top, "stores", func(e yamlfile.Entry) { p.Stores = list(p, e, p.store) })
 	p.storesRead = p.Errors() == before && len(p.Stores) > 0
 	p.Field(top, "threads", func(e yamlfile.Entry) { p.Threads = list(p, e, p.upTo(limits.Threads)) })
-	_, p.fileHasThreads = top["threads"]
+	_, p.StatedThreads = top["threads"]
 	p.terms(top)
 	p.sizing(top)
 	p.Field(top, "setups", p.setups)

@@ -93,8 +93,8 @@ type Spec struct {
 	// DefaultNodes means that the user did not choose the cluster sizes, so the caller may replace
 	// those that a store cannot deploy.
 	DefaultNodes bool
-	// fileHasThreads tells a file's Threads from the default, which they may equal.
-	fileHasThreads bool
+	// StatedThreads means that Threads were chosen, even if they equal the default. A workload can replace only the default.
+	StatedThreads bool
 	// Fair asks the caller to make several stores like for like, with the read mode and the options that the
 	// spec leaves unset. FairAlways means that the user has asked for that: see [Spec.ChoosesSettings].
 	Fair       bool

@@ -12,7 +12,7 @@ import (
 
 // ownThreads returns the threads that a load sets in place of the spec's, or 0. Those of a pool are only a default.
 func (s Spec) ownThreads(l *load.Load) int {
-	chosen := s.Origins.Threads == Fixed || s.fileHasThreads || !slices.Equal(s.Threads, Defaults().Threads)
+	chosen := s.Origins.Threads == Fixed || s.StatedThreads || !slices.Equal(s.Threads, Defaults().Threads)
 	if l.Pool > 0 && !chosen {
 		return l.Pool
 	}

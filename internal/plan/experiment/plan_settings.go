@@ -48,7 +48,7 @@ func (w Workload) hasSettings() bool {
 func (s Spec) of(w Workload) Spec {
 	if len(w.Threads) > 0 {
 		s.Threads = w.Threads
-		s.fileHasThreads = true
+		s.StatedThreads = true
 	}
 	if w.Repeat != 0 {
 		s.Repeat = w.Repeat
