@@ -25,14 +25,11 @@ func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
 	if locker := r.able.locker; r.meeting.nativeLock && locker != nil {
 		c.acquire, c.release = locker.Lock, locker.Unlock
 	}
-	if !r.part(sample.OpLock, r.acquire(ctx, c)) {
-		r.withdraw(ctx, c)
+	if !r.conclude(ctx, c, sample.OpLock, r.acquire(ctx, c)) {
 		return
 	}
 	r.hold()
-	if !r.part(sample.OpUnlock, r.release(ctx, c)) {
-		r.withdraw(ctx, c)
-	}
+	r.conclude(ctx, c, sample.OpUnlock, r.release(ctx, c))
 }
 
 // elect campaigns for leadership and resigns as soon as the thread is the leader, so that
@@ -47,16 +44,33 @@ func (r *recipe) elect(ctx context.Context, prefix []byte) {
 	if resigned := time.Duration(r.meeting.resigned.Load()); resigned > r.start {
 		r.start, r.intended = resigned, resigned
 	}
-	if !r.part(sample.OpElection, err) {
-		r.withdraw(ctx, c)
+	if !r.conclude(ctx, c, sample.OpElection, err) {
 		return
 	}
 	r.hold()
 	r.meeting.resigned.Store(int64(time.Since(r.zero)))
-	if err := r.release(ctx, c); err != nil {
-		r.noteCleanup(step("resign", err))
+	err = r.release(ctx, c)
+	if err == nil {
+		return
+	}
+	r.noteCleanup(step("resign", err))
+	// A resignation has no sample, so the other candidates' samples show its outage. A lone
+	// candidate blocks nobody, and leaves the queue within the sample of its next campaign.
+	if r.meeting.threads == 1 && unanswered(err) {
+		unreleased := c
+		r.unreleased = &unreleased
+		return
+	}
+	r.withdraw(ctx, c)
+}
+
+// conclude records the sample of a step, and reports whether the step succeeded. The sample of a failed step
+// includes leaving the queue, because a time in which no thread has a sample does not count as an outage.
+func (r *recipe) conclude(ctx context.Context, c claim, op sample.Op, err error) bool {
+	if err != nil {
 		r.withdraw(ctx, c)
 	}
+	return r.part(op, err)
 }
 
 func (r *recipe) acquire(ctx context.Context, c claim) error {
@@ -91,7 +105,6 @@ func (r *recipe) withdraw(ctx context.Context, c claim) {
 	if err != nil {
 		r.noteCleanup(err)
 	}
-	r.end = time.Since(r.zero)
 }
 
 // leaveQueue tries once to release the claim that the thread has given up, if there is one.

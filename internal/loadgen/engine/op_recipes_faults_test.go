@@ -200,6 +200,16 @@ func (s *lossyStore) contend(t *testing.T, op sample.Op, native bool) (workers [
 	return workers, last
 }
 
+func hasUnsampledTime(w *worker) bool {
+	samples := w.samples.into.samples[:w.samples.next]
+	for i := 1; i < len(samples); i++ {
+		if time.Duration(samples[i].Start-samples[i-1].End()) > 2*lossyLatency {
+			return true
+		}
+	}
+	return false
+}
+
 // Whichever request gets no answer, all threads go on once the store is back, and leave nothing in a queue.
 func TestLawRecipesSurviveALostRequest(t *testing.T) {
 	t.Parallel()
@@ -225,6 +235,9 @@ func TestLawRecipesSurviveALostRequest(t *testing.T) {
 						}
 						if slices.Max(last) != sample.OK {
 							t.Errorf("%s: the last operations ended with %v", fault, last)
+						}
+						if c.op != sample.OpElection && slices.ContainsFunc(workers, hasUnsampledTime) {
+							t.Errorf("%s: the samples omit a part of the outage", fault)
 						}
 						if c.op == sample.OpBarrierEnter {
 							return
