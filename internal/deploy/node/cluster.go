@@ -159,7 +159,10 @@ func (c *Cluster) Names() []string {
 
 // Start starts all nodes, each after its dependencies are ready. It returns when all nodes
 // are ready or ctx is done.
-func (c *Cluster) Start(ctx context.Context) error {
+func (c *Cluster) Start(ctx context.Context) error { return c.startAll(ctx, func(*member) {}) }
+
+// startAll is Start, and calls the function `serves` for each node that has become ready.
+func (c *Cluster) startAll(ctx context.Context, serves func(*member)) error {
 	var written errgroup.Group
 	for _, m := range c.nodes {
 		written.Go(func() error { return m.writeFiles(ctx) })
@@ -187,6 +190,9 @@ func (c *Cluster) Start(ctx context.Context) error {
 			}
 			err := c.start(ctx, m)
 			mine.serves = err == nil
+			if mine.serves {
+				serves(m)
+			}
 			return err
 		})
 	}

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -62,15 +63,49 @@ func Deploy(ctx context.Context, d Deployment) (*Cluster, error) {
 	within := cmp.Or(d.Within, ReadyWithin)
 	ctx, cancel := context.WithTimeoutCause(ctx, within, fmt.Errorf("timed out after %v", within))
 	defer cancel()
-	err = c.Start(ctx)
-	if err == nil && d.Initiate != nil {
-		err = d.initiate(ctx, c)
-	}
+	err = d.form(ctx, c)
 	if err != nil {
 		err = blameMemory(err, c.nodes...)
 		return c, errors.Join(err, c.Close(d.Keep))
 	}
 	return c, nil
+}
+
+// form starts the nodes and initiates the cluster. If a node exits after it was ready, the others may wait for it
+// in vain. So that ends the start-up immediately, and the error names that node.
+func (d Deployment) form(ctx context.Context, c *Cluster) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var ready sync.Map // of members
+	err := c.startAll(ctx, func(m *member) {
+		processes, _ := m.state()
+		ready.Store(m, nil)
+		for _, p := range processes {
+			go func() {
+				select {
+				case <-p.Ended():
+					cancel()
+				case <-ctx.Done():
+				}
+			}()
+		}
+	})
+	if err == nil && d.Initiate != nil {
+		err = d.initiate(ctx, c)
+	}
+	for _, m := range c.nodes {
+		_, wasReady := ready.Load(m)
+		p := m.exited()
+		if wasReady && p != nil {
+			who := "node " + m.Name
+			if p.name != mainProcess {
+				who = "the process " + p.name + " of " + who
+			}
+			_, err = c.withLog(m, p, fmt.Errorf("%s exited while the cluster started (%s)", who, p.How()))
+			break
+		}
+	}
+	return err
 }
 
 // Describe returns the nodes that a deployment would have, without starting them.

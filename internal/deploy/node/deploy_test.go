@@ -10,6 +10,7 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -163,6 +164,43 @@ func TestClusterIsInitiated(t *testing.T) {
 	})
 	if !errors.Is(err, refused) || len(c.Running()) > 0 || secret == given {
 		t.Errorf("%v, and %v run", err, c.Running())
+	}
+}
+
+func TestAnExitEndsTheStartUp(t *testing.T) {
+	for name, initiates := range map[string]bool{"while another node starts": false, "while the cluster is initiated": true} {
+		t.Run(name, func(t *testing.T) {
+			provision := func(_ driver.Setup, places []driver.Place) []driver.Node {
+				nodes := []driver.Node{nodeOf("a", server(t, "", places[0], 0), places[0]), nodeOf("b", server(t, "", places[1], 0), places[1])}
+				if !initiates {
+					nodes[0].Ready.Expect = "never"
+				}
+				return nodes
+			}
+			var pid int
+			kill := func() { _ = syscall.Kill(pid, syscall.SIGKILL) }
+			_, _, err := deploy(t, 2, provision, func(d *Deployment) {
+				d.Within = time.Hour
+				d.Report = func(e Event) {
+					if e.Node == "b" && e.Kind == Started {
+						pid, _ = strconv.Atoi(strings.TrimPrefix(e.Detail, "process "))
+					}
+					if e.Node == "b" && e.Kind == Serving && pid > 0 && !initiates {
+						kill()
+					}
+				}
+				d.Initiate = func(ctx context.Context, _ driver.Setup, _ []driver.Place) error {
+					if pid > 0 {
+						kill()
+						<-ctx.Done()
+					}
+					return ctx.Err()
+				}
+			})
+			if err == nil || !strings.Contains(err.Error(), "node b exited") || errors.Is(err, ErrNotReady) {
+				t.Errorf("got %v, want the exit of node b", err)
+			}
+		})
 	}
 }
 

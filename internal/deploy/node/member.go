@@ -1,6 +1,7 @@
 package node
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -104,6 +105,19 @@ func (m *member) first() *nodeProcess {
 	m.mu.Lock()
 	defer m.mu.Unlock()
 	return m.lost
+}
+
+// exited is like first, but also returns a process whose exit has yet to be recorded.
+func (m *member) exited() *nodeProcess {
+	processes, _ := m.state()
+	for _, p := range processes {
+		select {
+		case <-p.Ended():
+			return cmp.Or(m.first(), p)
+		default:
+		}
+	}
+	return nil
 }
 
 // pause records whether the node is paused.
