@@ -70,7 +70,8 @@ func (l *listener) open(c *call) reply {
 	defer l.opening.Unlock()
 	path, readable := c.readPath(dir, args[0])
 	to, free := l.freeDescriptor(c)
-	if !readable || !free || !c.sameUser() {
+	user, known := c.user()
+	if !readable || !free || !known {
 		l.count(Counters{Missed: 1})
 		return proceed
 	}
@@ -78,19 +79,17 @@ func (l *listener) open(c *call) reply {
 	if unix.Stat(path, &stat) == nil && stat.Mode&unix.S_IFMT != unix.S_IFREG {
 		return proceed
 	}
-	fd, err := unix.Open(path, flags|unix.O_CLOEXEC, uint32(args[2]))
+	fd, err := user.open(path, flags|unix.O_CLOEXEC, uint32(args[2]))
+	if errors.Is(err, errOtherUser) {
+		l.count(Counters{Missed: 1})
+		return proceed
+	}
 	if err != nil {
 		return result(0, err)
 	}
 	defer unix.Close(fd)
 	add := addDescriptor{id: c.id, flags: unix.SECCOMP_ADDFD_FLAG_SETFD, from: uint32(fd), to: to, newFileFlags: uint32(flags & unix.O_CLOEXEC)}
 	return result(int(to), ioctl(l.fd, unix.SECCOMP_IOCTL_NOTIF_ADDFD, &add))
-}
-
-// sameUser reports whether opening a file for the caller gives it no further rights.
-func (c *call) sameUser() bool {
-	var stat unix.Stat_t
-	return unix.Stat(c.proc(""), &stat) == nil && int(stat.Uid) == os.Geteuid()
 }
 
 func (l *listener) freeDescriptor(c *call) (fd uint32, found bool) {
