@@ -57,7 +57,7 @@ func (r *Run) Premise(m Metric, parts ...Part) (p Premise) {
 		}
 		expires = expires || op.Expires()
 		if op.Locks() && p.Locks != driver.LocksInMemory {
-			p.Locks = r.lockStorage(op, part)
+			p.Locks = r.LockStorage(op, part)
 		}
 	}
 	if expires {
@@ -89,8 +89,8 @@ func PremiseOf(m Metric, rows []*Row) Premise {
 	return first.Premise(m, parts...)
 }
 
-// lockStorage returns where the locks of an operation were kept. Those of the recipe are ordinary keys.
-func (r *Run) lockStorage(op sample.Op, part Part) driver.LockStorage {
+// LockStorage returns where the locks of an operation were kept. Those of the recipe are ordinary keys.
+func (r *Run) LockStorage(op sample.Op, part Part) driver.LockStorage {
 	switch r.lockSupport(op, part) {
 	case driver.BuiltIn:
 		return published.NativeLocks(r.Run, r.Guarantees)

@@ -5,12 +5,16 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file states the numbers that define a load. It takes them from the workload's phases, because a parameter
@@ -75,6 +79,7 @@ func describeCoordination(l *conclusion.Workload, all loads) string {
 		all.count("watcher", watchers),
 		all.count("lock", locks),
 		all.common(describeHold),
+		describeLockStorage(l),
 		all.count("live client", func(_ *load.Load, p load.Phase) int { return p.LiveClients }),
 		format.If(listed != "" && !l.AboutSizing(), "lists of about "+listed),
 		format.If(l.Answers.Has(metric.DiskSize), stored),
@@ -87,6 +92,41 @@ func describeHold(l *load.Load) string {
 		longest = max(longest, phase.LongestHold())
 	}
 	return format.If(longest > 0, "a hold of "+format.ExactDuration(longest))
+}
+
+// locksInMemory reports whether a run took locks that no log records.
+func locksInMemory(l *conclusion.Workload, r *comparison.Run) bool {
+	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool {
+		op, err := sample.ParseOp(p.Op)
+		return err == nil && op.Locks() && r.LockStorage(op, p) == driver.LocksInMemory
+	})
+}
+
+// describeLockStorage says which runs kept their locks only in memory, or returns "" if none did.
+func describeLockStorage(l *conclusion.Workload) string {
+	const text = "locks only in memory"
+	var inMemory, others []*comparison.Run
+	for _, r := range l.Runs {
+		if locksInMemory(l, r) {
+			inMemory = append(inMemory, r)
+		} else {
+			others = append(others, r)
+		}
+	}
+	if inMemory == nil || others == nil {
+		return format.If(inMemory != nil, text)
+	}
+	for _, key := range append([]string{"store"}, l.Keys...) {
+		values := selection.ValuesOf(inMemory, key)
+		switch {
+		case slices.ContainsFunc(others, func(r *comparison.Run) bool { return slices.Contains(values, r.Value(key)) }):
+		case key == "store":
+			return text + " on " + finding.List(storename.Of(l.Runs).Each(values))
+		case len(values) == 1:
+			return text + " with " + selection.Short(key) + "=" + values[0]
+		}
+	}
+	return "some " + text
 }
 
 // activeThreads returns 0 if all threads are active, or if their number changes.

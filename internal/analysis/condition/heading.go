@@ -96,7 +96,9 @@ func writesWithFsync(l *conclusion.Workload) bool {
 		op, err := sample.ParseOp(p.Op)
 		return err == nil && op.Writes()
 	}
-	skips := func(r *comparison.Run) bool { return r.Guarantees.Durability != driver.DurableFsync }
+	skips := func(r *comparison.Run) bool {
+		return r.Guarantees.Durability != driver.DurableFsync || locksInMemory(l, r)
+	}
 	return slices.ContainsFunc(l.Parts, writes) && !slices.ContainsFunc(l.Runs, skips)
 }
 

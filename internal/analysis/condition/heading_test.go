@@ -4,6 +4,8 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
 	"github.com/benchctl/benchctl/workloads"
 )
@@ -28,6 +30,38 @@ func TestTheHeadingHasTheNumbersThatDefineALoad(t *testing.T) {
 		heading := Heading(l)
 		if !strings.Contains(heading, c.has) || c.lacks != "" && strings.Contains(heading, c.lacks) {
 			t.Errorf("got %q, want %+v", heading, c)
+		}
+	}
+}
+
+func TestALockInMemoryIsNeverHeadedWithFsync(t *testing.T) {
+	type side struct{ store, locks string }
+	for want, sides := range map[string][]side{
+		"writes with fsync":                        {{"postgres", "stored"}},
+		"locks only in memory":                     {{"postgres", "advisory"}},
+		"locks only in memory on PostgreSQL":       {{"etcd", ""}, {"postgres", "advisory"}},
+		"locks only in memory with locks=advisory": {{"etcd", ""}, {"postgres", "advisory"}, {"postgres", "stored"}},
+	} {
+		var records []comparisontest.Record
+		for i, s := range sides {
+			r := comparisontest.Record{Run: int64(i + 1), Store: s.store, Nodes: 1, Threads: 1, Phase: "contend", Op: "lock", Ops: 100, Throughput: 100}
+			if s.locks != "" {
+				r.Options = map[string]string{"locks": s.locks}
+			}
+			if s.locks == "advisory" {
+				r.Notes = []string{warning.NativeNote("lock")}
+			}
+			records = append(records, r)
+		}
+		l := comparisontest.Workload(t, records)
+		for _, r := range l.Runs {
+			if r.Store == "postgres" {
+				r.Guarantees.NativeLocks = driver.LocksInMemory
+			}
+		}
+		heading := Heading(l)
+		if !strings.HasSuffix(heading, want) {
+			t.Errorf("got %q, want it to end with %q", heading, want)
 		}
 	}
 }
