@@ -58,6 +58,8 @@ type WriteCost struct {
 	// here, and so does a rejected write.
 	Recent       int     `json:"recent,omitempty"`
 	RecentCopies float64 `json:"recent_copies,omitempty"`
+	// LeasePerSecond is the space that the renewals of one session's lease take in each second, and keep.
+	LeasePerSecond float64 `json:"lease_per_second,omitempty"`
 }
 
 // WriteCostOf returns the write cost of a store, or a cautious default if it declares none.

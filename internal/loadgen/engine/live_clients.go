@@ -86,6 +86,7 @@ func (e *engine) openLiveClients(ctx context.Context, index int, stage load.Stag
 	}
 	if err == nil {
 		err = e.connectLiveClients(ctx)
+		e.noteLiveClients(n)
 	}
 	if err == nil || ctx.Err() != nil {
 		return nil
@@ -297,6 +298,7 @@ func (e *engine) closeLiveClients() {
 	if c.threads != nil || len(e.clients) > 0 { // these sessions last for the whole run
 		return
 	}
+	e.noteLiveClients(0)
 	var next, closed atomic.Int64
 	closeNext := func() (more bool) {
 		i := int(next.Add(1)) - 1

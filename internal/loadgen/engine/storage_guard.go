@@ -43,6 +43,7 @@ type spaceGuard struct {
 	threads  int64 // of this load generator
 	cancel   context.CancelCauseFunc
 	stopped  atomic.Bool
+	live     atomic.Int64 // open live clients of this load generator
 	allowance
 
 	mu        sync.Mutex // threads take it only to stop the run
@@ -80,6 +81,10 @@ func (e *engine) guardSpace(ctx context.Context, store driver.Store) (end func()
 	}
 	if g.reporter != nil {
 		watching.Go(func() { g.watch(polling) })
+	}
+	if g.cost.LeasePerSecond > 0 {
+		threads := g.share * float64(quota.ThreadLeases(e.Load, e.Threads))
+		watching.Go(func() { g.chargeRenewals(polling, threads) })
 	}
 	return func() {
 		stop()
@@ -156,6 +161,35 @@ func (g *spaceGuard) watch(ctx context.Context) {
 		case g.add(*space, began, held):
 			g.stop(func() error { return g.atLimit("") })
 		}
+	}
+}
+
+// chargeRenewals counts the renewals of the live clients' leases and of those of some threads, until ctx ends.
+// The driver sends them by itself, so no thread reserves their space.
+func (g *spaceGuard) chargeRenewals(ctx context.Context, threads float64) {
+	const interval = 100 * time.Millisecond
+	tick := time.NewTicker(interval)
+	defer tick.Stop()
+	for last := time.Now(); ; {
+		select {
+		case <-ctx.Done():
+			return
+		case now := <-tick.C:
+			amount := int64(math.Ceil((threads + float64(g.live.Load())) * g.cost.LeasePerSecond * now.Sub(last).Seconds()))
+			last = now
+			if amount > 0 && !g.reserve(amount) {
+				g.refuse(amount)
+				return
+			}
+			g.held.Add(amount)
+		}
+	}
+}
+
+// noteLiveClients tells the guard, if there is one, how many live clients now renew their leases.
+func (e *engine) noteLiveClients(n int) {
+	if g := e.workers[0].guard; g != nil {
+		g.live.Store(int64(n))
 	}
 }
 

@@ -271,6 +271,22 @@ func TestLoadGeneratorsShareTheBudget(t *testing.T) {
 	}
 }
 
+func (s *clusterSession) CreateEphemeral(ctx context.Context, key, value []byte) error {
+	return s.Create(ctx, key, value)
+}
+
+func TestRenewalsUseUpTheBudget(t *testing.T) {
+	c, s := &cluster{cost: driver.WriteCost{Copies: 1, History: true, LeasePerSecond: 2 * mib}}, new(totalSink)
+	w := onSharedKeys(1, 0, sample.OpGet)
+	w.Phases[1].For = time.Hour
+	w.Phases[1].Rate = 10
+	w.Phases[1].LiveClients = 3
+	err := drivertest.Serve(t, c).Run(t.Context(), c.request(t, w, 1, &protocol.StorageTerms{}), s)
+	if err == nil || !strings.Contains(err.Error(), "before it exceeded") || s.bytes > 4*mib {
+		t.Errorf("error %v after %d bytes", err, s.bytes)
+	}
+}
+
 func TestFirstOutOfSpaceErrorStopsTheRun(t *testing.T) {
 	for _, pipelined := range []bool{false, true} {
 		c := &cluster{

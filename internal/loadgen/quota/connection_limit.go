@@ -45,7 +45,7 @@ func Connections(limit driver.ConnectionLimit, l *load.Load, threads, endpoints,
 	all += l.LiveClients()*limit.PerLease + l.Watchers()*limit.PerWatch
 	for _, m := range l.Members(threads) {
 		ops := l.Of(m.Group).Ops()
-		if needs(ops, sample.CapabilityCreateEphemeral) || needs(ops, sample.CapabilityEphemeralSequential) {
+		if takesLease(ops) {
 			all += max(threadSessions(l, m), 1) * limit.PerLease
 		}
 		if needs(ops, sample.CapabilityAwait) {
@@ -84,6 +84,10 @@ func threadSessions(l *load.Load, m load.Members) int {
 	}
 	inFlight := l.Of(m.Group).InFlight()
 	return (m.Threads + inFlight - 1) / inFlight
+}
+
+func takesLease(ops []sample.Op) bool {
+	return needs(ops, sample.CapabilityCreateEphemeral) || needs(ops, sample.CapabilityEphemeralSequential)
 }
 
 func needs(ops []sample.Op, capability sample.Capability) bool {

@@ -2,6 +2,7 @@ package quota
 
 import (
 	"math"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -64,11 +65,32 @@ func (w Writer) Volume() (v Volume) {
 		if weight > 0 {
 			v.Least = max(v.Least, least*weights/weight)
 		}
+		if weight == 0 { // otherwise the renewals are a part of the allowance
+			held += float64(phase.LiveClients+ThreadLeases(w.Load, w.Threads)) * w.Cost.LeasePerSecond * plannedTime(phase).Seconds()
+		}
 		leases := 2 * float64(phase.LiveClients) * w.space(float64(len(w.Root)+keyName))
 		v.Fixed, v.Transient = max(v.Fixed, held+leases), max(v.Transient, inFlight)
 	}
 	v.Transient += min(writes, float64(w.Cost.Recent)) * w.Cost.RecentCopies * largest
 	return v
+}
+
+// ThreadLeases returns how many of a load's threads may have a lease.
+func ThreadLeases(l *load.Load, threads int) (n int) {
+	for _, m := range l.Members(threads) {
+		if takesLease(l.Of(m.Group).Ops()) {
+			n += m.Threads
+		}
+	}
+	return n
+}
+
+// plannedTime returns the duration of a phase, or 0 if it is unknown. An automatic warm-up counts with its minimum.
+func plannedTime(phase load.Phase) time.Duration {
+	if phase.Auto != nil {
+		return min(phase.Auto.Least, phase.For)
+	}
+	return phase.For
 }
 
 // plannedOps returns the operations of a group in a phase, if they are known beforehand. An

@@ -2,6 +2,7 @@ package quota
 
 import (
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
@@ -33,6 +34,17 @@ func TestVolume(t *testing.T) {
 	} {
 		if got := writerOf(c.cost, cycle...).Volume(); got != c.want {
 			t.Errorf("%s: %+v, want %+v", name, got, c.want)
+		}
+	}
+}
+
+func TestRenewalsNeedSpace(t *testing.T) {
+	for op, leases := range map[sample.Op]float64{sample.OpGet: 100, sample.OpLock: 102} {
+		phase := phaseOf(op, func(p *load.Phase) { p.LiveClients, p.Rate, p.For = 100, 1, 10*time.Second })
+		free := writerOf(driver.WriteCost{Copies: 1, History: true}, phase).Volume()
+		charged := writerOf(driver.WriteCost{Copies: 1, History: true, LeasePerSecond: 50}, phase).Volume()
+		if got := charged.Fixed - free.Fixed; got != leases*10*50 {
+			t.Errorf("%s: the renewals take %v bytes, want those of %v leases", op, got, leases)
 		}
 	}
 }
