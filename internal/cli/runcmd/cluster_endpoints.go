@@ -47,7 +47,7 @@ func (f *runFlags) applyEndpoints(spec *experiment.Spec, fromFile bool, given fu
 	switch {
 	case fromFile:
 		return cmdenv.Usagef("--endpoints cannot be used with an experiment file: set `endpoints` per store in one of the file's setups")
-	case strings.Contains(strings.Join(f.endpoints, ""), "@"): // checked first, because a part of a password can look like a name
+	case slices.ContainsFunc(f.endpoints, experiment.HoldsCredentials): // checked first, because a part of a password can look like a name
 		return cmdenv.Usagef("an endpoint contains a user name or password: remove it, and use the option `credentials` if the store has one")
 	case invalid >= 0:
 		name, _, _ := strings.Cut(f.endpoints[invalid], "=")

@@ -3,13 +3,13 @@ package executor
 import (
 	"context"
 	"net"
-	"net/url"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
 	"github.com/benchctl/benchctl/internal/deploy/host"
+	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
 // endpointTimeout bounds the wait for an endpoint that is down.
@@ -17,14 +17,12 @@ const endpointTimeout = 3 * time.Second
 
 // remoteAddress returns the host and port of an endpoint, or "" if it has none or is on the loopback interface.
 func remoteAddress(endpoint string) string {
-	if !strings.Contains(endpoint, "://") {
-		endpoint = "//" + endpoint
-	}
-	u, err := url.Parse(endpoint)
-	if err != nil || u.Port() == "" || strings.HasPrefix(u.Scheme, "unix") || u.Hostname() == "localhost" || net.ParseIP(u.Hostname()).IsLoopback() {
+	address := experiment.Address(endpoint)
+	name, port, _ := net.SplitHostPort(address) // the port is empty after an error
+	if port == "" || strings.HasPrefix(endpoint, "unix") && strings.Contains(endpoint, "://") || net.ParseIP(name).IsLoopback() {
 		return ""
 	}
-	return u.Host
+	return address
 }
 
 // distanceToEndpoints returns the round-trip time from the furthest load generator to its nearest

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"net"
 	"net/netip"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -20,7 +21,7 @@ func CheckEnv(name, value string) error { return process.CheckEnv(name, value) }
 func CheckEndpoints(store string, endpoints []string) error {
 	first := map[string]string{}
 	for _, endpoint := range endpoints {
-		if strings.Contains(endpoint, "@") {
+		if HoldsCredentials(endpoint) {
 			return fmt.Errorf("an endpoint of %s contains a user name or password: remove it, and use the option `credentials` if the store has one", store)
 		}
 		address := Address(endpoint)
@@ -39,8 +40,16 @@ func CheckEndpoints(store string, endpoints []string) error {
 	return nil
 }
 
+// roleInURL matches a PostgreSQL URL up to its role. In other URLs, a user name without a password may be a token.
+var roleInURL = regexp.MustCompile(`postgres(ql)?://[^:@/]+@`)
+
+// HoldsCredentials reports whether an endpoint has user information that may be secret, and so must not be archived.
+func HoldsCredentials(endpoint string) bool {
+	return strings.Count(endpoint, "@") > len(roleInURL.FindAllString(endpoint, 1))
+}
+
 // defaultPorts gives the port, by scheme, for URLs that omit it.
-var defaultPorts = map[string]string{"http": "80", "https": "443"}
+var defaultPorts = map[string]string{"http": "80", "https": "443", "postgres": "5432", "postgresql": "5432"}
 
 // Address returns an endpoint's normalized host:port, or "" if the endpoint is empty.
 func Address(endpoint string) string {
@@ -49,6 +58,10 @@ func Address(endpoint string) string {
 	if !ok {
 		scheme, rest = "", endpoint
 	}
+	if end := strings.IndexAny(rest, "/?"); end > 0 && !strings.HasPrefix(endpoint, "unix") {
+		rest = rest[:end]
+	}
+	rest = rest[strings.LastIndexByte(rest, '@')+1:]
 	if rest = strings.TrimRight(rest, "/"); strings.Trim(rest, ":[]") == "" {
 		return ""
 	}

@@ -21,6 +21,7 @@ func TestEndpointsAreDistinct(t *testing.T) {
 		"127.0.0.1:1":             "localhost:1",
 		"[::ffff:10.0.0.1]:1":     " 10.0.0.1:1",
 		"http://10.0.0.1:2379///": "10.0.0.1:2379",
+		"postgres://me@a/app?x=y": "a:5432/other",
 	}
 	for a, b := range same {
 		if err := experiment.CheckEndpoints("etcd", []string{"other:1", a, b}); err == nil || !strings.HasSuffix(err.Error(), ": name each node once") {
@@ -34,6 +35,21 @@ func TestEndpointsAreDistinct(t *testing.T) {
 	}
 	if err := experiment.CheckEndpoints("etcd", []string{"a:1", "a:2", "b:1", "[::1]:1", "127.0.0.1:1", "http://c:1", "unix"}); err != nil {
 		t.Error(err)
+	}
+}
+
+func TestOnlyARoleMayPrecedeAHost(t *testing.T) {
+	for endpoint, want := range map[string]bool{
+		"postgres://me@a/app":     false,
+		"pg=postgresql://me@a":    false,
+		"postgres://me:secret@a":  true,
+		"postgres://me@corp:pw@a": true,
+		"nats://token@a:4222":     true,
+		"me@a:5432":               true,
+	} {
+		if got := experiment.HoldsCredentials(endpoint); got != want {
+			t.Errorf("%s holds credentials: %t, want %t", endpoint, got, want)
+		}
 	}
 }
 
