@@ -51,9 +51,9 @@ func (s *store) Clean(ctx context.Context, prefix []byte) error {
 	return s.claim.checkDroppable(ctx)
 }
 
-// maintain calls a function in a transaction with maintenanceSettings. The connection keeps the sessionSettings.
+// maintain calls a function in a transaction with maintenanceSettings. The connection keeps ownSettings.
 func maintain(ctx context.Context, conn *pgx.Conn, apply func() error) error {
-	_, err := conn.Exec(ctx, sessionSettings)
+	_, err := conn.Exec(ctx, ownSettings)
 	if err != nil {
 		return err
 	}

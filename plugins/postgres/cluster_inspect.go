@@ -16,7 +16,7 @@ func (s *store) CheckAccess(ctx context.Context) error {
 		return nil
 	}
 	return visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) error {
-		err := checkWritable(ctx, conn)
+		err := checkWritable(ctx, s.setup, conn)
 		if err != nil {
 			return err
 		}
@@ -34,31 +34,55 @@ func (s *store) CheckAccess(ctx context.Context) error {
 }
 
 // checkWritable reports why the role cannot or should not create tables in its database.
-func checkWritable(ctx context.Context, conn *pgx.Conn) error {
+func checkWritable(ctx context.Context, setup driver.Setup, conn *pgx.Conn) error {
 	var role, database, publication string
 	var readOnly, mayCreate bool
 	err := conn.QueryRow(ctx, `SELECT quote_ident(current_user), quote_ident(current_database()),
 		current_setting('transaction_read_only')::bool, has_database_privilege(current_database(), 'CREATE'),
 		coalesce((SELECT min(pubname::text) FROM pg_publication WHERE puballtables), '')`).Scan(&role, &database, &readOnly, &mayCreate, &publication)
+	schema := setup.Option(schemaOption.Name)
 	switch {
 	case err != nil:
 		return err
 	case readOnly:
 		err = fmt.Errorf("the role %s has read-only transactions in the database %s: turn default_transaction_read_only off for it", role, database)
-	case !mayCreate:
-		err = fmt.Errorf("the role %s may not create a schema: GRANT CREATE ON DATABASE %s TO %[1]s, "+
+	case !mayCreate && schema == "":
+		err = fmt.Errorf("the role %s owns no schema, and may not create one: GRANT CREATE ON DATABASE %s TO %[1]s, "+
 			"or name another database with the option postgres.database", role, database)
 	case publication != "":
 		err = fmt.Errorf("the publication %s covers all tables of the database %s, so its subscribers would fail on benchctl's tables: "+
 			"name another database with the option postgres.database", publication, database)
+	case schema != "":
+		return checkUnpublished(ctx, schema, conn)
 	default:
 		return nil
 	}
 	return driver.Refused(err)
 }
 
+// checkUnpublished rejects a schema whose new tables a publication would send to its subscribers.
+func checkUnpublished(ctx context.Context, schema string, conn *pgx.Conn) error {
+	var possible bool // since version 15
+	err := conn.QueryRow(ctx, "SELECT to_regclass('pg_catalog.pg_publication_namespace') IS NOT NULL").Scan(&possible)
+	if err != nil || !possible {
+		return err
+	}
+	var publication string
+	err = conn.QueryRow(ctx, `SELECT coalesce(min(pubname::text), '') FROM pg_publication p JOIN pg_publication_namespace ON pnpubid = p.oid
+		JOIN pg_namespace n ON n.oid = pnnspid WHERE nspname = $1`, schema).Scan(&publication)
+	if err != nil || publication == "" {
+		return err
+	}
+	return driver.Refused(fmt.Errorf("the publication %s covers the schema %s, so its subscribers would fail on benchctl's tables: "+
+		"name another schema with the option postgres.schema", publication, schema))
+}
+
 // CheckEndpoint implements driver.EndpointChecker, because Open fails on a standby.
 func (postgres) CheckEndpoint(ctx context.Context, setup driver.Setup, endpoint string) error {
+	setup, err := withURLOptions(setup)
+	if err != nil {
+		return driver.Refused(err)
+	}
 	return visit(ctx, setup, endpoint, func(conn *pgx.Conn) error { return conn.Ping(ctx) })
 }
 

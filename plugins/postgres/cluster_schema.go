@@ -6,6 +6,7 @@ import (
 	"errors"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strings"
 	"sync"
 
@@ -30,22 +31,28 @@ type schemaClaim struct {
 
 // prepareSchema creates the schema, unless the setup is only inspected.
 func (s *store) prepareSchema(ctx context.Context) error {
-	if s.setup.External && !s.setup.Inspecting {
-		return s.claim.acquire(ctx, s.primary())
-	}
-	return visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) (err error) {
+	err := visit(ctx, s.setup, s.primary(), func(conn *pgx.Conn) (err error) {
 		if s.setup.External {
-			_, err = checkSchema(ctx, s.setup, conn)
+			s.setup, err = chooseSchema(ctx, s.setup, conn)
 		} else if !s.setup.Inspecting {
 			err = createSchema(ctx, s.setup, conn)
 		}
+		if err == nil && s.setup.External && s.setup.Inspecting {
+			_, err = checkSchema(ctx, s.setup, conn)
+		}
 		return err
 	})
+	s.claim.setup = s.setup
+	if err != nil || !s.setup.External || s.setup.Inspecting {
+		return err
+	}
+	return s.claim.acquire(ctx, s.primary())
 }
 
 // useKey returns the second key of the shared lock. It is never 0, the key of the lock for changes.
 func (c *schemaClaim) useKey() int32 {
-	return int32(crc32.ChecksumIEEE([]byte(schemaName(c.setup))) | 1)
+	schema, prefix := placeOf(c.setup)
+	return int32(crc32.ChecksumIEEE([]byte(schema+prefix)) | 1)
 }
 
 // acquire creates the schema unless it exists, and keeps other stores from dropping it.
@@ -68,7 +75,7 @@ func (c *schemaClaim) acquire(ctx context.Context, primary string) error {
 	})
 	if err != nil {
 		_ = conn.Close(ctx) // the first error is the cause
-		return fmt.Errorf("claim the schema %s: %w", schemaName(c.setup), err)
+		return fmt.Errorf("claim %s: %w", describePlace(c.setup), err)
 	}
 	c.conn = conn
 	return nil
@@ -86,11 +93,15 @@ func (c *schemaClaim) change(ctx context.Context, conn *pgx.Conn, apply func() e
 }
 
 func createMarked(ctx context.Context, setup driver.Setup, conn *pgx.Conn) error {
-	err := checkWritable(ctx, conn)
+	err := checkWritable(ctx, setup, conn)
 	if err != nil {
 		return err
 	}
-	_, err = conn.Exec(ctx, expand(setup, "CREATE SCHEMA {schema};\n"+schemaSQL))
+	script := schemaSQL
+	if setup.Option(schemaOption.Name) == "" {
+		script = "CREATE SCHEMA {schema};\n" + script
+	}
+	_, err = conn.Exec(ctx, expand(setup, script))
 	if err != nil {
 		return err
 	}
@@ -98,11 +109,22 @@ func createMarked(ctx context.Context, setup driver.Setup, conn *pgx.Conn) error
 	if err != nil {
 		return err
 	}
+	var owner string
+	err = conn.QueryRow(ctx, "SELECT datdba::regrole::text FROM pg_database WHERE datname = current_database()").Scan(&owner)
+	if err != nil {
+		return err
+	}
 	// Without these privileges, the owner's pg_dump of the database fails. The tables hold only generated data.
-	script := expand(setup, `DO $$ BEGIN EXECUTE format('GRANT USAGE ON SCHEMA {schema} TO %s; GRANT SELECT ON ALL TABLES IN SCHEMA {schema} TO %1$s',
-		(SELECT datdba::regrole FROM pg_database WHERE datname = current_database())); END $$;`)
+	privileges := map[string]string{"SCHEMA": "USAGE", "TABLE": "SELECT"}
+	script = ""
 	for _, o := range objects {
+		if !o.used() {
+			continue
+		}
 		script += fmt.Sprintf("COMMENT ON %s %s IS '%s';", o.Kind, o.Identity, createdMark)
+		if privileges[o.Kind] != "" {
+			script += fmt.Sprintf("GRANT %s ON %s %s TO %s;", privileges[o.Kind], o.Kind, o.Identity, owner)
+		}
 	}
 	_, err = conn.Exec(ctx, script)
 	return err
@@ -111,23 +133,29 @@ func createMarked(ctx context.Context, setup driver.Setup, conn *pgx.Conn) error
 // schemaObject is the schema itself, or a table or a function in it.
 type schemaObject struct {
 	Kind     string // as in DROP
-	Name     string
+	Name     string // without the prefix of placeOf
 	Identity string // quoted and qualified
 	Owner    string // empty if it is the current role
 	Marked   bool
 }
 
-// schemaObjects returns nothing if the schema does not exist.
+// used reports whether the driver creates an object of this name.
+func (o schemaObject) used() bool {
+	return o.Kind == "SCHEMA" || strings.Contains(schemaSQL, "{schema}."+o.Name+" ") || strings.Contains(schemaSQL, "{schema}."+o.Name+"(")
+}
+
+// schemaObjects returns nothing if the schema does not exist. Of the user's schema, it returns only the objects with the prefix.
 func schemaObjects(ctx context.Context, setup driver.Setup, conn *pgx.Conn) ([]schemaObject, error) {
+	schema, prefix := placeOf(setup)
 	rows, _ := conn.Query(ctx, `WITH s AS (SELECT * FROM pg_namespace WHERE nspname = $1)
-		SELECT kind, name::text, identity, coalesce(nullif(pg_get_userbyid(owner), current_user), '')::text,
+		SELECT kind, substr(name, length($3::text) + 1), identity, coalesce(nullif(pg_get_userbyid(owner), current_user), '')::text,
 			comment IS NOT DISTINCT FROM $2 FROM (
-			SELECT 'SCHEMA', nspname, quote_ident(nspname), nspowner, obj_description(oid, 'pg_namespace') FROM s
+			SELECT 'SCHEMA', nspname, quote_ident(nspname), nspowner, obj_description(oid, 'pg_namespace') FROM s WHERE $3 = ''
 			UNION ALL SELECT 'TABLE', relname, c.oid::regclass::text, relowner, obj_description(c.oid, 'pg_class')
 				FROM pg_class c JOIN s ON s.oid = relnamespace WHERE relkind IN ('r', 'p', 'v', 'f')
 			UNION ALL SELECT 'FUNCTION', proname, p.oid::regprocedure::text, proowner, obj_description(p.oid, 'pg_proc')
 				FROM pg_proc p JOIN s ON s.oid = pronamespace
-		) o (kind, name, identity, owner, comment)`, schemaName(setup), createdMark)
+		) o (kind, name, identity, owner, comment) WHERE starts_with(name, $3)`, schema, createdMark, prefix)
 	return pgx.CollectRows(rows, pgx.RowToStructByPos[schemaObject])
 }
 
@@ -139,17 +167,16 @@ func checkSchema(ctx context.Context, setup driver.Setup, conn *pgx.Conn) (exist
 		return false, err
 	}
 	for _, o := range objects {
-		used := o.Kind == "SCHEMA" || strings.Contains(schemaSQL, "{schema}."+o.Name+" ") || strings.Contains(schemaSQL, "{schema}."+o.Name+"(")
 		what := strings.ToLower(o.Kind) + " " + o.Identity
 		switch {
-		case !used:
+		case !o.used():
 		case !o.Marked:
 			return true, driver.Refused(fmt.Errorf("benchctl did not create the %s, and leaves it alone: choose another --key-prefix", what))
 		case o.Owner != "":
 			return true, driver.Refused(fmt.Errorf("the %s belongs to the role %s: use that role, or choose another --key-prefix", what, o.Owner))
 		}
 	}
-	return len(objects) > 0, nil
+	return slices.ContainsFunc(objects, schemaObject.used), nil
 }
 
 // errRehearsed rolls back a drop that was only tried.
@@ -232,6 +259,6 @@ func (c *schemaClaim) leftBehind(err error) error {
 	if refusal, ok := errors.AsType[*pgconn.PgError](err); ok && refusal.Detail != "" {
 		err = errors.New(strings.ReplaceAll(refusal.Detail, "\n", "; ")) // it names the dependent objects
 	}
-	return driver.LeftBehind(fmt.Errorf("the schema %s, which benchctl created, is left behind: %w; "+
-		"once that is resolved, `benchctl clean --remove` drops it", schemaName(c.setup), err))
+	return driver.LeftBehind(fmt.Errorf("%s, which benchctl created, is left behind: %w; "+
+		"once that is resolved, `benchctl clean --remove` drops it", describePlace(c.setup), err))
 }

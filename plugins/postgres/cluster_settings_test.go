@@ -76,7 +76,7 @@ func TestExistingSessionSettings(t *testing.T) {
 
 	e.exec("ALTER ROLE bench SUPERUSER")
 	opened, session := e.open(setup)
-	pg, err := opened.current.Load().login(t.Context(), true)
+	pg, err := opened.current.Load().login(t.Context(), true, sessionSettings(setup))
 	e.must(err)
 	defer pg.Close(t.Context())
 	for _, timeout := range timeouts {

@@ -40,15 +40,18 @@ func describeServer(ctx context.Context, conn *pgx.Conn) (s serverState, err err
 			count(*) FILTER (WHERE a.datid IS NULL AND r.replay_lsn IS NOT NULL),
 			count(*) FILTER (WHERE a.datid IS NULL AND r.state IS NULL),
 			array_agg(coalesce(r.application_name, '')),
-			coalesce((SELECT substring(conninfo FROM ' application_name=([^ ]+)') FROM pg_stat_wal_receiver),
-				nullif(current_setting('cluster_name'), ''), 'walreceiver')
+			coalesce(nullif(current_setting('cluster_name'), ''), 'walreceiver')
 		FROM pg_stat_replication r JOIN pg_stat_activity a USING (pid)`,
 		[]string{"fsync", synchronousCommit, standbyNames, fullPageWrites, walWriterDelay},
 	).Scan(&s.standby, &s.settings, &s.confirming, &s.replaying, &s.hidden, &s.senders, &s.name)
 	if err != nil {
 		return s, fmt.Errorf("read the server's settings: %w", err)
 	}
-	_ = conn.QueryRow(ctx, "SELECT system_identifier::text FROM pg_control_system()").Scan(&s.systemID) // a provider may forbid it
+	// A provider may forbid these queries, or lack their views.
+	_ = conn.QueryRow(ctx, "SELECT system_identifier::text FROM pg_control_system()").Scan(&s.systemID)
+	if s.standby {
+		_ = conn.QueryRow(ctx, "SELECT coalesce(substring(conninfo FROM ' application_name=([^ ]+)'), $1) FROM pg_stat_wal_receiver", s.name).Scan(&s.name)
+	}
 	return s, nil
 }
 

@@ -221,6 +221,43 @@ func TestExistingObjectsOfOthersStay(t *testing.T) {
 	e.refuses(setup, "sequences")
 }
 
+func TestExistingSchemaOfTheRole(t *testing.T) {
+	e := startExisting(t, Driver(), 1)
+	e.exec(`REVOKE CREATE ON DATABASE app FROM bench; CREATE SCHEMA "A team" AUTHORIZATION bench; CREATE SCHEMA jobs AUTHORIZATION bench;
+		CREATE TABLE jobs.keys (); ALTER TABLE jobs.keys OWNER TO bench; ALTER ROLE bench SET search_path = public, jobs`)
+	before := e.state()
+	for given, want := range map[string]string{"": "jobs", "A team": "A team"} {
+		opened, session := e.open(e.setup(e.endpoints, "schema", given))
+		events, err := session.(driver.Watcher).Watch(t.Context(), []byte("/benchctl/1/"))
+		e.must(err)
+		e.must(session.(driver.EphemeralCreator).CreateEphemeral(t.Context(), []byte("/benchctl/1/a"), nil))
+		(&sessionRig{t: t}).expect(events, driver.Created, "/benchctl/1/a", nil)
+		got := e.text(`SELECT string_agg(DISTINCT schemaname, ',') FROM pg_tables WHERE tablename LIKE 'benchctl\_%'`)
+		e.must(errors.Join(session.Close(), opened.Clean(t.Context(), []byte("/benchctl/1/")), opened.Close()))
+		if after := e.state(); got != want || after != before {
+			t.Errorf("the tables were in %q, want %q; the database changed from %s to %s", got, want, before, after)
+		}
+	}
+	touched := e.text("SELECT relacl IS NOT NULL OR obj_description(oid, 'pg_class') IS NOT NULL FROM pg_class WHERE oid = 'jobs.keys'::regclass")
+	if touched != "false" {
+		t.Error("the role's own table got a privilege or a comment")
+	}
+	e.refuses(e.setup(e.endpoints, "schema", "benchctl"), "postgres.schema")
+	e.exec("CREATE PUBLICATION feed FOR TABLES IN SCHEMA jobs")
+	e.refuses(e.setup(e.endpoints), "feed")
+}
+
+func TestExistingServersWithoutTheWALReceiverView(t *testing.T) {
+	e := startExisting(t, Driver(), 2)
+	e.exec("REVOKE SELECT ON pg_stat_wal_receiver FROM PUBLIC")
+	opened, _ := e.open(e.setup(e.endpoints))
+	members, err := opened.Members(t.Context())
+	e.must(errors.Join(err, opened.CheckAccess(t.Context())))
+	if len(members) != 2 {
+		t.Errorf("members %v", members)
+	}
+}
+
 func TestExistingAccess(t *testing.T) {
 	e := startExisting(t, Driver(), 1)
 	e.refuses(e.setup(e.endpoints, "credentials", e.credentials("bench:"+benchPassword+"x")), "28P01")

@@ -25,7 +25,7 @@ type conn struct {
 	store   *store
 	standby int  // for stale reads, the index of the preferred standby; otherwise toPrimary
 	moves   int  // failures so far, each of which moves stale reads to the next server
-	reports bool // lost and resumed connections are incidents
+	reports bool // it executes operations, so its losses are incidents
 	lost    bool
 
 	link
@@ -55,11 +55,15 @@ func (c *conn) connect(ctx context.Context) error {
 	if c.pg != nil {
 		return nil
 	}
+	settings := ownSettings
+	if c.reports {
+		settings = c.store.settings
+	}
 	var err error
 	candidates := c.store.candidates(c.standby)
 	for range candidates {
 		c.server = candidates[c.moves%len(candidates)]
-		c.pg, err = c.server.connect(ctx, c.standby == toPrimary)
+		c.pg, err = c.server.connect(ctx, c.standby == toPrimary, settings)
 		if err == nil {
 			break
 		}

@@ -3,10 +3,8 @@ package postgres
 import (
 	"cmp"
 	"context"
-	"crypto/sha256"
 	"errors"
 	"fmt"
-	"net"
 	"strings"
 
 	"github.com/jackc/pgx/v5"
@@ -15,7 +13,7 @@ import (
 )
 
 const (
-	usualPort = 5432
+	usualPort = "5432"
 	// The role of deployed servers, and the role and the database that initdb creates.
 	deployedRole = "benchctl"
 	initialName  = "postgres"
@@ -26,10 +24,12 @@ var databaseOption = driver.Option{
 	Help: "database of an existing server in which benchctl creates its schema; empty: " + initialName,
 }
 
-// checkDatabase rejects the option for a deployed server, which would ignore it.
+// checkDatabase rejects the options for a deployed server, which would ignore them.
 func checkDatabase(setup driver.Setup) error {
-	if !setup.External && setup.Option(databaseOption.Name) != "" {
-		return errors.New("database applies only to existing clusters: omit it")
+	for _, option := range []string{databaseOption.Name, schemaOption.Name} {
+		if !setup.External && setup.Option(option) != "" {
+			return errors.New(option + " applies only to existing clusters: omit it")
+		}
 	}
 	return nil
 }
@@ -51,7 +51,7 @@ func dial(ctx context.Context, setup driver.Setup, endpoint string) (*pgx.Conn, 
 
 // connConfig returns the configuration of the first attempt to connect to one endpoint. It depends only on the setup.
 func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
-	host, port, err := parseEndpoint(endpoint)
+	address, err := parseEndpoint(endpoint)
 	if err != nil {
 		return nil, err
 	}
@@ -59,7 +59,7 @@ func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 	if err != nil { // only PGSERVICE can cause this
 		return nil, fmt.Errorf("the driver uses no service file, so unset PGSERVICE: %w", errors.Unwrap(err))
 	}
-	config.Host, config.Port = host, port
+	config.Host, config.Port = address.host, address.port
 	config.Database = initialName
 	config.User, config.Password = deployedRole, setup.Secret
 	config.RuntimeParams = map[string]string{"application_name": "benchctl"}
@@ -70,27 +70,18 @@ func connConfig(setup driver.Setup, endpoint string) (*pgx.ConnConfig, error) {
 	if err != nil {
 		return nil, err
 	}
-	config.Database = cmp.Or(setup.Option(databaseOption.Name), initialName)
-	config.User, config.Password = cmp.Or(user, initialName), password
-	return config, configureTLS(config, setup)
-}
-
-// parseEndpoint accepts host:port, with or without the scheme of a connection URL. Its errors do
-// not repeat the rest of a URL, which may hold a password.
-func parseEndpoint(endpoint string) (host string, port uint16, err error) {
-	address := strings.TrimPrefix(strings.TrimPrefix(endpoint, "postgres://"), "postgresql://")
-	address = strings.TrimRight(address, "/")
-	if address == "" || strings.ContainsAny(address, `/\?@= `) {
-		return "", 0, errors.New("a postgres endpoint is only host:port or postgres://host:port: " +
-			"use the options postgres.database, postgres.credentials and postgres.tls-ca for the database, the role and TLS")
-	}
-	err = driver.Setup{External: true, Endpoints: []string{address}}.CheckEndpoints(usualPort)
+	parameters, err := urlParameters(setup)
 	if err != nil {
-		return "", 0, err
+		return nil, err
 	}
-	host, service, _ := net.SplitHostPort(address) // CheckEndpoints has parsed both
-	number, _ := net.LookupPort("tcp", service)
-	return host, uint16(number), nil
+	role := cmp.Or(parameters["user"], user, initialName)
+	if user != "" && user != role {
+		return nil, fmt.Errorf("an endpoint names the role %s, but postgres.credentials is for another: give the same role in both", role)
+	}
+	config.Database = cmp.Or(setup.Option(databaseOption.Name), initialName)
+	config.User, config.Password = role, password
+	config.ChannelBinding = cmp.Or(parameters["channel_binding"], config.ChannelBinding)
+	return config, configureTLS(config, setup)
 }
 
 // explainLogin names the options that can fix a failed login, and marks the failure as final.
@@ -109,14 +100,4 @@ func explainLogin(err error) error {
 		return err
 	}
 	return driver.Refused(fmt.Errorf("%w: %s", err, advice))
-}
-
-// schemaName returns the schema of the driver's tables. On an existing server each key prefix has
-// its own, so that teams with different roles can share a database.
-func schemaName(setup driver.Setup) string {
-	if !setup.External {
-		return "benchctl"
-	}
-	digest := sha256.Sum256([]byte(setup.Root()))
-	return fmt.Sprintf("benchctl_%x", digest[:6])
 }

@@ -1,6 +1,7 @@
 package postgres
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -10,29 +11,70 @@ import (
 )
 
 func TestEndpointForms(t *testing.T) {
-	for endpoint, want := range map[string]string{
-		"db.example:6000":                        "db.example",
-		"postgres://db.example:6000":             "db.example",
-		"postgresql://[::1]:6000/":               "::1",
+	t.Setenv(driver.CredentialsVariable(name), "")
+	for endpoints, want := range map[string]string{
+		"db.example:6000":          "postgres@db.example:6000/postgres unverified",
+		"db.example":               "postgres@db.example:5432/postgres unverified",
+		"postgresql://[::1]:6000/": "postgres@::1:6000/postgres unverified",
+		"postgres://me%40corp@db/my%20app?sslmode=require":     "me@corp@db:5432/my app unverified, required",
+		"postgres://db?user=me&dbname=app&sslmode=verify-full": "me@db:5432/app verified, required",
+		"postgres://db?sslmode=require&sslrootcert=system":     "postgres@db:5432/postgres verified, required",
+		"postgres://me@a:1,b:2/app?sslmode=disable":            "me@a:1/app plain, required",
+		"postgres://db?connect_timeout=3&sslmode=prefer":       "postgres@db:5432/postgres unverified",
+
 		"":                                       "",
 		":6000":                                  "",
-		"db.example":                             "",
 		"db.example:70000":                       "",
 		"/run/postgresql:6000":                   "",
 		"unix:///run/postgresql":                 "",
 		"http://db.example:6000":                 "",
 		"postgres://":                            "",
-		"postgres://db.example:6000/app":         "",
+		"postgres://a/app,postgres://b/other":    "",
+		"postgres://db?sslmode=allow":            "",
+		"postgres://db?sslpassword=hunter2":      "",
 		"postgres://me:hunter2@db.example:6000":  "",
 		"postgres://db.example?password=hunter2": "",
 		"host=db.example password=hunter2":       "",
 	} {
-		config, err := connConfig(driver.Setup{External: true}, endpoint)
-		switch {
-		case want == "" && (err == nil || strings.Contains(err.Error(), "hunter2")):
-			t.Errorf("%q: error %v", endpoint, err)
-		case want != "" && (err != nil || config.Host != want || config.Port != 6000):
-			t.Errorf("%q: %+v, %v", endpoint, config, err)
+		got, err := describeLogin(driver.Setup{External: true, Endpoints: strings.Split(endpoints, ",")})
+		if got != want || err != nil && strings.Contains(err.Error(), "hunter2") {
+			t.Errorf("%q: %q and the error %v, want %q", endpoints, got, err, want)
+		}
+	}
+}
+
+// describeLogin describes the connection to the first endpoint.
+func describeLogin(setup driver.Setup) (string, error) {
+	setup, err := withURLOptions(setup)
+	if err != nil {
+		return "", err
+	}
+	c, err := connConfig(setup, setup.Endpoints[0])
+	if err != nil {
+		return "", err
+	}
+	transport := "plain"
+	if c.TLSConfig != nil {
+		transport = map[bool]string{true: "unverified", false: "verified"}[c.TLSConfig.InsecureSkipVerify]
+	}
+	if !prefersTLS(setup) {
+		transport += ", required"
+	}
+	return fmt.Sprintf("%s@%s:%d/%s %s", c.User, c.Host, c.Port, c.Database, transport), nil
+}
+
+func TestAURLMustAgreeWithTheOptions(t *testing.T) {
+	t.Setenv(driver.CredentialsVariable(name), "me:secret")
+	for endpoint, agrees := range map[string]bool{
+		"postgres://me@db/app?sslmode=require": true,
+		"postgres://you@db":                    false,
+		"postgres://db/other":                  false,
+		"postgres://db?sslmode=disable":        false,
+	} {
+		options := map[string]string{"database": "app", "tls": "true"}
+		got, err := describeLogin(driver.Setup{External: true, Endpoints: []string{endpoint}, Options: options})
+		if (err == nil) != agrees || agrees && got != "me@db:5432/app verified, required" {
+			t.Errorf("%s: %q, %v", endpoint, got, err)
 		}
 	}
 }

@@ -26,7 +26,7 @@ const (
 	readOnlyTransaction   = "25006"
 	loginRejected         = "28000"
 	unknownDatabase       = "3D000"
-	recoveryConflict      = "40001" // at the isolation levels in use, only a standby reports this
+	serializationFailure  = "40001" // also a conflict with a standby's recovery
 	insufficientPrivilege = "42501"
 	undefinedTable        = "42P01"
 	diskFull              = "53100"
@@ -68,7 +68,7 @@ func classify(err error) error {
 		return driver.ErrNotFound
 	case queryCanceled:
 		return driver.Classed(driver.Timeout, err)
-	case foreignKeyViolation, readOnlyTransaction, recoveryConflict: // the first means that the lease has expired
+	case foreignKeyViolation, readOnlyTransaction, serializationFailure: // the first means that the lease has expired
 		return driver.Classed(driver.Unavailable, err)
 	}
 	return driver.Classed(driver.Other, err)

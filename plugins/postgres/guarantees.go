@@ -24,11 +24,16 @@ var features = driver.Features{
 // Guarantees leaves FailureDetection empty, because PostgreSQL itself never promotes a standby.
 func (postgres) Guarantees(ctx context.Context, setup driver.Setup) (driver.Guarantees, error) {
 	g := driver.Guarantees{Durability: driver.NotKnown, HeldBy: driver.NotKnown, Features: features, Ineffective: map[string]string{}}
-	err := cmp.Or(
+	setup, err := withURLOptions(setup)
+	if err != nil {
+		return g, err
+	}
+	err = cmp.Or(
 		setup.CheckExternal(name),
 		checkDatabase(setup),
 		checkTLS(setup),
 		serverConfig.Check(setup),
+		checkIsolation(setup),
 		setup.CheckReads(name, driver.ReadConsistencies...),
 		declareClient(&g, setup),
 	)

@@ -2,7 +2,6 @@ package postgres
 
 import (
 	"context"
-	"strconv"
 	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
@@ -17,27 +16,20 @@ const (
 	searchPause = 250 * time.Millisecond
 )
 
-// keepHouse does what other stores' servers do, on a connection of its own: it renews the leases of this store's
-// sessions, and deletes what has expired, whoever owns it. It also follows the failovers of an existing cluster.
+// keepHouse does what other stores' servers do: it deletes what has expired, whoever owns it. It also follows
+// the failovers of an existing cluster.
 func (s *store) keepHouse() {
 	caller := newCaller(s.setup.Timeout)
 	defer caller.release()
-	own := poolOf(&conn{store: s, standby: toPrimary})
-	defer func() { (<-own).close() }()
-	timeout := s.setup.Duration(driver.OptionSessionTimeout)
-	var renewed time.Time
+	defer func() {
+		c := <-s.spare
+		c.close()
+		s.spare <- c
+	}()
 	for next := time.Duration(0); pause(s.lifetime, next); {
-		err := caller.call(s.lifetime, own, func(c *conn) error {
-			began := time.Now()
-			if began.Sub(renewed) >= timeout/3 {
-				err := s.renew(c, timeout)
-				if err != nil {
-					return err
-				}
-				renewed = began
-			}
+		err := caller.call(s.lifetime, s.spare, func(c *conn) error {
 			untilExpiry, err := sweep(c)
-			next = max(min(untilExpiry, time.Until(renewed.Add(timeout/3))), shortestSweepPause)
+			next = max(untilExpiry, shortestSweepPause)
 			return err
 		})
 		switch {
@@ -53,31 +45,6 @@ func (s *store) keepHouse() {
 			next = driver.ReconnectPause
 		}
 	}
-}
-
-// renew extends all leases with one statement. A lease that has expired by the server's clock stays expired.
-func (s *store) renew(c *conn, timeout time.Duration) error {
-	var ids []byte
-	missing := map[int64]*lease{}
-	for key := range s.leases.alive.Range {
-		l := key.(*lease)
-		ids = strconv.AppendInt(append(ids, ' '), l.id, 10)
-		if l.granted.Load() {
-			missing[l.id] = l
-		}
-	}
-	if ids == nil {
-		return nil
-	}
-	c.queue(sqlRenew, ids[1:], new(bigint).of(timeout.Microseconds()))
-	err := c.roundTrip(func(columns [][]byte) { delete(missing, decodeBigint(columns[0])) })
-	if err != nil {
-		return err
-	}
-	for _, l := range missing {
-		s.expire(l)
-	}
-	return nil
 }
 
 // sweep deletes expired leases and keys, and the rows of dead listeners. It returns the time until the next sweep.

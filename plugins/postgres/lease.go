@@ -6,6 +6,7 @@ import (
 	"math/rand/v2"
 	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -16,7 +17,7 @@ type lease struct {
 	granted atomic.Bool // the row is known to have been inserted
 }
 
-// leases is the set of leases that a store renews.
+// leases is the set of leases that a store's sessions renew.
 type leases struct{ alive sync.Map }
 
 func (l *leases) add() *lease {
@@ -43,6 +44,66 @@ func (s *store) expire(expired *lease) {
 	}
 }
 
+// renewalInterval is a third of a lease, as in other stores' clients.
+func renewalInterval(setup driver.Setup) time.Duration {
+	return setup.Duration(driver.OptionSessionTimeout) / 3
+}
+
+// keepAlive renews a lease until it is forgotten or the session ends. Each renewal is a commit of its own, as
+// it would be for separate processes.
+func (s *session) keepAlive(l *lease) {
+	caller := newCaller(s.store.setup.Timeout)
+	defer caller.release()
+	interval := renewalInterval(s.store.setup)
+	for next := interval; pause(s.lifetime, next) && s.store.leases.has(l); {
+		began := time.Now()
+		err := s.renew(caller, l)
+		switch {
+		case err == nil:
+			next = interval - time.Since(began)
+		case unreachable(err):
+			next = driver.ReconnectPause
+		default:
+			next = interval / 4
+		}
+	}
+}
+
+// renew extends a lease, unless it has expired by the server's clock. The end of the session does not interrupt
+// the request, because that would drop a connection that other sessions may share.
+func (s *session) renew(caller *caller, l *lease) error {
+	on, giveBack := s.borrowForRenewal()
+	defer giveBack()
+	if s.lifetime.Err() != nil || !s.store.leases.has(l) {
+		return nil
+	}
+	granted := l.granted.Load()
+	return caller.call(s.store.lifetime, on, func(c *conn) error {
+		c.queue(sqlRenew, new(bigint).of(l.id), new(bigint).of(s.store.setup.Duration(driver.OptionSessionTimeout).Microseconds()))
+		err := c.roundTrip(nil)
+		if err == nil && granted && !c.matched {
+			s.store.expire(l)
+		}
+		return err
+	})
+}
+
+// borrowForRenewal returns the session's connection, between two of its operations. It returns the store's spare
+// connection if an operation lasts long, as a wait for an advisory lock may. It also does so once the session
+// has taken such a lock, which a failed renewal would otherwise release.
+func (s *session) borrowForRenewal() (on pool, giveBack func()) {
+	ctx, cancel := context.WithTimeout(s.lifetime, renewalInterval(s.store.setup)/2)
+	defer cancel()
+	c := s.writer.take(ctx)
+	if c != nil && c.locks == nil {
+		return poolOf(c), func() { s.writer <- c }
+	}
+	if c != nil {
+		s.writer <- c
+	}
+	return s.store.spare, func() {}
+}
+
 // CreateEphemeral inserts a row that refers to the session's lease.
 func (s *session) CreateEphemeral(ctx context.Context, key, value []byte) error {
 	return s.insertLeased(ctx, sqlCreateEphemeral, key, value, nil)
@@ -60,7 +121,9 @@ func (s *session) insertLeased(ctx context.Context, sql statement, key, value []
 	created := false
 	err := s.call(ctx, s.writer, func(c *conn) error {
 		if !s.store.leases.has(s.lease) {
-			s.lease = s.store.leases.add()
+			added := s.store.leases.add()
+			s.lease = added
+			s.renewals.Go(func() { s.keepAlive(added) })
 		}
 		id := s.numbers[0].of(s.lease.id)
 		if !s.lease.granted.Load() {

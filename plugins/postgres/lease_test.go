@@ -1,7 +1,10 @@
 package postgres
 
 import (
+	"fmt"
+	"strings"
 	"testing"
+	"time"
 
 	"github.com/benchctl/benchctl/core/driver"
 )
@@ -17,6 +20,28 @@ func TestLeases(t *testing.T) {
 		r.must(owner.store.Close())
 		r.expect(events, driver.Created, "/dead/a", nil)
 		r.expect(events, driver.Deleted, "/dead/a", nil)
+	})
+	t.Run("each session commits its own renewals, even while it waits for a lock", func(t *testing.T) {
+		r := rig.sub(t)
+		opened := r.open(time.Minute)
+		sessions := []*session{r.session(opened, 0), r.session(opened, 1), r.session(opened, 2)}
+		var ids []string
+		for i, s := range sessions {
+			r.must(s.CreateEphemeral(t.Context(), fmt.Appendf(nil, "/own/%d", i), nil))
+			ids = append(ids, fmt.Sprint(s.lease.id))
+		}
+		_, err := sessions[0].Lock(t.Context(), []byte("/own/lock/"))
+		r.must(err)
+		waiting := inBackground(func() error {
+			_, err := sessions[1].Lock(t.Context(), []byte("/own/lock/"))
+			return err
+		})
+		r.await(waitingFor("advisory"))
+		r.exec(r.admin, "CREATE TEMPORARY TABLE earlier AS TABLE {schema}.leases")
+		r.await("count(DISTINCT l.xmin::text) = 3 FROM {schema}.leases l JOIN earlier e USING (id) " +
+			"WHERE l.expires > e.expires AND id IN (" + strings.Join(ids, ", ") + ")")
+		r.must(sessions[0].Unlock(t.Context(), []byte("/own/lock/")))
+		r.must(<-waiting)
 	})
 	t.Run("an expired lease is reported and replaced", func(t *testing.T) {
 		r := rig.sub(t)

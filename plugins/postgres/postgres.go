@@ -28,6 +28,7 @@ func (postgres) Info() driver.Info {
 			sharedconn.Option("0"),
 			locksOption,
 			databaseOption,
+			schemaOption,
 			tlsOption,
 			{
 				Name:    driver.OptionSessionTimeout,

@@ -24,6 +24,8 @@ var serverConfig = serverconfig.Family{Store: name, Option: "config.*", CheckVal
 	serverconfig.Refuse(serverconfig.Membership, `primary_.*|synchronous_standby_names|hot_standby|recovery_target.*`),
 	serverconfig.Refuse(serverconfig.Outside, `include.*|.*_command|archive_.*|.*_libraries|.*_path|jit_provider|syslog_.*`),
 	serverconfig.Refuse("a killed server would leave its shared memory behind", `(dynamic_)?shared_memory_type`),
+	serverconfig.Refuse("the driver needs the warning about a commit that has not reached the standbys", `client_min_messages`),
+	serverconfig.Refuse("the driver needs its triggers for watches and leases", `session_replication_role`),
 }}
 
 var settingName = regexp.MustCompile(`^[a-z_][a-z0-9_]*(\.[a-z_][a-z0-9_]*)*$`)

@@ -1,4 +1,4 @@
--- Everything that the driver keeps in a database. {schema} stands for the quoted schemaName.
+-- Everything that the driver keeps in a database. {schema}.NAME stands for the full name of an object: see placeOf.
 -- Deleting a prefix's rows from keys and sequences removes all that a run has stored for good.
 
 CREATE TABLE {schema}.leases (id bigint PRIMARY KEY, expires timestamptz NOT NULL);
@@ -34,7 +34,7 @@ END $$;
 
 -- Channels belong to the whole database, and their names have at most 63 bytes.
 CREATE FUNCTION {schema}.channel(target text) RETURNS text LANGUAGE sql STABLE AS $$
-    SELECT 'benchctl_' || left(encode(sha256(convert_to('{schema}' || target, 'UTF8')), 'hex'), 32)
+    SELECT 'benchctl_' || left(encode(sha256(convert_to('{schema}{prefix}' || target, 'UTF8')), 'hex'), 32)
 $$;
 
 -- A write that has found no listener may commit after a watch has started. So a writer holds a gate, which is an
@@ -51,8 +51,10 @@ CREATE FUNCTION {schema}.notify() RETURNS trigger LANGUAGE plpgsql AS $$
 DECLARE
     changed text := coalesce(NEW.key, OLD.key);
     -- A writer never waits at a gate. If a listener is passing it, the writer notifies without looking.
-    prefix_gate boolean := pg_try_advisory_xact_lock_shared({gateSpace}, {schema}.gate('/'));
-    key_gate boolean := pg_try_advisory_xact_lock_shared({gateSpace}, {schema}.gate(changed));
+    -- So does a writer at a stricter isolation level, whose snapshot may be older than the listener.
+    sees_listeners boolean := current_setting('transaction_isolation') = 'read committed';
+    prefix_gate boolean := sees_listeners AND pg_try_advisory_xact_lock_shared({gateSpace}, {schema}.gate('/'));
+    key_gate boolean := sees_listeners AND pg_try_advisory_xact_lock_shared({gateSpace}, {schema}.gate(changed));
     segments text[] := string_to_array(changed, '/');
     targets text[] := ARRAY[changed];
     watched text;

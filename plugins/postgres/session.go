@@ -23,6 +23,7 @@ type session struct {
 	lifetime context.Context // cancelled when the session ends
 	leave    context.CancelFunc
 	watches  sync.WaitGroup
+	renewals sync.WaitGroup
 	ended    bool
 }
 
@@ -150,6 +151,7 @@ func (s *session) end() {
 	s.ended = true
 	s.leave()
 	s.watches.Wait()
+	s.renewals.Wait()
 	(<-s.listener).close()
 	s.release()
 	s.caller.release()

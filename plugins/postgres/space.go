@@ -20,6 +20,10 @@ func (*store) Space(context.Context) (driver.Space, error) {
 // write itself, and the image of its page at the first change after a checkpoint. The overhead
 // includes the index entry, the commit record and the row's deletion. Three more copies are for a notification,
 // which is in base64 and may take a whole page of a queue that another client's transaction can keep.
-func (*store) WriteCost() driver.WriteCost {
-	return driver.WriteCost{Copies: 7, Overhead: 1024, History: true}
+func (s *store) WriteCost() driver.WriteCost {
+	perSecond := renewalCost / renewalInterval(s.setup).Seconds()
+	return driver.WriteCost{Copies: 7, Overhead: 1024, History: true, LeasePerSecond: perSecond}
 }
+
+// renewalCost allows for a version of a lease's row, and for the WAL of its update, its commit and its pruning.
+const renewalCost = 384

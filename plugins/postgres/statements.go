@@ -81,9 +81,8 @@ var (
 		INSERT INTO {schema}.keys (key, value, lease)
 		SELECT prefix || lpad(last::text, 10, '0'), $2, nullif($3::bigint, 0) FROM counter RETURNING key`)
 
-	sqlGrant = declare("INSERT INTO {schema}.leases VALUES ($1, " + afterMicro + "$2::bigint)" + ifAbsent)
-	sqlRenew = declare("UPDATE {schema}.leases SET expires = " + afterMicro + "$2::bigint " +
-		"WHERE id = ANY (string_to_array($1, ' ')::bigint[]) AND expires > now() RETURNING id")
+	sqlGrant         = declare("INSERT INTO {schema}.leases VALUES ($1, " + afterMicro + "$2::bigint)" + ifAbsent)
+	sqlRenew         = declare("UPDATE {schema}.leases SET expires = " + afterMicro + "$2::bigint WHERE id = $1 AND expires > now()")
 	sqlRevoke        = declare("DELETE FROM {schema}.leases WHERE id = $1")
 	sqlExpireLeases  = expiring("{schema}.leases", "id", "20")
 	sqlExpireKeys    = expiring("{schema}.keys", "key", "1000")

@@ -21,12 +21,14 @@ type store struct {
 	driver.Incidents
 	setup      driver.Setup
 	statements []string
+	settings   string // see sessionSettings
 	servers    []*server
 	current    atomic.Pointer[server] // the primary
 
 	members sharedconn.Pool[*member]
 	writers pool   // the shared connections to the primary
 	readers []pool // the shared connections for stale reads, by preferred standby
+	spare   pool   // the connection for the housekeeping
 	leases  leases
 	claim   schemaClaim
 
@@ -38,7 +40,12 @@ type store struct {
 
 // Open returns once there is a primary. It creates the schema, unless the setup is only inspected.
 func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, error) {
-	s := &store{setup: setup, statements: expandStatements(setup), claim: schemaClaim{setup: setup}}
+	setup, err := withURLOptions(setup)
+	if err != nil {
+		return nil, err
+	}
+	s := &store{setup: setup, settings: sessionSettings(setup)}
+	s.spare = poolOf(&conn{store: s, standby: toPrimary})
 	shared := max(setup.Int(driver.OptionConnections), 0)
 	s.writers = make(pool, shared)
 	for _, endpoint := range setup.Endpoints {
@@ -50,7 +57,7 @@ func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, err
 		s.readers = append(s.readers, make(pool, shared))
 	}
 	candidates := s.servers
-	err := setup.Await(ctx, name, "PostgreSQL primary", func(ctx context.Context) error {
+	err = setup.Await(ctx, name, "PostgreSQL primary", func(ctx context.Context) error {
 		others, err := s.findPrimary(ctx, candidates)
 		if !setup.External && len(others) > 0 { // nothing promotes a deployed standby, so it is not asked again
 			candidates = others
@@ -63,6 +70,7 @@ func (postgres) Open(ctx context.Context, setup driver.Setup) (driver.Store, err
 	if err != nil {
 		return nil, err
 	}
+	s.statements = expandStatements(s.setup)
 	s.settleTransport()
 	s.lifetime, s.leave = context.WithCancel(context.Background())
 	if !setup.Inspecting {
@@ -92,7 +100,7 @@ func (s *store) findPrimary(ctx context.Context, servers []*server) (others []*s
 	var found atomic.Pointer[server]
 	for i, server := range servers {
 		asking.Go(func() {
-			pg, err := server.login(ctx, true)
+			pg, err := server.login(ctx, true, ownSettings)
 			failures[i] = markRefusal(err)
 			if err == nil {
 				_ = pg.Close(ctx)

@@ -119,7 +119,7 @@ func TestSessionsHaveThePrimarysTransport(t *testing.T) {
 		t.Errorf("declared TLS %t, %v", g.TLS, err)
 	}
 	opened, _ := e.open(setup)
-	_, err = opened.servers[1].connect(t.Context(), false)
+	_, err = opened.servers[1].connect(t.Context(), false, ownSettings)
 	if !offersNoTLS(err) {
 		t.Errorf("a session's connection to the standby: %v", err)
 	}
