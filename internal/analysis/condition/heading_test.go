@@ -60,8 +60,8 @@ func TestALockInMemoryIsNeverHeadedWithFsync(t *testing.T) {
 			}
 		}
 		heading := Heading(l)
-		if !strings.HasSuffix(heading, want) {
-			t.Errorf("got %q, want it to end with %q", heading, want)
+		if !strings.HasSuffix(heading, "1 thread, "+want+", linearizable reads") {
+			t.Errorf("got %q, want only %q about the locks", heading, want)
 		}
 	}
 }

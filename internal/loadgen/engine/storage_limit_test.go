@@ -281,7 +281,8 @@ func TestRenewalsUseUpTheBudget(t *testing.T) {
 	w.Phases[1].For = time.Hour
 	w.Phases[1].Rate = 10
 	w.Phases[1].LiveClients = 3
-	err := drivertest.Serve(t, c).Run(t.Context(), c.request(t, w, 1, &protocol.StorageTerms{}), s)
+	request := c.request(t, w, 1, &protocol.StorageTerms{})
+	err := drivertest.Serve(t, c).Run(t.Context(), request, s)
 	if err == nil || !strings.Contains(err.Error(), "before it exceeded") || s.bytes > 4*mib {
 		t.Errorf("error %v after %d bytes", err, s.bytes)
 	}
