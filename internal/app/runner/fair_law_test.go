@@ -6,6 +6,8 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -268,7 +270,14 @@ func TestAnExistingClusterKeepsItsOptions(t *testing.T) {
 }
 
 func TestAllStoresRunOneVersionOfSessionChurn(t *testing.T) {
-	ctx, _ := withBundledDrivers(t.Context())
+	ctx, stores := withBundledDrivers(t.Context())
+	installed := t.TempDir() // the files are found, but the model answers for them
+	for _, store := range stores {
+		if err := os.WriteFile(filepath.Join(installed, "benchctl-plugin-"+store), nil, 0o700); err != nil {
+			t.Fatal(err)
+		}
+	}
+	t.Setenv("BENCHCTL_PLUGIN_PATH", installed)
 	for name, c := range map[string]struct{ stores, workload, want string }{
 		"all have ephemeral keys": {"etcd, zookeeper", "session-churn", "session-churn@3"},
 		"one has none":            {"etcd, nats", "session-churn", "session-churn@2"},
