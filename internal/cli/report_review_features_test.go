@@ -94,5 +94,5 @@ func TestTheReviewDescribesTheStoresOfAnOldArchive(t *testing.T) {
 	whole := reviewOf(t, archive)
 	expect(whole, features)
 	// These are the runs 68 and 65 in the phase load. Other phases, and clusters of 5 nodes, have higher values.
-	expect(whole, map[string]string{"watch delay, p99 of worst run": "17.4 ms | 20.2 ms"})
+	expect(whole, map[string]string{"watch delay, p99 of worst run, after the ack": "17.4 ms | 20.2 ms"})
 }

@@ -204,7 +204,8 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 		size = " on " + format.Count(nodes, "node")
 	}
 	add(decisive, candidateOf(s, s.Candidates[0]).Measure+size, func(c *sizing.Candidate) string { return candidateOf(s, c).Cells.Value })
-	add(secondary, watchDelayRow+size, func(c *sizing.Candidate) string { return watchDelay(l, c) })
+	afterAck := format.If(l.Selected().WatchStart == comparison.FromAcknowledgement, ", after the ack")
+	add(secondary, watchDelayRow+size+afterAck, func(c *sizing.Candidate) string { return watchDelay(l, c) })
 	addUnprinted := func(name string, text func(*sizing.Candidate) string) {
 		first := len(b.Rows)
 		add(minor, name, text)
