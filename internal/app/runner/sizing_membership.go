@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/execute/launcher"
+	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/plan/experiment"
 )
 
@@ -30,7 +31,7 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	if err != nil {
 		return spec, false, nil //nolint:nilerr // A target needs the membership, so the stores are rejected or skipped as usual.
 	}
-	helped, err := r.storesHelped(ctx, plan, reducedPlan, spec.Stores)
+	helped, err := r.storesHelped(ctx, plannedWorkload{plan, w.Definition.Ref()}, plannedWorkload{reducedPlan, w.Definition.Ref()}, spec.Stores)
 	if err != nil || len(helped) == 0 {
 		return spec, false, err
 	}
@@ -39,8 +40,14 @@ func (r Runner) withSharedMembership(ctx context.Context, spec experiment.Spec, 
 	return reduced, true, nil
 }
 
-// storesHelped returns those of the stores that can execute their runs of the reduced plan, but not of the full one.
-func (r Runner) storesHelped(ctx context.Context, full, reduced *experiment.Plan, stores []string) ([]string, error) {
+// plannedWorkload is the runs of one workload in a plan.
+type plannedWorkload struct {
+	plan *experiment.Plan
+	ref  string
+}
+
+// storesHelped returns those of the stores that can execute the reduced workload, but not the full one.
+func (r Runner) storesHelped(ctx context.Context, full, reduced plannedWorkload, stores []string) ([]string, error) {
 	lacking, err := r.storesThatReject(ctx, full, stores)
 	if err != nil || len(lacking) == 0 {
 		return nil, err
@@ -49,20 +56,20 @@ func (r Runner) storesHelped(ctx context.Context, full, reduced *experiment.Plan
 	return slices.DeleteFunc(lacking, func(store string) bool { return slices.Contains(unhelped, store) }), err
 }
 
-// storesThatReject returns those of the stores that cannot execute their runs of a plan.
-func (r Runner) storesThatReject(ctx context.Context, plan *experiment.Plan, stores []string) (rejecting []string, err error) {
-	trial := *plan
-	trial.Runs = slices.Clone(plan.Runs) // a check changes them
+// storesThatReject returns those of the stores that cannot execute their runs of a workload.
+func (r Runner) storesThatReject(ctx context.Context, w plannedWorkload, stores []string) (rejecting []string, err error) {
+	trial := *w.plan
+	trial.Runs = slices.Clone(w.plan.Runs) // a check changes them
 	probe, err := r.quiet().newJob(&trial, trial.Runs)
 	if err != nil {
 		return nil, err
 	}
 	for _, store := range stores {
-		_, cause, err := probe.unsupported(ctx, store)
+		skips, _, err := probe.unsupported(ctx, store)
 		if err != nil {
 			return nil, launcher.AsUsage(err)
 		}
-		if cause != nil {
+		if slices.ContainsFunc(skips, func(s design.Skip) bool { return s.Workload == w.ref }) {
 			rejecting = append(rejecting, store)
 		}
 	}

@@ -28,7 +28,7 @@ func (r Runner) withFallbacks(ctx context.Context, spec experiment.Spec, plan *e
 		if err != nil { // a target needs the newest version, so the stores are rejected or skipped as usual
 			continue
 		}
-		helped, err := r.storesHelped(ctx, runsOfWorkload(plan, w.Definition), runsOfWorkload(replacedPlan, older), spec.Stores)
+		helped, err := r.storesHelped(ctx, plannedWorkload{plan, w.Definition.Ref()}, plannedWorkload{replacedPlan, older.Ref()}, spec.Stores)
 		if err != nil {
 			return spec, false, err
 		}
@@ -53,10 +53,4 @@ func withDefinition(spec experiment.Spec, i int, d *workload.Definition) experim
 		spec.Gate = &gate
 	}
 	return spec
-}
-
-func runsOfWorkload(plan *experiment.Plan, d *workload.Definition) *experiment.Plan {
-	part := *plan
-	part.Runs = slices.DeleteFunc(slices.Clone(plan.Runs), func(run experiment.Run) bool { return run.Workload != d.Ref() })
-	return &part
 }
