@@ -279,7 +279,6 @@ func TestRenewalsUseUpTheBudget(t *testing.T) {
 	c, s := &cluster{cost: driver.WriteCost{Copies: 1, History: true, LeasePerSecond: 2 * mib}}, new(totalSink)
 	w := onSharedKeys(1, 0, sample.OpGet)
 	w.Phases[1].For = time.Hour
-	w.Phases[1].Rate = 10
 	w.Phases[1].LiveClients = 3
 	request := c.request(t, w, 1, &protocol.StorageTerms{})
 	err := drivertest.Serve(t, c).Run(t.Context(), request, s)
