@@ -117,7 +117,7 @@ func clientImpact(r *targetcheck.Run, f record.Fault, o targetcheck.Outage, limi
 	}
 	clients := r.Counted.Failovers[index]
 	impact := &targetcheck.ClientImpact{
-		Back:    min(max(lastDisturbed(clients), o.Duration), clients.Observed),
+		Back:    min(max(lastDisturbed(clients), lastOverdue(clients, r.Setup.Timeout), o.Duration), clients.Observed),
 		AtLeast: o.AtLeast || clients.Disrupted > clients.Observed-load.FailoverStall,
 		Timeout: r.Setup.Timeout,
 		Failed:  clients.Failed,
@@ -152,6 +152,15 @@ func lastDisturbed(clients evidence.Failover) (last time.Duration) {
 		}
 	}
 	return min(last, clients.Disrupted)
+}
+
+// lastOverdue returns the time until which some request hung, less one timeout. A lock may wait for many timeouts,
+// and the time at which it was due would hide that.
+func lastOverdue(clients evidence.Failover, timeout time.Duration) time.Duration {
+	if timeout <= 0 {
+		return 0
+	}
+	return clients.Disrupted - timeout
 }
 
 func servedShares(first time.Duration, timeline []evidence.Outcomes, limit time.Duration) (shares []targetcheck.ServedShare) {

@@ -85,7 +85,8 @@ type LibraryImpact struct {
 
 // ClientImpact describes what the clients of the stated load went through in one failover.
 type ClientImpact struct {
-	// Back is the time from the failure until the last request that failed or stalled was due.
+	// Back is the time from the failure until the last request that failed or stalled was due, or until
+	// one timeout before it ended if that is later.
 	Back time.Duration `json:"back_ns"`
 	// AtLeast means that the clients did not recover while the old leader was down.
 	AtLeast bool          `json:"at_least,omitempty"`
