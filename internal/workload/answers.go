@@ -2,6 +2,7 @@ package workload
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
@@ -9,15 +10,35 @@ import (
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
-// Answers lists a workload's primary metrics. They do not affect execution, so they are
-// not part of the workload's hash.
+// Answers is a workload's question, with the primary metrics and the chart that answer it.
+// They do not affect the load, so they are not part of the workload's hash.
 type Answers struct {
+	Question string `json:"question,omitempty"` // one line
+	Chart    Chart  `json:"chart,omitempty"`    // the form of the chart: bars, sweep, timeline or targets
+	Over     string `json:"over,omitempty"`     // the axis of a sweep: "threads", or the name of a parameter
+
 	Figures []Figure    `json:"figures"`          // metrics, in display order
 	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
 	Ops     []sample.Op `json:"ops,omitempty"`    // operations that they apply to; empty means all
 
-	Declared bool `json:"-"` // the definition lists them; otherwise they are defaults
+	Declared bool `json:"-"` // the definition lists the metrics; otherwise they are defaults
 }
+
+// Chart is the form of the chart that answers a workload's question.
+type Chart string
+
+// The forms of charts.
+const (
+	ChartBars     Chart = "bars"
+	ChartSweep    Chart = "sweep"
+	ChartTimeline Chart = "timeline"
+	ChartTargets  Chart = "targets"
+)
+
+var charts = load.Words[Chart]{ChartBars, ChartSweep, ChartTimeline, ChartTargets}
+
+// OverThreads is the value of [Answers.Over] for a sweep of the thread count.
+const OverThreads = "threads"
 
 // Figure is the name of a metric.
 type Figure string
@@ -69,17 +90,30 @@ func (a Answers) Of(phase, op string) bool {
 		(len(a.Ops) == 0 || slices.ContainsFunc(a.Ops, func(o sample.Op) bool { return o.String() == op }))
 }
 
-// Answers returns the primary metrics that the definition declares. If it declares none,
-// Answers uses the first entry of this list that applies to the workload: the rate found
-// by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
-// session expiry time; throughput per thread. For a workload that has groups and no
-// faults, the primary metrics are throughput and latency.
+// Answers returns the declaration, with default metrics if it lists none. The chart is empty
+// unless it is declared, because its default depends on the faults and targets of the runs.
 func (d *Definition) Answers() Answers {
 	if len(d.answers.Figures) > 0 {
 		declared := d.answers
 		declared.Declared = true
 		return declared
 	}
+	return d.answers.WithMetrics(d.defaultMetrics())
+}
+
+// WithMetrics returns the question and the chart of a with the metrics of other.
+func (a Answers) WithMetrics(other Answers) Answers {
+	other.Question = a.Question
+	other.Chart = a.Chart
+	other.Over = a.Over
+	return other
+}
+
+// defaultMetrics returns the first entry of this list that applies to the workload: the rate found
+// by a search; watch latency; fault impact; the offered and achieved rate of an open loop;
+// session expiry time; throughput per thread. For a workload that has groups and no
+// faults, the primary metrics are throughput and latency.
+func (d *Definition) defaultMetrics() Answers {
 	measured := slices.DeleteFunc(slices.Clone(d.phases), func(p phaseDefinition) bool { return p.warmup })
 	having := func(has func(phaseDefinition) bool) (names []string) {
 		for _, p := range measured {
@@ -120,10 +154,20 @@ func (d *Definition) Answers() Answers {
 
 // readAnswers reads the "answers" mapping.
 func (p *reading) readAnswers(e yamlfile.Entry) {
-	entries := p.Fields(e.Value, "answers", "figures", "phases", "ops")
-	if _, ok := entries["figures"]; !ok {
+	entries := p.Fields(e.Value, "answers", "question", "chart", "over", "figures", "phases", "ops")
+	has := func(name string) bool {
+		_, given := entries[name]
+		return given
+	}
+	if !has("figures") && (len(entries) == 0 || has("phases") || has("ops")) {
 		p.Fail(e.At, "`answers` needs `figures`, a list of metrics such as [p50, p99]")
 	}
+	p.Field(entries, "question", p.readQuestion)
+	isRead := p.Field(entries, "chart", p.readChart)
+	if isRead && has("over") != (p.answers.Chart == ChartSweep) {
+		p.Report(e.At, "answers: `chart: sweep` and `over` need each other, as in {chart: sweep, over: threads}")
+	}
+	p.Field(entries, "over", p.readOver)
 	p.eachWord(entries, "figures", func(at place, word string) {
 		m, known := metric.Find(word)
 		if !known {
@@ -157,6 +201,28 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 	hasFaults := func(phase phaseDefinition) bool { return len(phase.faults) > 0 }
 	if i := slices.IndexFunc(p.answers.Figures, Figure.OfFaults); i >= 0 && !slices.ContainsFunc(p.phases, hasFaults) {
 		p.Fail(e.At, "answers: metric %s needs a phase with faults", p.answers.Figures[i])
+	}
+}
+
+func (p *reading) readQuestion(e yamlfile.Entry) {
+	p.answers.Question = strings.TrimSpace(p.TextOf(e))
+	if p.answers.Question == "" || strings.Contains(p.answers.Question, "\n") {
+		p.Fail(p.At(e.Value), "answers: `question` should be one line")
+	}
+}
+
+func (p *reading) readChart(e yamlfile.Entry) {
+	p.answers.Chart = Chart(p.TextOf(e))
+	if !slices.Contains(charts, p.answers.Chart) {
+		p.Fail(p.At(e.Value), "answers: `chart` is %q, which is not one of %s", p.answers.Chart, charts)
+	}
+}
+
+func (p *reading) readOver(e yamlfile.Entry) {
+	p.answers.Over = p.TextOf(e)
+	axes := append(load.Words[string]{OverThreads}, p.Definition.params()...)
+	if !p.paramsUnread && !slices.Contains(axes, p.answers.Over) {
+		p.Fail(p.At(e.Value), "answers: `over` is %q, which is not one of %s", p.answers.Over, axes)
 	}
 }
 

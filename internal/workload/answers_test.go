@@ -67,6 +67,24 @@ func TestPrimaryMetricsDoNotAffectHash(t *testing.T) {
 	}
 }
 
+func TestQuestionKeepsHashAndDefaultMetrics(t *testing.T) {
+	bare, err := workload.Parse("w.yaml", []byte(asking))
+	if err != nil {
+		t.Fatal(err)
+	}
+	d, err := workload.Parse("w.yaml", []byte(asking+"answers: {question: 'Does it scale?', chart: sweep, over: threads}\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	want := workload.Answers{Question: "Does it scale?", Chart: workload.ChartSweep, Over: workload.OverThreads, Figures: bare.Answers().Figures}
+	if diff := cmp.Diff(want, d.Answers()); diff != "" {
+		t.Error(diff)
+	}
+	if d.SHA256() != bare.SHA256() {
+		t.Error("the question changed the hash")
+	}
+}
+
 func TestInvalidPrimaryMetrics(t *testing.T) {
 	for text, want := range map[string]string{
 		"{}":                               "w.yaml:10:1: `answers` needs `figures`, a list of metrics such as [p50, p99]",
@@ -77,7 +95,13 @@ func TestInvalidPrimaryMetrics(t *testing.T) {
 		"{figures: [p99], ops: [sett]}":    `w.yaml:10:33: answers: `,
 		"{figures: [rate]}":                "w.yaml:10:1: answers: the metric `rate` needs a phase with a rate search (`until`)",
 		"{figures: [p99, recovery]}":       "w.yaml:10:1: answers: metric recovery needs a phase with faults",
-		"{figures: [p99], of: [set]}":      `w.yaml:10:27: answers has no field "of"; it can have figures, phases, ops`,
+		"{figures: [p99], of: [set]}":      `w.yaml:10:27: answers has no field "of"; it can have question, chart, over, figures, phases, ops`,
+		"{question: q, ops: [get]}":        "w.yaml:10:1: `answers` needs `figures`",
+		`{question: "a\nb"}`:               "w.yaml:10:21: answers: `question` should be one line",
+		"{chart: pie}":                     "w.yaml:10:18: answers: `chart` is \"pie\", which is not one of bars, sweep, timeline, targets",
+		"{chart: sweep}":                   "w.yaml:10:1: answers: `chart: sweep` and `over` need each other",
+		"{over: threads}":                  "w.yaml:10:1: answers: `chart: sweep` and `over` need each other",
+		"{chart: sweep, over: keys}":       "w.yaml:10:31: answers: `over` is \"keys\", which is not one of threads",
 	} {
 		if _, err := workload.Parse("w.yaml", []byte(asking+"answers: "+text)); err == nil || !strings.HasPrefix(err.Error(), want) {
 			t.Errorf("%s: %v", text, err)

@@ -37,7 +37,7 @@ type Definition struct {
 	values  valuesDefinition
 	groups  []groupDefinition
 	phases  []phaseDefinition
-	answers Answers // as declared; Figures is empty if there is no declaration
+	answers Answers // as declared
 	require []field
 
 	// For [Definition.CheckTargetUnits].

@@ -255,6 +255,9 @@ func (m Measured) loadOf(rows []*Row, failures failureIndex) (*Workload, repeats
 	l.Parts = partsOf(rows, l.Phases)
 	l.Faults = faultsOf(runs, l.Phases)
 	l.Answers = withKnownThroughput(m.answers(l), l.Rows)
+	if l.Answers.Chart == "" {
+		l.Answers.Chart = defaultChart(len(l.Faults) > 0, len(m.Required.of(runs)) > 0)
+	}
 	if m.Unaggregated {
 		for _, run := range runs {
 			run.ComparedIn = l

@@ -27,9 +27,20 @@ func (m Measured) answers(l *Workload) workload.Answers {
 		return f.OfFaults() && len(l.FaultsWith(string(f), l.Faults)) == 0
 	})
 	if len(answers.Figures) == 0 || !slices.ContainsFunc(l.Parts, func(p Part) bool { return answers.Of(p.Phase, p.Op) }) {
-		return perThread
+		return answers.WithMetrics(perThread)
 	}
 	return withOffered(answers, l.Rows)
+}
+
+// defaultChart returns the form of the chart for a workload that declares none.
+func defaultChart(hasFaults, hasTargets bool) workload.Chart {
+	switch {
+	case hasFaults:
+		return workload.ChartTimeline
+	case hasTargets:
+		return workload.ChartTargets
+	}
+	return workload.ChartBars
 }
 
 // SoleOperation returns the operation if the measured phases of all runs issue no other, or else "".
