@@ -101,6 +101,7 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 		"list-depth@2":         "5cbfed9fe89957f6eef58638eabfbdd1e5d3aced91519068fa6f32a3e1967b59",
 		"list-interference@1":  "9f8f2942358be7e33dee0f0af0081a0da015f0208605ba161b7c27c1a4e52739",
 		"live-clients@1":       "cc34a84424d13393aa9386bcd109258d4a3af116f3e2a60ca4605a34074e5562",
+		"lock-takeover@1":      "8e7393147f1960ca08d1762e5ef678b9b5311fef21d6c8135c61add27e488cce",
 		"lock@1":               "ecd8b8cde8709862128de9858e06a948a6f5ea7fe80c2fcb988604e3ddec18ae",
 		"lock@2":               "8d821f7334ee18b4a772c9734f8aa11f2206d7cc778667060dbcfc53592d0efb",
 		"lock@3":               "66116e35b580eabc3101af9bc6d37a6a9a26bff44d8201e052f1f6a5dc305277",
@@ -198,7 +199,7 @@ func TestUnits(t *testing.T) {
 		"value-size": workload.UnitBytes, "max-wait": workload.UnitDuration, "restart": workload.UnitNone, "catch-up": workload.UnitNone, "stall": workload.UnitNone,
 		"history": workload.UnitNone, "load": workload.UnitNone, "depth": workload.UnitNone, "fan-out": workload.UnitNone,
 		"sessions": workload.UnitNone, "membership": workload.UnitNone, "changes": workload.UnitRate, "max-threads": workload.UnitNone,
-		"session-timeout": workload.UnitDuration,
+		"session-timeout": workload.UnitDuration, "holders": workload.UnitNone,
 	}
 	definitions, err := All()
 	if err != nil {

@@ -22,6 +22,7 @@ const (
 	CapabilityTransaction         = sample.CapabilityTransaction
 	CapabilityAwait               = sample.CapabilityAwait
 	CapabilityAbandon             = sample.CapabilityAbandon
+	CapabilitySilence             = sample.CapabilitySilence
 	CapabilityRange               = sample.CapabilityRange
 	CapabilityVersionedWrite      = sample.CapabilityVersionedWrite
 	CapabilityCreateLeased        = sample.CapabilityCreateLeased
@@ -46,6 +47,7 @@ var ofSessions = []struct {
 	{CapabilityTransaction, is[Transactor]},
 	{CapabilityAwait, is[Awaiter]},
 	{CapabilityAbandon, is[Abandoner]},
+	{CapabilitySilence, is[Silencer]},
 	{CapabilityNativeLock, is[Locker]},
 	{CapabilityNativeElection, is[Elector]},
 	{CapabilityRange, is[RangeReader]},

@@ -23,7 +23,7 @@
 //     [LeasedCreator], [LeasedUpdater], [MultiWriter], [HistoryCompactor], [Sharer], [KubernetesClient].
 //   - Watching and waiting: [Watcher], [Awaiter], [Syncer].
 //   - The store's native locks and elections: [Locker], [Elector].
-//   - Simulating a client crash: [Abandoner].
+//   - Simulating a client that crashes or goes silent: [Abandoner], [Silencer].
 //   - On a store: the server version ([Versioner]), session incidents
 //     ([Notifier]), and cleanup after a run ([Cleaner]).
 //   - Protecting an existing cluster: [SpaceReporter], [WriteCoster], [MemberLister],
@@ -130,8 +130,8 @@ type Store interface {
 //
 // Optional interfaces: Putter, EphemeralCreator, SequentialCreator,
 // EphemeralSequentialCreator, CompareAndSetter, Transactor, Watcher, Awaiter, Syncer,
-// Abandoner, Locker, Elector, RangeReader, VersionedWriter, LeasedCreator, MultiWriter,
-// HistoryCompactor, Sharer, KubernetesClient.
+// Abandoner, Silencer, Locker, Elector, RangeReader, VersionedWriter, LeasedCreator,
+// MultiWriter, HistoryCompactor, Sharer, KubernetesClient.
 type Session interface {
 	// Create writes a new key. It fails with ErrExists if the key is present.
 	Create(ctx context.Context, key, value []byte) error

@@ -120,6 +120,14 @@ type Abandoner interface {
 	Abandon() error
 }
 
+// Silencer is an Abandoner that can also simulate a client whose machine or network has failed.
+type Silencer interface {
+	// Silence is like Abandon, but leaves the session's connections open until `disconnect` is
+	// called. Nothing more is sent on them, if possible not even the kernel's TCP keep-alives
+	// and acknowledgements. If the store ignores the state of connections, Abandon is enough.
+	Silence() (disconnect func(), err error)
+}
+
 // RangeReader is a session that can read keys with their values from one snapshot. A store
 // that cannot read all pages from one snapshot must not implement it.
 type RangeReader interface {
@@ -217,8 +225,8 @@ type Sharer interface {
 	// session as this session. Share sends no request. The handle has the session's
 	// capabilities, and another goroutine may use the handle concurrently with the
 	// session. Closing a handle leaves the session and its ephemeral keys intact. Close
-	// the handles before the session. Call Share, Abandon and the methods of Locker and
-	// Elector only on the session itself.
+	// the handles before the session. Call Share, Abandon, Silence and the methods of
+	// Locker and Elector only on the session itself.
 	Share() (Session, error)
 }
 

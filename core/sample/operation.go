@@ -35,6 +35,8 @@ const (
 	OpCreateLeased                    // creates a key on a lease that many keys share
 	OpMulti                           // creates, sets, deletes and checks keys atomically
 	OpRegister                        // until a new session holds an ephemeral key
+	OpCrashTakeover                   // from the crash of a lock's holder until the next waiter has the lock
+	OpSilenceTakeover                 // likewise, for a holder whose connections stay open
 )
 
 // operation holds the store-independent properties of an Op. All code that depends on the
@@ -185,6 +187,16 @@ var operations = [...]operation{
 		name: "register", depends: OnWrites, target: TargetClient, requires: KeyAbsent, value: true, recipe: true, passing: true,
 		plural: "registered sessions", opens: true,
 		needs: []Capability{CapabilityCreateEphemeral},
+	},
+	OpCrashTakeover: {
+		name: "crash-takeover", depends: OnReads | OnWrites, target: TargetClient, recipe: true, passing: true,
+		plural: "takeovers after a crash", expires: true, locks: true,
+		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait, CapabilityAbandon},
+	},
+	OpSilenceTakeover: {
+		name: "silence-takeover", depends: OnReads | OnWrites, target: TargetClient, recipe: true, passing: true,
+		plural: "takeovers after a silence", expires: true, locks: true,
+		needs: []Capability{CapabilityEphemeralSequential, CapabilityAwait, CapabilityAbandon, CapabilitySilence},
 	},
 }
 

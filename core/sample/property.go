@@ -40,7 +40,7 @@ const (
 	TargetFolder             // a prefix to list
 	TargetPrefix             // the name prefix of a sequential key
 	TargetLock               // one of the locks that threads share
-	TargetClient             // the ephemeral key of a client that dies or leaves
+	TargetClient             // the ephemeral key or the lock of a client that dies or leaves
 	TargetElection           // the election that all threads share
 	TargetBarrier            // the barrier that all threads share in a round
 )
@@ -136,6 +136,17 @@ func (o Op) OpensSession() bool { return o.row().opens }
 // Locks reports whether the operation takes or releases a lock, which is also how a leader is elected.
 func (o Op) Locks() bool { return o.row().locks }
 
+// TakesOver reports whether the operation waits for a lock whose holder has died.
+func (o Op) TakesOver() bool { return o.Locks() && o.Expires() }
+
+// Primitive returns the operation that takes the kind of lock that this one takes, releases or takes over.
+func (o Op) Primitive() Op {
+	if o == OpUnlock || o.TakesOver() {
+		return OpLock
+	}
+	return o
+}
+
 // Capability is an optional feature of a driver's session, beyond creating, setting,
 // getting, deleting and listing keys.
 type Capability string
@@ -151,6 +162,7 @@ const (
 	CapabilityWatch               Capability = "watch"
 	CapabilityAwait               Capability = "await"
 	CapabilityAbandon             Capability = "abandon"
+	CapabilitySilence             Capability = "silence"
 	CapabilityRange               Capability = "range"
 	CapabilityVersionedWrite      Capability = "versioned-write"
 	CapabilityCreateLeased        Capability = "create-leased"

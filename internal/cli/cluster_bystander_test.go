@@ -159,7 +159,7 @@ func verifiedWithBystander(d driver.Driver) bool {
 // live clients would overload a busy machine.
 var briefParams = map[string]string{
 	"duration": "100ms", "warmup": "30ms", "keys": "100", "tries": "2", "compaction": "10ms",
-	"instances": "20", "readers": "20", "clients": "30",
+	"instances": "20", "readers": "20", "clients": "30", "holders": "2",
 }
 
 // startBriefly starts an experiment with short forms of the workloads.

@@ -128,6 +128,8 @@ func shippedDefinitionsRun(t *testing.T, definitions []*workload.Definition, sto
 				params = append(params, "keys: 100") // keys created before the measured phase
 			case "clients":
 				params = append(params, "clients: 30")
+			case "holders":
+				params = append(params, "holders: 2")
 			case "tries":
 				params = append(params, "tries: 3")
 			}

@@ -71,7 +71,7 @@ func (b *binder) addWarmUps(l *load.Load) {
 	for i := 0; i < len(l.Phases) && len(l.Phases) < load.MaxPhases; i++ {
 		phase := l.Phases[i]
 		ops := (&load.Load{Phases: []load.Phase{phase}}).Ops()
-		isCold := func(op sample.Op) bool { return op != sample.OpExpire && !slices.Contains(warm, op) }
+		isCold := func(op sample.Op) bool { return !op.Expires() && !slices.Contains(warm, op) }
 		if !phase.Warmup && slices.ContainsFunc(ops, isCold) {
 			added := warmUpFor(l, phase, bounds, filled)
 			if added.Breach(l) == nil {
@@ -143,7 +143,7 @@ func (a actor) warmUpMix(filled bool) (mix []load.Share) {
 	var creates float64
 	for _, share := range a.Mix {
 		switch op := share.Op; {
-		case op == sample.OpExpire: // it mostly waits for a timeout
+		case op.Expires(): // it mostly waits for a timeout
 		case op == sample.OpCreate, op.Numbered(), op.Target() == sample.TargetOldestKey, op == sample.OpPut && !overwrites:
 			creates += share.Weight
 		default:

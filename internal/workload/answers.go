@@ -143,11 +143,17 @@ func (d *Definition) defaultMetrics() Answers {
 	if phases := having(given("rate")); len(phases) == len(measured) {
 		return Answers{Figures: append([]Figure{FigureOffered, FigureThroughput}, latency...)}
 	}
+	mixes := func(op sample.Op) func(phaseDefinition) bool {
+		return func(p phaseDefinition) bool {
+			return slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == op })
+		}
+	}
 	expires := func(p phaseDefinition) bool {
-		return slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op == sample.OpExpire })
+		return slices.ContainsFunc(p.mix, func(s shareDefinition) bool { return s.op.Expires() })
 	}
 	if phases := having(expires); len(phases) > 0 {
-		return Answers{Figures: []Figure{FigureP50, FigureMax}, Phases: phases, Ops: []sample.Op{sample.OpExpire}}
+		unused := func(op sample.Op) bool { return !op.Expires() || len(having(mixes(op))) == 0 }
+		return Answers{Figures: []Figure{FigureP50, FigureMax}, Phases: phases, Ops: slices.DeleteFunc(sample.Ops(), unused)}
 	}
 	return Answers{Figures: []Figure{FigurePerThread}}
 }

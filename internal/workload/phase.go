@@ -80,7 +80,7 @@ func (p *reading) readPhase(number int, node yamlfile.Node) phaseDefinition {
 	p.Field(entries, "native", func(e yamlfile.Entry) {
 		phase.native = p.Boolean(e)
 		if !phase.has(func(own phaseDefinition) bool {
-			return own.mixUnread || slices.ContainsFunc(own.mix, func(s shareDefinition) bool { return contends(s.op) })
+			return own.mixUnread || slices.ContainsFunc(own.mix, func(s shareDefinition) bool { return contends(s.op) || s.op.TakesOver() })
 		}) {
 			p.Fail(e.At, "phase %s: `native` needs lock or election in the mix", phase.name)
 		}
@@ -138,7 +138,7 @@ func (b *binder) phase(p phaseDefinition, l *load.Load) load.Phase {
 	} else {
 		b.clients(p, &phase)
 	}
-	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return contends(s.Op) })
+	phase.Native = p.native && slices.ContainsFunc(phase.Mix, func(s load.Share) bool { return s.Op.Locks() })
 	b.faults(p, &phase)
 	b.untilRecovered(p, &phase)
 	phase.Bulk, phase.Optional = p.bulk && !p.endUnread, p.optional && len(phase.Faults) >= len(p.faults) // an invalid field has its own error

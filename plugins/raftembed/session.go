@@ -102,6 +102,9 @@ func (s *session) Close() error { return classify(s.inner.Close()) }
 
 func (s *session) Abandon() error { return classify(s.inner.Abandon()) }
 
+// Silence is Abandon, because the nodes go by keep-alives alone.
+func (s *session) Silence() (disconnect func(), err error) { return func() {}, s.Abandon() }
+
 // classify converts a store error to a driver error.
 func classify(err error) error {
 	failed, ok := errors.AsType[*raftstore.Error](err)

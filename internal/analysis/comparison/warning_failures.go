@@ -29,7 +29,7 @@ func failed(l *Workload, why failureIndex) []Caveat {
 	for _, s := range l.Series {
 		for i := range s.Operations {
 			o := &s.Operations[i]
-			if o.Errors == 0 {
+			if o.Errors == 0 || o.NotTakenOverWithin() > 0 {
 				continue
 			}
 			all = append(all, of{s, o, float64(o.Errors) / float64(o.Ops+o.Errors)})

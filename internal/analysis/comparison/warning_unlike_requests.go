@@ -91,24 +91,16 @@ func listStores(stores, others []string, determiner string) string {
 // featureOf names the feature that an operation measures, and says who provided it in the run.
 func (r *Run) featureOf(op sample.Op, part Part) (string, driver.Support) {
 	if op.Locks() {
-		return primitiveOf(op), r.lockSupport(op, part)
+		return op.Primitive().String(), r.lockSupport(op, part)
 	}
 	return published.FeatureOf(op, published.Features(r.Run, r.Guarantees.Features))
-}
-
-// primitiveOf returns the name of the operation that takes the lock which `op` takes or releases.
-func primitiveOf(op sample.Op) string {
-	if op.Ends() {
-		op = sample.OpLock
-	}
-	return op.String()
 }
 
 // lockSupport says whether a lock or an election was native or the recipe. Runs from before the notes
 // could only use the recipe, but an imported result may have used anything.
 func (r *Run) lockSupport(op sample.Op, part Part) driver.Support {
-	native := slices.Contains(r.Guarantees.Notes, warning.NativeNote(primitiveOf(op)))
-	recipe := slices.Contains(r.Guarantees.Notes, warning.RecipeNote(primitiveOf(op)))
+	native := slices.Contains(r.Guarantees.Notes, warning.NativeNote(op.Primitive().String()))
+	recipe := slices.Contains(r.Guarantees.Notes, warning.RecipeNote(op.Primitive().String()))
 	switch {
 	case native && recipe:
 		return r.lockSupportIn(part)

@@ -10,7 +10,8 @@ import (
 
 // Concerns are the findings that a claim would otherwise hide.
 type Concerns struct {
-	Anomalies   []Anomaly    // those that occurred
+	Anomalies   []Anomaly // those that occurred
+	KeptLocks   []KeptLock
 	Failures    *Failures    // the highest error rate that no fault explains
 	Regressions []Regression // the most important first
 
@@ -92,6 +93,9 @@ func (w writer) describeConcerns(regressions []Regression, bothSides bool) strin
 	var clauses []string
 	for _, a := range w.Concerns.Anomalies {
 		clauses = append(clauses, a.clause(false))
+	}
+	if len(w.Concerns.KeptLocks) > 0 {
+		clauses = append(clauses, listWorst(w.Concerns.KeptLocks))
 	}
 	if f := w.Concerns.Failures; f != nil {
 		clauses = append(clauses, f.String())

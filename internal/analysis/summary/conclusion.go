@@ -46,6 +46,7 @@ func (s *Summary) conclude(l *comparison.Workload) {
 		_, found.Impact = s.opening(l)
 	}
 	found.Concerns.Failures = unexpectedFailures(l, s.Differences)
+	found.Concerns.KeptLocks = keptLocks(l)
 	found.Concerns.MissedRates = missedRates(l)
 	s.addAnomalies(l, found)
 	s.Findings = found
@@ -177,7 +178,8 @@ func (s *Summary) primaryGaps(l *comparison.Workload) (gaps []finding.Omission) 
 	for _, m := range l.Primaries() {
 		primary := l.PrimaryFor(m)
 		for _, g := range s.Differences.Gaps {
-			if g.Metric == m.Name && primary(comparison.Part{Phase: g.Phase, Group: g.Group, Op: g.Op}) {
+			part := comparison.Part{Phase: g.Phase, Group: g.Group, Op: g.Op}
+			if g.Metric == m.Name && primary(part) && !keepsLocks(l, part) {
 				gaps = append(gaps, finding.Omission{Name: g.Name, Reason: g.Reason})
 			}
 		}

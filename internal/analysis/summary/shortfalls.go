@@ -16,7 +16,7 @@ import (
 
 // unexpectedFailures returns the worst failures for a headline, or nil.
 func unexpectedFailures(l *comparison.Workload, d *difference.Differences) *finding.Failures {
-	all := verdict.Failures(l, d)
+	all := slices.DeleteFunc(verdict.Failures(l, d), func(f verdict.OperationFailures) bool { return f.IsResult })
 	worst, found := verdict.WorstFailures(all)
 	if !found {
 		return nil

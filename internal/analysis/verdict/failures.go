@@ -16,6 +16,7 @@ type OperationFailures struct {
 	Shared   bool   // other sides have runs of the series too, as in two archives
 	Op       string
 	Expected bool // a fault was injected in the phase
+	IsResult bool // see [comparison.Row.NotTakenOverWithin]
 }
 
 // HasSameSource reports whether other failures occurred in the same series and on the same side.
@@ -56,6 +57,7 @@ func Failures(l *comparison.Workload, d *difference.Differences) (all []Operatio
 			}
 			for _, f := range sides {
 				f.Shared = len(sides) > 1
+				f.IsResult = o.NotTakenOverWithin() > 0
 				if f.Failed > 0 {
 					all = append(all, f)
 				}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/protocol/driverpb"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
@@ -28,6 +29,8 @@ type inspector struct {
 	stopped func() bool          // reports whether the run is being stopped early
 	paired  bool
 	puts    *putLabeler // nil unless the puts of the load were replaced
+
+	sessionTimeout time.Duration // 0 if the driver has none
 
 	started, finished bool
 	next              int   // index of the current phase or, between phases, of the upcoming phase
@@ -85,7 +88,8 @@ func (c *Client) newInspector(r protocol.RunRequest, sink protocol.Sink, stopped
 	return &inspector{
 		client: c, sink: sink, stages: r.Load.Stages(), threads: r.Threads, own: r.Own(), watcher: watcher, timeout: r.Setup.Timeout, opening: r.StartTimeout,
 		now: func() time.Duration { return time.Since(asked) + tolerance }, stopped: stopped, paired: r.Setup.Paired,
-		phase: inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},
+		sessionTimeout: r.Setup.Duration(driver.OptionSessionTimeout),
+		phase:          inspected{threads: make([]track, r.Own().Threads+watchers), decoder: sample.NewDecoder()},
 	}
 }
 

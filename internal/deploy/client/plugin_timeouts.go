@@ -66,6 +66,9 @@ func (i *inspector) overdue(waited time.Duration) string {
 	p, stage := &i.phase, i.stages[i.next]
 	p.waited += waited
 	late := longest(stage.Phase, i.timeout) + i.client.grace
+	if stage.TakesOver() {
+		late += load.LatestDeath(i.sessionTimeout) + load.TakeoverLimit(i.sessionTimeout)
+	}
 	// Every slice lasts until its operations have ended, so the slices add up to more than
 	// the planned duration.
 	if sliced := i.paired && !stage.Warmup; stage.For > 0 && !sliced {

@@ -200,8 +200,8 @@ func (s *sink) PhaseEnded(phase int, at time.Duration, samples, unstarted int64)
 	if s.disk != nil {
 		s.disk(p, at)
 	}
-	// With a rate, ramp or fault, throughput is expected to change.
-	closed := !p.Faulty && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 })
+	// With a rate, ramp, fault or takeover, throughput is expected to change.
+	closed := !p.Faulty && !p.TakesOver() && !slices.ContainsFunc(p.Each(), func(own load.Phase) bool { return own.Rate > 0 || own.Active > 0 })
 	// The schedule of a paired round checks its sides together.
 	watched := !p.Warmup && closed && s.side == nil
 	if watched {

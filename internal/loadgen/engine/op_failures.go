@@ -117,6 +117,7 @@ func (e *engine) failed(index int, phase string) (failures, error) {
 	if first := cleanups.first(); first != nil {
 		e.warn(warning.CleanupFailed.New(warning.Phase(phase), warning.Count("times", int(cleanups.count()), "time"), warning.Detail(first.String())))
 	}
+	worked |= e.warnOfKeptLocks(phase, all)
 	if worked != 0 { // if nothing succeeded, benchctl itself reports that the whole phase failed
 		e.warn(neverWorked(phase, all, worked)...)
 	}

@@ -20,6 +20,8 @@ func (w *worker) overdue(op sample.Op, took time.Duration) bool {
 		return false
 	}
 	switch op {
+	case sample.OpCrashTakeover, sample.OpSilenceTakeover:
+		return false // they end at their own limit
 	case sample.OpLock, sample.OpElection, sample.OpBarrierEnter, sample.OpBarrierLeave, sample.OpExpire, sample.OpOpenSession, sample.OpRegister:
 		return took > protocol.RecipeTimeouts*limit // these wait for other threads, or send several requests
 	}

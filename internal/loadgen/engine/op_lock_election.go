@@ -21,15 +21,21 @@ type claim struct {
 
 // lockAndUnlock acquires a lock and releases it immediately.
 func (r *recipe) lockAndUnlock(ctx context.Context, lock []byte) {
-	c := r.queued(string(lock) + "/")
-	if locker := r.able.locker; r.meeting.nativeLock && locker != nil {
-		c.acquire, c.release = locker.Lock, locker.Unlock
-	}
+	c := r.lockClaim(lock)
 	if !r.conclude(ctx, c, sample.OpLock, r.acquire(ctx, c)) {
 		return
 	}
 	r.hold()
 	r.conclude(ctx, c, sample.OpUnlock, r.release(ctx, c))
+}
+
+// lockClaim returns a claim on a lock, which is native if the phase and the session allow that.
+func (r *recipe) lockClaim(lock []byte) claim {
+	c := r.queued(string(lock) + "/")
+	if locker := r.able.locker; r.meeting.nativeLock && locker != nil {
+		c.acquire, c.release = locker.Lock, locker.Unlock
+	}
+	return c
 }
 
 // elect campaigns for leadership and resigns as soon as the thread is the leader, so that

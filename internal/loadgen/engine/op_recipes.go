@@ -51,6 +51,9 @@ var recipes = [sample.OpLimit]func(r *recipe, ctx context.Context, key []byte){
 	sample.OpLock:          (*recipe).lockAndUnlock,
 	sample.OpElection:      (*recipe).elect,
 	sample.OpBarrierEnter:  (*recipe).enterAndLeave,
+
+	sample.OpCrashTakeover:   (*recipe).takeOverAfterCrash,
+	sample.OpSilenceTakeover: (*recipe).takeOverAfterSilence,
 }
 
 // compose executes a recipe, and returns the end time and status of its last sample.

@@ -70,7 +70,8 @@ func (e *engine) phase(ctx context.Context, index int, stage load.Stage, phase l
 	encoder.still = nil
 	if !phase.Warmup && stage.Try == 0 {
 		encoder.still = newStallTracker(e.zero, e.began)
-		encoder.still.hasFaults, encoder.still.clock = phase.Faulty, e.Turns.stopwatch()
+		encoder.still.expectsStalls = phase.Faulty || phase.TakesOver()
+		encoder.still.clock = e.Turns.stopwatch()
 		encoder.still.hold = phase.LongestHold()
 		if e.hops.store != nil {
 			e.hops.begin(encoder)

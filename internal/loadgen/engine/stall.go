@@ -41,8 +41,9 @@ type stallTracker struct {
 	latencies [65]int64     // histogram by the bit length of the latency
 	looked    time.Duration // time of the encoder's last poll
 	late      []gap         // periods in which the encoder overslept
-	hasFaults bool          // faults are injected, so store stalls are expected
 	hold      time.Duration // of a lock, for which all other threads may wait
+
+	expectsStalls bool // faults are injected, or the threads wait for the locks of dead holders
 
 	clock *protocol.Stopwatch // in a paired run, used instead of the field `zero`; otherwise nil
 }
@@ -173,7 +174,7 @@ func (s *stallTracker) warnings(phase string, ended time.Duration) (warnings []r
 			warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(client)).If(len(client) > 1), warning.Fraction(float64(total)/float64(max(ended-s.began, total)))))
 	}
-	if len(store) > 0 && !s.hasFaults {
+	if len(store) > 0 && !s.expectsStalls {
 		g := longest(store)
 		warnings = append(warnings, warning.StoreStalled.New(warning.Phase(phase), warning.Duration("duration_ns", g.long()), warning.Duration("at_ns", g.from),
 			warning.Int("stalls", len(store)).If(len(store) > 1)))

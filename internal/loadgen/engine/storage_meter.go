@@ -78,7 +78,7 @@ func appendWrites(writes []write, g *load.Generator, op sample.Op) []write {
 	case op.Effect() == sample.EffectNone:
 		name := int64(len(key) + generatedName)
 		writes = append(writes, write{temporaryKey, key, bytes + generatedName}, write{temporaryKey, key, name})
-		if op == sample.OpBarrierEnter { // any thread may also create and delete the key that opens the barrier
+		if op == sample.OpBarrierEnter || op.TakesOver() { // the key that opens the barrier, or that of the lock's holder
 			writes = append(writes, write{temporaryKey, key, name}, write{temporaryKey, key, name})
 		}
 	case op.Numbered():

@@ -13,8 +13,8 @@ import (
 
 // NativeLockCapability returns the capability that can replace the recipe of an operation, or "".
 func NativeLockCapability(op sample.Op) driver.Capability {
-	switch op {
-	case sample.OpLock, sample.OpUnlock:
+	switch op.Primitive() {
+	case sample.OpLock:
 		return driver.CapabilityNativeLock
 	case sample.OpElection:
 		return driver.CapabilityNativeElection

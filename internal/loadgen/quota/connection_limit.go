@@ -51,7 +51,7 @@ func Connections(limit driver.ConnectionLimit, l *load.Load, threads, endpoints,
 		if needs(ops, sample.CapabilityAwait) {
 			all += m.Threads * limit.PerWatch
 		}
-		if slices.ContainsFunc(ops, sample.Op.OpensSession) || slices.Contains(ops, sample.OpExpire) { // each opens a second session
+		if slices.ContainsFunc(ops, sample.Op.OpensSession) || slices.ContainsFunc(ops, sample.Op.Expires) { // each opens a second session
 			all += m.Threads
 		}
 	}

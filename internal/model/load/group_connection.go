@@ -3,8 +3,6 @@ package load
 import (
 	"cmp"
 	"slices"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // Connections returns the names of the connections that the load's groups share, in order of
@@ -26,7 +24,7 @@ func (l *Load) connectionsBreach() *Breach {
 			continue
 		}
 		own := l.Of(g)
-		native := slices.ContainsFunc(own.Phases, func(p Phase) bool { return p.Native && p.Has(sample.OpLock, sample.OpElection) })
+		native := slices.ContainsFunc(own.Phases, func(p Phase) bool { return p.Native && p.HasLocks() })
 		first := l.Groups[slices.IndexFunc(l.Groups, func(o Group) bool { return o.Connection == g.Connection })]
 		if broken := cmp.Or(
 			rule(own.InFlight() == 1, "connection", "group %s has both `connection` and `in-flight`: remove one", g.Name),

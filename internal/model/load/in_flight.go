@@ -3,8 +3,6 @@ package load
 import (
 	"cmp"
 	"slices"
-
-	"github.com/benchctl/benchctl/core/sample"
 )
 
 // SessionsBreach validates `in-flight` and `connection` across the phases, and returns the first error, or nil.
@@ -15,7 +13,7 @@ func (l *Load) SessionsBreach() *Breach {
 			if broken := cmp.Or(
 				rule(p.InFlight == 0 || p.InFlight == n, "in-flight",
 					"phase %s has `in-flight: %d` and another phase has %d, but sessions last for the whole run: set it once", p.Name, p.InFlight, n),
-				rule(n == 1 || !p.Native || !p.Has(sample.OpLock, sample.OpElection), "in-flight",
+				rule(n == 1 || !p.Native || !p.HasLocks(), "in-flight",
 					"phase %s has native locks or elections, which need one session per thread: remove `in-flight` or `native`", p.Name),
 			); broken != nil {
 				return broken

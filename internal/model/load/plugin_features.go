@@ -28,6 +28,7 @@ const (
 	FeaturePools         Feature = "pools"
 	FeatureNativeLocks   Feature = "native-locks"
 	FeatureHold          Feature = "hold"
+	FeatureTakeover      Feature = "takeover"
 	// FeatureAutoThreads is [Load.Pool]. FeaturePools covers only groups.
 	FeatureAutoThreads Feature = "auto-threads"
 	// FeatureStrictRateSearch means that a rate search counts a timeout as too slow for its target,
@@ -51,6 +52,7 @@ var Features = []Feature{
 	FeaturePools,
 	FeatureNativeLocks,
 	FeatureHold,
+	FeatureTakeover,
 	FeatureAutoThreads,
 	FeatureStrictRateSearch,
 }
@@ -81,6 +83,9 @@ func (l *Load) Features() (used []Feature) {
 	}
 	if slices.ContainsFunc(l.Phases, func(p Phase) bool { return p.LongestHold() > 0 }) {
 		used = append(used, FeatureHold)
+	}
+	if slices.ContainsFunc(l.Ops(), sample.Op.TakesOver) {
+		used = append(used, FeatureTakeover)
 	}
 	if l.Pool > 0 {
 		used = append(used, FeatureAutoThreads)

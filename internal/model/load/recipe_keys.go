@@ -9,7 +9,7 @@ const outsideRoom = len("/b/") + 3 + 2*20
 // space, with a separate prefix for each kind:
 //
 //	PREFIX/l/NUMBER        a shared lock, chosen with the key distribution
-//	PREFIX/x/NUMBER        the ephemeral key of an extra session, never reused
+//	PREFIX/x/NUMBER        the ephemeral key or the lock of an extra session, never reused
 //	PREFIX/e/              the election, shared by all threads
 //	PREFIX/b/PHASE/ROUND/  a barrier, shared by every thread's ROUND-th barrier operation
 //

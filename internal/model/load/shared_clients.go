@@ -39,7 +39,7 @@ func (l *Load) clientsBreach() *Breach {
 	if l.Clients == 0 {
 		return nil
 	}
-	ownsLease := slices.ContainsFunc(l.Ops(), sample.Op.Ephemeral) || l.has(sample.OpLock, sample.OpElection, sample.OpBarrierEnter)
+	ownsLease := slices.ContainsFunc(l.Ops(), sample.Op.Ephemeral) || slices.ContainsFunc(l.Ops(), sample.Op.Locks) || l.has(sample.OpBarrierEnter)
 	return cmp.Or(
 		within("clients", l.Clients, Limits.Watchers), // a client has one watch, so one bound serves both
 		rule(max(l.Watchers(), l.LiveClients()) <= l.Clients, "clients",

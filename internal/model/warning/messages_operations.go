@@ -41,6 +41,13 @@ var (
 		Effect:   "That operation has no throughput or latency, and the others ran under a different mix than planned.",
 		Remedy:   "Fix the cause of the error, such as a size limit or a missing permission.",
 	})
+	NotTakenOver = define(Kind{
+		Code: "not-taken-over", Scope: operation, Severity: note, Rank: "waiters",
+		Template: "in {ops}, {waiters} did not get the lock within {limit_ns}",
+		Meaning:  "The store left the lock with a dead holder for three session timeouts, after which benchctl stopped waiting.",
+		Effect:   "These takeovers count as timeouts. Their time is unknown, but longer than the limit.",
+		Remedy:   "To wait longer, raise the session timeout. If the lock ends with its connection, see the server's TCP keep-alive settings.",
+	})
 	CleanupFailed = define(Kind{
 		Code: "cleanup-failed", Scope: phase, Severity: caution, Rank: "times",
 		FollowsFaults: true,

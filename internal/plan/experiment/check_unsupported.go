@@ -65,6 +65,13 @@ var lockInterfaces = map[driver.Capability]string{
 	driver.CapabilityNativeElection:      "Elector",
 	driver.CapabilityEphemeralSequential: "EphemeralSequentialCreator",
 	driver.CapabilityAwait:               "Awaiter",
+	driver.CapabilityAbandon:             "Abandoner",
+	driver.CapabilitySilence:             "Silencer",
+}
+
+// interfaceOf names the interface of a capability that a setup lacks.
+func interfaceOf(c driver.Capability, plugin protocol.Description) string {
+	return "driver." + lockInterfaces[c] + format.If(plugin.Has(c), " (unavailable in this setup)")
 }
 
 // checkNative is checkOp for a lock or an election whose generic recipe is not supported.
@@ -72,22 +79,16 @@ func checkNative(op sample.Op, l *load.Load, plugin, here protocol.Description) 
 	if protocol.NativeLocksThroughout(l, op, here.Capabilities) {
 		return "", true
 	}
-	name := func(c driver.Capability) string {
-		if plugin.Has(c) {
-			return "driver." + lockInterfaces[c] + " (unavailable in this setup)"
-		}
-		return "driver." + lockInterfaces[c]
-	}
 	var missing []string
 	for _, c := range op.Needs() {
 		if !here.Has(c) {
-			missing = append(missing, name(c))
+			missing = append(missing, interfaceOf(c, plugin))
 		}
 	}
 	recipe := strings.Join(missing, " and ")
 	native := protocol.NativeLockCapability(op)
 	if protocol.NativeLocksThroughout(l, op, []driver.Capability{native}) {
-		return "it needs " + name(native) + ", or " + recipe + " for the generic recipe", false
+		return "it needs " + interfaceOf(native, plugin) + ", or " + recipe + " for the generic recipe", false
 	}
 	return "a phase without `native: true` uses the generic recipe, which needs " + recipe, false
 }

@@ -105,6 +105,38 @@ func TestSetupAcceptsAPluginWithOnlyANativeLock(t *testing.T) {
 	}
 }
 
+func TestATakeoverNeedsAHolderThatCanDie(t *testing.T) {
+	type capabilities = []driver.Capability
+	d, err := workloads.Find("lock-takeover@1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	spec := experiment.Defaults()
+	spec.Stores = []string{"a"}
+	spec.Workloads = []experiment.Workload{{Definition: d}}
+	plan, err := experiment.NewPlan(spec)
+	if err != nil {
+		t.Fatal(err)
+	}
+	const lock, abandon, silence = driver.CapabilityNativeLock, driver.CapabilityAbandon, driver.CapabilitySilence
+	for name, c := range map[string]struct {
+		has      capabilities
+		features []load.Feature
+		names    string // in the refusal
+	}{
+		"all it needs":  {capabilities{lock, abandon, silence}, load.Features, ""},
+		"no silence":    {capabilities{lock, abandon}, load.Features, "Silencer"},
+		"no crash":      {capabilities{lock}, load.Features, "Abandoner"},
+		"no lock":       {capabilities{abandon, silence}, load.Features, "Locker"},
+		"an old engine": {capabilities{lock, abandon}, []load.Feature{load.FeatureGroups}, "rebuild"},
+	} {
+		_, err = plan.DriverSetup(protocol.Description{Name: "a", Capabilities: c.has, LoadFeatures: c.features}, plan.Runs[0])
+		if (err == nil) != (c.names == "") || !strings.Contains(fmt.Sprint(err), c.names) {
+			t.Errorf("%s: %v, want %q", name, err, c.names)
+		}
+	}
+}
+
 func TestNativeLocksNeedNoRecipe(t *testing.T) {
 	type capabilities = []driver.Capability
 	const lock, election = driver.CapabilityNativeLock, driver.CapabilityNativeElection

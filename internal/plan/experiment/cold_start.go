@@ -79,7 +79,7 @@ func FirstColdPhase(l *load.Load, threads int, least driver.WarmUp) (name string
 	for _, phase := range l.Phases {
 		var kinds sample.Dependency
 		for _, share := range phase.Mix {
-			if share.Op != sample.OpExpire { // it mostly waits for a timeout
+			if !share.Op.Expires() { // it mostly waits for a timeout
 				kinds |= share.Op.DependsOn()
 			}
 		}

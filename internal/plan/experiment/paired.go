@@ -189,7 +189,7 @@ func unsliceable(p load.Phase) string {
 		return "has watchers, whose events would arrive during the other stores' time slices"
 	case has(func(op sample.Op) bool { return op.Target() == sample.TargetBarrier }):
 		return "has a barrier, at which threads would wait for other threads whose time slice has ended"
-	case has(func(op sample.Op) bool { return op == sample.OpExpire }):
+	case has(sample.Op.Expires):
 		return "waits for sessions to expire, which takes longer than a slice"
 	}
 	return ""

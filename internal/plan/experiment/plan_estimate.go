@@ -190,8 +190,12 @@ func (p *Plan) expiryTime(run Run, phase load.Phase) (longest time.Duration) {
 	}
 	for _, own := range phase.Each() {
 		for _, share := range own.Mix {
-			if share.Op == sample.OpExpire {
-				longest = max(longest, timeFor(share.Weight*float64(phase.OpsOf(0, run.Threads))*timeout.Seconds(), 1))
+			each := timeout
+			if share.Op.TakesOver() {
+				each += load.LatestDeath(timeout)
+			}
+			if share.Op.Expires() {
+				longest = max(longest, timeFor(share.Weight*float64(phase.OpsOf(0, run.Threads))*each.Seconds(), 1))
 			}
 		}
 	}

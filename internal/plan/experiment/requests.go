@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/deploy/client"
 	"github.com/benchctl/benchctl/internal/loadgen/protocol"
@@ -28,6 +29,10 @@ func checkOp(op sample.Op, l *load.Load, plugin, here protocol.Description) (det
 		return err.Error(), false
 	case here.Can(sent):
 		return "", true
+	case op.TakesOver() && !here.Has(driver.CapabilityAbandon):
+		return "it needs " + interfaceOf(driver.CapabilityAbandon, plugin), false
+	case op == sample.OpSilenceTakeover && !here.Has(driver.CapabilitySilence):
+		return "it needs " + interfaceOf(driver.CapabilitySilence, plugin), false
 	case protocol.NativeLockCapability(op) != "":
 		return checkNative(op, l, plugin, here)
 	}
@@ -53,9 +58,9 @@ func LockNotes(l *load.Load, plugin protocol.Description) []string {
 			if phase.Warmup || protocol.NativeLockCapability(share.Op) == "" {
 				continue
 			}
-			note := warning.RecipeNote(share.Op.String())
+			note := warning.RecipeNote(share.Op.Primitive().String())
 			if protocol.UsesNativeLock(phase, share.Op, plugin.Capabilities) {
-				note = warning.NativeNote(share.Op.String())
+				note = warning.NativeNote(share.Op.Primitive().String())
 			}
 			if !slices.Contains(notes, note) {
 				notes = append(notes, note)

@@ -45,7 +45,7 @@ func (p *Plan) AddClusterWarmUps() error {
 	if p.Suite != nil {
 		return nil
 	}
-	defaulted := slices.DeleteFunc(pointersTo(p.Runs), func(r *Run) bool { return !r.defaultWarmUp })
+	defaulted := slices.DeleteFunc(pointersTo(p.Runs), func(r *Run) bool { return !r.defaultWarmUp || r.Load.OnlyTakesOver() })
 	for _, runs := range GroupBy(defaulted, (*Run).loadKey) {
 		warmsUp, usesExisting := false, false
 		for _, run := range runs {
@@ -160,7 +160,7 @@ func (r Run) ClusterWarmUpLoad(plugin protocol.Description) (l *load.Load, threa
 func warmUpOps(op sample.Op, space load.Space, native bool, plugin protocol.Description) []sample.Op {
 	locks := plugin.Can(sample.OpLock) || native && plugin.Has(driver.CapabilityNativeLock)
 	// A lock creates a sequential key, waits for another key and deletes its own.
-	likeLock := op == sample.OpElection || op == sample.OpBarrierEnter || op.Numbered()
+	likeLock := op == sample.OpElection || op == sample.OpBarrierEnter || op.Numbered() || op.TakesOver()
 	switch {
 	case likeLock && locks:
 		return []sample.Op{sample.OpLock}

@@ -111,6 +111,12 @@ func TestEveryWorkloadHasASmallAndFastClusterWarmUp(t *testing.T) {
 		t.Run(d.Ref(), func(t *testing.T) {
 			plan := warmedPlan(t, d, func(*experiment.Spec) {})
 			run := runOn(plan, "jvm")
+			if run.Load.OnlyTakesOver() {
+				if run.WarmsUpCluster() {
+					t.Error("a warm-up precedes a wait for timeouts")
+				}
+				return
+			}
 			l, threads := run.ClusterWarmUpLoad(describedAs("jvm", jvmWarmUp))
 			err := l.Validate()
 			if err != nil {

@@ -209,6 +209,8 @@ func measuredFrom(l *conclusion.Workload, parts []comparison.Part) string {
 			k = kind{p.Op, told}
 		case p.Op == sample.OpExpire.String():
 			k = kind{p.Op, gone}
+		case p.Op == sample.OpCrashTakeover.String(), p.Op == sample.OpSilenceTakeover.String():
+			k = kind{"takeovers", "from the holder's failure until the waiter has the lock"}
 		case open(l, p):
 			k.from = due
 		}

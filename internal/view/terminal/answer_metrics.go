@@ -4,9 +4,11 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/workload"
@@ -146,8 +148,18 @@ func (g *Grid) askedFigures() map[workload.Figure]answer.Need {
 	if g.gate != nil { // its thresholds ask the question
 		clear(needs)
 	}
-	needs[workload.FigureP99] = answer.Kept
+	if !g.hasOnlyFewTakeovers() {
+		needs[workload.FigureP99] = answer.Kept
+	}
 	return needs
+}
+
+// hasOnlyFewTakeovers reports whether all results are takeovers without a p99, which would need a hundred holders.
+func (g *Grid) hasOnlyFewTakeovers() bool {
+	return !slices.ContainsFunc(g.Rows, func(r *comparison.Row) bool {
+		op, _ := sample.ParseOp(r.Op)
+		return !op.TakesOver() || stats.Carries(r.Ops, 99)
+	})
 }
 
 // omitsKeptRates reports whether the table may omit a throughput that reached the offered rate.
@@ -256,7 +268,9 @@ func (g *Grid) failed() int64 { return countFailed(g.Rows) }
 
 func countFailed(rows []*comparison.Row) (n int64) {
 	for _, r := range rows {
-		n += r.Errors
+		if r.NotTakenOverWithin() == 0 {
+			n += r.Errors
+		}
 	}
 	return n
 }

@@ -153,4 +153,7 @@ func (g *Grid) explainValue(v *answer.Value, s *comparison.Series, at position, 
 	if v.N == 0 && m.Group == metric.Latency && o != nil && o.Latency != nil && o.Rows[0].Origin == nil {
 		v.Instead = tables.UnknownCell
 	}
+	if limit := o.NotTakenOverWithin(); limit > 0 && (m.Group == metric.Latency || m.Group == metric.ServiceTime) {
+		v.Instead = finding.NotWithin(limit)
+	}
 }

@@ -29,6 +29,7 @@ func Declare(g *driver.Guarantees, setup driver.Setup, store string, lacks ...dr
 		g.Connections = 0
 		g.SharedConnections = n
 		g.Lacks = append(g.Lacks, lacks...)
+		g.Lacks = append(g.Lacks, driver.CapabilitySilence) // the other sessions need the connection
 	}
 	return nil
 }

@@ -95,7 +95,7 @@ func TestDeclare(t *testing.T) {
 	}{
 		{option: "", own: 1},
 		{option: "0", own: 1},
-		{option: "3", shared: 3, lacks: 1},
+		{option: "3", shared: 3, lacks: 2},
 		{option: "-1", own: 1, rejected: true},
 		{option: "10001", own: 1, rejected: true},
 	} {

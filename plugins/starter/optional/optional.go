@@ -121,6 +121,11 @@ func (s *session) Abandon() error {
 	return errors.ErrUnsupported
 }
 
+// Silencer: like Abandon, but leave the connections open, as if the client's machine had failed.
+func (s *session) Silence() (disconnect func(), err error) {
+	return nil, errors.ErrUnsupported
+}
+
 // Locker: take a lock as the store's own client library does. Declare in Guarantees.NativeLocks
 // whether the store keeps it like a write, or only in memory.
 func (s *session) Lock(ctx context.Context, prefix []byte) (token int64, err error) {

@@ -52,6 +52,7 @@ var (
 		driver.Awaiter
 		driver.Syncer
 		driver.Abandoner
+		driver.Silencer
 		driver.RangeReader
 		driver.VersionedWriter
 		driver.LeasedCreator
