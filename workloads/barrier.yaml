@@ -26,4 +26,8 @@ phases:
   - name: meet
     mix: {barrier-enter: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How does the time at a barrier grow with the threads?
+  chart: sweep
+  over: threads
+  figures: [throughput, p50, p99]

@@ -105,3 +105,6 @@ phases:
         rate: $reads.members
         arrivals: poisson
         watchers: $clients
+answers:
+  question: How fast is the directory of a cache at these rates?
+  chart: bars

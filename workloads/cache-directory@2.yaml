@@ -132,3 +132,6 @@ phases:
         arrivals: poisson
         watchers: $clients
         live-clients: $clients
+answers:
+  question: How fast is the directory of a cache at these rates?
+  chart: bars

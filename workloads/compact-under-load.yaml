@@ -56,4 +56,8 @@ phases:
     for: $duration
     faults:
       - {do: compact, at: 10%}
-answers: {figures: [p99, p50, max], phases: [compacting]}
+answers:
+  question: How much does a compaction delay requests?
+  chart: bars
+  figures: [p99, p50, max]
+  phases: [compacting]

@@ -44,4 +44,8 @@ phases:
       - {do: compact, at: 25%}
       - {do: defragment, to: leader, at: 50%}
       - {do: defragment, to: follower, at: 75%}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: Do compaction and defragmentation interrupt clients?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -31,4 +31,7 @@ phases:
   - name: writes
     mix: {update: 63, create-leased: 28, create: 8, conditional-delete: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How many of Kubernetes' writes succeed per second?
+  chart: bars
+  figures: [throughput, p50, p99]

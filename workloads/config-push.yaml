@@ -49,4 +49,8 @@ phases:
     active: 1
     watchers: $readers
     for: $duration
-answers: {figures: [p50, p99, max], ops: [watch]}
+answers:
+  question: How soon does a new configuration reach its readers?
+  chart: bars
+  figures: [p50, p99, max]
+  ops: [watch]

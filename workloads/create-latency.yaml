@@ -28,4 +28,8 @@ phases:
   - name: create
     mix: {create: 1}
     for: $duration
-answers: {figures: [p50, p99, p999]}
+answers:
+  question: How does the latency of a create grow with the threads?
+  chart: sweep
+  over: threads
+  figures: [p50, p99, p999]

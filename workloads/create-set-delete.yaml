@@ -36,4 +36,7 @@ phases:
   - name: delete
     mix: {delete: 1}
     for: $duration
-answers: {figures: [throughput-per-thread]}
+answers:
+  question: How many creates, sets and deletes does a thread get?
+  chart: bars
+  figures: [throughput-per-thread]

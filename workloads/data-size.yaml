@@ -101,7 +101,11 @@ phases:
     for: 1s
     until-recovered: $max-wait
     faults: [{do: snapshot, to: any, at: 500ms}]
-answers: {figures: [p99, disk-size, memory, restart, catch-up, stall], phases: [steady]}
+answers:
+  question: Does the store stay fast and recover with this much data?
+  chart: targets
+  figures: [p99, disk-size, memory, restart, catch-up, stall]
+  phases: [steady]
 require:
   - 'steady:p99<$p99'
   - 'restart:restart<$restart'

@@ -41,4 +41,8 @@ phases:
     ops: $keys.per-thread
     groups:
       - {name: writers, mix: {put: 1}}
-answers: {figures: [throughput, slowest-second, p999, error-rate], phases: [load]}
+answers:
+  question: Does the throughput hold while the data grows?
+  chart: bars
+  figures: [throughput, slowest-second, p999, error-rate]
+  phases: [load]

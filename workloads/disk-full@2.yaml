@@ -45,4 +45,8 @@ phases:
     for: $duration
     faults:
       - {do: full-disk, to: leader, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: Does a full disk on the leader stop the cluster?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -43,4 +43,8 @@ phases:
   - name: load
     mix: {get: $reads, set: rest}
     for: $duration
-answers: {figures: [p50, p99, throughput], phases: [load]}
+answers:
+  question: How long do reads and writes take at this distance?
+  chart: bars
+  figures: [p50, p99, throughput]
+  phases: [load]

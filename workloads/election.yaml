@@ -30,4 +30,8 @@ phases:
     mix: {election: 1}
     native: true
     for: $duration
-answers: {figures: [throughput, p50, p99], ops: [election]}
+answers:
+  question: How fast does leadership pass to the next candidate?
+  chart: bars
+  figures: [throughput, p50, p99]
+  ops: [election]

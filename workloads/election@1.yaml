@@ -26,4 +26,8 @@ phases:
   - name: hand-over
     mix: {election: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99], ops: [election]}
+answers:
+  question: How fast does leadership pass to the next candidate?
+  chart: bars
+  figures: [throughput, p50, p99]
+  ops: [election]

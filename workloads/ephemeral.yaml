@@ -32,3 +32,6 @@ phases:
   - name: delete
     mix: {delete: 1}
     for: $duration
+answers:
+  question: How fast are ephemeral keys created and deleted?
+  chart: bars

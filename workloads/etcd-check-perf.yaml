@@ -31,7 +31,10 @@ phases:
     for: $duration
     groups:
       - {name: clients, threads: $load.clients, mix: {put: 1}, rate: $load.rate}
-answers: {figures: [offered, throughput, service-p50, service-p99]}
+answers:
+  question: Does the cluster pass etcdctl check perf?
+  chart: targets
+  figures: [offered, throughput, service-p50, service-p99]
 require:
   - error-rate<=0%
   - achieved>90%

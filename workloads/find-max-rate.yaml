@@ -59,4 +59,8 @@ phases:
     steps: $tries
     until: $bound
     for: $duration
-answers: {figures: [rate, p50, p99, p999], phases: [search]}
+answers:
+  question: What is the highest rate within the latency target?
+  chart: bars
+  figures: [rate, p50, p99, p999]
+  phases: [search]

@@ -45,4 +45,8 @@ phases:
     for: $duration
     faults:
       - {do: kill, to: follower, at: 25%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: What do clients notice when a follower crashes?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

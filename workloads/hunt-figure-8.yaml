@@ -50,4 +50,8 @@ phases:
       - {do: kill, to: follower, at: 48%, for: 12%}
       - {do: kill, to: follower, at: 54%, for: 6%}
       - {do: kill, to: leader, at: 74%, for: 10%}
-answers: {figures: [throughput, outage, recovery, p99], phases: [load]}
+answers:
+  question: How does throughput fare as nodes fail and return?
+  chart: timeline
+  figures: [throughput, outage, recovery, p99]
+  phases: [load]

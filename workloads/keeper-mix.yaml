@@ -35,4 +35,7 @@ phases:
     keys-per-transaction: 5
     in-flight: $in-flight
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast is ClickHouse Keeper's mix of requests?
+  chart: bars
+  figures: [throughput, p50, p99]

@@ -103,7 +103,10 @@ phases:
         rate: $cluster.event-rate
       - {name: gets, connection: pods, threads: $cluster.get-threads, keys: pods, mix: {get: 1}, rate: $cluster.get-rate}
       - {name: lists, connection: pods, threads: $cluster.list-threads, keys: pods, mix: {range: 1}, page-size: 500, rate: $cluster.list-rate}
-answers: {figures: [p99, p90, memory]}
+answers:
+  question: Is the store fast enough for this Kubernetes cluster?
+  chart: targets
+  figures: [p99, p90, memory]
 require:
   - pods/update:p99<$latency
   - leases/update:p90<$latency

@@ -68,4 +68,7 @@ phases:
         arrivals: poisson
       - {name: gets, threads: $cluster.get-threads, keys: pods, mix: {get: 1}, rate: $cluster.get-rate, arrivals: poisson}
       - {name: lists, threads: $cluster.list-threads, keys: pods, mix: {range: 1}, page-size: 500, rate: $cluster.list-rate}
-answers: {figures: [p99, p90, memory]}
+answers:
+  question: How long do the requests of Kubernetes take?
+  chart: bars
+  figures: [p99, p90, memory]

@@ -49,4 +49,8 @@ phases:
     rate: $rate
     arrivals: poisson
     for: $duration
-answers: {figures: [offered, throughput, p50, p99, p999]}
+answers:
+  question: How does latency grow with the request rate?
+  chart: sweep
+  over: rate
+  figures: [offered, throughput, p50, p99, p999]

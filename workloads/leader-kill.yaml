@@ -48,4 +48,8 @@ phases:
     for: $duration
     faults:
       - {do: kill, to: leader, at: 25%, for: $down}
-answers: {figures: [outage, recovery], phases: [load]}
+answers:
+  question: How long do writes stop when the leader crashes?
+  chart: timeline
+  figures: [outage, recovery]
+  phases: [load]

@@ -47,4 +47,8 @@ phases:
     for: $duration
     faults:
       - {do: kill, to: leader, at: 25%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: How long do writes stop when the leader crashes?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

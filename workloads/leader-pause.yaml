@@ -48,4 +48,8 @@ phases:
     for: $duration
     faults:
       - {do: pause, to: leader, at: 25%, for: $pause}
-answers: {figures: [outage, recovery], phases: [load]}
+answers:
+  question: How long do writes stop when the leader stalls?
+  chart: timeline
+  figures: [outage, recovery]
+  phases: [load]

@@ -47,4 +47,8 @@ phases:
     for: $duration
     faults:
       - {do: pause, to: leader, at: 25%, for: $pause}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: How long do writes stop when the leader stalls?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

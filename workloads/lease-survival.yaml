@@ -72,4 +72,7 @@ phases:
     live-clients: $clients
     for: $duration
     faults: [{do: hang-disk, to: leader, at: 5%, for: $down}]
-answers: {figures: [lost-leases]}
+answers:
+  question: Do live clients keep their leases when the leader fails?
+  chart: bars
+  figures: [lost-leases]

@@ -47,3 +47,7 @@ phases:
   - name: list
     mix: {list: 1}
     for: $duration
+answers:
+  question: How does the size of a directory change the cost of a list?
+  chart: sweep
+  over: depth

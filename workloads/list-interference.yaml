@@ -39,4 +39,9 @@ phases:
     groups:
       - {name: writes, mix: {update: 1}, rate: $rate}
       - {name: lists, mix: {range: 1}, page-size: 500}
-answers: {figures: [p99, p50], ops: [update]}
+answers:
+  question: How much do large lists delay small writes?
+  chart: sweep
+  over: listers
+  figures: [p99, p50]
+  ops: [update]

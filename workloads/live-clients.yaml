@@ -52,4 +52,7 @@ require:
   - p99<=$p99
   - achieved>=95%
   - error-rate<=0.1%
-answers: {figures: [p99, lost-leases, memory]}
+answers:
+  question: Does the store keep this many clients alive under load?
+  chart: targets
+  figures: [p99, lost-leases, memory]

@@ -48,4 +48,8 @@ phases:
     rate: $rate
     arrivals: poisson
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast do threads get a contended lock?
+  chart: sweep
+  over: threads
+  figures: [throughput, p50, p99]

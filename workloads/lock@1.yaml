@@ -31,4 +31,8 @@ phases:
   - name: contend
     mix: {lock: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast do threads get a contended lock?
+  chart: sweep
+  over: threads
+  figures: [throughput, p50, p99]

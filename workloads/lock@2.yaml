@@ -34,4 +34,8 @@ phases:
     mix: {lock: 1}
     native: true
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast do threads get a contended lock?
+  chart: sweep
+  over: threads
+  figures: [throughput, p50, p99]

@@ -46,4 +46,8 @@ phases:
     for: $duration
     faults:
       - {do: kill, to: majority, at: 25%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: How soon do writes resume after a lost majority?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -47,4 +47,8 @@ phases:
     for: $duration
     faults:
       - {do: partition, to: leader, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: How long do writes stop when the leader is cut off?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -47,4 +47,8 @@ phases:
     for: $duration
     faults:
       - {do: partition, to: minority, from: nodes, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery], phases: [load]}
+answers:
+  question: What do clients notice when a minority is cut off?
+  chart: timeline
+  figures: [outage, recovery]
+  phases: [load]

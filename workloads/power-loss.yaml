@@ -34,4 +34,8 @@ phases:
     for: $duration
     faults:
       - {do: power, to: all, at: 25%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: Do acknowledged writes survive a power failure?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -40,4 +40,6 @@ phases:
     mix: {get: $reads, put: rest}
     for: $duration
 answers:
+  question: How fast is a mix of reads and overwrites?
+  chart: bars
   figures: [throughput, p50, p99]

@@ -46,4 +46,6 @@ phases:
     mix: {get: 1}
     for: $duration
 answers:
+  question: How fast are writes, and how fast are reads?
+  chart: bars
   figures: [throughput, p50, p99]

@@ -37,4 +37,7 @@ phases:
     mix: {range: 1}
     page-size: 500
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast are large lists of keys and values?
+  chart: bars
+  figures: [throughput, p50, p99]

@@ -72,4 +72,8 @@ phases:
       - {name: readers, mix: {get: 1}}
       - {name: writers, mix: {set: 1}, rate: $rate}
     faults: [{do: partition, to: follower, from: nodes, at: 0s, for: $partition}]
-answers: {figures: [throughput, stale-reads, staleness, staleness-max, backward-reads], ops: [get]}
+answers:
+  question: How fast are reads, and how many are stale?
+  chart: bars
+  figures: [throughput, stale-reads, staleness, staleness-max, backward-reads]
+  ops: [get]

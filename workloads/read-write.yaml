@@ -40,3 +40,7 @@ phases:
   - name: mix
     mix: {get: $reads, set: rest}
     for: $duration
+answers:
+  question: How does throughput change with the share of reads?
+  chart: sweep
+  over: reads

@@ -46,4 +46,8 @@ phases:
     for: $duration
     faults:
       - {do: stop, to: each, every: 15%, for: $down}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: What do clients notice of a rolling restart?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

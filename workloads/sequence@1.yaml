@@ -30,3 +30,6 @@ phases:
   - name: create
     mix: {create-sequential: 1}
     for: $duration
+answers:
+  question: How many sequence numbers are issued per second?
+  chart: bars

@@ -47,4 +47,7 @@ phases:
     mix: {create-ephemeral: $writes, delete: $writes, set: $writes, list: 10, get: rest}
     watchers: $watchers
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast is a service registry under its usual load?
+  chart: bars
+  figures: [throughput, p50, p99]

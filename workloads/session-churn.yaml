@@ -26,4 +26,7 @@ phases:
   - name: churn
     mix: {register: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast can clients join and leave?
+  chart: bars
+  figures: [throughput, p50, p99]

@@ -26,4 +26,7 @@ phases:
   - name: churn
     mix: {open-session: 1}
     for: $duration
-answers: {figures: [throughput, p50, p99]}
+answers:
+  question: How fast are sessions opened and closed?
+  chart: bars
+  figures: [throughput, p50, p99]

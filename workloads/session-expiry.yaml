@@ -21,4 +21,8 @@ phases:
   - name: expire
     mix: {expire: 1}
     ops: $rounds
-answers: {figures: [p50, max], ops: [expire]}
+answers:
+  question: How long does a crashed client's key outlive it?
+  chart: bars
+  figures: [p50, max]
+  ops: [expire]

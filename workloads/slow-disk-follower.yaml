@@ -48,4 +48,8 @@ phases:
     for: $duration
     faults:
       - {do: slow-disk, by: $by, to: follower, at: 25%, for: $lasts}
-answers: {figures: [outage, recovery, throughput, p99], phases: [load]}
+answers:
+  question: Does a follower's slow disk slow the clients?
+  chart: timeline
+  figures: [outage, recovery, throughput, p99]
+  phases: [load]

@@ -48,4 +48,8 @@ phases:
     rate: $rate
     watchers: $watchers
     for: $duration
-answers: {figures: [p99, p50, max], ops: [watch]}
+answers:
+  question: How soon does a watcher receive a change?
+  chart: bars
+  figures: [p99, p50, max]
+  ops: [watch]

@@ -50,4 +50,9 @@ phases:
     rate: $rate
     watchers: $watchers
     for: $duration
-answers: {figures: [p50, p99, max], ops: [watch]}
+answers:
+  question: How does watch latency grow with the watchers?
+  chart: sweep
+  over: watchers
+  figures: [p50, p99, max]
+  ops: [watch]

@@ -177,6 +177,9 @@ func TestReleasedDefinitionsAreUnchanged(t *testing.T) {
 			t.Errorf("%s has hash %s, was released with %s: raise its version", d.Ref(), got, want)
 		}
 		delete(released, d.Ref())
+		if a := d.Answers(); !strings.HasSuffix(a.Question, "?") || a.Chart == "" {
+			t.Errorf("%s does not declare its question and its chart", d.Ref())
+		}
 	}
 	for ref := range released {
 		t.Errorf("%s is no longer shipped", ref)

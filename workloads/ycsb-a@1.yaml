@@ -36,3 +36,6 @@ phases:
   - name: mix
     mix: {get: 50, set: 50}
     for: $duration
+answers:
+  question: How fast is YCSB A, with half reads and half updates?
+  chart: bars

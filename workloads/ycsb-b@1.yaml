@@ -36,3 +36,6 @@ phases:
   - name: mix
     mix: {get: 95, set: 5}
     for: $duration
+answers:
+  question: How fast is YCSB B, with 95% reads?
+  chart: bars

@@ -36,3 +36,6 @@ phases:
   - name: mix
     mix: {get: 1}
     for: $duration
+answers:
+  question: How fast is YCSB C, with only reads?
+  chart: bars

@@ -39,3 +39,6 @@ phases:
   - name: mix
     mix: {get: 95, create: 5}
     for: $duration
+answers:
+  question: How fast is YCSB D, which reads the newest keys?
+  chart: bars

@@ -42,3 +42,6 @@ phases:
   - name: mix
     mix: {list: 95, create: 5}
     for: $duration
+answers:
+  question: How fast is YCSB E, which mostly lists directories?
+  chart: bars

@@ -37,3 +37,6 @@ phases:
   - name: mix
     mix: {get: 50, read-modify-write: 50}
     for: $duration
+answers:
+  question: How fast is YCSB F, with half read-modify-writes?
+  chart: bars
