@@ -105,7 +105,7 @@ func TestSlidesOfASizingNeedNoSamples(t *testing.T) {
 	slides := func() map[string][]byte {
 		dir := t.TempDir()
 		archiveOutput(t, archive, "report", "experiment:1", "-o", dir)
-		files, err := filepath.Glob(filepath.Join(dir, "slide*.png"))
+		files, err := filepath.Glob(filepath.Join(dir, "slides", "*.png"))
 		orFatal(t, err)
 		contents := map[string][]byte{}
 		for _, file := range files {
@@ -117,8 +117,8 @@ func TestSlidesOfASizingNeedNoSamples(t *testing.T) {
 	before := slides()
 	archiveOutput(t, archive, "archive", "prune", "experiment:1")
 	after := slides()
-	if len(before) != 3 || len(after) != 3 {
-		t.Fatalf("%d slides before the prune and %d after it, want 3", len(before), len(after))
+	if len(before) != 6 || len(after) != 6 {
+		t.Fatalf("%d slides before the prune and %d after it, want 6", len(before), len(after))
 	}
 	for name := range before {
 		if !bytes.Equal(before[name], after[name]) {

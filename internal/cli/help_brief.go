@@ -106,8 +106,8 @@ var briefHelps = map[string]briefHelp{
 	},
 	"benchctl report": {
 		note:      selectionNote,
-		flags:     "output notes metric require title name format json",
-		summaries: map[string]string{"output": "write a report with slides to this directory"},
+		flags:     "output slides notes metric require title name format json",
+		summaries: map[string]string{"output": "write a report with slides to this directory", "slides": "choose and order its slides by name"},
 	},
 	"benchctl run": {
 		examples: `

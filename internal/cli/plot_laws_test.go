@@ -301,6 +301,18 @@ func TestLawAStoreHasOneColourThroughoutAReport(t *testing.T) {
 	}
 }
 
+// descriptionOf returns the description in an SVG file, which has all its texts and values.
+func descriptionOf(t *testing.T, file string) string {
+	t.Helper()
+	svg, err := os.ReadFile(file)
+	orFatal(t, err)
+	found := regexp.MustCompile(`(?s)<desc>.*</desc>`).Find(svg)
+	if found == nil {
+		t.Fatalf("%s has no description", file)
+	}
+	return string(found)
+}
+
 func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
@@ -318,19 +330,20 @@ func TestLawPlotDrawsEachSlideByItsName(t *testing.T) {
 			archive := unpackArchive(t, c.archive)
 			changeArchive(t, archive, c.change)
 			dir := t.TempDir()
-			deck := deckOf(t, dir, archive, strings.Fields(c.selection)...)
+			deck := deckOf(t, dir, archive, append(strings.Fields(c.selection), "--slides", strings.ReplaceAll(c.slides, " ", ","))...)
 			file := filepath.Join(t.TempDir(), "chart.svg")
 			for name := range strings.FieldsSeq(c.slides) {
 				brief := name != "target" && name != "headroom" // these slides have every cluster
-				for _, args := range [][]string{
-					{name, c.selection, fmt.Sprint("--brief=", brief), "--preset", "slide"},
-					{"--from", filepath.Join(dir, "slides", name+".svg")},
-				} {
-					archiveOutput(t, archive, append([]string{"plot", "-o", file}, args...)...)
-					got := textsOfChart(t, file)
-					if !slices.Equal(got, deck[name]) {
-						t.Errorf("plot %q has\n%q, but the slide has\n%q", args, got, deck[name])
-					}
+				slide := filepath.Join(dir, "slides", name+".svg")
+				archiveOutput(t, archive, "plot", "-o", file, "--from", slide)
+				got := textsOfChart(t, file)
+				if !slices.Equal(got, deck[name]) {
+					t.Errorf("the redrawn %s has\n%q, but the slide has\n%q", name, got, deck[name])
+				}
+				// A chart by itself has its whole footer, but the same description.
+				archiveOutput(t, archive, "plot", "-o", file, name, c.selection, fmt.Sprint("--brief=", brief), "--preset", "slide")
+				if descriptionOf(t, file) != descriptionOf(t, slide) {
+					t.Errorf("plot %s has\n%s, but the slide has\n%s", name, descriptionOf(t, file), descriptionOf(t, slide))
 				}
 			}
 		})

@@ -51,11 +51,9 @@ func TestLawAChangedSettingIsWhereverItsResultsAre(t *testing.T) {
 		page, _, _ := strings.Cut(writtenReview(dir).read(t, "report.md"), "# Appendix")
 		for experiment, slides := range slidesOfExperiment {
 			expectMentions(t, page, settings[experiment]...)
-			expectMentions(t, strings.Join(deck["review"], " "), settings[experiment]...)
+			expectMentions(t, strings.Join(deck["method"], " "), append(settings[experiment], "Local reads can be stale")...)
 			for _, name := range slides {
 				text := strings.Join(deck[name], " ")
-				expectMentions(t, text, settings[experiment]...)
-				expectMentions(t, text, "Local reads can be stale")
 				for _, foreign := range settings[3-experiment] {
 					if strings.Contains(text, foreign) {
 						t.Errorf("seed %d: %s has %s of the other experiment", seed, name, foreign)
@@ -80,7 +78,7 @@ func TestADeckNamesTheProductAndItsObservers(t *testing.T) {
 		if strings.Contains(text, "ZooKeeper") {
 			t.Errorf("%s names ZooKeeper: %s", name, text)
 		}
-		if name != "features" {
+		if name == "method" || name == "terminal" {
 			expectMentions(t, text, "3 voters and 2 observers")
 		}
 	}
@@ -92,6 +90,7 @@ func TestReadsThatTheLeaderAnswersAreNotLocal(t *testing.T) {
 	file := bothSuites(t)
 	changeArchive(t, file, `update runs set store = 'consul', store_version = 'Consul 1.20.0' where store = 'zookeeper';
 		update experiments set plan = replace(plan, '"store":"zookeeper"', '"store":"consul"')`)
-	text := strings.Join(deckOf(t, t.TempDir(), file, "1")["stores"], " ")
-	expectMentions(t, text, "Consul: the leader answers", "etcd: local reads", "Reads per second")
+	consul, etcd, _ := strings.Cut(strings.Join(deckOf(t, t.TempDir(), file, "1")["method"], " "), "etcd")
+	expectMentions(t, consul, "the leader answers")
+	expectMentions(t, etcd, "local reads")
 }

@@ -279,9 +279,7 @@ func TestLawTheSlidesHaveTheFiguresOfTheTable(t *testing.T) {
 		r := reviewOf(t, file)
 		page := writeReviewPage(t, file)
 		slides := map[string]string{"writes/s": "slides/stores.svg", "reads/s": "slides/stores.svg", "p99 of": "slides/latency.svg"}
-		targets, err := filepath.Glob(filepath.Join(string(page), "slide-1-target-"+map[int64]string{10: "cache", 2: "latency"}[r.Experiments[1]]+"*.svg"))
-		orFatal(t, err)
-		slides["p50"] = filepath.Base(targets[0])
+		slides["p50"] = "slides/target.svg"
 		checked := 0
 		for _, row := range r.Rows {
 			for prefix, name := range slides {

@@ -128,7 +128,7 @@ func TestAReportRemovesOnlyWhatThePreviousOneWrote(t *testing.T) {
 			}
 		}
 	}
-	outdated := []string{"slides/target.png", "slides/headroom.svg", "slide-1-target.png", "headroom.svg", "failover.svg"}
+	outdated := []string{"slides/target.png", "slides/headroom.svg", "failover.svg"}
 	orFatal(t, os.Mkdir(in("slides/stores.png"), 0o700)) // makes the report fail
 	deckOf(t, dir, file, "1", "nodes:3", "threads:64")
 	expectFiles(true, outdated...)

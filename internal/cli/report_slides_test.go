@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -32,7 +33,11 @@ func deckOf(t *testing.T, dir, archive string, args ...string) map[string][]stri
 	for _, file := range files {
 		svg, err := os.ReadFile(file)
 		orFatal(t, err)
-		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = slidetest.Check(t, filepath.Base(file), svg)
+		check := slidetest.Check
+		if bytes.Contains(svg, []byte("in_deck")) {
+			check = slidetest.CheckInDeck
+		}
+		deck[strings.TrimSuffix(filepath.Base(file), ".svg")] = check(t, filepath.Base(file), svg)
 	}
 	return deck
 }
@@ -77,17 +82,14 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
-	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "loopback", "Local reads can be stale")
-	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service", "Go clients")
+	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "loopback")
+	expectMentions(t, strings.Join(deck["method"], " "), "Local reads can be stale", "Go clients", "quota-backend-bytes=8 GiB", "maxClientCnxns=0")
+	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service")
 	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
 	orFatal(t, err)
 	pages := len(regexp.MustCompile(`/Type /Page\s`).FindAll(pdf, -1))
 	if pages != len(deck) || !bytes.Contains(pdf, []byte("/ToUnicode")) {
 		t.Errorf("the PDF has %d pages for %d slides, or no text", pages, len(deck))
-	}
-	for _, released := range []string{"slide-1-target-cache-directory-3.png", "slide-3-failover-cache-directory-3.svg", "headroom-cache-directory-3.svg"} {
-		_, err = os.Stat(filepath.Join(dir, released))
-		orFatal(t, err)
 	}
 	markdown, err := os.ReadFile(filepath.Join(dir, "report.md"))
 	orFatal(t, err)
@@ -103,13 +105,13 @@ func TestAReportRemovesThePagesThatASlideNoLongerHas(t *testing.T) {
 	archive := unpackArchive(t, "archives/fsync-matrix.db.gz")
 	dir := t.TempDir()
 	changeArchive(t, archive, "update runs set store = store || '/production-cluster-in-eu-west' where store = 'etcd'")
-	if deckOf(t, dir, archive)["latency-part2"] == nil {
+	if deckOf(t, dir, archive, "--slides", "latency")["latency-part2"] == nil {
 		t.Fatal("three operations of a store with a long name fit one slide")
 	}
-	if deckOf(t, dir, archive, "op:set")["latency-part2"] != nil {
+	if deckOf(t, dir, archive, "op:set", "--slides", "latency")["latency-part2"] != nil {
 		t.Error("the page of an earlier report is left")
 	}
-	if deckOf(t, dir, unpackArchive(t, "archives/sizing-1.db.gz"))["stores"] != nil || deckOf(t, dir, archive)["target"] != nil {
+	if deckOf(t, dir, unpackArchive(t, "archives/sizing-1.db.gz"))["latency"] != nil || deckOf(t, dir, archive)["target"] != nil {
 		t.Error("a slide of another kind of experiment is left")
 	}
 }
@@ -200,15 +202,33 @@ func TestAValueJustBelowItsTargetStandsBeyondTheLine(t *testing.T) {
 	}
 }
 
-// The review has no room for experiment 1 in its table.
-func TestEveryListedExperimentHasASlide(t *testing.T) {
+// namesInOrder returns the slides of a deck by the numbers that they bear.
+func namesInOrder(t *testing.T, dir string) string {
+	t.Helper()
+	files, err := filepath.Glob(filepath.Join(dir, "slides", "*.svg"))
+	orFatal(t, err)
+	names := make([]string, len(files)+1)
+	for _, file := range files {
+		drawn, err := present.ReadChart(file)
+		orFatal(t, err)
+		names[drawn.InDeck.Number] = strings.TrimSuffix(filepath.Base(file), ".svg")
+	}
+	return strings.TrimSpace(strings.Join(names[1:], " "))
+}
+
+func TestADeckFollowsTheTypedOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	const own = "stores-put-then-get-2-experiment-1"
-	for selection, want := range map[string]bool{"1,2,3,9,10": true, "9,10": false} {
-		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
-		if (deck[own] != nil) != want {
-			t.Errorf("%s: the slide of experiment 1 is %q", selection, deck[own])
+	for args, want := range map[string]string{
+		"3,10,1":                               "",
+		"1,3,10":                               "",
+		"3,10,1 --slides target,review,method": "target review method",
+	} {
+		dir := t.TempDir()
+		deckOf(t, dir, releaseArchive(t, "5cb01816"), strings.Fields(args)...)
+		got := namesInOrder(t, dir)
+		if got != want {
+			t.Errorf("%s has the slides %q, want %q", args, got, want)
 		}
 	}
 }

@@ -89,8 +89,8 @@ func (a modelledAnswer) expectSlides(t *testing.T, stems ...string) {
 		expectMentions(t, a.read(t, stem+".svg"), "alpha", "beta")
 	}
 	opening, _, _ := strings.Cut(a.read(t, "index.html"), "<nav")
-	if shown := strings.Count(opening, "<figure>"); shown != len(stems) {
-		t.Errorf("the page opens with %d charts, want only the %d slides", shown, len(stems))
+	if shown := strings.Count(opening, "<figure>"); shown != len(stems)+1 {
+		t.Errorf("the page opens with %d charts, want only the %d slides and the method", shown, len(stems))
 	}
 }
 
@@ -126,7 +126,7 @@ func TestSizingOnModelledStores(t *testing.T) {
 		t.Errorf("the results are %q, want %q", got, want)
 	}
 	expectMentions(t, answer.Verdict.Sizing.Recommendation, "alpha on 3 nodes", "beta on 3 nodes")
-	answer.expectSlides(t, "slide-1-target", "slide-2-headroom", "slide-3-failover")
+	answer.expectSlides(t, "slides/target", "slides/headroom", "slides/failover")
 
 	verdicts := plainRows(t, answer.archive, "select verdict from sizings order by candidate")
 	if !slices.Equal(verdicts, []string{"pass", "fail", "pass", "pass"}) {

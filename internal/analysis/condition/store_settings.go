@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/setupdiff"
+	"github.com/benchctl/benchctl/internal/archive/published"
 	"github.com/benchctl/benchctl/internal/model/dimension"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/testbed"
@@ -235,4 +236,32 @@ func NameSetup(keys, values []string, omitted ...string) string {
 		}
 	}
 	return format.JoinNames(words...)
+}
+
+// Departures returns the settings of a store's servers that benchctl chose, and that are not their own defaults.
+// Those that the user chose are the store's [Settings].
+func Departures(l *conclusion.Workload, store string) (texts []string) {
+	runs := slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return r.Store != store || r.Origin != nil })
+	if len(runs) == 0 {
+		return nil
+	}
+	given := changedOptions(l, runs, nil)
+	add := func(text string) {
+		if !slices.Contains(texts, text) {
+			texts = append(texts, text)
+		}
+	}
+	for _, r := range runs {
+		departures, known := published.Departures(store, r.Setup)
+		if r.Setup.External || !known {
+			add("the server's settings are not recorded")
+			continue
+		}
+		for _, d := range departures {
+			if !slices.Contains(given, d.Option) {
+				add(d.Key + "=" + d.Value)
+			}
+		}
+	}
+	return texts
 }

@@ -32,6 +32,7 @@ type Runs struct {
 	Needs      difference.Needs
 	File       string                // the chart that recorded the runs, if any
 	LeftOut    []string              // the stores that this chart names as left out
+	InDeck     chart.InDeck          // of the chart that recorded the runs
 	AsInDeck   bool                  // the review's experiment comes first, even if only one workload is selected
 	Warn       func(absent []string) // receives the notes on selected runs that have no result
 
@@ -97,6 +98,7 @@ func (r *Runs) Draw(ctx context.Context, chosen plot.Chosen, write func(chart.Fi
 	if r.all != nil {
 		figure.Stores = r.all.Stores()
 	}
+	figure.Provenance.InDeck = r.InDeck
 	return notesOf(figure, nil, choice), write(figure)
 }
 
@@ -161,6 +163,7 @@ func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, l *conclusion.Wor
 	}
 	figure.Stores = r.all.Stores()
 	figure.Provenance.LeftOut = r.LeftOut
+	figure.Provenance.InDeck = r.InDeck
 	if !isOfSizing(chosen.Kind) { // its footer names them
 		plot.LeftOutNote(&figure, r.all.Comparison)
 	}

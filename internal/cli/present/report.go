@@ -18,10 +18,16 @@ import (
 	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
-// WriteReport writes the report and its charts to a directory. The page opens with the `missing` sentences.
-func WriteReport(
-	ctx context.Context, a *cmdenv.App, from *archive.Archive, dir, title, margin string, q results.Query, r *results.Result, missing []string,
-) error {
+// Report holds the options of a written report.
+type Report struct {
+	Dir, Title, Margin string
+	Slides             []string // the names of the chosen slides
+	Missing            []string // the sentences with which the page opens
+}
+
+// WriteReport writes the report and its charts to a directory.
+func WriteReport(ctx context.Context, a *cmdenv.App, from *archive.Archive, o Report, q results.Query, r *results.Result) error {
+	dir := o.Dir
 	c := r.Comparison
 	metrics := strings.Join(q.Criteria.Metrics, ",")
 	drawing := &deck.Drawing{
@@ -29,21 +35,25 @@ func WriteReport(
 		Program:    program(),
 		Selection:  c.Selection,
 		Versus:     q.Versus,
-		Margin:     margin,
+		Margin:     o.Margin,
 		Metric:     metrics,
 		Say:        cmdenv.Hinted,
 		WithSlides: true,
+		SlideNames: o.Slides,
 	}
-	again := reportAgain(a, dir, title, q.Versus, margin, metrics, c.Selection, q.Require)
+	again := reportAgain(a, dir, o.Title, q.Versus, o.Margin, metrics, c.Selection, q.Require)
+	if len(o.Slides) > 0 {
+		again += " --slides " + escape.Shell(strings.Join(o.Slides, ","))
+	}
 	for _, rename := range storename.SidesFrom(ctx).Renames {
 		again += " --name " + escape.Shell(rename.Side()+"="+rename.Name)
 	}
-	asked := deck.Asked{Title: title, Versus: q.Versus, Archive: a.ArchivePath, Command: again}
+	asked := deck.Asked{Title: o.Title, Versus: q.Versus, Archive: a.ArchivePath, Command: again}
 	page, err := deck.Page(ctx, from, c, r.Differences, asked, drawing)
 	if err != nil {
 		return err
 	}
-	page.Lead = strings.Join(append(missing, page.Lead), " ")
+	page.Lead = strings.Join(append(o.Missing, page.Lead), " ")
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return fmt.Errorf("create the report directory: %w", err)
 	}

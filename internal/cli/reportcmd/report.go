@@ -34,7 +34,7 @@ func lead(ctx context.Context, a *cmdenv.App, from *archive.Archive, q results.Q
 // Report returns the command `benchctl report`.
 func Report(a *cmdenv.App) *cobra.Command {
 	var output, title, versus, margin, layout string
-	var metrics, require, sideNames []string
+	var metrics, require, sideNames, slides []string
 	var asJSON bool
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
@@ -77,6 +77,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			}
 			if versus != "" && output == "" {
 				return cmdenv.Usagef("--vs needs -o: to compare in the terminal, use `benchctl compare --by store --vs %s`", escape.Shell(versus))
+			}
+			if len(slides) > 0 && output == "" {
+				return cmdenv.Usagef("--slides needs -o, which writes the slides")
 			}
 			if margin != "" && output == "" {
 				return cmdenv.Usagef("--margin needs -o: for verdicts in the terminal, use `benchctl compare`")
@@ -122,7 +125,8 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 			case len(r.Workloads) == 0 && (len(require) == 0 || output != ""):
 				return fmt.Errorf("there is nothing to report: %s", r.WhyEmpty())
 			case output != "":
-				err = present.WriteReport(cmd.Context(), a, from, output, title, margin, q, r, choice.Missing)
+				report := present.Report{Dir: output, Title: title, Margin: margin, Slides: slides, Missing: choice.Missing}
+				err = present.WriteReport(cmd.Context(), a, from, report, q, r)
 			case asJSON:
 				err = terminal.WriteJSON(a.JSON, terminal.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
 			default:
@@ -141,6 +145,7 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	}
 	cmd.Flags().StringVarP(&output, "output", "o", "", "write the report and its charts to `DIR`")
 	cmd.Flags().StringVar(&title, "title", "", "replace the report's `TITLE`")
+	cmd.Flags().StringSliceVar(&slides, "slides", nil, "with -o, choose and order the slides by their `NAMES`, such as review,lock,method")
 	cmd.Flags().StringVar(&versus, "vs", "",
 		"with -o, use the side with this `VALUE`, such as a store's name, as the baseline (default: as in the terminal)")
 	cmdenv.FormatFlag(cmd, &layout)

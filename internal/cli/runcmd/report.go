@@ -90,7 +90,7 @@ func writeExperimentReport(ctx context.Context, a *cmdenv.App, from *archive.Arc
 		fmt.Fprintln(a.Stderr, "no report and no slides:", r.WhyEmpty())
 		return nil
 	}
-	return present.WriteReport(ctx, a, from, dir, "", "", q, r, nil)
+	return present.WriteReport(ctx, a, from, present.Report{Dir: dir}, q, r)
 }
 
 func writeOnePager(a *cmdenv.App, r *results.Result, f *runFlags) error {

@@ -47,8 +47,19 @@ func Texts(t testing.TB, name string, svg []byte) []Text {
 // mostSmallPrint limits the lines of small print on a slide. Only very long names and the steps of a sizing need more than four.
 const mostSmallPrint = 6
 
-// Check fails the test unless an SVG in the slide preset keeps the rules of a deck. It returns the texts, of which the first is the title.
-func Check(t testing.TB, name string, svg []byte) (texts []string) {
+// Check fails the test unless an SVG in the slide preset keeps the rules of a slide. It returns the texts, of which the first is the title.
+func Check(t testing.TB, name string, svg []byte) []string {
+	t.Helper()
+	return check(t, name, svg, mostSmallPrint)
+}
+
+// CheckInDeck is like [Check] for a slide of a deck, whose footer has at most two lines.
+func CheckInDeck(t testing.TB, name string, svg []byte) []string {
+	t.Helper()
+	return check(t, name, svg, 2)
+}
+
+func check(t testing.TB, name string, svg []byte, mostFooter int) (texts []string) {
 	t.Helper()
 	const width, height, margin, titleSize, footerSize = 1280, 720, 48, 32, 16
 	all := Texts(t, name, svg)
@@ -76,7 +87,7 @@ func Check(t testing.TB, name string, svg []byte) (texts []string) {
 			}
 		}
 	}
-	if footer > mostSmallPrint {
+	if footer > mostFooter {
 		t.Errorf("%s has a footer of %d lines", name, footer)
 	}
 	claim := titledSetup.ReplaceAllString(texts[0], "")

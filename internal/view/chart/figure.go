@@ -95,6 +95,9 @@ func joined(words []string) string {
 	return strings.Join(slices.DeleteFunc(slices.Clone(words), func(w string) bool { return w == "" }), ", ")
 }
 
+// Empty reports whether the figure has neither a table nor a value.
+func (f Figure) Empty() bool { return !f.drawable() }
+
 func (f Figure) drawable() bool {
 	return f.Table != nil || slices.ContainsFunc(f.Panels, func(p Panel) bool { return !p.span().empty })
 }

@@ -27,6 +27,14 @@ type Provenance struct {
 	Picture   int               `json:"picture,omitempty"`  // from 1, if the chart has several pictures
 	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
 	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
+	InDeck    InDeck            `json:"in_deck,omitzero"`   // set for a slide of a deck
+}
+
+// InDeck holds what a slide takes from its deck, whose last slide has the rest of the small print.
+type InDeck struct {
+	Number int      `json:"number"`           // from 1
+	Footer []string `json:"footer,omitempty"` // replaces the figure's own
+	Shared string   `json:"shared,omitempty"` // the sentences that the subtitle omits
 }
 
 // embedded is a provenance as a file has it. Program cannot tell the layout, because a build may have a pseudo-version.

@@ -12,8 +12,30 @@ import (
 // frame lays out the texts around a figure's panels.
 func (f Figure) frame(theme Theme) slide.Frame {
 	s := slide.Slide{Title: f.Title, Number: f.number, Facts: f.facts(), KeepDetails: f.Brief == nil && f.drawsRanges()}
+	inDeck := f.Provenance.InDeck
+	if inDeck.Number > 0 {
+		s.Number = format.Integer(inDeck.Number)
+		s.Facts = slices.DeleteFunc(s.Facts, func(fact slide.Fact) bool { return fact.Role > slide.Warning })
+		for i, fact := range s.Facts {
+			if fact.Role == slide.Subject && inDeck.Shared != "" {
+				s.Facts[i].Text = strings.Replace(fact.Text, inDeck.Shared, "", 1)
+			}
+		}
+		for _, text := range inDeck.Footer {
+			s.Facts = append(s.Facts, slide.Fact{Role: slide.Note, Text: text})
+		}
+	}
 	return s.Frame(theme.pen(), theme.Width)
 }
+
+// Footnotes returns the sentences of the footer, except the conditions. The details are dispensable.
+func (f Figure) Footnotes() (notes, details []string) {
+	s := slide.Slide{Facts: f.facts()}
+	return s.Notes(), s.Texts(slide.Detail)
+}
+
+// FitsFooter reports whether some sentences fit the footer of a slide in a deck.
+func FitsFooter(sentences []string) bool { return slide.FitsFooter(SlidePreset.pen(), sentences) }
 
 // drawsRanges reports whether whiskers show the range of the runs, which the footer must then explain.
 func (f Figure) drawsRanges() bool {

@@ -34,6 +34,8 @@ type Drawing struct {
 	Inline bool
 	// WithSlides makes [Page] show the slides below the conclusion. [Drawing.SlideFiles] then has their files.
 	WithSlides bool
+	// SlideNames chooses and orders the slides, unless it is empty.
+	SlideNames []string
 	// Say formats an error for readers. If it is nil, the error's own text is used.
 	Say func(error) string
 	// Link returns the links shown with a chart. It may be nil.
@@ -46,12 +48,11 @@ type Drawing struct {
 	review     *conclusion.Review     // of the page, or nil
 	stores     []string               // of the page, so that each has one colour in all charts
 	values     []chart.Values         // of the previous chart
-	files      []*namedFile
-	drawn      map[string]chart.Figure // the pages of the slides, by their PNG
+	changes    []*deckSlide           // see [Drawing.OverTime]
+	deck       []chart.Figure         // the pages of the PDF
+	missing    []string               // see [Drawing.MissingSlides]
+	files      []*SlideFile
 	background *errgroup.Group
-
-	withoutSlide map[int64]string // the listed experiments that have no slide so far, with the reason
-	ownSlides    int              // the number of slides that show one listed experiment by itself
 }
 
 func (d *Drawing) errorText(err error) string {

@@ -15,6 +15,7 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
+	"github.com/benchctl/benchctl/internal/view/plot"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -41,7 +42,7 @@ func (d *Drawing) Deck(ctx context.Context, from *archive.Archive, c *conclusion
 	own.WithSlides = true
 	own.onlyDeck = true
 	page, err := own.page(ctx, from, c, differences, Asked{Versus: d.Versus, Archive: from.Path()})
-	return page, own.deckOf(page), err
+	return page, own.deck, err
 }
 
 func (d *Drawing) page(
@@ -61,48 +62,28 @@ func (d *Drawing) page(
 	d.compared = c
 	d.review = c.Review
 	d.stores = c.Stores()
-	d.withoutSlide = map[int64]string{}
-	for _, id := range listedExperiments(c) {
-		d.withoutSlide[id] = "none of its selected runs has a result"
-	}
-	first, err := d.drawReview(ctx, from, c)
+	changes, err := d.drawOverTime(ctx, from, c)
 	if err != nil {
 		return page.Page{}, err
 	}
-	changes, err := d.drawOverTime(ctx, from, c)
+	var slides []page.Slide
+	if d.WithSlides {
+		slides, err = d.drawDeck(ctx, from)
+	} else {
+		slides, err = d.drawSizings(ctx)
+	}
 	if err != nil {
 		return page.Page{}, err
 	}
 	page, err := page.New(page.Review{
 		Comparison: c, Differences: differences, Versus: asked.Versus, Title: asked.Title, Archive: asked.Archive, Command: asked.Command,
-		Experiments: experiments, Files: files, Changes: changes, FirstSlides: first.slides,
+		Experiments: experiments, Files: files, Changes: changes, Slides: slides,
 		Draw: func(l *conclusion.Workload, suffix string) ([]page.Figure, error) {
 			source := condition.ReviewSource(c.Review, l, true)
 			if l.AboutSizing() && source != nil {
-				return first.timeline[source], nil
-			}
-			if l.AboutSizing() { // only the files, because the page shows these charts
-				_, err := d.drawSlides(ctx, l, nil, suffix)
-				if err != nil {
-					return nil, err
-				}
+				return d.drawSource(ctx, source, suffix, plot.OfSizing()[sizingTimeline:])
 			}
 			return d.Workload(ctx, l, suffix)
-		},
-		Slides: func(l *conclusion.Workload, suffix string) ([]page.Slide, error) {
-			source := condition.ReviewSource(c.Review, l, false)
-			if source != nil {
-				return first.slidesOf[source], nil
-			}
-			if d.onlyDeck && c.Review != nil { // these would be in the appendix
-				return nil, nil
-			}
-			slides, err := d.drawSlides(ctx, l, nil, suffix)
-			if err != nil || c.Review != nil {
-				return slides, err
-			}
-			listed, err := d.drawListed(ctx, from, l, slides)
-			return append(slides, listed...), err
 		},
 	})
 	if err == nil && d.WithSlides && !d.onlyDeck {
@@ -110,6 +91,36 @@ func (d *Drawing) page(
 		d.addDeck(&page)
 	}
 	return page, err
+}
+
+// sizingTimeline is the place in [plot.OfSizing] of the first chart that is no slide.
+const sizingTimeline = 2
+
+// drawSizings draws the charts that a page without files shows in place of the slides of its sizings.
+func (d *Drawing) drawSizings(ctx context.Context) (slides []page.Slide, _ error) {
+	if d.review == nil {
+		return nil, nil
+	}
+	for _, source := range d.review.Sources {
+		if !source.Sizing || source.Workload == nil {
+			continue
+		}
+		figures, err := d.drawSource(ctx, source, "", plot.OfSizing()[:sizingTimeline])
+		if err != nil {
+			return nil, err
+		}
+		for _, figure := range figures {
+			slides = append(slides, page.Slide{Topic: figure.Kind, Figure: &figure})
+		}
+	}
+	return slides, nil
+}
+
+// drawSource draws some charts of a review's source. Their provenance selects only its runs.
+func (d *Drawing) drawSource(ctx context.Context, source *conclusion.ReviewSource, suffix string, some []plot.Chosen) ([]page.Figure, error) {
+	own := *d
+	own.Selection = d.selectionOf(source.Experiment)
+	return own.Kinds(ctx, source.Workload, suffix, some...)
 }
 
 // filesOf returns the files needed to repeat the experiments: experiment files, and

@@ -4,107 +4,149 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strconv"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
-	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
-	"github.com/benchctl/benchctl/internal/view/plot"
 )
 
-// opening holds the slides of a review. Each is drawn from one of its sources, so that it agrees with the table.
-type opening struct {
-	slides   []page.Slide
-	slidesOf map[*conclusion.ReviewSource][]page.Slide
-	timeline map[*conclusion.ReviewSource][]page.Figure // of a sizing's failovers, for the appendix
+// This file has the rule of a deck: the decision, the experiments, what changed over time, the features and the method.
+
+// The names of the slides that belong to no experiment.
+const (
+	decisionName = "review"
+	featuresName = "features"
+	methodName   = "method"
+)
+
+// deckSlide is a slide that a deck may have.
+type deckSlide struct {
+	name       string // of its files, and for [Drawing.SlideNames]
+	experiment int64  // tells it from an earlier slide with the same name; 0 if it is no experiment's
+	onRequest  bool   // the deck has it only if it is named
+	figure     chart.Figure
+	workloads  []*conclusion.Workload // whose conditions the method states for it
+	section    *page.Section          // if it is set, the page shows the slide there
+
+	pages []chart.Figure // with their footers and numbers
 }
 
-// drawReview draws the slides in the order of the table's rows.
-func (d *Drawing) drawReview(ctx context.Context, from *archive.Archive, c *conclusion.Comparison) (o opening, err error) {
-	r := c.Review
-	o.slidesOf = map[*conclusion.ReviewSource][]page.Slide{}
-	o.timeline = map[*conclusion.ReviewSource][]page.Figure{}
-	for _, sizing := range []bool{true, false} {
-		for i := 0; r != nil && i < len(r.Sources); i++ {
-			if r.Sources[i].Sizing != sizing || r.Sources[i].Workload == nil {
-				continue
-			}
-			err = d.drawSource(ctx, c, r.Sources[i], &o)
-			if err != nil {
-				return o, err
-			}
-		}
-	}
-	for i := 0; r != nil && i < len(c.Workloads); i++ {
-		listed, err := d.drawListed(ctx, from, c.Workloads[i], o.slides)
-		if err != nil {
-			return o, err
-		}
-		o.slides = append(o.slides, listed...)
-	}
-	results, err := d.drawTable(ctx, r, "the results", "review")
-	if err != nil {
-		return o, err
-	}
-	features, err := d.drawTable(ctx, r, "features", "features")
-	o.slides = slices.Concat(results, o.slides, features)
-	return o, err
-}
-
-// drawTable draws a slide of a review's table, unless there is no review. The page has the table itself, so it
-// only links to the files.
-func (d *Drawing) drawTable(ctx context.Context, r *conclusion.Review, topic, name string) ([]page.Slide, error) {
-	if !d.WithSlides {
-		return nil, nil
-	}
-	if r == nil {
-		d.omit("slides/" + name)
-		return nil, nil
-	}
-	figure, err := Table(ctx, d.From, r, name)
+// drawDeck draws the files of a page's slides, and returns those that the page shows together.
+func (d *Drawing) drawDeck(ctx context.Context, from *archive.Archive) (shown []page.Slide, _ error) {
+	all, err := d.planDeck(ctx, from)
 	if err != nil {
 		return nil, err
 	}
-	return d.publish(d.stampSlide(figure), topic, "slides/"+name)
+	deck, err := chooseSlides(all, d.SlideNames)
+	if err != nil {
+		return nil, err
+	}
+	if d.review != nil {
+		coverSources(deck, d.review)
+	}
+	layOut(deck)
+	for _, s := range deck {
+		d.deck = append(d.deck, s.pages...)
+	}
+	for _, s := range d.changes {
+		if !slices.Contains(deck, s) { // its section still shows it
+			s.pages = s.figure.Pictures()
+			deck = append(deck, s)
+		}
+	}
+	for _, s := range deck {
+		links, err := d.publish(s)
+		if err != nil {
+			return nil, err
+		}
+		if s.section == nil {
+			shown = append(shown, links...)
+		} else if !s.figure.Placeholder { // it only keeps its file
+			s.section.Conclusion.Slides = links
+		}
+	}
+	return shown, nil
 }
 
-// drawSource gives the newest source of a workload the file names that depend on the selected workloads. The first
-// comparison's slides also have plain names, which a later experiment with another workload does not change.
-func (d *Drawing) drawSource(ctx context.Context, c *conclusion.Comparison, source *conclusion.ReviewSource, o *opening) (err error) {
-	selected := d.Selection
-	defer func() { d.Selection = selected }()
-	if len(c.SelectedOf()) > 1 { // a slide's provenance must select its own runs
-		d.Selection = narrow(selected, "experiment:"+strconv.FormatInt(source.Experiment, 10))
+// planDeck returns all slides that the runs allow, in order.
+func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckSlide, error) {
+	slides, err := d.planExperiments(ctx, from)
+	if err != nil {
+		return nil, err
 	}
-	among := c
-	if !source.Sizing {
-		_, among = c.SplitSizing()
+	slides = append(slides, d.changes...)
+	if d.review != nil {
+		decision, err := Table(ctx, d.From, d.review, decisionName)
+		if err != nil {
+			return nil, err
+		}
+		features, err := Table(ctx, d.From, d.review, featuresName)
+		if err != nil {
+			return nil, err
+		}
+		slides = slices.Insert(slides, 0, &deckSlide{name: decisionName, figure: d.stampSlide(decision)})
+		slides = append(slides, &deckSlide{name: featuresName, figure: d.stampSlide(features)})
 	}
-	suffix := fmt.Sprintf("-%s-experiment-%d", source.Workload.FileName(), source.Experiment)
-	i := slices.IndexFunc(among.Workloads, func(l *conclusion.Workload) bool { return condition.ReviewSource(c.Review, l, source.Sizing) == source })
-	if i >= 0 {
-		suffix = page.FileSuffix(among, among.Workloads[i])
+	if len(slides) > 0 {
+		slides = append(slides, &deckSlide{name: methodName, figure: d.stampSlide(chart.Figure{})})
 	}
-	names := []string{suffix}
-	first := c.Review.Sources[slices.IndexFunc(c.Review.Sources, func(s *conclusion.ReviewSource) bool { return s.Sizing == source.Sizing })]
-	if i >= 0 && suffix != "" && source == first {
-		names = []string{"", suffix}
+	makeNamesUnique(slides)
+	return slides, nil
+}
+
+// makeNamesUnique adds its experiment's number to the name of a later slide. A slide on request takes no other's name.
+func makeNamesUnique(slides []*deckSlide) {
+	taken := map[string]bool{decisionName: true, featuresName: true, methodName: true}
+	for n := range mostOverTime {
+		taken[nameOverTime(n)] = true
 	}
-	o.slidesOf[source], err = d.drawSlides(ctx, source.Workload, source.Distrust, names...)
-	o.slides = append(o.slides, o.slidesOf[source]...)
-	if err != nil || !source.Sizing {
-		return err
+	for _, onRequest := range []bool{false, true} {
+		for _, s := range slides {
+			if s.experiment == 0 || s.onRequest != onRequest {
+				continue
+			}
+			for taken[s.name] {
+				s.name = fmt.Sprintf("%s-%d", s.name, s.experiment)
+			}
+			taken[s.name] = true
+		}
 	}
-	charts := plot.OfSizing()
-	timeline := len(charts) - 1
-	o.timeline[source], err = d.Kinds(ctx, source.Workload, suffix, charts[timeline])
-	if err != nil || d.WithSlides {
-		return err
+}
+
+// chooseSlides returns the named slides in that order, or else those of the rule.
+func chooseSlides(all []*deckSlide, names []string) (deck []*deckSlide, _ error) {
+	if len(names) == 0 {
+		return slices.DeleteFunc(slices.Clone(all), func(s *deckSlide) bool { return s.onRequest }), nil
 	}
-	figures, err := d.Kinds(ctx, source.Workload, suffix, charts[:timeline]...) // a page without files shows them in place of slides
-	for _, figure := range figures {
-		o.slides = append(o.slides, page.Slide{Topic: figure.Kind, Figure: &figure})
+	var known []string
+	for _, s := range all {
+		known = append(known, s.name)
 	}
-	return err
+	for _, name := range names {
+		i := slices.Index(known, name)
+		switch {
+		case len(known) == 0:
+			return nil, usererr.Usagef("unknown slide %q: the selected runs have no slides", name)
+		case i < 0:
+			return nil, usererr.Usagef("unknown slide %q: the selected runs have %s", name, strings.Join(known, ", "))
+		case slices.Contains(deck, all[i]):
+			return nil, usererr.Usagef("the slide %q is named twice", name)
+		}
+		deck = append(deck, all[i])
+	}
+	return deck, nil
+}
+
+// coverSources gives the decision the conditions of those rows that have no slide of their own.
+func coverSources(deck []*deckSlide, r *conclusion.Review) {
+	i := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == decisionName })
+	for _, source := range r.Sources {
+		hasSlide := slices.ContainsFunc(deck, func(s *deckSlide) bool { return s.experiment == source.Experiment })
+		if i >= 0 && !hasSlide && source.Shown != nil {
+			deck[i].workloads = append(deck[i].workloads, source.Shown)
+		}
+	}
 }

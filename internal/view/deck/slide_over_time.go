@@ -16,6 +16,7 @@ import (
 	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/internal/view/page"
 	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/view/terminal"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
@@ -36,8 +37,11 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 			continue
 		}
 		figure, err := d.figureOverTime(ctx, from, c, t)
-		if err == nil {
-			err = d.addSlide(&sections[i], figure, nameOverTime(drawn))
+		if err == nil && !d.WithSlides {
+			err = d.addChart(&sections[i], figure, nameOverTime(drawn))
+		}
+		if err == nil && figure.Empty() {
+			continue
 		}
 		if errors.Is(err, plot.ErrHistory) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, chart.ErrSmall) {
 			continue
@@ -45,10 +49,10 @@ func (d *Drawing) drawOverTime(ctx context.Context, from *archive.Archive, c *co
 		if err != nil {
 			return nil, err
 		}
+		// The experiments that a user lists have their own slides, but a suite's earlier executions do not.
+		inDeck := (c.OverTimeOfSuite || listedExperiments(c) == nil) && (c.Review == nil || terminal.EndsInReview(t, c.Review))
+		d.changes = append(d.changes, &deckSlide{name: nameOverTime(drawn), figure: figure, section: &sections[i], onRequest: !inDeck || figure.Placeholder})
 		drawn++
-	}
-	for n := drawn; d.WithSlides && n < mostOverTime; n++ {
-		d.omit("slides/" + nameOverTime(n))
 	}
 	return sections, nil
 }
@@ -143,16 +147,4 @@ func (d *Drawing) addChart(to *page.Section, figure chart.Figure, name string) e
 	}
 	to.Figure = &shown
 	return nil
-}
-
-// addSlide adds a slide to a section, and to the files of the slides if the page has any.
-func (d *Drawing) addSlide(to *page.Section, figure chart.Figure, name string) error {
-	if !d.WithSlides {
-		return d.addChart(to, figure, name)
-	}
-	slides, err := d.publish(figure, "what changed", "slides/"+name)
-	if !figure.Placeholder { // it only keeps its file
-		to.Conclusion.Slides = slides
-	}
-	return err
 }

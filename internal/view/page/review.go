@@ -45,9 +45,6 @@ func (r Review) addReview(page *Page) {
 	for i, t := range r.OverTime.ByFirstChange() {
 		changed[overTimeID(i)] = terminal.EndsInReview(t, r.Review)
 	}
-	isFirst := func(slide Slide) bool {
-		return slices.ContainsFunc(r.FirstSlides, func(first Slide) bool { return first.PNG == slide.PNG })
-	}
 	var first, changes, appendix []Section
 	for _, s := range page.Sections {
 		s.opens = false
@@ -60,8 +57,6 @@ func (r Review) addReview(page *Page) {
 			slides := &Conclusion{Slides: s.Conclusion.Slides}
 			changes = append(changes, Section{ID: s.ID + "-slide", Title: s.Title, Under: true, Conclusion: slides, opens: true})
 			s.Conclusion.Slides = nil
-		case s.Conclusion != nil:
-			s.Conclusion.Slides = slices.DeleteFunc(slices.Clone(s.Conclusion.Slides), isFirst)
 		}
 		appendix = append(appendix, s)
 	}
@@ -73,8 +68,8 @@ func (r Review) addReview(page *Page) {
 		opens:      true,
 	}
 	first = append(first, table)
-	if len(r.FirstSlides)+len(changes) > 0 {
-		first = append(first, Section{ID: "slides", Title: "Slides", Conclusion: &Conclusion{Slides: r.FirstSlides}, opens: true})
+	if len(r.Slides)+len(changes) > 0 {
+		first = append(first, r.slidesSection())
 	}
 	page.Sections = slices.Concat(first, changes, appendix)
 }

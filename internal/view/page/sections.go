@@ -52,13 +52,10 @@ type Review struct {
 	Files       []File // files that the commands refer to
 	// Draw renders a workload's charts, adding suffix to their file names.
 	Draw func(l *conclusion.Workload, suffix string) ([]Figure, error)
-	// Slides renders a workload's slides in the same way. It may be nil.
-	Slides func(l *conclusion.Workload, suffix string) ([]Slide, error)
+	// Slides follow the conclusion.
+	Slides []Slide
 	// Changes holds the [OverTimeSections] of the comparison.
 	Changes []Section
-	// FirstSlides follow the table, if the comparison has a [conclusion.Review]. The slides of
-	// other workloads are then in the appendix.
-	FirstSlides []Slide
 }
 
 // New builds the page: first the conclusion, then the evidence, and last the commands to
@@ -71,6 +68,9 @@ func New(r Review) (page Page, err error) {
 		page, err = r.pageWithSizing(d.Sized, d.Unsized)
 	} else {
 		page, err = r.page()
+	}
+	if err == nil && r.Review == nil {
+		r.addSlides(&page)
 	}
 	r.addChanges(&page)
 	if err == nil && r.Review != nil {
@@ -185,14 +185,7 @@ func (r Review) results(page *Page, l *conclusion.Workload, evidence map[evidenc
 	if err != nil {
 		return err
 	}
-	conclusion := page.Sections[len(page.Sections)-1].Conclusion
-	if r.Slides != nil {
-		conclusion.Slides, err = r.Slides(l, FileSuffix(r.Comparison, l))
-		if err != nil {
-			return err
-		}
-	}
-	figures, folded := splitFolded(figures, conclusion.Slides)
+	figures, folded := splitFolded(figures, l, r.Slides)
 	take := func(wanted func(Figure) bool) *Figure {
 		i := slices.IndexFunc(figures, wanted)
 		if i < 0 {

@@ -3,6 +3,7 @@ package page
 import (
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -10,8 +11,28 @@ import (
 // Slide is a slide that a page shows below its conclusion.
 type Slide struct {
 	Topic    string
+	Workload string  // the hash of the workload that it shows, if any
 	PNG, SVG string  // its files, relative to the page
 	Figure   *Figure // if it is nil, the page only links to the files
+}
+
+func (r Review) slidesSection() Section {
+	return Section{ID: "slides", Title: "Slides", Conclusion: &Conclusion{Slides: r.Slides}, opens: true}
+}
+
+// addSlides puts the slides into the conclusion about the only workload, or else after the opening sections.
+func (r Review) addSlides(page *Page) {
+	opening := page.Opening()
+	switch {
+	case len(r.Slides) == 0 || len(opening) == 0:
+	case len(r.Workloads) == 1 && opening[len(opening)-1].Conclusion != nil:
+		opening[len(opening)-1].Conclusion.Slides = r.Slides
+	default:
+		for i := range opening {
+			opening[i].opens = true
+		}
+		page.Sections = slices.Insert(page.Sections, len(opening), r.slidesSection())
+	}
 }
 
 func slidesDocument(slides []Slide) (doc document.Document) {
@@ -30,7 +51,8 @@ var coveredBySlides = []string{
 }
 
 // splitFolded separates the charts that stay in view from those that the slides make secondary.
-func splitFolded(figures []Figure, slides []Slide) (shown, folded []Figure) {
+func splitFolded(figures []Figure, l *conclusion.Workload, slides []Slide) (shown, folded []Figure) {
+	slides = slices.DeleteFunc(slices.Clone(slides), func(s Slide) bool { return s.Workload != l.SHA256 })
 	showsSlides := slices.ContainsFunc(slides, func(s Slide) bool { return s.Figure != nil })
 	covered := slices.Clone(coveredBySlides)
 	for _, s := range slides {

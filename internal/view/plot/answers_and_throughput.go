@@ -24,7 +24,7 @@ import (
 
 // answers draws bars of a workload's primary metrics. The slide has the main setup, also with shared connections.
 func answers(b *briefing, f *chart.Figure) error {
-	if b.o.inDeck && !selection.Varies(b.l.Runs, "store") && (b.comparesSetups() || !ofComparisonSuite(b.l)) {
+	if b.o.inDeck && !selection.Varies(b.l.Runs, "store") && (b.comparesSetups() || !OfComparisonSuite(b.l)) {
 		return usererr.Errorf(ErrBrief, "all compared runs are of %s, but this slide needs several stores", b.l.Runs[0].Store)
 	}
 	b.question = askOfStores(b.l)
@@ -43,7 +43,7 @@ func answers(b *briefing, f *chart.Figure) error {
 	switch {
 	case len(b.Stores) > 1:
 		b.claimStores(f, slices.Contains(figures, b.about))
-	case ofComparisonSuite(b.l) && !b.comparesSetups():
+	case OfComparisonSuite(b.l) && !b.comparesSetups():
 		b.choose(b.l, b.l)
 	default:
 		b.choose(withMainSetup(b.l), b.l)

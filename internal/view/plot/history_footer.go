@@ -128,7 +128,7 @@ func stateNoHistory(l *conclusion.Workload) (claim, advice string) {
 	switch {
 	case selection.Varies(l.Runs, "experiment"):
 		return "No setup was measured twice, so there is no history", repeat("a command")
-	case ofComparisonSuite(l):
+	case OfComparisonSuite(l):
 		return "One execution is no history", repeat("`" + nextcommand.Comparison(selection.ValuesOf(l.Runs, "store")) + "`")
 	case l.Runs[0].Origin != nil:
 		return "One import is no history", "To add a point, import the results of another day."

@@ -73,7 +73,7 @@ func (k Kind) buildComparison(l *conclusion.Workload, o Options) (chart.Figure, 
 		return chart.Figure{}, err
 	}
 	b.question = k.question
-	ofSuite := ofComparisonSuite(l) && (k.Name == "answers" || k.Name == "sweep")
+	ofSuite := OfComparisonSuite(l) && (k.Name == "answers" || k.Name == "sweep")
 	if o.inDeck && !b.comparesSetups() && !ofSuite && !isPlainSweep(l) {
 		return chart.Figure{}, usererr.Errorf(ErrBrief, "a slide needs a comparison of stores, or a sweep")
 	}

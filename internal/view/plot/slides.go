@@ -49,7 +49,8 @@ func SlidesOf(l *conclusion.Workload) []Slide {
 	return slides
 }
 
-func ofComparisonSuite(l *conclusion.Workload) bool {
+// OfComparisonSuite reports whether some runs belong to the suite that has the [Slides].
+func OfComparisonSuite(l *conclusion.Workload) bool {
 	return slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool {
 		return strings.HasPrefix(r.Labels["suite"], nextcommand.ComparisonSuite+"@")
 	})

@@ -28,7 +28,7 @@ func needsSettingsSlide(l *conclusion.Workload) bool {
 	summary := l.Summarize()
 	v := summary.Findings.Variation
 	claim := setupsOf(summary)
-	if v == nil || len(claim.All) == 0 && !ofComparisonSuite(l) && !isPlainSweep(l) {
+	if v == nil || len(claim.All) == 0 && !OfComparisonSuite(l) && !isPlainSweep(l) {
 		return false
 	}
 	return !v.Emulated || claim.Hardware == nil || len(claim.Hardware.Conditions) < len(v.Variants)

@@ -46,7 +46,7 @@ func (s Slide) Frame(pen Pen, width vg.Length) (f Frame) {
 	add(pen.Title, 6, pen.Wrap(pen.Title, s.Title, room+tolerance))
 	f.Top += 10
 	footer := s.footer(pen, room+tolerance)
-	add(pen.Subtitle, 6, pen.Wrap(pen.Subtitle, strings.Join(s.texts(Subject), " "), room+tolerance))
+	add(pen.Subtitle, 6, pen.Wrap(pen.Subtitle, strings.Join(s.Texts(Subject), " "), room+tolerance))
 	add(pen.Warning, 8, s.warning(pen, room+tolerance))
 	f.Top += 22
 	if s.Number != "" {
@@ -82,8 +82,8 @@ func linesAllowed(room vg.Length) int {
 	return max(mostLines, int(math.Ceil(mostLines*(Width-2*Margin)/room.Points())))
 }
 
-// texts returns the facts that have a role, each once.
-func (s Slide) texts(role Role) (texts []string) {
+// Texts returns the facts that have a role, each once.
+func (s Slide) Texts(role Role) (texts []string) {
 	for _, f := range s.Facts {
 		if f.Role == role && f.Text != "" && !slices.Contains(texts, f.Text) {
 			texts = append(texts, f.Text)
@@ -92,9 +92,20 @@ func (s Slide) texts(role Role) (texts []string) {
 	return texts
 }
 
+// Notes returns the notes that repeat no warning.
+func (s Slide) Notes() []string {
+	warnings := s.Texts(Warning)
+	return slices.DeleteFunc(s.Texts(Note), func(text string) bool { return slices.Contains(warnings, text) })
+}
+
+// FitsFooter reports whether some sentences fit a footer that does not grow.
+func FitsFooter(pen Pen, sentences []string) bool {
+	return len(flow(pen, sentences, Width-2*pen.Margin+tolerance)) <= mostLines
+}
+
 // warning returns the red lines. If there are so many warnings that they would displace the body, it counts the last ones.
 func (s Slide) warning(pen Pen, room vg.Length) []string {
-	all := s.texts(Warning)
+	all := s.Texts(Warning)
 	lines := func(texts []string) []string { return pen.Wrap(pen.Warning, strings.Join(texts, " "), room) }
 	shown := min(len(all), 1)
 	for shown < len(all) && len(lines(all[:shown+1])) <= 2*mostLines {
@@ -109,11 +120,10 @@ func (s Slide) warning(pen Pen, room vg.Length) []string {
 // footer returns the lines of the footer. It grows for the notes and the conditions, but not for a detail.
 func (s Slide) footer(pen Pen, room vg.Length) []string {
 	lines := func(parts ...[]string) []string { return flow(pen, slices.Concat(parts...), room) }
-	warnings := s.texts(Warning)
-	notes := slices.DeleteFunc(s.texts(Note), func(text string) bool { return slices.Contains(warnings, text) })
-	conditions := s.texts(Condition)
+	notes := s.Notes()
+	conditions := s.Texts(Condition)
 	most := max(linesAllowed(room), len(lines(notes, conditions)))
-	for _, text := range s.texts(Detail) {
+	for _, text := range s.Texts(Detail) {
 		if s.KeepDetails || len(lines(notes, []string{text}, conditions)) <= most {
 			notes = append(notes, text)
 		}

@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/testing/comparisontest"
-	"github.com/benchctl/benchctl/internal/view/chart"
 	"github.com/benchctl/benchctl/workloads"
 )
 
@@ -36,19 +35,15 @@ func TestLawEveryWorkloadHasASlideOfItsResults(t *testing.T) {
 			stores := []string{"etcd", "zookeeper", "consul"}[:1+random.IntN(3)]
 			records := comparisontest.ShippedRecords(t, d, comparisontest.Shape{Stores: stores, Repeats: 1}, seed)
 			weaken(records, random)
-			drawing := Drawing{From: &comparisontest.Detailed{}, WithSlides: true, onlyDeck: true}
-			slides, err := drawing.drawSlides(t.Context(), comparisontest.Workload(t, records), nil, "")
-			if err != nil {
-				t.Fatal(err)
+			c := comparisontest.Compare(t, records)
+			drawing := Drawing{From: &comparisontest.Detailed{}, compared: c}
+			slides, err := drawing.planSubject(t.Context(), subject{Workload: c.Workloads[0]})
+			if err != nil || len(slides) != 1 {
+				t.Fatalf("there are %d slides, want one: %v", len(slides), err)
 			}
-			var results []chart.Figure
-			for _, slide := range slides {
-				if slide.Topic == "stores" {
-					results = append(results, drawing.drawn[slide.PNG])
-				}
-			}
-			if len(results) != 1 || len(results[0].Series) != len(stores) || len(results[0].Estimates()) == 0 {
-				t.Errorf("%d stores have the slides %+v, want one with the results of all", len(stores), slides)
+			layOut(append(slides, &deckSlide{name: methodName}))
+			if len(slides[0].pages) != 1 || len(slides[0].figure.Series) < len(stores) {
+				t.Errorf("%d stores have the pages %+v, want one with the results of all", len(stores), slides[0].pages)
 			}
 		})
 	}

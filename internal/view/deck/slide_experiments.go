@@ -1,0 +1,298 @@
+package deck
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/difference"
+	"github.com/benchctl/benchctl/internal/analysis/results"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/text/usererr"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/view/plot"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+// This file gives each experiment its slide, and a suite its own slides.
+
+// subject holds the runs of one workload that share a slide.
+type subject struct {
+	*conclusion.Workload
+	distrust []string // precedes the slide's warnings
+}
+
+// listedExperiments returns the experiments that must have a slide: those that the user has listed, in that order,
+// or the only one.
+func listedExperiments(c *conclusion.Comparison) []int64 {
+	selected := slices.Sorted(maps.Keys(c.SelectedOf()))
+	if len(selected) == 1 {
+		return selected
+	}
+	e, err := selection.Parse(c.Selection)
+	if err != nil || !condition.ReviewListsExperiments(e) {
+		return nil
+	}
+	return inTypedOrder(selected, e)
+}
+
+func inTypedOrder(experiments []int64, e *selection.Expression) []int64 {
+	terms := e.Listed("experiment")
+	place := func(id int64) int {
+		i := slices.IndexFunc(terms, func(term *selection.Expression) bool { return term.Match([]string{strconv.FormatInt(id, 10)}) })
+		if i < 0 {
+			return len(terms)
+		}
+		return i
+	}
+	return slices.SortedStableFunc(slices.Values(experiments), func(a, b int64) int { return place(a) - place(b) })
+}
+
+func (d *Drawing) planExperiments(ctx context.Context, from *archive.Archive) (slides []*deckSlide, _ error) {
+	subjects, err := d.readSubjects(ctx, from)
+	if err != nil {
+		return nil, err
+	}
+	for _, whole := range subjects {
+		parts, err := d.splitByFault(ctx, from, whole.Workload)
+		if err != nil {
+			return nil, err
+		}
+		for _, l := range parts {
+			own, err := d.planSubject(ctx, subject{l, whole.distrust})
+			if err != nil {
+				return nil, err
+			}
+			slides = append(slides, own...)
+		}
+	}
+	for _, id := range listedExperiments(d.compared) {
+		if !slices.ContainsFunc(slides, func(s *deckSlide) bool { return s.experiment == id }) {
+			d.missing = append(d.missing, fmt.Sprintf("no slide for experiment %d: none of its selected runs has a result", id))
+		}
+	}
+	return slides, nil
+}
+
+// MissingSlides says, after [Page], why some of the listed experiments have no slide.
+func (d *Drawing) MissingSlides() []string { return d.missing }
+
+// readSubjects returns the workloads of each listed experiment. Without a list, they are those of the table's rows,
+// or else those of the page. A subject with rows is their source, so that its slide agrees with the table.
+func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subjects []subject, _ error) {
+	experiments := listedExperiments(d.compared)
+	var sources []*conclusion.ReviewSource
+	if d.review != nil {
+		sources = slices.DeleteFunc(slices.Clone(d.review.Sources), func(s *conclusion.ReviewSource) bool { return s.Workload == nil })
+	}
+	if experiments == nil && d.review != nil {
+		for _, ofSizing := range []bool{true, false} { // a target decides more than a speed
+			for _, source := range sources {
+				if source.Sizing == ofSizing {
+					subjects = append(subjects, subject{source.Workload, source.Distrust})
+				}
+			}
+		}
+		return subjects, nil
+	}
+	if experiments == nil {
+		for _, l := range d.compared.Workloads {
+			subjects = append(subjects, subject{Workload: l})
+		}
+	}
+	for _, id := range experiments {
+		isOwn := func(r *comparison.Run) bool { return r.Experiment == id }
+		for _, l := range d.compared.Workloads {
+			i := slices.IndexFunc(sources, func(s *conclusion.ReviewSource) bool { return s.Experiment == id && s.Workload.SHA256 == l.SHA256 })
+			if i >= 0 {
+				subjects = append(subjects, subject{sources[i].Workload, sources[i].Distrust})
+				continue
+			}
+			own, err := d.readPart(ctx, from, l, isOwn)
+			if err != nil {
+				return nil, err
+			}
+			for _, part := range own {
+				subjects = append(subjects, subject{Workload: part})
+			}
+		}
+	}
+	return subjects, nil
+}
+
+// splitByFault separates the runs with a fault from those without. A sizing has a slide for each kind.
+func (d *Drawing) splitByFault(ctx context.Context, from *archive.Archive, l *conclusion.Workload) (parts []*conclusion.Workload, _ error) {
+	runs := l.Basis().Runs
+	hasFault := func(r *comparison.Run) bool { return len(r.Faults) > 0 }
+	differs := func(r *comparison.Run) bool { return hasFault(r) != hasFault(runs[0]) }
+	if l.AboutSizing() || !slices.ContainsFunc(runs, differs) {
+		return []*conclusion.Workload{l}, nil
+	}
+	experiments := comparison.ExperimentsOf(runs)
+	for _, withFault := range []bool{false, true} {
+		part, err := d.readPart(ctx, from, l, func(r *comparison.Run) bool { // a failed run may not have reached its fault
+			return slices.Contains(experiments, r.Experiment) && (hasFault(r) == withFault || r.State != record.Complete)
+		})
+		if err != nil {
+			return nil, err
+		}
+		parts = append(parts, part...)
+	}
+	return parts, nil
+}
+
+// readPart reads some selected runs of a workload by themselves. It returns no workload if none of them has a result.
+func (d *Drawing) readPart(
+	ctx context.Context, from *archive.Archive, l *conclusion.Workload, wanted func(*comparison.Run) bool,
+) ([]*conclusion.Workload, error) {
+	var ids []int64
+	for _, r := range l.SelectedRuns {
+		if wanted(r) {
+			ids = append(ids, r.ID)
+		}
+	}
+	switch {
+	case !slices.ContainsFunc(l.Selected().Runs, wanted):
+		return nil, nil
+	case len(ids) == len(l.SelectedRuns):
+		return []*conclusion.Workload{l}, nil
+	}
+	slices.Sort(ids)
+	e, err := selection.Parse(d.compared.Selection)
+	if err != nil {
+		return nil, err
+	}
+	needs := plot.NeedsOf(plot.All...)
+	for _, needs.Targets = range []string{strings.Join(l.GivenTargets(), "\n"), ""} {
+		own, err := results.ForChart(ctx, from, ids, e, needs)
+		if err == nil {
+			err = results.JudgeGates(ctx, from, own)
+		}
+		if err == nil {
+			return own.Workloads, nil
+		}
+		if !errors.Is(err, difference.ErrTarget) { // a target may name an operation that only other runs have
+			return nil, err
+		}
+	}
+	return nil, nil
+}
+
+// planSubject returns the slides of a suite, or else the one slide of any other runs. These have the slides of a
+// comparison on request.
+func (d *Drawing) planSubject(ctx context.Context, s subject) (slides []*deckSlide, _ error) {
+	isSuite := s.AboutSizing() || plot.OfComparisonSuite(s.Workload)
+	var offered []plot.Slide
+	switch {
+	case s.AboutSizing():
+		offered = sizingSlides()
+	case isSuite || len(d.SlideNames) > 0:
+		offered = plot.SlidesOf(s.Workload)
+	}
+	for _, slide := range offered {
+		planned, err := d.planChart(ctx, s, slide)
+		if isOmitted(err) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		planned.onRequest = !isSuite
+		slides = append(slides, planned)
+	}
+	if isSuite && len(slides) > 0 {
+		return slides, nil
+	}
+	fitting, err := d.planFitting(ctx, s)
+	if fitting == nil {
+		return slides, err
+	}
+	return slices.Insert(slides, 0, fitting), nil
+}
+
+// planFitting returns the slide with a workload's own chart. If that cannot be drawn on one slide, it has the bars of
+// the workload's `answers`. It returns nil if there is no value to draw.
+func (d *Drawing) planFitting(ctx context.Context, s subject) (first *deckSlide, _ error) {
+	kind, options := plot.Fitting(s.Workload)
+	options.Brief = true
+	bars, _ := plot.Find("answers")
+	for _, chosen := range []plot.Chosen{{Kind: kind, Options: options}, {Kind: bars, Options: plot.Options{Brief: true}}} {
+		planned, err := d.planChart(ctx, s, plot.Slide{Topic: format.FileName(s.Name), Chosen: chosen})
+		if isOmitted(err) || errors.Is(err, usererr.ErrUsage) {
+			continue
+		}
+		if err != nil {
+			return nil, err
+		}
+		if fitsOneSlide(planned.figure) {
+			return planned, nil
+		}
+		first = cmp.Or(first, planned)
+	}
+	return first, nil
+}
+
+func (d *Drawing) planChart(ctx context.Context, s subject, slide plot.Slide) (*deckSlide, error) {
+	figure, err := makeSlide(ctx, d.From, s.Workload, slide)
+	if err != nil {
+		return nil, err
+	}
+	if figure.Empty() {
+		return nil, chart.ErrEmpty
+	}
+	if !s.AboutSizing() {
+		plot.LeftOutNote(&figure, d.compared.Comparison)
+	}
+	figure.Warnings = slices.Concat(s.distrust, figure.Warnings)
+	figure = d.stampSlide(figure)
+	basis := s.Basis()
+	experiments := comparison.ExperimentsOf(basis.Runs)
+	if len(experiments) == 1 {
+		figure.Provenance.Selection = d.selectionOf(experiments[0])
+	}
+	planned := &deckSlide{name: slide.Topic, experiment: slices.Max(experiments), figure: figure, workloads: []*conclusion.Workload{basis}}
+	return planned, condition.Read(ctx, d.From, basis)
+}
+
+// selectionOf returns the page's selection for one of its experiments.
+func (d *Drawing) selectionOf(experiment int64) string {
+	if len(d.compared.SelectedOf()) == 1 {
+		return d.Selection
+	}
+	return narrow(d.Selection, "experiment:"+strconv.FormatInt(experiment, 10))
+}
+
+func sizingSlides() (slides []plot.Slide) {
+	for _, chosen := range plot.OfSizing() {
+		chosen.Options.Brief = chosen.Name == "failover" // the other two are their own slides
+		slides = append(slides, plot.Slide{Topic: chosen.Name, Chosen: chosen})
+	}
+	return slides
+}
+
+func makeSlide(ctx context.Context, from sizing.Detailed, l *conclusion.Workload, slide plot.Slide) (chart.Figure, error) {
+	if slide.Fits(l) != nil {
+		return chart.Figure{}, plot.ErrBrief
+	}
+	err := slide.Read(ctx, from, l)
+	if err != nil {
+		return chart.Figure{}, err
+	}
+	return slide.Make(l, slide.Options)
+}
+
+// isOmitted reports whether an error means that a slide does not apply to the runs.
+func isOmitted(err error) bool {
+	return errors.Is(err, plot.ErrBrief) || errors.Is(err, chart.ErrEmpty) || errors.Is(err, archive.ErrPruned)
+}

@@ -1,0 +1,253 @@
+package deck
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+)
+
+// This file divides the small print of a deck between the footers and the method.
+
+// The method's rows, after one for each store.
+const (
+	testBedRow = "Test bed"
+	notesRow   = "Notes"
+)
+
+// remark is a sentence of the small print.
+type remark struct {
+	row   string // of the method; empty if a store's row says the same
+	text  string
+	minor bool // the method omits it before any other, and does not count it
+}
+
+// smallPrint holds the remarks of a deck, each with its slides.
+type smallPrint struct {
+	remarks []remark
+	slides  map[remark][]*deckSlide
+	stores  []string // their rows
+}
+
+func (p *smallPrint) add(s *deckSlide, r remark) {
+	if p.slides[r] == nil {
+		p.remarks = append(p.remarks, r)
+	}
+	if !slices.Contains(p.slides[r], s) {
+		p.slides[r] = append(p.slides[r], s)
+	}
+}
+
+// layOut sets the pages of each slide. A footer has what concerns only its own slide, as far as it fits, and the
+// method has the rest.
+func layOut(deck []*deckSlide) {
+	method := slices.IndexFunc(deck, func(s *deckSlide) bool { return s.name == methodName })
+	p := smallPrint{slides: map[remark][]*deckSlide{}}
+	own := map[*deckSlide][]remark{}
+	for _, s := range deck {
+		own[s] = s.footnotes()
+		for _, r := range own[s] {
+			p.add(s, r)
+		}
+		p.addConditions(s)
+	}
+	number := 0
+	for _, s := range deck {
+		inDeck := chart.InDeck{Number: number + 1}
+		for _, r := range own[s] {
+			isShared := method >= 0 && len(p.slides[r]) > 1
+			if !isShared && !slices.Contains(inDeck.Footer, r.text) && chart.FitsFooter(append(slices.Clone(inDeck.Footer), r.text)) {
+				inDeck.Footer = append(inDeck.Footer, r.text)
+				delete(p.slides, r)
+			}
+		}
+		if method >= 0 && len(deck) > 2 {
+			inDeck.Shared = s.stateIdleFailover()
+		}
+		s.figure.Provenance.InDeck = inDeck
+		s.pages = s.figure.Pictures()
+		for i := range s.pages {
+			number++
+			s.pages[i].Provenance.InDeck.Number = number
+		}
+	}
+	if method >= 0 {
+		deck[method].pages[0] = p.methodFigure(deck, deck[method].pages[0].Provenance)
+	}
+}
+
+// fitsOneSlide reports whether a figure has one page with the footer of a deck.
+func fitsOneSlide(f chart.Figure) bool {
+	f.Provenance.InDeck.Number = 1
+	f.Provenance.InDeck.Footer = []string{"Any footer takes the room of two lines."}
+	return len(f.Pictures()) == 1
+}
+
+// footnotes returns the sentences that a slide's footer may have, the most important first.
+func (s *deckSlide) footnotes() (remarks []remark) {
+	notes, details := s.figure.Footnotes()
+	if s.experiment == 0 && s.name != decisionName { // the method has the conditions of the others
+		details = slices.Concat(s.figure.Conditions, details)
+	}
+	for _, l := range s.workloads {
+		stated := condition.Of(l)
+		for _, text := range stated.Texts(condition.Settings, condition.Members, condition.Tuning) {
+			remarks = append(remarks, remark{text: text + "."})
+		}
+		load := stated.Texts(condition.Load)
+		if l.AboutSizing() { // its subtitle names the workload
+			load = stated.Texts(condition.Mix, condition.Values)
+		}
+		if len(load) > 0 {
+			details = slices.Insert(details, 0, "Workload: "+strings.Join(load, ", ")+".")
+		}
+	}
+	for _, text := range notes {
+		remarks = append(remarks, remark{row: notesRow, text: text})
+	}
+	for _, text := range details {
+		remarks = append(remarks, remark{row: notesRow, text: text, minor: true})
+	}
+	return remarks
+}
+
+// stateIdleFailover returns the subtitle's sentence on stores that do not fail over, unless the slide shows a fault.
+func (s *deckSlide) stateIdleFailover() string {
+	if s.experiment == 0 || len(s.workloads[0].Faults) > 0 && !s.workloads[0].AboutSizing() || s.figure.Provenance.Kind == "failover" {
+		return ""
+	}
+	return condition.StateFailover(s.workloads[0].Runs)
+}
+
+// addConditions adds the stores and the test bed of a slide.
+func (p *smallPrint) addConditions(s *deckSlide) {
+	for _, l := range s.workloads {
+		stated := condition.Of(l)
+		for _, store := range stated.Only(condition.Version) {
+			if !slices.Contains(p.stores, store.Text) {
+				p.stores = append(p.stores, store.Text)
+			}
+			p.add(s, remark{row: store.Text})
+			for _, text := range describeStore(l, stated, store.Store) {
+				p.add(s, remark{row: store.Text, text: text})
+			}
+		}
+		p.add(s, remark{row: testBedRow})
+		for _, text := range stated.Texts(condition.Origin, condition.Placement, condition.Memory, condition.Clients) {
+			p.add(s, remark{row: testBedRow, text: text})
+		}
+		for _, f := range stated.Only(condition.Reads) {
+			if f.Store == "" {
+				p.add(s, remark{row: notesRow, text: format.Capitalize(f.Text) + "."})
+			}
+		}
+	}
+}
+
+// describeStore returns the settings of a store, and what a reader must know about it.
+func describeStore(l *conclusion.Workload, stated condition.Statement, store string) []string {
+	texts := condition.Departures(l, store)
+	for _, f := range stated.Only(condition.Settings, condition.Members, condition.Reads, condition.Failover) {
+		if f.Store == store {
+			texts = append(texts, f.Text)
+		}
+	}
+	return texts
+}
+
+// methodFigure builds the last slide. If the notes exceed it, it counts the last ones.
+func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance) chart.Figure {
+	remarks := slices.DeleteFunc(slices.Clone(p.remarks), func(r remark) bool { return p.slides[r] == nil || r.row == "" || r.text == "" })
+	rank := func(r remark) int {
+		switch {
+		case r.row != notesRow:
+			return 0
+		case p.nameSlides(r) == "":
+			return 1
+		case r.minor:
+			return 2 * len(deck)
+		}
+		return 2*len(deck) - len(p.slides[r])
+	}
+	slices.SortStableFunc(remarks, func(a, b remark) int { return rank(a) - rank(b) })
+	f := chart.Figure{Title: "How was this measured?", Brief: &chart.Brief{}, Provenance: provenance}
+	f.Subtitle = "A store's row names each setting that is not its server's default."
+	for omitted := 0; ; {
+		f.Table = p.table(remarks)
+		if len(remarks) == 0 || fitsOneSlide(f) {
+			return f
+		}
+		last := remarks[len(remarks)-1]
+		remarks = remarks[:len(remarks)-1]
+		f.Caption = slices.Insert(f.Caption, 0, strings.TrimSpace(p.nameSlides(last)+" "+last.text))
+		if !last.minor {
+			omitted++
+			f.Provenance.InDeck.Footer = []string{"The report has " + format.Count(omitted, "more note") + "."}
+		}
+	}
+}
+
+// table has a row for each store, for the test bed, and for the notes on the same slides.
+func (p *smallPrint) table(remarks []remark) [][]string {
+	table := [][]string{{"", ""}}
+	for _, row := range append(slices.Clone(p.stores), testBedRow) {
+		var sentences []string
+		scopes, texts := p.byScope(remarks, row)
+		for _, scope := range scopes {
+			sentences = append(sentences, format.If(scope != "", scope+": ")+strings.Join(texts[scope], "; ")+".")
+		}
+		if sentences != nil || row != testBedRow {
+			table = append(table, []string{row}, []string{"", strings.Join(sentences, " ")})
+		}
+	}
+	scopes, texts := p.byScope(remarks, notesRow)
+	for _, scope := range scopes {
+		table = append(table, []string{cmp.Or(scope, notesRow)}, []string{"", strings.Join(texts[scope], " ")})
+	}
+	return table
+}
+
+// byScope groups the texts of a row by the names of their slides. Those that hold for all come first.
+func (p *smallPrint) byScope(remarks []remark, row string) (scopes []string, texts map[string][]string) {
+	texts = map[string][]string{}
+	for _, r := range remarks {
+		if r.row == row {
+			scope := p.nameSlides(r)
+			texts[scope] = append(texts[scope], r.text)
+		}
+	}
+	return slices.Sorted(maps.Keys(texts)), texts
+}
+
+// nameSlides returns the numbers of a remark's slides, or "" if it holds for all that its row concerns.
+func (p *smallPrint) nameSlides(r remark) string {
+	all := p.slides[remark{row: r.row}]
+	if r.row == notesRow {
+		all = p.slides[remark{row: testBedRow}]
+	}
+	lacks := func(s *deckSlide) bool { return !slices.Contains(p.slides[r], s) }
+	if len(all) > 0 && !slices.ContainsFunc(all, lacks) {
+		return ""
+	}
+	var numbers []int
+	for _, s := range p.slides[r] {
+		for _, page := range s.pages {
+			numbers = append(numbers, page.Provenance.InDeck.Number)
+		}
+	}
+	var spans []string
+	first := 0
+	for i, n := range numbers {
+		if i+1 == len(numbers) || numbers[i+1] != n+1 {
+			spans = append(spans, format.If(first < i, strconv.Itoa(numbers[first])+"–")+strconv.Itoa(n))
+			first = i + 1
+		}
+	}
+	return "Slide" + format.If(len(numbers) > 1, "s") + " " + strings.Join(spans, ", ")
+}
