@@ -43,6 +43,6 @@ phases:
       - {name: writers, mix: {put: 1}}
 answers:
   question: Does the throughput hold while the data grows?
-  chart: bars
+  chart: timeline
   figures: [throughput, slowest-second, p999, error-rate]
   phases: [load]

@@ -35,7 +35,7 @@ phases:
     faults:
       - {do: power, to: all, at: 25%, for: $down}
 answers:
-  question: Do acknowledged writes survive a power failure?
+  question: How soon do writes resume after a power loss, and is any lost?
   chart: timeline
   figures: [outage, recovery, throughput, p99]
   phases: [load]

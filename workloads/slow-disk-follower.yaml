@@ -49,7 +49,7 @@ phases:
     faults:
       - {do: slow-disk, by: $by, to: follower, at: 25%, for: $lasts}
 answers:
-  question: Does a follower's slow disk slow the clients?
+  question: Does a slow disk on a follower hold up the writes?
   chart: timeline
   figures: [outage, recovery, throughput, p99]
   phases: [load]

@@ -49,7 +49,7 @@ phases:
     faults:
       - {do: slow-disk, by: $by, to: leader, at: 25%, for: $lasts}
 answers:
-  question: How much does the leader's slow disk slow the clients?
+  question: Does a slow disk on the leader hold up the writes?
   chart: timeline
   figures: [outage, recovery, throughput, p99]
   phases: [load]

@@ -84,6 +84,14 @@ func (d *Definition) Ref() string { return fmt.Sprintf("%s@%d", d.Name, d.Versio
 // Text returns the definition's source as it was parsed.
 func (d *Definition) Text() []byte { return d.text }
 
+// AskingAs returns a copy of the definition with the question and the chart of another. It keeps its
+// metrics, because gates judge them.
+func (d *Definition) AskingAs(other *Definition) *Definition {
+	own := *d
+	own.answers = other.answers.WithMetrics(d.answers)
+	return &own
+}
+
 // Bind applies params, using defaults for the rest, and returns the load and the value of
 // every parameter.
 func (d *Definition) Bind(params map[string]string) (*load.Load, map[string]string, error) {

@@ -343,6 +343,18 @@ func (l *Workload) addFaults() {
 	}
 }
 
+// HasAddedFaults reports whether the user has added faults to the workload in some run.
+func (l *Workload) HasAddedFaults() bool {
+	return slices.ContainsFunc(l.Runs, func(r *Run) bool { return r.Params[workload.ParamFaults] != "" })
+}
+
+// AboutOutages reports whether the results open with the outage: the workload asks for the impact of
+// its faults first, or lists no metrics, or the user has added faults.
+func (l *Workload) AboutOutages() bool {
+	asked := !l.Answers.Declared || l.Primary().Fault || l.Answers.Figures[0].OfFaults()
+	return len(l.Faults) > 0 && (asked || l.HasAddedFaults() && !l.AboutAnomalies())
+}
+
 // AboutFreshness reports whether stale reads are among the workload's primary metrics.
 func (l *Workload) AboutFreshness() bool { return l.Answers.Has(metric.StaleReads) }
 

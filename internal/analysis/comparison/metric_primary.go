@@ -11,9 +11,8 @@ import (
 	"github.com/benchctl/benchctl/internal/workload"
 )
 
-// Primary returns the workload's primary metric, which is the first of its `answers`. If
-// the workload fixes the request rate, throughput is predetermined, so the first latency
-// metric is used instead. Client groups can differ in their
+// Primary returns the workload's primary metric, which is the first of its `answers` that the
+// load does not fix: a fixed request rate predetermines the throughput. Client groups can differ in their
 // primary metric; Primary then returns the first latency metric among them. The metric of a
 // required target takes precedence over all of these.
 func (l *Workload) Primary() Metric {
@@ -43,7 +42,13 @@ func (l *Workload) Primary() Metric {
 			return first
 		}
 	}
-	if i := slices.IndexFunc(figures, workload.Figure.OfLatency); i >= 0 {
+	isFree := func(f workload.Figure) bool {
+		return f != workload.FigureOffered && MetricOf(f).Name != string(workload.FigureThroughput) && l.Ranks(string(f))
+	}
+	if l.Definition == nil || l.Definition.Answers().Question == "" { // the gates of such a workload have always judged a latency
+		isFree = workload.Figure.OfLatency
+	}
+	if i := slices.IndexFunc(figures, isFree); i >= 0 {
 		return MetricOf(figures[i])
 	}
 	return MetricOf(workload.FigureThroughput)

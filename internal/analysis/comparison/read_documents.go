@@ -7,6 +7,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/design"
 	"github.com/benchctl/benchctl/internal/workload"
+	"github.com/benchctl/benchctl/workloads"
 )
 
 // This file parses each archived document once, because many experiments share it. The results must not be modified.
@@ -37,13 +38,18 @@ func ParsePlan(document []byte) ParsedPlan {
 	})
 }
 
-// ParseWorkload returns nil if the workload cannot be parsed.
+// ParseWorkload returns nil if the workload cannot be parsed. An archive keeps the first text of a
+// hash, so a built-in workload has today's question and chart.
 func ParseWorkload(w record.Workload) *workload.Definition {
 	return parsedWorkloads.Get([3]string{w.Name, w.Source, w.SHA256}, func() *workload.Definition {
 		d, err := workload.ParseArchived(w.Name, w.Source, w.SHA256)
 		if err != nil {
 			return nil
 		}
-		return d
+		builtIn, err := workloads.Find(d.Ref())
+		if err != nil || builtIn.SHA256() != w.SHA256 {
+			return d
+		}
+		return d.AskingAs(builtIn)
 	})
 }

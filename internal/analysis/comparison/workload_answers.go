@@ -23,6 +23,9 @@ func (m Measured) answers(l *Workload) workload.Answers {
 		return perThread
 	}
 	answers := d.Answers()
+	if l.HasAddedFaults() || selection.Varies(l.Runs, WorkloadHashKey) { // the question is not about the other faults
+		answers = workload.Answers{}.WithMetrics(answers)
+	}
 	answers.Figures = slices.DeleteFunc(slices.Clone(answers.Figures), func(f workload.Figure) bool {
 		return f.OfFaults() && len(l.FaultsWith(string(f), l.Faults)) == 0
 	})

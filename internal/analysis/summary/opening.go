@@ -29,7 +29,7 @@ func (s *Summary) opening(l *comparison.Workload) (quotes []finding.Quote, impac
 	}
 	switch {
 	case len(quotes) > 0:
-	case len(outages.Results) > 0 && !l.AboutAnomalies():
+	case len(outages.Results) > 0 && l.AboutOutages():
 		fault := format.If(!slices.ContainsFunc(l.Faults, func(p comparison.Part) bool { return p.Op != l.Faults[0].Op }), l.Faults[0].Op)
 		impact = &finding.Outage{Outages: outages.After(fault)}
 		for _, period := range s.leadingPeriods(l) {

@@ -157,6 +157,9 @@ func (r *Runs) drawFirst(ctx context.Context, chosen plot.Chosen, write func(cha
 
 // figure builds the chart of one workload.
 func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, l *conclusion.Workload) (chart.Figure, error) {
+	if r.File == "" { // a file records the kind that was drawn
+		chosen = chosen.For(l)
+	}
 	figure, err := FigureOf(ctx, r.From, chosen.Kind, l, chosen.Options)
 	if err != nil {
 		return figure, err

@@ -54,7 +54,7 @@ func FindKind(name string) (plot.Chosen, bool) {
 	if name == "settings" {
 		options.Over = name // as with --over settings
 	}
-	return plot.Chosen{Kind: kind, Options: options}, true
+	return plot.Chosen{Kind: kind, Options: options, Bars: true}, true
 }
 
 func isTable(kind plot.Kind) bool {

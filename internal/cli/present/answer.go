@@ -50,7 +50,7 @@ func plotAdvice(a *cmdenv.App, q results.Query, r *results.Result) string {
 	switch {
 	case len(l.Runs) == 1 && len(l.Faults) > 0 && l.Runs[0].PrunedAt.IsZero():
 		picture = "timeline"
-	case options.Over == "threads":
+	case options.Over == "threads" && l.Answers.Over != options.Over:
 		picture = "threads"
 	}
 	return fmt.Sprintf("benchctl plot %s %d%s", picture, l.Runs[0].Experiment, a.ArchiveFlag())

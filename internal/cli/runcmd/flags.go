@@ -150,7 +150,7 @@ func (f *runFlags) register(cmd *cobra.Command) {
 	flags.BoolVar(&f.locked, "locked", false, "allow only the plugins recorded in "+launch.LockFile+" in the current directory (see plugin lock)")
 	flags.BoolVar(&f.dryRun, "dry-run", false, "print the plan and its estimated duration, and run nothing; with -v, list every run")
 	flags.StringVar(&f.plot, "plot", "",
-		"write a chart of the results to `FILE` (.svg, .png or .pdf): lines if a setting has a range of values, otherwise bars")
+		"write the workload's chart to `FILE` (.svg, .png or .pdf), or lines over a setting that has a range of values")
 	present.PresetFlag(flags, &f.preset)
 	flags.BoolVar(&f.metrics, "server-metrics", true,
 		"archive the metrics that the servers publish (see docs/results/metrics.md); turn off with --server-metrics=false. "+

@@ -48,7 +48,7 @@ func answers(b *briefing, f *chart.Figure) error {
 	default:
 		b.choose(withMainSetup(b.l), b.l)
 	}
-	b.question = askOfStores(b.shown)
+	b.question = cmp.Or(format.If(slices.Contains(figures, b.about), b.l.Answers.Question), askOfStores(b.shown))
 	if !b.comparesSetups() && len(b.slide.Series) == len(b.l.Series) {
 		b.claims = []string{decidedHeadline(b.l.Summary)}
 		differs := func(c difference.Compared) bool { return c.Table.Name == string(b.primary) && differsFromBars(c) }
@@ -78,7 +78,7 @@ func answers(b *briefing, f *chart.Figure) error {
 	return nil
 }
 
-// askOfStores returns the title of a chart that claims nothing. It names the stores and the workload, as far as they fit.
+// askOfStores returns the title of bars that claim nothing, and answer no question of the workload. It names the stores and the workload, as far as they fit.
 func askOfStores(l *conclusion.Workload) string {
 	stores := storename.Of(l.Runs).Each(storename.SidesOf(l.Runs).Stores(selection.ValuesOf(l.Runs, "store")))
 	named := "How do " + finding.List(stores) + " compare"

@@ -86,12 +86,12 @@ func TestSweepShowsPrimaryMetrics(t *testing.T) {
 		labels string
 	}{
 		"closed":     {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p99 latency; Linearizable reads, p99 latency"},
-		"open":       {[]string{"get", "set"}, "Writes and linearizable reads per second; Writes, p50 latency; Linearizable reads, p50 latency; Writes, p99 latency; Linearizable reads, p99 latency"},
+		"open":       {[]string{"get", "set"}, "Writes, p50 latency; Linearizable reads, p50 latency; Writes, p99 latency; Linearizable reads, p99 latency; Writes and linearizable reads per second"},
 		"search":     {[]string{"set"}, "Writes, highest sustainable requests/s; Writes, p50 latency; Writes, p99 latency; Writes, p99.9 latency"},
-		"watchers":   {[]string{"set", "watch"}, "Writes per second; Writes, p50 latency; Watch, p50 latency; Writes, p99 latency; Watch, p99 latency"},
+		"watchers":   {[]string{"set", "watch"}, "Writes, p99 latency; Watch, p99 latency; Writes, p50 latency; Watch, p50 latency; Writes per second"},
 		"expiry":     {[]string{"expire"}, "Expire, p50 latency; Expire, maximum latency"},
-		"throughput": {[]string{"get", "set"}, "Writes and linearizable reads per second; Linearizable reads, p99 latency"},
-		"per thread": {[]string{"set", "watch"}, "Writes per second and thread; Writes, maximum latency; Watch, maximum latency"},
+		"throughput": {[]string{"get", "set"}, "Linearizable reads, p99 latency; Writes and linearizable reads per second"},
+		"per thread": {[]string{"set", "watch"}, "Writes, maximum latency; Watch, maximum latency; Writes per second and thread"},
 	}
 	for load := range loads {
 		c, ok := cases[load]

@@ -32,16 +32,13 @@ type beforeAndAfter struct {
 	store   string // for a reader
 }
 
-// findChange returns nil unless the workload has two such variants, and its throughput and p99 answer it.
+// findChange returns nil unless [isBeforeAndAfter].
 func (b *briefing) findChange() (*beforeAndAfter, error) {
 	l := b.l
+	if len(b.requested) > 0 || b.o.Published || b.o.inDeck || !isBeforeAndAfter(l) {
+		return nil, nil
+	}
 	v := variantsOf(l, l.Keys)
-	if len(v.all) != 2 || selection.Varies(l.Runs, "store") {
-		return nil, nil
-	}
-	if len(b.requested) > 0 || b.o.Published || b.o.inDeck || !isAboutSpeed(l) {
-		return nil, nil
-	}
 	rows := setupRowsOf(l)
 	if len(rows.stores) != 2 {
 		return nil, nil
@@ -71,8 +68,12 @@ func (b *briefing) findChange() (*beforeAndAfter, error) {
 	return &beforeAndAfter{b, rows, d, setupdiff.Of(d), storename.Of(l.Runs).Name(l.Runs[0].Store)}, nil
 }
 
-// isAboutSpeed reports whether the throughput and the p99 can stand for all primary metrics and targets of a workload.
-func isAboutSpeed(l *conclusion.Workload) bool {
+// isBeforeAndAfter reports whether the runs are of two variants of one store, and the throughput and the p99 can
+// stand for all primary metrics and targets.
+func isBeforeAndAfter(l *conclusion.Workload) bool {
+	if len(variantsOf(l, l.Keys).all) != 2 || selection.Varies(l.Runs, "store") {
+		return false
+	}
 	other := func(of workload.Figure) bool {
 		return !isThroughput(of) && !of.OfLatency() && groupOf(of) != metric.Arrivals
 	}

@@ -71,10 +71,10 @@ func leadingPeriods(l *conclusion.Workload) (figures []workload.Figure) {
 	return figures
 }
 
-// leadingMetric returns the outage if a fault was injected, unless the workload asks what else the fault does.
+// leadingMetric returns the primary metric, or the outage if the results open with that and no target leads.
 func (b *briefing) leadingMetric() workload.Figure {
 	switch {
-	case b.o.Brief && len(b.l.Faults) > 0 && b.Metric.Actions == nil && !b.l.AboutAnomalies():
+	case b.o.Brief && b.l.AboutOutages() && !b.primary.OfFaults() && b.l.Lead.Figure == "":
 		return workload.FigureOutage
 	case b.o.Published && b.l.Answers.Has(workload.FigurePerThread):
 		return workload.FigurePerThread

@@ -4,50 +4,92 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/model/dimension"
-	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
-// Fitting returns the default chart for a workload, with its options. It picks the first
-// of these that applies: the candidates of a sizing experiment, the steps of a capacity search, fault impact, the stores over emulated
-// latencies, a sweep of the only parameter that varies, scaling
-// with the thread count, or bars of the primary metrics.
+// Fitting returns the default chart for a workload, with its options. A sizing and a capacity search have
+// their own. Other runs get the form that the workload declares if they allow it, or else lines over
+// what the user has swept, or else bars.
 func Fitting(l *conclusion.Workload) (Kind, Options) {
 	if l.AboutSizing() {
 		return OfSizing()[0].Kind, Options{}
 	}
 	l = l.Basis()
-	var swept []string
-	for _, key := range l.Keys {
-		if strings.HasPrefix(key, selection.ParamPrefix) || slices.Contains(dimension.AxisKeys(), key) {
-			swept = append(swept, key)
-		}
-	}
-	name, options := "answers", Options{}
-	perThread, byThreads := onlyPerThread(l), selection.Varies(l.Runs, "threads") && !l.Grouped()
+	kind, over := declared(l)
+	name, swept := "answers", sweptAxes(l)
+	byThreads := selection.Varies(l.Runs, "threads") && !l.Grouped()
 	switch searches := searchesOf(l, ""); {
 	case len(searches) > 0:
-		name, options.Over = "sweep", selection.ParamPrefix+searches[0].Param
-	case len(l.Faults) > 0 && metric.Of(l.Primary().Name).Actions == nil && !l.AboutAnomalies():
-		name = "outage"
+		name, over = "sweep", selection.ParamPrefix+searches[0].Param
+	case kind.Name != "":
+		name = kind.Name
 	case hardwareOf(l) != nil:
 		name = "hardware"
 	case len(swept) == 1:
-		name, options.Over = "sweep", swept[0]
-	case byThreads && (perThread || isMatrix(l)):
+		name, over = "sweep", swept[0]
+	case byThreads && (onlyPerThread(l) || isMatrix(l)):
 		name = "threads"
 	case byThreads:
-		name, options.Over = "sweep", "threads"
-	case aboutStability(l):
-		name = "stability"
-	case perThread:
+		name, over = "sweep", "threads"
+	case onlyPerThread(l):
 		name = "throughput"
 	}
-	kind, _ := Find(name)
-	return kind, options
+	kind, _ = Find(name)
+	return kind, Options{Over: over}
+}
+
+// declared returns the kind that draws the form of a workload's chart, and the axis of a sweep. The kind has no name
+// if the form is bars, or if the runs do not allow the form.
+func declared(l *conclusion.Workload) (kind Kind, over string) {
+	var name string
+	switch form := l.Answers.Chart; {
+	case form == workload.ChartSweep && selection.Differs(l.Runs, declaredAxis(l)) && hardwareOf(l) == nil:
+		name, over = "sweep", declaredAxis(l)
+	case form == workload.ChartTimeline && len(l.Faults) > 0:
+		name = "failover"
+	case form == workload.ChartTimeline && !slices.ContainsFunc(l.Runs, isPruned):
+		name = "stability"
+	case form == workload.ChartTargets && len(sweptAxes(l)) == 0: // a sweep draws the targets too
+		name = "target"
+	}
+	kind, _ = Find(name)
+	if kind.Fits(l) != nil {
+		return Kind{}, ""
+	}
+	return kind, over
+}
+
+func isPruned(r *comparison.Run) bool { return !r.PrunedAt.IsZero() }
+
+// declaredAxis returns the key of the sweep that a workload declares.
+func declaredAxis(l *conclusion.Workload) string {
+	return format.If(l.Answers.Over != workload.OverThreads, selection.ParamPrefix) + l.Answers.Over
+}
+
+// sweptAxes returns the parameters and the emulated latencies that vary.
+func sweptAxes(l *conclusion.Workload) []string {
+	return slices.DeleteFunc(slices.Clone(l.Keys), func(key string) bool {
+		return !strings.HasPrefix(key, selection.ParamPrefix) && !slices.Contains(dimension.AxisKeys(), key)
+	})
+}
+
+// For returns the chart to draw of a workload. The kind "answers" has the form that the workload declares,
+// unless the user asks for certain bars, or for the change between two variants of a store.
+func (c Chosen) For(l *conclusion.Workload) Chosen {
+	if c.Name != "answers" || c.Bars || c.Options.Metric != "" || c.Options.Published || l.AboutSizing() || isBeforeAndAfter(l.Basis()) {
+		return c
+	}
+	kind, over := declared(l.Basis())
+	if kind.Name != "" {
+		c.Kind = kind
+		c.Options.Over = over
+	}
+	return c
 }
 
 // onlyPerThread reports whether throughput per thread is the only primary metric.

@@ -90,7 +90,7 @@ var All = withBriefFlag([]Kind{
 	{
 		Name:     "answers",
 		question: "How do the stores compare?",
-		Help:     "the workload's primary metrics in each setup, as bars",
+		Help:     "the workload's own chart: bars of its primary metrics, a sweep,\na timeline or its targets",
 		Flags:    []string{"published", "metric"},
 		Needs:    []Input{Latency, Costs},
 		compare:  answers,

@@ -14,6 +14,7 @@ import (
 type Chosen struct {
 	Kind
 	Options Options
+	Bars    bool // the kind "answers" draws bars, whatever the workload declares
 }
 
 // Above these limits a chart is omitted: tables are easier to read, and the page stays small.
@@ -47,7 +48,8 @@ func ForPage(l *conclusion.Workload) []Chosen {
 		{"hardware", emulated, Options{}},
 		{"verdict", findings || contrast != "" && lines(contrast)*(len(selection.ValuesOf(l.Runs, contrast))-1) <= mostOnPage, Options{}},
 		{fitting.Name, !emulated, options},
-		{"answers", fitting.Name == "stability", Options{}},
+		{"outage", l.AboutOutages(), Options{}},
+		{"answers", fitting.Name == "stability" || fitting.Name == "target", Options{}},
 		{"stability", fitting.Name != "stability" && aboutStability(l), Options{}},
 		{"latency", matrix, Options{}},
 		{"sweep", matrix && !emulated && !onlyPerThread(l), Options{Over: "threads"}},
@@ -61,7 +63,7 @@ func ForPage(l *conclusion.Workload) []Chosen {
 	} {
 		if c.answers {
 			kind, _ := Find(c.name)
-			chosen = append(chosen, Chosen{kind, c.options})
+			chosen = append(chosen, Chosen{Kind: kind, Options: c.options})
 		}
 	}
 	return chosen

@@ -19,7 +19,7 @@ type Slide struct {
 
 func slideOf(topic, name string) Slide {
 	kind, _ := Find(name)
-	return Slide{topic, Chosen{kind, Options{Brief: true, inDeck: true}}}
+	return Slide{topic, Chosen{Kind: kind, Options: Options{Brief: true, inDeck: true}}}
 }
 
 // Slides returns the slides in the order of a presentation. [Kind.Make] returns [ErrBrief] for a

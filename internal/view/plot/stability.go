@@ -14,6 +14,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // withSeconds rejects a workload in which no run can have a slowest second.
@@ -37,7 +38,7 @@ func aboutStability(l *conclusion.Workload) bool {
 
 // stability draws each series' throughput over time, and marks its slowest second.
 func stability(l *conclusion.Workload, _ Options) (chart.Figure, error) {
-	f := figure("", describeFailed(l), l)
+	f := figure(format.If(l.Answers.Chart == workload.ChartTimeline && len(l.Faults) == 0, l.Answers.Question), describeFailed(l), l)
 	f.Series = legend(l)
 	f.Columns = 1
 	axis := &chart.Axis{Unit: chart.Time}

@@ -1,6 +1,7 @@
 package plot
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 	"strings"
@@ -63,6 +64,9 @@ func sweep(b *briefing, f *chart.Figure) error {
 	if len(b.requested) == 0 && slices.Equal(figures, usual) && !b.needsMedian(workload.FigureP99, b.l.Answering()) {
 		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}
+	if key == declaredAxis(b.l) && slices.Contains(figures, b.about) {
+		b.question = cmp.Or(b.l.Answers.Question, b.question)
+	}
 	for _, of := range figures {
 		b.addLines(f, over, of, b.split(of))
 	}
@@ -71,8 +75,8 @@ func sweep(b *briefing, f *chart.Figure) error {
 	return err
 }
 
-// sweptMetrics returns the primary metrics, the latencies last. If the only one is throughput per thread, it returns
-// total throughput and p99 latency, which are more informative.
+// sweptMetrics returns the primary metric and the other `answers`, with the latencies together.
+// If the only one is throughput per thread, it returns total throughput and p99 latency, which are more informative.
 func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 	if onlyPerThread(l) {
 		return []workload.Figure{workload.FigureThroughput, workload.FigureP99}
@@ -93,7 +97,12 @@ func sweptMetrics(l *conclusion.Workload) (figures []workload.Figure) {
 	if panels > mostPanels {
 		latencies = keyLatencies(latencies)
 	}
-	return append(figures, latencies...)
+	primary := l.PrimaryFigure()
+	all := slices.Concat(figures, latencies)
+	if primary.OfLatency() {
+		all = slices.Concat(latencies, figures)
+	}
+	return slices.Insert(slices.DeleteFunc(all, func(of workload.Figure) bool { return of == primary }), 0, primary)
 }
 
 // mostPanels is the maximum number of panels in a row.
