@@ -11,12 +11,14 @@ import (
 // whole second or whose nodes are not separate processes.
 func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error) {
 	const doing = "read node resource usage"
+	const nodes = "(select nodes from runs where id = used.run_id)"
 	rows, err := a.reader.QueryContext(ctx, `
 		with whole as (
 			select run_id, name, (started_ns + 999999999) / 1000000000 as first, ended_ns / 1000000000 as behind
 			from phases`+whereInAnd("run_id", ids)+` warmup = 0 and ended_ns > 0 and first < behind
 		), used as (
 			select w.run_id, w.name, w.first, w.behind, sum(n.cpu_seconds) as cpu, max(n.rss_bytes) as rss,
+				sum(n.cpu_seconds) / sum(n.seconds) as cores,
 				case when count(*) = count(n.written_bytes) then sum(n.written_bytes) end as written
 			from whole w join node_seconds n on n.run_id = w.run_id and n.second >= w.first and n.second < w.behind
 			where n.node <> ? and n.node not glob ?
@@ -24,13 +26,14 @@ func (a *Archive) Costs(ctx context.Context, ids ...int64) ([]record.Cost, error
 		)
 		select run_id, name, sum(cpu), sum(rss), case when count(*) = count(written) and not `+writesUncounted("used.run_id")+` then sum(written) end,
 			(select coalesce(sum(t.ops), 0) from thread_seconds t
-				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and not `+isUncounted+`)
+				where t.run_id = used.run_id and t.phase = used.name and t.second >= used.first and t.second < used.behind and not `+isUncounted+`),
+			case when count(cores) >= `+nodes+` then max(cores) end, case when count(*) >= `+nodes+` then 1.0 * max(rss) end
 		from used group by run_id, name order by run_id, name`, append(values(ids), record.ClientNode, record.ClientNode+"-[1-9]*")...)
 	if err != nil {
 		return nil, explain(a.path, doing, err)
 	}
 	costs, err := collect(rows, func(c *record.Cost) error {
-		return readRow(rows, &c.RunID, &c.Phase, &c.CPUSeconds, &c.RSSBytes, &c.WrittenBytes, &c.Ops)
+		return readRow(rows, &c.RunID, &c.Phase, &c.CPUSeconds, &c.RSSBytes, &c.WrittenBytes, &c.Ops, &c.NodeCores, &c.NodeMemory)
 	})
 	if err != nil {
 		return nil, explain(a.path, doing, err)

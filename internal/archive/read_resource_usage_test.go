@@ -60,6 +60,15 @@ func TestResourceUsage(t *testing.T) {
 	if of, err := a.Costs(t.Context()); len(of) != 1 || err != nil {
 		t.Errorf("of all: %v, %v", of, err)
 	}
+
+	// The busiest node is known only now that all nodes of the run were sampled.
+	mustExec(t, a, "update runs set nodes = 2")
+	mustExec(t, a, "update node_seconds set cpu_seconds = 0, rss_bytes = 30 where node = 'node-2'")
+	got, err = a.Costs(t.Context(), w.ID())
+	do(err)
+	if diff := cmp.Diff([]*float64{new(1.5), new(30.0)}, []*float64{got[0].NodeCores, got[0].NodeMemory}); diff != "" {
+		t.Error(diff)
+	}
 }
 
 func TestUncountedWritesAreUnknown(t *testing.T) {

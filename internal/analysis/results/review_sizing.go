@@ -221,7 +221,7 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 	} else {
 		addUnprinted("headroom"+size, (*sizing.Candidate).FormatHeadroom)
 	}
-	add(secondary, "busiest node's cores"+size, func(c *sizing.Candidate) string { return finding.FormatCores(c.NodeCores) })
+	add(secondary, "busiest node's cores"+size, sizing.NodeCPU.Format)
 	add(useful, "busiest node's memory"+size, func(c *sizing.Candidate) string { return nodeMemory(l, c) })
 	addUnprinted("memory"+cmp.Or(size, " of all nodes"), func(c *sizing.Candidate) string { return finding.FormatMemory(c.Memory) })
 }
@@ -229,5 +229,5 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 // nodeMemory also names the setting that reserves the memory, because the value mostly reflects it.
 func nodeMemory(l *conclusion.Workload, c *sizing.Candidate) string {
 	setting := runsOfCandidate(l, c)[0].ReservedMemory()
-	return finding.FormatMemory(c.NodeMemory) + format.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
+	return sizing.NodeMemory.Format(c) + format.If(c.NodeMemory != nil && setting != "", " ("+setting+")")
 }

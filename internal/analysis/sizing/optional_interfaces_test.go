@@ -2,8 +2,5 @@ package sizing
 
 import "github.com/benchctl/benchctl/internal/archive"
 
-// These interfaces are satisfied only through type assertions, which fail silently.
-var (
-	_ Detailed        = (*archive.Archive)(nil)
-	_ nodeUsageSource = (*archive.Archive)(nil)
-)
+// This interface is satisfied only through a type assertion, which fails silently.
+var _ Detailed = (*archive.Archive)(nil)

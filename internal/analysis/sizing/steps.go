@@ -127,7 +127,6 @@ func (j sizingJudge) judgeStep(ctx context.Context, c *Candidate, s sizingStep) 
 	} else if !s.role.Added() {
 		c.noteUsage(s.Run)
 		c.Observed += s.length
-		return c.noteBusiestNode(ctx, j.from, s.Run)
 	}
 	return nil
 }

@@ -1,22 +1,19 @@
 package sizing
 
 import (
-	"context"
 	"slices"
-	"time"
+	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
+	"github.com/benchctl/benchctl/internal/model/hardware"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
-	"github.com/benchctl/benchctl/internal/workload/target"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// This file finds the resources that a candidate of a sizing experiment needs.
-
-// nodeUsageSource is a [targetcheck.Source] that has the resource usage of each node.
-type nodeUsageSource interface {
-	NodeSeconds(ctx context.Context, run int64) ([]record.NodeSecond, error)
-}
+// This file finds the resources that a candidate of a sizing experiment needs, and compares them with its limits.
 
 func raisePeak(peak **float64, value float64) {
 	if *peak == nil || value > **peak {
@@ -24,10 +21,16 @@ func raisePeak(peak **float64, value float64) {
 	}
 }
 
-// noteUsage notes the resource usage of all nodes together at the stated load.
+// noteUsage notes the resource usage at the stated load.
 func (c *Candidate) noteUsage(r *targetcheck.Run) {
 	for _, clients := range r.Clients {
 		cost, known := r.Input.Costs[clients.Phase]
+		if cost.NodeCores != nil {
+			raisePeak(&c.NodeCores, *cost.NodeCores)
+		}
+		if cost.NodeMemory != nil {
+			raisePeak(&c.NodeMemory, *cost.NodeMemory)
+		}
 		if !known || cost.Ops == 0 {
 			continue
 		}
@@ -42,51 +45,87 @@ func (c *Candidate) noteUsage(r *targetcheck.Run) {
 	}
 }
 
-// noteBusiestNode notes the highest resource usage of a single node at the stated load. A phase in which some
-// node was not sampled does not count, because that node may have been the busiest.
-func (c *Candidate) noteBusiestNode(ctx context.Context, from targetcheck.Source, r *targetcheck.Run) error {
-	source, sampled := from.(nodeUsageSource)
-	if !sampled {
-		return nil
-	}
-	seconds, err := source.NodeSeconds(ctx, r.ID)
-	if err != nil {
-		return err
-	}
-	phases, err := from.Phases(ctx, r.ID)
-	if err != nil {
-		return err
-	}
-	for _, phase := range phases {
-		inStep := slices.ContainsFunc(r.Clients, func(own target.Clients) bool { return own.Phase == phase.Name })
-		if phase.Warmup || !inStep {
-			continue
-		}
-		nodes := usageByNode(seconds, phase)
-		if len(nodes) < r.Nodes {
-			continue
-		}
-		for _, node := range nodes {
-			raisePeak(&c.NodeCores, node.CPUSeconds/node.Seconds)
-			raisePeak(&c.NodeMemory, float64(node.MaxRSSBytes))
-		}
-	}
-	return nil
+// NodeResource is a resource of which each node may have a limit.
+type NodeResource struct {
+	Name string
+	Unit metric.Unit
+	// Used returns the usage of the busiest node in a phase, and Peak the highest at a candidate's stated load.
+	// Both return nil if it is unknown.
+	Used func(record.Cost) *float64
+	Peak func(*Candidate) *float64
+
+	limit       func(hardware.NodeLimits) float64
+	formatUsed  func(*float64) string
+	FormatLimit func(float64) string
 }
 
-// usageByNode sums up the whole seconds of a phase, without those of the load generators.
-func usageByNode(seconds []record.NodeSecond, phase record.Phase) map[string]record.Process {
-	nodes := map[string]record.Process{}
-	for _, s := range seconds {
-		start := time.Duration(s.Second) * time.Second
-		if start < phase.Started || start+time.Second > phase.Ended || s.Seconds <= 0 || record.IsClient(s.Node) {
-			continue
-		}
-		node := nodes[s.Node]
-		node.Seconds += s.Seconds
-		node.CPUSeconds += s.CPUSeconds
-		node.MaxRSSBytes = max(node.MaxRSSBytes, s.RSSBytes)
-		nodes[s.Node] = node
+// The resources that a pod limits.
+var (
+	NodeCPU = NodeResource{
+		Name:        "CPU cores",
+		Used:        func(c record.Cost) *float64 { return c.NodeCores },
+		Peak:        func(c *Candidate) *float64 { return c.NodeCores },
+		limit:       hardware.NodeLimits.Cores,
+		formatUsed:  finding.FormatCores,
+		FormatLimit: format.Exact,
 	}
-	return nodes
+	NodeMemory = NodeResource{
+		Name:        "peak memory",
+		Unit:        metric.Bytes,
+		Used:        func(c record.Cost) *float64 { return c.NodeMemory },
+		Peak:        func(c *Candidate) *float64 { return c.NodeMemory },
+		limit:       func(l hardware.NodeLimits) float64 { return float64(l.Memory) },
+		formatUsed:  finding.FormatMemory,
+		FormatLimit: format.ExactSize,
+	}
+	NodeResources = []NodeResource{NodeCPU, NodeMemory}
+)
+
+// HasNodeLimit reports whether a run's nodes had a limit on their CPU or their memory.
+func HasNodeLimit(r *comparison.Run) bool { return r.Setup.NodeCPU != "" || r.Setup.NodeMemory != "" }
+
+// HasNodeLimits reports whether some candidate's nodes had a limit.
+func (s *Sizing) HasNodeLimits() bool {
+	return slices.ContainsFunc(s.Candidates, func(c *Candidate) bool { return len(c.Runs) > 0 && HasNodeLimit(c.Runs[0].Run) })
+}
+
+// Limit returns the limit of each node in a run, or 0 if there is none.
+func (n NodeResource) Limit(r *comparison.Run) float64 {
+	return n.limit(hardware.ParseNodeLimits(r.Setup.NodeCPU, r.Setup.NodeMemory))
+}
+
+// LimitOf is like [NodeResource.Limit], for a candidate.
+func (n NodeResource) LimitOf(c *Candidate) float64 {
+	if len(c.Runs) == 0 {
+		return 0
+	}
+	return n.Limit(c.Runs[0].Run)
+}
+
+// Metric returns the usage of the busiest node as a metric of a phase.
+func (n NodeResource) Metric() comparison.Metric {
+	m, _ := comparison.FindMetric(metric.Memory)
+	m.Unit = n.Unit
+	m.Of = func(r *comparison.Row) (float64, bool) {
+		used := n.Used(r.Costs[r.Phase])
+		return orZero(used), used != nil
+	}
+	return m
+}
+
+// Format returns a candidate's usage and its limit, if it has one, as in "0.17/0.5" or "51.0/512 MiB". It
+// returns "" if the usage is unknown.
+func (n NodeResource) Format(c *Candidate) string {
+	used := n.formatUsed(n.Peak(c))
+	if used == "" || n.LimitOf(c) == 0 {
+		return used
+	}
+	limit := n.FormatLimit(n.LimitOf(c))
+	_, unit, _ := strings.Cut(limit, " ")
+	return strings.TrimSuffix(used, " "+unit) + "/" + limit
+}
+
+// DescribeUsage explains the values of [NodeResource.Format].
+func (s *Sizing) DescribeUsage() string {
+	return "Cores and memory are those of the busiest node" + format.If(s.HasNodeLimits(), " (used/limit)")
 }

@@ -1,47 +1,35 @@
 package sizing
 
 import (
-	"context"
 	"testing"
-	"time"
 
+	"github.com/benchctl/benchctl/core/driver"
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
-	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
 
-type sampledNodes struct {
-	targetcheck.Source
-	seconds []record.NodeSecond
-}
-
-func (s sampledNodes) NodeSeconds(context.Context, int64) ([]record.NodeSecond, error) {
-	return s.seconds, nil
-}
-
-func (sampledNodes) Phases(context.Context, ...int64) ([]record.Phase, error) {
-	return []record.Phase{
-		{Name: "stated", Started: 500 * time.Millisecond, Ended: 3500 * time.Millisecond},
-		{Name: "doubled", Started: 3500 * time.Millisecond, Ended: 6 * time.Second},
-	}, nil
-}
-
-func TestTheBusiestNodeOfASizing(t *testing.T) {
-	var from sampledNodes
-	for node, cpu := range map[string][]float64{"a": {9, 0.25, 0.75, 9, 9}, "b": {9, 0.25, 0.25, 9, 9}, record.ClientNode: {9, 9, 9, 9, 9}} {
-		for second, used := range cpu {
-			from.seconds = append(from.seconds, record.NodeSecond{Node: node, Second: second, Seconds: 1, CPUSeconds: used, RSSBytes: int64(100 * used)})
-		}
-	}
-	for nodes, want := range map[int]string{2: "0.50, 75 B", 3: ", "} { // the third node was not sampled
-		var c Candidate
-		run := &targetcheck.Run{Run: &comparison.Run{Run: &record.Run{Nodes: nodes}}, Clients: []target.Clients{{Phase: "stated"}}}
-		err := c.noteBusiestNode(t.Context(), from, run)
-		got := finding.FormatCores(c.NodeCores) + ", " + finding.FormatMemory(c.NodeMemory)
-		if err != nil || got != want {
-			t.Errorf("%d nodes: got %q, error %v; want %q", nodes, got, err, want)
-		}
+func TestTheBusiestNodeAgainstItsLimits(t *testing.T) {
+	measured := record.Cost{NodeCores: new(0.25), NodeMemory: new(float64(51 << 20))}
+	for name, c := range map[string]struct {
+		cost  record.Cost
+		setup driver.Setup
+		want  string
+	}{
+		"no limits":     {measured, driver.Setup{}, "0.25, 51.0 MiB"},
+		"both limits":   {measured, driver.Setup{NodeCPU: "0.5", NodeMemory: "512MiB"}, "0.25/0.5, 51.0/512 MiB"},
+		"a larger unit": {measured, driver.Setup{NodeMemory: "2GiB"}, "0.25, 51.0 MiB/2 GiB"},
+		"unknown usage": {record.Cost{}, driver.Setup{NodeCPU: "0.5", NodeMemory: "512MiB"}, ", "},
+	} {
+		t.Run(name, func(t *testing.T) {
+			run := &targetcheck.Run{Run: &comparison.Run{Setup: &c.setup}, Clients: []target.Clients{{Phase: "stated"}}}
+			run.Input.Costs = map[string]record.Cost{"stated": c.cost, "doubled": {NodeCores: new(9.0), NodeMemory: new(9e9)}}
+			candidate := &Candidate{Runs: []*targetcheck.Run{run}}
+			candidate.noteUsage(run)
+			if got := NodeCPU.Format(candidate) + ", " + NodeMemory.Format(candidate); got != c.want {
+				t.Errorf("got %q, want %q", got, c.want)
+			}
+		})
 	}
 }

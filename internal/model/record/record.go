@@ -347,6 +347,11 @@ type Cost struct {
 	CPUSeconds   float64 `json:"cpu_seconds"`             // user and system
 	RSSBytes     int64   `json:"rss_bytes"`               // sum of the nodes' peak memory
 	WrittenBytes *int64  `json:"written_bytes,omitempty"` // see NodeSecond
+
+	// NodeCores and NodeMemory are the highest mean CPU usage and peak memory of a single node. They are nil
+	// if some node was not sampled, because that node may have been the busiest.
+	NodeCores  *float64 `json:"-"`
+	NodeMemory *float64 `json:"-"`
 }
 
 // Process is the total resource usage of a process during a run.

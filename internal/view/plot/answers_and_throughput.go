@@ -156,7 +156,7 @@ func noteWorstRun(f *chart.Figure, l *conclusion.Workload, of workload.Figure, p
 	worst, where := 0.0, ""
 	for _, s := range l.Series {
 		for _, p := range parts {
-			values := m.Values(inPhase(s, p.Phase))
+			values := m.Values(s.InPhase(p.Phase))
 			if len(values) > 0 && slices.Max(values) > worst && answer(s, of, p).Value == 0 {
 				worst, where = slices.Max(values), s.Name+", phase "+p.Phase
 			}

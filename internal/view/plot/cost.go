@@ -6,6 +6,7 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -14,7 +15,7 @@ import (
 )
 
 // resourceUsage shows the servers' resource usage by setup and phase: CPU time and bytes written per
-// successful operation, and total peak memory.
+// successful operation, and total peak memory. With node limits, it shows the busiest node against them instead.
 func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	requested, err := requestedMetrics(l, o.Metric)
 	if err != nil {
@@ -29,7 +30,7 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	})
 	setups, unmeasured := setupRowsOf(l).filter(func(s *comparison.Series) bool {
 		return slices.ContainsFunc(metrics, func(m comparison.Metric) bool {
-			return slices.ContainsFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return m.Estimate(inPhase(s, p.Phase)).N > 0 })
+			return slices.ContainsFunc(m.Parts(l.Workload), func(p comparison.Part) bool { return m.Estimate(s.InPhase(p.Phase)).N > 0 })
 		})
 	})
 	if unmeasured != nil && setups.names != nil {
@@ -37,35 +38,31 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		f.Caption = append(f.Caption, "not measured: "+strings.Join(unmeasured, "; "))
 	}
 	f.Series = setups.stores
-	for _, m := range metrics {
-		of := metric.Of(m.Name)
+	draw := func(m comparison.Metric, heading string, annotate func(*chart.Panel, partRows)) {
 		rows := partRows{setups, m.Parts(l.Workload)}
-		var bars chart.Bars
-		troubles := inPartRows(rows, func(s *comparison.Series, p comparison.Part) trouble {
-			return troubleOf(s, comparison.Part{Phase: p.Phase})
-		})
-		for i, own := range inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(inPhase(s, p.Phase)) }) {
-			for row, value := range own {
-				addBar(&bars, i, value, "", troubles[i][row])
-			}
+		panel, known := usageBars(rows, m, heading)
+		if !known {
+			f.Missing = append(f.Missing, heading+": unknown in all runs")
+			return
 		}
-		if !anyOf(bars.Estimates) {
-			f.Missing = append(f.Missing, of.Label+": unknown in all runs")
-			continue
-		}
-		panel := rows.panel(format.Capitalize(format.If(of.Peak, "peak ")+of.Label), scaleOf(of.Unit).Unit)
-		if of.Peak && panel.Y.Unit == chart.Bytes {
-			panel.Y.RangeUnit = 1 << 20
-		}
-		panel.Marks = []chart.Mark{bars}
-		rows.addTargets(&panel, l, workload.Figure(m.Name))
+		annotate(&panel, rows)
 		f.Panels = append(f.Panels, panel)
 		if m.Name == metric.Memory && l.ReservedMemory() != "" {
 			f.Subtitle = "a JVM's heap (" + l.ReservedMemory() + ") largely decides its memory usage"
 		}
 	}
-	if !slices.Contains(requested, metric.NodeCPU) {
-		f.Subtitle = joinSentences("totals of all nodes", f.Subtitle)
+	if requested == nil && slices.ContainsFunc(l.Runs, sizing.HasNodeLimit) {
+		f.Title = "How much of its limits does the busiest node use?"
+		for _, resource := range sizing.NodeResources {
+			draw(resource.Metric(), resource.Name, func(p *chart.Panel, rows partRows) {
+				addLimits(p, resource, inPartRows(rows, func(s *comparison.Series, _ comparison.Part) float64 { return resource.Limit(s.Rows[0].Run) }))
+			})
+		}
+	} else {
+		for _, m := range metrics {
+			draw(m, format.If(metric.Of(m.Name).Peak, "peak ")+m.Label(), func(p *chart.Panel, rows partRows) { rows.addTargets(p, l, workload.Figure(m.Name)) })
+		}
+		f.Subtitle = joinSentences(format.If(!slices.Contains(requested, metric.NodeCPU), "totals of all nodes"), f.Subtitle)
 	}
 	explainMarks(&f, l)
 	if len(f.Panels) == 0 && requested == nil {
@@ -76,13 +73,36 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 	return f, nil
 }
 
-// inPhase returns a series' rows for one phase.
-func inPhase(s *comparison.Series, phase string) []*comparison.Row {
-	var rows []*comparison.Row
-	for _, r := range s.Rows {
-		if r.Phase == phase {
-			rows = append(rows, r)
+// usageBars returns a panel with a metric of each phase, or false if no run has a value.
+func usageBars(rows partRows, m comparison.Metric, heading string) (chart.Panel, bool) {
+	var bars chart.Bars
+	troubles := inPartRows(rows, func(s *comparison.Series, p comparison.Part) trouble {
+		return troubleOf(s, comparison.Part{Phase: p.Phase})
+	})
+	for i, own := range inPartRows(rows, func(s *comparison.Series, p comparison.Part) stats.Estimate { return m.Estimate(s.InPhase(p.Phase)) }) {
+		for row, value := range own {
+			addBar(&bars, i, value, "", troubles[i][row])
 		}
 	}
-	return rows
+	panel := rows.panel(format.Capitalize(heading), scaleOf(m.Unit).Unit)
+	if metric.Of(m.Name).Peak && panel.Y.Unit == chart.Bytes {
+		panel.Y.RangeUnit = 1 << 20
+	}
+	panel.Marks = []chart.Mark{bars}
+	return panel, anyOf(bars.Estimates)
+}
+
+// addLimits draws the limits of a resource, which are given by series and then by place.
+func addLimits(p *chart.Panel, resource sizing.NodeResource, limits [][]float64) {
+	for _, limit := range slices.Compact(slices.Sorted(slices.Values(slices.Concat(limits...)))) {
+		line := chart.Target{At: limit, Label: "limit " + resource.FormatLimit(limit), Short: "limit"}
+		for place := range p.Groups {
+			if slices.ContainsFunc(limits, func(own []float64) bool { return own[place] == limit }) {
+				line.Places = append(line.Places, place)
+			}
+		}
+		if limit > 0 {
+			p.Marks = append(p.Marks, line)
+		}
+	}
 }

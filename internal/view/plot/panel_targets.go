@@ -103,8 +103,8 @@ func addVerticalTargets(p *chart.Panel, l *conclusion.Workload, of workload.Figu
 func hasTarget(p chart.Panel) bool {
 	return slices.ContainsFunc(p.Marks, func(m chart.Mark) bool {
 		rules, _ := m.(chart.Rules)
-		_, horizontal := m.(chart.Target)
-		return horizontal || len(rules.X) > 0 && strings.HasPrefix(rules.X[0].Label, targetLabel)
+		horizontal, _ := m.(chart.Target)
+		return strings.HasPrefix(horizontal.Label, targetLabel) || len(rules.X) > 0 && strings.HasPrefix(rules.X[0].Label, targetLabel)
 	})
 }
 

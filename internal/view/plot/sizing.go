@@ -235,6 +235,25 @@ func eachBar[T any](layout barLayout, of func(*sizing.Candidate) T) [][]T {
 	return values
 }
 
+// limitPanels shows each candidate's busiest node against its limits, if there are any.
+func limitPanels(s *sizing.Sizing, layout barLayout) (panels []chart.Panel) {
+	if !s.HasNodeLimits() {
+		return nil
+	}
+	for _, resource := range sizing.NodeResources {
+		bars := chart.Bars{Estimates: eachBar(layout, func(c *sizing.Candidate) stats.Estimate {
+			if resource.Peak(c) == nil {
+				return stats.Estimate{}
+			}
+			return singleValue(*resource.Peak(c))
+		})}
+		panel := chart.Panel{Title: "Busiest node: " + resource.Name, Groups: layout.groups, Y: scaleOf(resource.Unit), Marks: []chart.Mark{bars}}
+		addLimits(&panel, resource, eachBar(layout, resource.LimitOf))
+		panels = append(panels, panel)
+	}
+	return panels
+}
+
 // barScale returns a linear axis. It cuts off bars that would squash the target and the other bars.
 func barScale(m sizing.CapacityMeasure, values chart.Estimates) chart.Scale {
 	const aboveTarget, aboveLowest = 3, 1.5

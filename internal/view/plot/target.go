@@ -40,10 +40,11 @@ func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		addSizingTarget(&panel, s, m)
 		f.Panels = append(f.Panels, panel)
 	}
+	f.Panels = append(f.Panels, limitPanels(s, layout)...)
 	drawn := func(c *sizing.Candidate) []sizing.CapacityStep { return []sizing.CapacityStep{c.Stated()} }
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
-	useSizingFooter(&f, l, explainPaleBars(s), "Each bar is "+describeSizingValue(s, measures, stated)+".", describeObserved(stated, "bar"),
+	useSizingFooter(&f, l, explainPaleBars(s), "Each "+format.If(s.HasNodeLimits(), "target's ")+"bar is "+describeSizingValue(s, measures, stated)+".", describeObserved(stated, "bar"),
 		"Rare stalls, a slow rise or a bad deployment may have been missed.")
 	return f, nil
 }

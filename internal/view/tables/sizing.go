@@ -27,9 +27,8 @@ func ShortList(items []string) []string {
 
 // Texts that the tables of a sizing share.
 const (
-	UnknownCell        = "–"
-	BusiestNodeCaption = "Cores and memory are those of the busiest node"
-	toUseHosts         = "To measure on other hosts, with their real disks, replace the capitals and run:"
+	UnknownCell = "–"
+	toUseHosts  = "To measure on other hosts, with their real disks, replace the capitals and run:"
 )
 
 // describeSizingValues says how the runs of a step give its values.
@@ -84,7 +83,7 @@ func RemoteHostsAdvice(s *sizing.Sizing) document.Block {
 func DescribeCandidates(s *sizing.Sizing) string {
 	headroom := ". Headroom is the multiple of the load that passed" + format.If(slices.ContainsFunc(s.Candidates, isBracketed), ", up to one that failed")
 	return strings.TrimSpace(s.Observed()+" "+describeSizingValues(s)) + format.If(slices.ContainsFunc(s.Candidates, tellsHeadroom), headroom) +
-		". " + DescribeFailoverColumn(s) + ". Spare nodes may fail. " + BusiestNodeCaption +
+		". " + DescribeFailoverColumn(s) + ". Spare nodes may fail. " + s.DescribeUsage() +
 		format.If(s.ReservedMemory() != "", ", with the memory that "+s.ReservedMemory()+" reserves") + "."
 }
 
@@ -164,7 +163,7 @@ func resourceCells(c *sizing.Candidate) []string {
 	if c.Survives != nil {
 		survives = format.Integer(*c.Survives)
 	}
-	return []string{survives, cmp.Or(finding.FormatCores(c.NodeCores), UnknownCell), cmp.Or(finding.FormatMemory(c.NodeMemory), UnknownCell)}
+	return []string{survives, cmp.Or(sizing.NodeCPU.Format(c), UnknownCell), cmp.Or(sizing.NodeMemory.Format(c), UnknownCell)}
 }
 
 // SizingSteps has a row for each step that was measured.

@@ -121,7 +121,7 @@ func BriefSizing(v *verdict.Verdict, more string) document.Block {
 		advice = tables.RemoteHostsAdvice(s)
 	}
 	withFailover := slices.ContainsFunc(s.Measures, tables.IsOfFault) || len(s.FailoverExamples()) == 0 // otherwise the second table has it
-	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + tables.BusiestNodeCaption + "." +
+	caption := "The load is " + finding.StateLoad(s.Writes, s.Reads) + ". " + s.DescribeUsage() + "." +
 		format.If(withFailover, " "+tables.DescribeFailoverColumn(s)+".")
 	table := tables.CandidatesWith(s, withFailover)
 	return document.Document{
