@@ -1,5 +1,5 @@
 name: barrier
-version: 2
+version: 3
 summary: All threads repeatedly enter and leave a double barrier
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 3, which measures double barriers with growing numbers of clients'
 description: |
@@ -30,4 +30,5 @@ answers:
   question: How does the time at a barrier grow with the threads?
   chart: sweep
   over: threads
+  values: [2, 10, 30]
   figures: [throughput, p50, p99]

@@ -1,10 +1,10 @@
 name: create-latency
-version: 2
+version: 3
 summary: Each thread creates keys with 1 KiB values, one at a time
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 2, which has 1, 10 and 20 workers create on 3 to 9 servers'
 description: |
-  Measures create latency and throughput as threads and nodes are added: run it with
-  --threads 1,10,20 and --nodes 1,3,5. The source deletes each key asynchronously; this
+  Measures create latency and throughput as threads are added. The source also adds
+  nodes (--threads 1,10,20 --nodes 3,5,7), and deletes each key asynchronously; this
   workload keeps the keys.
 params:
   size:
@@ -32,4 +32,5 @@ answers:
   question: How does the latency of a create grow with the threads?
   chart: sweep
   over: threads
+  values: [1, 10, 20]
   figures: [p50, p99, p999]

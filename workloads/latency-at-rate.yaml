@@ -1,13 +1,12 @@
 name: latency-at-rate
-version: 2
+version: 3
 summary: Reads and sets on shared keys at a fixed arrival rate (open loop)
 source: 'Schroeder, Wierman, Harchol-Balter, "Open Versus Closed: A Cautionary Tale", NSDI 2006, on why a load that waits for answers hides how long they take'
 description: |
   Measures latency under a load that arrives whether or not the store keeps up, like
   that of many independent users. Latency is measured from the intended start, which
   avoids coordinated omission. Service time, measured from the actual start, is reported
-  too. Sweep the rate with --param rate=500,1000,2000,4000. Arrivals are a Poisson
-  process; use enough threads that each is idle most of the time.
+  too. Arrivals are a Poisson process; use enough threads that each is idle most of the time.
 params:
   rate:
     default: 1000
@@ -53,4 +52,5 @@ answers:
   question: How does latency grow with the request rate?
   chart: sweep
   over: rate
+  values: [500, 1000, 2000]
   figures: [offered, throughput, p50, p99, p999]

@@ -1,5 +1,5 @@
 name: list-depth
-version: 2
+version: 3
 summary: All threads list directories in a key tree of configurable shape
 source: configuration trees and registries, which are read a folder at a time
 description: |
@@ -51,3 +51,4 @@ answers:
   question: How does the size of a directory change the cost of a list?
   chart: sweep
   over: depth
+  values: [0, 1, 2]

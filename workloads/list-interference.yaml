@@ -1,10 +1,10 @@
 name: list-interference
-version: 1
+version: 2
 summary: Small writes at a fixed rate, concurrently with large paged lists
 source: benchctl; the sizes are those of Lease objects and pods in a capture of kube-apiserver 1.34
 description: |
-  Shows what large lists do to the latency of small writes. Compare runs without and
-  with lists: --param listers=0,2. The store holds the same data in both.
+  Shows what large lists do to the latency of small writes, by comparing runs without
+  and with lists. The store holds the same data in both.
 params:
   listers:
     default: 2
@@ -43,5 +43,6 @@ answers:
   question: How much do large lists delay small writes?
   chart: sweep
   over: listers
+  values: [0, 2]
   figures: [p99, p50]
   ops: [update]

@@ -52,4 +52,5 @@ answers:
   question: How fast do threads get a contended lock?
   chart: sweep
   over: threads
+  values: [1, 10, 30]
   figures: [throughput, p50, p99]

@@ -1,5 +1,5 @@
 name: read-write
-version: 2
+version: 3
 summary: Reads and sets on shared keys, with a configurable read percentage
 source: Hunt, Konar, Junqueira, Reed, "ZooKeeper", USENIX ATC 2010, figure 5, which sweeps the share of reads
 description: |
@@ -44,3 +44,4 @@ answers:
   question: How does throughput change with the share of reads?
   chart: sweep
   over: reads
+  values: [0, 50, 100]

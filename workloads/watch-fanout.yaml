@@ -1,11 +1,10 @@
 name: watch-fanout
-version: 2
+version: 3
 summary: Threads set a few keys at a fixed rate while many sessions watch them all
 source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, section 2.1, which has watches take the place of polling'
 description: |
-  Measures watch latency and how it grows with the number of watchers: run it with
-  --param watchers=1,10,100. Watch latency is the time from the write's intended start
-  to the watcher's callback. The rate is
+  Measures watch latency and how it grows with the number of watchers. Watch latency
+  is the time from the write's intended start to the watcher's callback. The rate is
   deliberately low, to measure delivery without queueing. If the store guarantees an
   event for every change, a missing event fails the run. If it delivers only the latest
   state, coalesced events are counted and reported in a warning.
@@ -54,5 +53,6 @@ answers:
   question: How does watch latency grow with the watchers?
   chart: sweep
   over: watchers
+  values: [1, 10, 100]
   figures: [p50, p99, max]
   ops: [watch]

@@ -12,7 +12,7 @@ import (
 func (a *Archive) Designs(ctx context.Context, experiments ...int64) ([]record.Design, error) {
 	const doing = "read the designs of experiments"
 	// The text search spares SQLite from parsing the other plans.
-	const designed = ` (extension is not null or instr(plan, '"skipped":[') or instr(plan, '"cluster_warm_up":{')
+	const designed = ` (extension is not null or instr(plan, '"skipped":[') or instr(plan, '"cluster_warm_up":{') or instr(plan, '"once":true')
 		or (instr(plan, '"until_decided"') or instr(plan, '"reuse_clusters"') or instr(plan, '"budget_ns"'))
 		and (plan ->> '$.until_decided' > 0 or plan ->> '$.reuse_clusters' or plan ->> '$.gate.budget_ns' > 0 or plan ->> '$.budget_ns' > 0)) order by id`
 	var designs []record.Design

@@ -22,7 +22,7 @@ func BenchmarkLongRun(b *testing.B) {
 	benchctl := filepath.Join(bin, "benchctl")
 	for b.Loop() {
 		file := filepath.Join(b.TempDir(), "long.db")
-		cmd := exec.Command(benchctl, "run", "read-write", "--store", "memory", "--nodes", "1", "--threads", "2",
+		cmd := exec.Command(benchctl, "run", "read-write", "--param", "reads=50", "--store", "memory", "--nodes", "1", "--threads", "2",
 			"--duration", "60s", "--warmup", "1s", "--verify", "none", "--archive", file)
 		var said strings.Builder
 		cmd.Stdout, cmd.Stderr = &said, &said

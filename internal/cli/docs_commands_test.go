@@ -189,7 +189,7 @@ func documentedShell(t *testing.T) shell {
 	// Selections by store work equally well on runs whose store was merely renamed.
 	for _, store := range []string{"etcd", "zookeeper", "memory", "raftembed"} {
 		s.must(t, "benchctl run --nodes 1 --store memory"+short)
-		s.must(t, "benchctl run read-write --param keys=10 --nodes 3"+short)
+		s.must(t, "benchctl run read-write --param reads=50 --param keys=10 --nodes 3"+short)
 		s.change(t, "update runs set store = '"+store+"', store_version = '3.6' where id > (select max(id) - 2 from runs)")
 	}
 	// Two builds of a store, on one node and on three.

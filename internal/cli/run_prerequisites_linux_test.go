@@ -17,7 +17,7 @@ func TestAMissingPrerequisiteIsNamed(t *testing.T) {
 	needNamespaces(t)
 	const (
 		memory = "run --store memory --nodes 1 --threads 1 --warmup 5ms --duration 5ms"
-		nodes  = "run read-write --store raftembed --option raftembed.placement=processes --nodes 1 --threads 1 --warmup 5ms --duration 1s"
+		nodes  = "run read-write --param reads=50 --store raftembed --option raftembed.placement=processes --nodes 1 --threads 1 --warmup 5ms --duration 1s"
 	)
 	for _, c := range []struct {
 		name, setup, args string

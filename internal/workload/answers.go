@@ -1,12 +1,17 @@
 package workload
 
 import (
+	"errors"
+	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/text/input"
+	"github.com/benchctl/benchctl/internal/text/limits"
 	"github.com/benchctl/benchctl/internal/text/yamlfile"
 )
 
@@ -16,6 +21,8 @@ type Answers struct {
 	Question string `json:"question,omitempty"` // one line
 	Chart    Chart  `json:"chart,omitempty"`    // the form of the chart: bars, sweep, timeline or targets
 	Over     string `json:"over,omitempty"`     // the axis of a sweep: "threads", or the name of a parameter
+	// Values are the points of a sweep that a plain run measures. They include the default.
+	Values []string `json:"values,omitempty"`
 
 	Figures []Figure    `json:"figures"`          // metrics, in display order
 	Phases  []string    `json:"phases,omitempty"` // phases that they apply to; empty means all measured phases
@@ -39,6 +46,12 @@ var charts = load.Words[Chart]{ChartBars, ChartSweep, ChartTimeline, ChartTarget
 
 // OverThreads is the value of [Answers.Over] for a sweep of the thread count.
 const OverThreads = "threads"
+
+// DefaultThreads is the thread count of a run for which nothing sets one.
+const DefaultThreads = 10
+
+// mostValues keeps a plain run of a sweep short.
+const mostValues = 3
 
 // Figure is the name of a metric.
 type Figure string
@@ -106,6 +119,7 @@ func (a Answers) WithMetrics(other Answers) Answers {
 	other.Question = a.Question
 	other.Chart = a.Chart
 	other.Over = a.Over
+	other.Values = a.Values
 	return other
 }
 
@@ -160,7 +174,7 @@ func (d *Definition) defaultMetrics() Answers {
 
 // readAnswers reads the "answers" mapping.
 func (p *reading) readAnswers(e yamlfile.Entry) {
-	entries := p.Fields(e.Value, "answers", "question", "chart", "over", "figures", "phases", "ops")
+	entries := p.Fields(e.Value, "answers", "question", "chart", "over", "values", "figures", "phases", "ops")
 	has := func(name string) bool {
 		_, given := entries[name]
 		return given
@@ -174,6 +188,7 @@ func (p *reading) readAnswers(e yamlfile.Entry) {
 		p.Report(e.At, "answers: `chart: sweep` and `over` need each other, as in {chart: sweep, over: threads}")
 	}
 	p.Field(entries, "over", p.readOver)
+	p.Field(entries, "values", p.readSweptValues)
 	p.eachWord(entries, "figures", func(at place, word string) {
 		m, known := metric.Find(word)
 		if !known {
@@ -230,6 +245,55 @@ func (p *reading) readOver(e yamlfile.Entry) {
 	if !p.paramsUnread && !slices.Contains(axes, p.answers.Over) {
 		p.Fail(p.At(e.Value), "answers: `over` is %q, which is not one of %s", p.answers.Over, axes)
 	}
+}
+
+func (p *reading) readSweptValues(e yamlfile.Entry) {
+	if p.Errors() > 0 { // the axis or its type may be unknown
+		return
+	}
+	if p.answers.Over == "" {
+		p.Fail(e.At, "answers: `values` needs `over`")
+	}
+	for _, item := range p.Items(e) {
+		value, err := p.sweptValue(p.TextOf(item))
+		if err != nil {
+			p.Fail(p.At(item.Value), "answers: `values`: %v", err)
+		}
+		if slices.Contains(p.answers.Values, value) {
+			p.Fail(p.At(item.Value), "answers: `values` lists %q twice", value)
+		}
+		p.answers.Values = append(p.answers.Values, value)
+	}
+	values := p.answers.Values
+	if len(values) < 2 || len(values) > mostValues || !slices.Contains(values, p.DefaultOfSweep()) {
+		p.Fail(e.At, "answers: `values` should list the default, %s, and one or two other values", p.DefaultOfSweep())
+	}
+}
+
+// sweptValue returns a value of the sweep's axis in canonical form.
+func (d *Definition) sweptValue(text string) (string, error) {
+	if d.answers.Over == OverThreads {
+		threads, valid := input.Int64(text)
+		if !valid || threads < 1 || threads > limits.Threads.Max {
+			return "", fmt.Errorf("invalid thread count %q", text)
+		}
+		return strconv.FormatInt(threads, 10), nil
+	}
+	value, err := d.ParamValue(d.answers.Over, text)
+	if mistake, found := errors.AsType[*Error](err); found {
+		return "", errors.New(mistake.Msg) // its position is not that of the value
+	}
+	return value, err
+}
+
+// DefaultOfSweep returns the value of [Answers.Over] in a run that does not set it.
+func (d *Definition) DefaultOfSweep() string {
+	for _, param := range d.Params {
+		if param.Name == d.answers.Over && param.Name != OverThreads {
+			return param.Default
+		}
+	}
+	return strconv.Itoa(DefaultThreads)
 }
 
 // eachWord calls the function `take` for each item of a list, and fails on duplicates.

@@ -208,7 +208,7 @@ func (l *Workload) DescribeExperiments(side func(run int64) int) *Survey {
 		at := place{e, setupOf(r)}
 		cell := cells[at]
 		if cell == nil {
-			cell = &runchoice.Cell{Setup: at.setup.number}
+			cell = &runchoice.Cell{Setup: at.setup.number, Once: r.Once}
 			cells[at] = cell
 			e.Cells = append(e.Cells, cell)
 		}

@@ -18,9 +18,10 @@ type RunDesign struct {
 	Budget time.Duration `json:"-"`
 	// Pace is set if the experiment had a budget for its repeats.
 	Pace *design.Pace `json:"-"`
-	// MeasureFor and Once are those of the planned run.
+	// MeasureFor, Once and ShowsTrend are those of the planned run.
 	MeasureFor time.Duration `json:"-"`
 	Once       bool          `json:"-"`
+	ShowsTrend bool          `json:"-"`
 	// WarmCluster and ShortWarmUp say which of benchctl's own warm-ups the run had: see design.Run.ClusterWarmUp.
 	WarmCluster bool `json:"-"`
 	ShortWarmUp bool `json:"-"`

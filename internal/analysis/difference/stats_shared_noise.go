@@ -53,7 +53,7 @@ func (c *Cell) noteRounds(unit metric.Unit, baseline, side Sampled) {
 	fewest := design.FewestRounds(r.tookTurns)
 	r.looks = max(mostRounds(side.Rows)-fewest+1, 1)
 	if len(r.logs) < fewest {
-		if len(r.logs) > 0 && r.tookTurns && (baseline.Rows[0].Once || side.Rows[0].Once) {
+		if len(r.logs) > 0 && r.tookTurns && (borrowsNoise(baseline.Rows[0]) || borrowsNoise(side.Rows[0])) {
 			c.onlyRound = r // of each experiment, if two are pooled
 		}
 		return
@@ -61,6 +61,8 @@ func (c *Cell) noteRounds(unit metric.Unit, baseline, side Sampled) {
 	r.estimate = stats.PooledEstimates([][]float64{r.logs}, r.freedom())[0]
 	c.ratios = r
 }
+
+func borrowsNoise(r *comparison.Row) bool { return r.Once && !r.ShowsTrend }
 
 func hasNoBudget(r *comparison.Row) bool { return r.Run == nil || r.Budget == 0 }
 
@@ -195,7 +197,7 @@ func MostLooks(cells []Compared) int {
 func splitMain(cells []Compared) (main, others []Compared) {
 	size := func(c Compared) design.Size {
 		run := c.Row.Samples[c.Side].Rows[0]
-		return design.Size{Nodes: run.Nodes, Threads: run.Threads}
+		return design.Size{Nodes: run.Nodes, Threads: run.Threads, Once: run.Once}
 	}
 	first := slices.MinFunc(cells, func(a, b Compared) int { return design.MainFirst(size(a), size(b)) })
 	shares := func(c Compared) bool { return c.Row.Samples[c.Side].Rows[0].SharesConnections() }

@@ -65,6 +65,7 @@ type Case struct {
 	Operation
 	Values []Value `json:"values"`
 	Leads  []Lead  `json:"leads,omitempty"`
+	Once   bool    `json:"-"` // see design.Run.Once
 }
 
 // Value is the primary metric and the p99 of one side.

@@ -193,8 +193,12 @@ func (t *Table) Setups() (all []Setup) {
 func (t *Table) chooseSetup() {
 	measured := map[Setup]int{}
 	compared := map[Setup]int{}
+	repeated := map[Setup]bool{}
 	setups := t.Setups()
 	for _, row := range t.Rows {
+		for _, c := range row.Cases {
+			repeated[c.Setup] = repeated[c.Setup] || !c.Once
+		}
 		for _, s := range setups {
 			if slices.ContainsFunc(row.Cases, func(c Case) bool { return c.Setup == s }) {
 				measured[s]++
@@ -220,9 +224,8 @@ func (t *Table) chooseSetup() {
 		}
 		break
 	}
-	t.Setup = slices.MinFunc(setups, func(a, b Setup) int {
-		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
-	})
+	size := func(s Setup) design.Size { return design.Size{Nodes: s.Nodes, Threads: s.Threads, Once: !repeated[s]} }
+	t.Setup = slices.MinFunc(setups, func(a, b Setup) int { return design.MainFirst(size(a), size(b)) })
 }
 
 // chooseOperations takes the names from the rows that compare the most, as these know writes from reads.

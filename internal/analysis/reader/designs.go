@@ -147,8 +147,9 @@ func (d designReader) read(archived record.Design) error {
 			of.Budget = plan.Budget
 			of.Pace = &pace
 			of.MeasureFor = plan.Runs[r.Position].MeasureFor
-			of.Once = plan.Runs[r.Position].Once
 		}
+		of.Once = plan.Runs[r.Position].Once
+		of.ShowsTrend = plan.Runs[r.Position].ShowsTrend()
 		of.WarmCluster = plan.Runs[r.Position].WarmsUpCluster()
 		of.ShortWarmUp = plan.Runs[r.Position].ShortWarmUp
 		for _, skip := range plan.Skipped {

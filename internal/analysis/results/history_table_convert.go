@@ -207,7 +207,7 @@ func (b *resultBuilder) addValues(environments []record.Environment) {
 				continue
 			}
 			if b.caseOf(s.Name, p) == nil {
-				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p)})
+				b.Cases = append(b.Cases, overtime.Case{Setup: b.setups[s.Name], Operation: b.operationOf(p), Once: run.Once})
 			}
 			c := b.caseOf(s.Name, p)
 			value := overtime.Value{Subject: subject, Estimate: estimate, Runs: valuesOfRuns(s, b.figure, p)}

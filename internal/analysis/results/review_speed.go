@@ -290,7 +290,7 @@ func (s speedRows) addOnlyStore() {
 
 func ofMainSize(all []*comparison.Series) []*comparison.Series {
 	sizeOf := func(s *comparison.Series) design.Size {
-		return design.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads, Stores: 1}
+		return design.Size{Nodes: s.Rows[0].Nodes, Threads: s.Rows[0].Threads, Stores: 1, Once: s.Rows[0].Once}
 	}
 	main := slices.MinFunc(all, func(a, b *comparison.Series) int { return design.MainFirst(sizeOf(a), sizeOf(b)) })
 	return slices.DeleteFunc(slices.Clone(all), func(s *comparison.Series) bool { return sizeOf(s) != sizeOf(main) })

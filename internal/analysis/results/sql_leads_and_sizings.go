@@ -151,7 +151,7 @@ func leadRows(r *overtime.Result) (rows []archive.DerivedLead) {
 	}
 	source := sourceOf(r)
 	main := slices.MinFunc(cases, func(a, b overtime.Case) int {
-		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads}, design.Size{Nodes: b.Nodes, Threads: b.Threads})
+		return design.MainFirst(design.Size{Nodes: a.Nodes, Threads: a.Threads, Once: a.Once}, design.Size{Nodes: b.Nodes, Threads: b.Threads, Once: b.Once})
 	})
 	for _, c := range cases {
 		for _, l := range c.Leads {

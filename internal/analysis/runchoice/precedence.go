@@ -55,7 +55,8 @@ func (s Setups) mainOf(choice Choice) int {
 		return n
 	}
 	size := func(m member) design.Size {
-		return design.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads")}
+		once := slices.ContainsFunc(m.experiments[0].Cells, func(c *Cell) bool { return c.Setup == m.setup() && c.Once })
+		return design.Size{Nodes: count(m, "nodes"), Threads: count(m, "threads"), Once: once}
 	}
 	return slices.MinFunc(choice, func(a, b member) int { return design.MainFirst(size(a), size(b)) }).setup()
 }

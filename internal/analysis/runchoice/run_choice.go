@@ -43,6 +43,7 @@ type Cell struct {
 	// setup have the operations in the same order.
 	Results []Moments
 	Invalid bool // a result is invalid, even if only because most of its requests failed
+	Once    bool // see design.Run.Once
 }
 
 // Request says what a selection asks for.

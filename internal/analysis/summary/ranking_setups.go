@@ -150,25 +150,28 @@ func distinguishing(runs []*comparison.Run, keys, optional []string) []string {
 // chooseMain sets the main setup, unless no setup has the results for a finding. It returns the size
 // that would be the main one if all runs had completed.
 func (g *setupGrid) chooseMain() (planned finding.Position) {
-	type size struct{ nodes, threads int }
-	stores := map[size][]string{}
+	size := func(r *comparison.Run) design.Size {
+		return design.Size{Nodes: g.nodesOf(r), Threads: r.Threads, Once: r.Once}
+	}
+	stores := map[design.Size][]string{}
 	for _, runs := range [][]*comparison.Run{g.Workload.SelectedRuns, g.Workload.Runs} {
 		for _, r := range runs {
-			at := size{g.nodesOf(r), r.Threads}
+			at := size(r)
 			if !slices.Contains(stores[at], r.Store) {
 				stores[at] = append(stores[at], r.Store)
 			}
 		}
 	}
-	describe := func(at size) design.Size {
-		return design.Size{Nodes: at.nodes, Threads: at.threads, Stores: len(stores[at])}
+	describe := func(at design.Size) design.Size {
+		at.Stores = len(stores[at])
+		return at
 	}
 	candidates := slices.DeleteFunc(slices.Clone(g.setups), func(s *setupRow) bool { return len(g.stores) > 1 && len(testsOf(s.results)) == 0 })
 	if len(candidates) == 0 {
 		return planned
 	}
 	g.main = slices.MinFunc(candidates, func(a, b *setupRow) int {
-		order := design.MainFirst(describe(size{g.nodesOf(a.run), a.run.Threads}), describe(size{g.nodesOf(b.run), b.run.Threads}))
+		order := design.MainFirst(describe(size(a.run)), describe(size(b.run)))
 		return cmp.Or(order, hardware.Compare(a.run.Latencies(), b.run.Latencies()))
 	})
 	var sizes []design.Size

@@ -68,7 +68,7 @@ func chooseVariants(l *comparison.Workload, claim finding.Setups) *variants {
 	}
 	settings := varyingInAStore(all, distinguishing(all, l.Keys, slices.Concat(followsNodes, []string{selection.OptionPrefix + "binary"})))
 	rank := func(r *comparison.Run) design.Size {
-		size := design.Size{Nodes: r.Nodes, Threads: r.Threads}
+		size := design.Size{Nodes: r.Nodes, Threads: r.Threads, Once: r.Once}
 		if len(claim.All) > 0 && claim.MainSetup().Size.Contains(targetcheck.SizeOf(r.Nodes, r.Threads)) {
 			size.Stores = len(v.stores)
 		}

@@ -15,7 +15,7 @@ func inSameRounds(l *comparison.Workload, all []*comparison.Series) []*compariso
 	inRound := map[difference.Block]int{}
 	inExperiment := map[int64]int{}
 	for _, s := range all {
-		if s == nil {
+		if s == nil || s.Rows[0].ShowsTrend { // the default of a sweep keeps the value of the headline
 			continue
 		}
 		for _, r := range s.Rows { // a count keeps up with `measured` until a series is missing
@@ -33,7 +33,7 @@ func inSameRounds(l *comparison.Workload, all []*comparison.Series) []*compariso
 	}
 	narrowed := slices.Clone(all)
 	for i, s := range all {
-		if s != nil && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
+		if s != nil && !s.Rows[0].ShowsTrend && slices.ContainsFunc(s.Rows, func(r *comparison.Row) bool { return inExperiment[r.Experiment] == measured }) {
 			narrowed[i] = withoutRows(l, s, func(r *comparison.Row) bool { return inRound[difference.BlockOf(r.Run)] < measured })
 		}
 	}

@@ -135,7 +135,7 @@ func TestUnversionedFileIsImportedOnce(t *testing.T) {
 	if n := imported(t, a, given(t, text, exchange.CSV)); n != 1 {
 		t.Errorf("imported %d runs; want only the second repeat", n)
 	}
-	if n := imported(t, a, given(t, strings.ReplaceAll(text, "read-write", "read-write@2"), exchange.CSV)); n != 1 {
+	if n := imported(t, a, given(t, strings.ReplaceAll(text, "read-write", "read-write@3"), exchange.CSV)); n != 1 {
 		t.Errorf("imported %d runs with an explicit version; want only the first repeat", n)
 	}
 }

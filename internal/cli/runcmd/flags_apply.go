@@ -57,6 +57,7 @@ func (f *runFlags) spec(ref string, given func(flag string) bool) (experiment.Sp
 	if err != nil {
 		return spec, err
 	}
+	spec.MaySweep = !fromFile
 	return f.override(spec, fromFile, given)
 }
 

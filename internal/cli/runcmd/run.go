@@ -40,6 +40,8 @@ workload or a file has that name.
 Without --repeat, a comparison of stores, versions or options repeats on three
 nodes until its headline is decided, for ten minutes or as long as the first
 verdict needs. Ctrl-C keeps the results so far. --repeat 1 is a quick look.
+A workload about a trend adds one run at up to two other values of its parameter
+or its threads, unless you set that value or give another list.
 
 FILE is a workload file, or an experiment file with its own setups, workloads and
 exclusions (see docs/measuring/experiments.md). A flag such as --threads replaces

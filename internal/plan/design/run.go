@@ -64,7 +64,7 @@ type Run struct {
 	MeasureFor time.Duration `json:"measure_for_ns,omitempty"`
 	// ShortReads halves each measured phase that only reads and follows one that writes. Reads are less noisy.
 	ShortReads bool `json:"short_reads,omitempty"`
-	// Once means that the run is the only one of its combination, although the others are repeated.
+	// Once means that the run is the only one of its combination, however often the others are repeated.
 	Once bool `json:"once,omitempty"`
 	// SharesConnections means that the plan added the option `connections`, which does not concern the cluster.
 	SharesConnections bool `json:"shares_connections,omitempty"`
@@ -74,6 +74,10 @@ type Run struct {
 
 // WarmsUpCluster reports whether the run has a [Run.ClusterWarmUp].
 func (r Run) WarmsUpCluster() bool { return r.ClusterWarmUp != driver.WarmUp{} }
+
+// ShowsTrend reports whether the run is the only one at another value of a workload's sweep. Unlike a brief single
+// node, it has another load than the repeated runs, so it cannot borrow their noise for a verdict.
+func (r Run) ShowsTrend() bool { return r.Once && !r.BriefWarmUp }
 
 // Canonical returns the run as a plan's document has it, which omits implied defaults.
 func (r Run) Canonical() Run {

@@ -14,7 +14,7 @@ import (
 // Adapt returns the spec with the defaults of a comparison, and with those changes to its [Default] settings
 // that need no plugin. Adapting the result again changes nothing. [NewPlan] reports the problems that remain.
 func (s Spec) Adapt() Spec {
-	s = s.withComparisonDefaults()
+	s = s.withComparisonDefaults().withTrend()
 	if !s.Adapts() || checkRunCount(choices(s.Workloads[0].Params)) != nil {
 		return s
 	}

@@ -122,13 +122,18 @@ func (s Spec) withComparisonDefaults() Spec {
 		s.Paired = true
 		s.Origins.Pairing = Default
 	}
+	s.markDefaultSizes()
+	return s
+}
+
+// markDefaultSizes lets the cluster sizes yield to the main setup, unless someone chose them.
+func (s *Spec) markDefaultSizes() {
 	hasOwnSizes := func(setup Setup) bool {
 		return !s.DefaultNodes && !setup.DefaultNodes || !slices.Equal(setup.Nodes, Defaults().Setups[0].Nodes)
 	}
-	if s.Origins.Nodes == Stated && len(w.Nodes) == 0 && !slices.ContainsFunc(s.Setups, hasOwnSizes) {
+	if s.Origins.Nodes == Stated && len(s.Workloads[0].Nodes) == 0 && !slices.ContainsFunc(s.Setups, hasOwnSizes) {
 		s.Origins.Nodes = Default
 	}
-	return s
 }
 
 // pairsByDefault reports whether time slices leave a workload's answer as it is. [Spec.Unpair] handles the

@@ -89,6 +89,7 @@ func (p *Plan) addRepeats(longer *design.Plan, repeats int, earlier Earlier) err
 	if err != nil {
 		return err
 	}
+	combinations = slices.DeleteFunc(combinations, func(run Run) bool { return run.Once })
 	sides, planned, fewest, total := p.Sides(), make([]int, len(p.Runs)), len(p.Runs), 0.0
 	for _, side := range sides {
 		planned[side]++

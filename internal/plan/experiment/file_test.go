@@ -79,7 +79,7 @@ func TestParseFileReadsAllFields(t *testing.T) {
 	}
 	rest := []any{got.Stores, got.Threads, got.Repeat, refs, fmt.Sprint(got.Exclude)}
 	want := []any{[]string{"etcd", "raftembed"}, []int{1, 10}, 2,
-		[]string{"create-set-delete@1map[]", "read-write@2map[reads:[0 50 100] size:[10]]"},
+		[]string{"create-set-delete@1map[]", "read-write@3map[reads:[0 50 100] size:[10]]"},
 		"[store:etcd nodes:1 label.setup:loose threads:10]"}
 	if diff := cmp.Diff(want, rest); diff != "" {
 		t.Error(diff)
@@ -162,7 +162,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"unknown workload":      {"create-set-delete@1", "create-set-delete@3", "x.yaml:21:5: no workload \"create-set-delete@3\" is shipped: `benchctl workload list` shows those that are; a file's name ends in .yaml"},
 	"workload of no name":   {"workload: read-write", "wrokload: read-write", `x.yaml:22:5: a workload has no field "wrokload" (did you mean workload?); it can have workload, params, threads, nodes, reads, repeat, paired, fail_on, raise`},
 	"only parameters":       {"- workload: read-write\n    params", "- params", "x.yaml:22:5: the field \"workload\" is missing: give a workload name such as read-write, or a file path"},
-	"unknown parameter":     {"      size: 10", "      colour: 10", `x.yaml:25:7: workload read-write@2 has no parameter "colour"; it has reads, keys, size, duration, warmup`},
+	"unknown parameter":     {"      size: 10", "      colour: 10", `x.yaml:25:7: workload read-write@3 has no parameter "colour"; it has reads, keys, size, duration, warmup`},
 	"bad parameter":         {"[0, 50, 100]", "[0, half, 100]", `x.yaml:24:18: parameter reads=half: "half" is not an integer`},
 	"parameter twice":       {"[0, 50, 100]", "[0, 50, +50]", "x.yaml:24:22: reads lists 50 twice"},
 	"parameter that is out": {"[0, 50, 100]", "[0, 50, 101]", "x.yaml:23:5: phase warm-up: no weight is left for set: the other operations already have 101 of 100"},

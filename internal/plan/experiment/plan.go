@@ -121,6 +121,9 @@ type Spec struct {
 	SharingStores    []string
 	// ShareIfCompared asks the caller to leave SharingStores empty if it would list only one of several stores.
 	ShareIfCompared bool
+	// MaySweep lets [Spec.Adapt] add the values that the workload lists for its sweep. Swept means that it has.
+	MaySweep bool
+	Swept    bool
 }
 
 // Setup describes how stores are deployed. Its lists are also part of the Cartesian
@@ -225,6 +228,7 @@ func newPlan(spec Spec) (*Plan, error) {
 	if len(left) == 0 {
 		return nil, errors.New("every run is excluded: nothing is left to run")
 	}
+	spec.markTrend(left)
 	for _, run := range left {
 		if err := spec.checkDivided(run); err != nil {
 			return nil, err

@@ -8,6 +8,7 @@ import (
 	"github.com/benchctl/benchctl/internal/deploy/node"
 	"github.com/benchctl/benchctl/internal/model/load"
 	"github.com/benchctl/benchctl/internal/plan/design"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // defaultTimeout returns the longest timeout that any of an experiment's workloads would have alone.
@@ -25,7 +26,7 @@ func Defaults() Spec {
 	return Spec{
 		Terms:   design.Terms{Labels: map[string]string{}, Timeout: 5 * time.Second, ReadyTimeout: node.ReadyWithin, Verify: load.VerifyReadBack},
 		Setups:  []Setup{{Nodes: []int{1, 3}}},
-		Threads: []int{10},
+		Threads: []int{workload.DefaultThreads},
 		Fair:    true,
 	}
 }

@@ -12,11 +12,14 @@ import (
 
 // ownThreads returns the threads that a load sets in place of the spec's, or 0. Those of a pool are only a default.
 func (s Spec) ownThreads(l *load.Load) int {
-	chosen := s.Origins.Threads == Fixed || s.StatedThreads || !slices.Equal(s.Threads, Defaults().Threads)
-	if l.Pool > 0 && !chosen {
+	if l.Pool > 0 && !s.choosesThreads() {
 		return l.Pool
 	}
 	return l.GroupThreads()
+}
+
+func (s Spec) choosesThreads() bool {
+	return s.Origins.Threads == Fixed || s.StatedThreads || !slices.Equal(s.Threads, Defaults().Threads)
 }
 
 // fitThreads returns the runs of one workload with the derived threads that the experiment needs.

@@ -336,7 +336,7 @@ func (r Review) planNotes() (notes []string) {
 			if run.ShortReads {
 				add("In the main setup, a phase of reads after one of writes was measured for half of its duration.")
 			}
-			if run.Once {
+			if run.Once && !run.ShowsTrend() {
 				add("Single nodes ran in one round. Their ratios come from that round, and their confidence intervals from the noise of the other setups.")
 			}
 		}

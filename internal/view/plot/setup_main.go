@@ -46,7 +46,7 @@ func mainSize(runs []*comparison.Run) design.Size {
 	var sizes []design.Size
 	for _, g := range selection.GroupBy(runs, "nodes", "threads") {
 		stores := len(selection.ValuesOf(g.Rows, "store"))
-		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: stores})
+		sizes = append(sizes, design.Size{Nodes: g.Rows[0].Nodes, Threads: g.Rows[0].Threads, Stores: stores, Once: g.Rows[0].Once})
 	}
 	return slices.MinFunc(sizes, design.MainFirst)
 }

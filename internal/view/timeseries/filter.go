@@ -85,7 +85,7 @@ func (t *Trends) mainSetup(lines Group) Group {
 	}
 	results := func(g Group) int { return len(g) + g.laterResults() }
 	size := func(g Group) design.Size {
-		return design.Size{Nodes: g[0].Nodes, Threads: g[0].Threads}
+		return design.Size{Nodes: g[0].Nodes, Threads: g[0].Threads, Once: newestRun(g[0].Series).Once}
 	}
 	setups = slices.DeleteFunc(setups, func(g Group) bool { return 2*results(g) <= results(first) })
 	return slices.MinFunc(setups, func(a, b Group) int {

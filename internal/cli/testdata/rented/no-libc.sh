@@ -20,7 +20,7 @@ for dir in /dev /proc /sys /home /tmp /var/tmp; do
 	mkdir -p $ROOT$dir
 	on bare mount --rbind $dir $ROOT$dir
 done
-RUN="run read-write --store etcd --threads 1 --param keys=10 --warmup 100ms --duration 200ms --hosts ssh:bare"
+RUN="run read-write --param reads=50 --store etcd --threads 1 --param keys=10 --warmup 100ms --duration 200ms --hosts ssh:bare"
 
 bc $RUN --nodes 1 --node-hosts ssh:bare
 expect_exit 0

@@ -5,7 +5,7 @@ source "$(dirname "$0")/lab/lab.sh"
 lab 1
 PLUGINS=$OUT/.local/share/benchctl/plugins
 BUILD=$PLUGINS/benchctl-plugin-etcd-linux-s390x
-RUN="run read-write --store etcd --nodes 1 --threads 1 --param keys=10 --warmup 100ms --duration 1s --node-hosts ssh:n1 --hosts ssh:load"
+RUN="run read-write --param reads=50 --store etcd --nodes 1 --threads 1 --param keys=10 --warmup 100ms --duration 1s --node-hosts ssh:n1 --hosts ssh:load"
 printf '#!/bin/sh\n[ "$1" = -m ] && echo s390x || echo Linux\n' >/run/uname
 chmod +x /run/uname
 for name in n1 load; do

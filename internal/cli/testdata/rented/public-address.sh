@@ -8,7 +8,7 @@ for name in n1 n2 n3 load; do # a lower network, which leads nowhere
 	on $name ip link set containers up
 	on $name ip link set container up
 done
-RUN="run read-write --store etcd --nodes 3 --threads 2 --param keys=10 --warmup 100ms --duration 500ms --hosts ssh:load"
+RUN="run read-write --param reads=50 --store etcd --nodes 3 --threads 2 --param keys=10 --warmup 100ms --duration 500ms --hosts ssh:load"
 
 bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3
 expect_exit 0

@@ -28,7 +28,7 @@ print(*re.findall(r"\S+\.jar", re.sub(r"\r?\n ", "", manifest)))')
 (cd /usr/share/java && cp -L zookeeper-[0-9]*.jar slf4j-simple.jar $dependencies "$release" 2>/dev/null)
 on n3 mount -t tmpfs none /usr/share/java
 
-bc run read-write --store zookeeper --nodes 3 --threads 2 --param keys=10 --warmup 100ms --duration 1s \
+bc run read-write --param reads=50 --store zookeeper --nodes 3 --threads 2 --param keys=10 --warmup 100ms --duration 1s \
 	--ready-timeout 5m --node-hosts ssh:n1,ssh:n2,ssh:n3 --hosts ssh:load
 expect_exit 0
 expect_output 'different versions: .*Java 99.0.1 \(n2\)'

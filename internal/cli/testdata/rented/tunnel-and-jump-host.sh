@@ -11,7 +11,7 @@ for name in n1 n2 n3 load; do # a tun device whose name does not give it away
 	on $name ip address add "10.8.0.${number/load/9}/24" dev corp$name
 done
 sed -i 's/198.51.100/10.8.0/' "$OUT/.ssh/config"
-RUN="run read-write --store etcd --nodes 3 --dry-run --hosts ssh:load"
+RUN="run read-write --param reads=50 --store etcd --nodes 3 --dry-run --hosts ssh:load"
 
 bc $RUN --node-hosts ssh:n1,ssh:n2,ssh:n3
 expect_exit 0

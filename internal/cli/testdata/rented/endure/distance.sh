@@ -92,7 +92,7 @@ check() {
 }
 
 # The upload of the programs is not part of the wall times.
-bc run read-write --store etcd --nodes 3 --node-hosts $H3 --hosts ssh:load --param keys=10 --warmup 100ms --duration 100ms
+bc run read-write --param reads=50 --store etcd --nodes 3 --node-hosts $H3 --hosts ssh:load --param keys=10 --warmup 100ms --duration 100ms
 expect_exit 0
 measure 0
 far 80

@@ -9,7 +9,7 @@ install_java n1
 process_of() { on n1 find /proc -maxdepth 2 -name exe -lname "*/$1" 2>/dev/null | cut -d / -f 3; }
 node_started() { [ "$(sql "select count(*) from events where kind = 'node-started'" 2>/dev/null)" = 1 ]; }
 
-bc run read-write --store zookeeper --nodes 1 --threads 2 --param keys=10 --warmup 100ms --duration 10s \
+bc run read-write --param reads=50 --store zookeeper --nodes 1 --threads 2 --param keys=10 --warmup 100ms --duration 10s \
 	--node-hosts ssh:n1 --hosts ssh:load &
 running=$!
 await node_started || wrong "no node started"

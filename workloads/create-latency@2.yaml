@@ -1,0 +1,35 @@
+name: create-latency
+version: 2
+summary: Each thread creates keys with 1 KiB values, one at a time
+source: 'Hunt, Konar, Junqueira, Reed, "ZooKeeper: Wait-free coordination for Internet-scale systems", USENIX ATC 2010, table 2, which has 1, 10 and 20 workers create on 3 to 9 servers'
+description: |
+  Measures create latency and throughput as threads and nodes are added: run it with
+  --threads 1,10,20 and --nodes 1,3,5. The source deletes each key asynchronously; this
+  workload keeps the keys.
+params:
+  size:
+    default: 1024
+    help: value size in bytes
+  duration:
+    default: 5s
+    help: how long creation is measured
+  warmup:
+    default: auto
+    help: how long keys are created before the measurement
+keys:
+  space: thread
+values:
+  size: $size
+phases:
+  - name: warm-up
+    warmup: true
+    mix: {create: 1}
+    for: $warmup
+  - name: create
+    mix: {create: 1}
+    for: $duration
+answers:
+  question: How does the latency of a create grow with the threads?
+  chart: sweep
+  over: threads
+  figures: [p50, p99, p999]
