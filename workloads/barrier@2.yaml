@@ -27,7 +27,7 @@ phases:
     mix: {barrier-enter: 1}
     for: $duration
 answers:
-  question: How does the time at a barrier grow with the threads?
+  question: How fast does a given number of threads pass a barrier?
   chart: sweep
   over: threads
   figures: [throughput, p50, p99]

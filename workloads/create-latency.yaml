@@ -29,7 +29,7 @@ phases:
     mix: {create: 1}
     for: $duration
 answers:
-  question: How does the latency of a create grow with the threads?
+  question: How long does a create take with a given number of threads?
   chart: sweep
   over: threads
   values: [1, 10, 20]

@@ -49,7 +49,7 @@ phases:
     arrivals: poisson
     for: $duration
 answers:
-  question: How does latency grow with the request rate?
+  question: How long do requests take at a given rate?
   chart: sweep
   over: rate
   values: [500, 1000, 2000]

@@ -50,7 +50,7 @@ phases:
     arrivals: poisson
     for: $duration
 answers:
-  question: How does latency grow with the request rate?
+  question: How long do requests take at a given rate?
   chart: sweep
   over: rate
   figures: [offered, throughput, p50, p99, p999]

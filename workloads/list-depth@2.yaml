@@ -48,6 +48,6 @@ phases:
     mix: {list: 1}
     for: $duration
 answers:
-  question: How does the size of a directory change the cost of a list?
+  question: How fast is a directory of a given size listed?
   chart: sweep
   over: depth

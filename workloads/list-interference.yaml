@@ -40,7 +40,7 @@ phases:
       - {name: writes, mix: {update: 1}, rate: $rate}
       - {name: lists, mix: {range: 1}, page-size: 500}
 answers:
-  question: How much do large lists delay small writes?
+  question: How long do small writes take while others read large lists?
   chart: sweep
   over: listers
   values: [0, 2]

@@ -41,6 +41,6 @@ phases:
     mix: {get: $reads, set: rest}
     for: $duration
 answers:
-  question: How does throughput change with the share of reads?
+  question: How fast is the store at a given share of reads?
   chart: sweep
   over: reads

@@ -50,7 +50,7 @@ phases:
     watchers: $watchers
     for: $duration
 answers:
-  question: How does watch latency grow with the watchers?
+  question: How soon does a change reach a given number of watchers?
   chart: sweep
   over: watchers
   values: [1, 10, 100]

@@ -51,7 +51,7 @@ phases:
     watchers: $watchers
     for: $duration
 answers:
-  question: How does watch latency grow with the watchers?
+  question: How soon does a change reach a given number of watchers?
   chart: sweep
   over: watchers
   figures: [p50, p99, max]
