@@ -39,3 +39,19 @@ func (a *Archive) Sampled(ctx context.Context, ids ...int64) (map[int64]record.C
 	}
 	return found, nil
 }
+
+// Violations returns the guarantees that each of some runs violated, such as read-back. Without ids, it covers all runs.
+func (a *Archive) Violations(ctx context.Context, ids ...int64) (map[int64][]string, error) {
+	query := "select distinct run_id, property from verdicts" + whereInAnd("run_id", ids) + " result = 'violated' order by property"
+	found := map[int64][]string{}
+	var run int64
+	var property string
+	err := eachRow(ctx, a.reader, query, values(ids), []any{&run, &property}, func() error {
+		found[run] = append(found[run], property)
+		return nil
+	})
+	if err != nil {
+		return nil, explain(a.path, "read verdicts", err)
+	}
+	return found, nil
+}

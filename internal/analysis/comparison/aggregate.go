@@ -44,6 +44,7 @@ func Aggregate(m Measured) (*Comparison, error) {
 		run.PhaseValues = m.Values[r.ID]
 		run.nodeCPU = m.NodeCPU[r.ID]
 		run.impliedOptions = m.impliedOptions[r.ID]
+		run.Violations = m.Violations[r.ID]
 		run.Renamings = m.Renamings[r.ID]
 		run.leaderChanges = m.leaderChanges[r.ID]
 		if run.evidence = m.evidence[r.ID]; m.evidence == nil {

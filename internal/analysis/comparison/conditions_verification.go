@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -11,9 +12,10 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// sampleSource is a Source that knows in which runs verification read only a sample of the values.
-type sampleSource interface {
+// coverageSource is a Source that knows in which runs verification read only a sample of the values, and what it found.
+type coverageSource interface {
 	Sampled(ctx context.Context, ids ...int64) (map[int64]record.Coverage, error)
+	Violations(ctx context.Context, ids ...int64) (map[int64][]string, error)
 }
 
 // ReadVerified reads the verification results of the runs with these ids, or of all runs
@@ -22,9 +24,15 @@ func (m *Measured) ReadVerified(ctx context.Context, from Source, ids []int64) (
 	if m.Verified, err = from.Verified(ctx, ids...); err != nil {
 		return err
 	}
-	if s, ok := from.(sampleSource); ok {
-		m.Sampled, err = s.Sampled(ctx, ids...)
+	s, ok := from.(coverageSource)
+	if !ok {
+		return nil
 	}
+	m.Sampled, err = s.Sampled(ctx, ids...)
+	if err != nil {
+		return err
+	}
+	m.Violations, err = s.Violations(ctx, ids...)
 	return err
 }
 
@@ -53,7 +61,7 @@ func (l *Workload) LostNoWrite() bool {
 	return len(l.Faults) > 0 && len(l.LeftOut) == 0 && slices.ContainsFunc(l.Parts, lasts) && !slices.ContainsFunc(l.Runs, isDoubtful)
 }
 
-// verified returns a line with the number of runs that passed verification, or nil if no run was
+// verified returns a line with the number of runs for each outcome of verification, or nil if no run was
 // verified. A sampled check does not count as a pass.
 func verified(runs []*Run) []string {
 	counts := map[record.Result]int{}
@@ -73,21 +81,23 @@ func verified(runs []*Run) []string {
 	if len(runs) == counts[""] {
 		return nil
 	}
-	line := fmt.Sprintf("verification passed in %s of %s", format.Integer(counts[record.Held]), format.Count(len(runs), "run"))
-	if n := counts[record.Violated]; n > 0 {
-		line += fmt.Sprintf("; in %s it failed", format.Integer(n))
+	if !totalKnown {
+		coverage.Of = 0
 	}
-	if sampled > 0 {
-		if !totalKnown {
-			coverage.Of = 0
+	var clauses []string
+	for _, outcome := range []struct {
+		runs int
+		text string
+	}{
+		{counts[record.Violated], "verification failed"},
+		{counts[record.Held], "verification passed"},
+		{sampled, "a check of a sample (" + format.Coverage(coverage.Checked, coverage.Of) + ") found no violation"},
+		{counts[record.Undecided], "verification was undecided"},
+		{counts[""], "nothing was verified"},
+	} {
+		if outcome.runs > 0 {
+			clauses = append(clauses, fmt.Sprintf("%s in %s of %s", outcome.text, format.Integer(outcome.runs), format.Count(len(runs), "run")))
 		}
-		line += fmt.Sprintf("; in %s only a sample was checked (%s)", format.Integer(sampled), format.Coverage(coverage.Checked, coverage.Of))
 	}
-	if n := counts[record.Undecided]; n > 0 {
-		line += fmt.Sprintf("; in %s it was undecided", format.Integer(n))
-	}
-	if n := counts[""]; n > 0 {
-		line += fmt.Sprintf("; in %s it was skipped or interrupted", format.Integer(n))
-	}
-	return []string{line}
+	return []string{strings.Join(clauses, "; ")}
 }

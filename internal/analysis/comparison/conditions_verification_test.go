@@ -13,10 +13,10 @@ func TestASampleIsNotCountedAsAPass(t *testing.T) {
 	interrupted := &Run{Verified: record.Held.InAll(record.Interrupted), Sample: older.Sample}
 	for want, runs := range map[string][]*Run{
 		"verification passed in 2 of 2 runs": {passed, passed},
-		"verification passed in 1 of 2 runs; in 1 only a sample was checked (1,000 of 210,000 values)": {passed, partial},
-		"verification passed in 0 of 2 runs; in 2 only a sample was checked (2,000 values)":            {older, partial},
-		"verification passed in 1 of 2 runs; in 1 it was skipped or interrupted":                       {passed, interrupted},
-		"verification passed in 0 of 1 run; in 1 it failed":                                            {{Verified: record.Violated}},
+		"verification passed in 1 of 2 runs; a check of a sample (1,000 of 210,000 values) found no violation in 1 of 2 runs": {passed, partial},
+		"a check of a sample (2,000 values) found no violation in 2 of 2 runs":                                                {older, partial},
+		"verification passed in 1 of 2 runs; nothing was verified in 1 of 2 runs":                                             {passed, interrupted},
+		"verification failed in 1 of 2 runs; verification passed in 1 of 2 runs":                                              {passed, {Verified: record.Violated}},
 	} {
 		if got := verified(runs); len(got) != 1 || got[0] != want {
 			t.Errorf("%q, want %q", got, want)

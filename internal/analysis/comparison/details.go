@@ -18,6 +18,9 @@ type Details struct {
 
 	PerSecond map[int64]map[string][]metric.Second // by run and phase; nil for a phase without a slowest second
 
+	FaultCourses map[*Series][]metric.FaultCourse // one for each phase with a fault; nil without samples
+	Targets      []TargetResult                   // see targetcheck.Results
+
 	// Environments and GivenOptions describe the testbed. Package plot reads them.
 	Environments []record.Environment
 	GivenOptions map[string][]string // the names of the options that the user set, by store and option values

@@ -16,8 +16,9 @@ type Measured struct {
 	Runs         []record.Run // the selected runs
 	Verified     map[int64]record.Result
 	Sampled      map[int64]record.Coverage // runs in which read-back checked only a sample
-	Unsettled    map[int64]bool            // runs that were not measured at steady state
-	Summaries    []record.Summary          // not necessarily grouped by run
+	Violations   map[int64][]string
+	Unsettled    map[int64]bool   // runs that were not measured at steady state
+	Summaries    []record.Summary // not necessarily grouped by run
 	Failures     []record.Failure
 	Environments map[int64]record.Environment    // all environments in the archive
 	Definitions  map[string]*workload.Definition // by SHA-256; omits definitions that cannot be parsed

@@ -6,7 +6,7 @@ import "github.com/benchctl/benchctl/internal/archive"
 var (
 	_ groupSource      = (*archive.Archive)(nil)
 	_ phaseValueSource = (*archive.Archive)(nil)
-	_ sampleSource     = (*archive.Archive)(nil)
+	_ coverageSource   = (*archive.Archive)(nil)
 	_ Source           = (*archive.Archive)(nil)
 	_ steadySource     = (*archive.Archive)(nil)
 	_ eventSource      = (*archive.Archive)(nil)

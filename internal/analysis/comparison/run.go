@@ -40,6 +40,7 @@ type Run struct {
 	Filesystem    string                    `json:"-"` // the filesystem of the nodes' data; empty if no node stores any
 	GroupIndex    int                       `json:"-"` // scratch index of the run's current group
 	Sample        *record.Coverage          `json:"-"` // nil unless read-back checked only a sample
+	Violations    []string                  `json:"-"` // the violated guarantees, such as read-back
 	Costs         map[string]record.Cost    `json:"-"` // by phase
 	Servers       *ServerMetricValues       `json:"-"` // shared by all runs
 	Offered       map[string]record.Offered `json:"-"`

@@ -26,6 +26,9 @@ type TargetResult struct {
 	Remedy   string  `json:"-"` // if the target was not judged
 	Judged   *[]*Run `json:"-"` // a pointer, which keeps the type comparable
 	Required string  `json:"-"` // the target in words, if the user required it rather than the workload
+	Words    string  `json:"-"` // the target in words
+	// Reference is the worst value that a warning invalidates, or nil. It decides nothing.
+	Reference *float64 `json:"-"`
 }
 
 // JudgedRuns returns the runs on which the target was judged, or nil.

@@ -176,6 +176,7 @@ func offsetIDs(m comparison.Measured, by int64) comparison.Measured {
 	m.Unsettled, m.Groups, m.Values = renumbered(m.Unsettled, by), renumbered(m.Groups, by), renumbered(m.Values, by)
 	m.Designs, m.Servers = renumbered(m.Designs, by), renumbered(m.Servers, by)
 	m.NodeCPU = renumbered(m.NodeCPU, by)
+	m.Violations = renumbered(m.Violations, by)
 	m.RemoteHosts = renumbered(m.RemoteHosts, by)
 	m.Renamings = renumbered(m.Renamings, by)
 	for id, d := range m.Designs {
@@ -208,6 +209,7 @@ func with(m comparison.Measured, more comparison.Measured) comparison.Measured {
 	m.Groups, m.Values = joined(m.Groups, more.Groups), joined(m.Values, more.Values)
 	m.Designs, m.Servers = joined(m.Designs, more.Designs), joined(m.Servers, more.Servers)
 	m.NodeCPU = joined(m.NodeCPU, more.NodeCPU)
+	m.Violations = joined(m.Violations, more.Violations)
 	m.RemoteHosts = joined(m.RemoteHosts, more.RemoteHosts)
 	m.Renamings = joined(m.Renamings, more.Renamings)
 	m.Environments, m.Definitions = joined(m.Environments, more.Environments), joined(m.Definitions, more.Definitions)

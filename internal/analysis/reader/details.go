@@ -23,6 +23,7 @@ type Wanted struct {
 	Moments   bool // the timeline of each series' measured phases
 	Threads   bool // per-thread totals
 	PerSecond bool // the operations in each second of every run
+	Faults    bool // the writes after each series' faults
 }
 
 // MinOverlap is the minimum overlap of a phase and a column, as a fraction of the shorter of
@@ -93,6 +94,8 @@ func Details(ctx context.Context, l *comparison.Workload, from sizing.Detailed, 
 		}
 	}
 	switch {
+	case of.Faults:
+		l.Details.FaultCourses, err = faultCourses(ctx, l, from)
 	case of.Seconds:
 		l.Details.Courses, err = seconds(ctx, l, from)
 	case of.Moments:

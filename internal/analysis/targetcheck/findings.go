@@ -13,6 +13,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 	"github.com/benchctl/benchctl/internal/workload/target"
 )
@@ -92,15 +93,36 @@ func JudgeRequired(ctx context.Context, c *comparison.Comparison, from Source) e
 	return nil
 }
 
+// Results judges a workload's own and required targets, and marks all of them as required. As in [JudgeRequired],
+// the newest experiment counts for a series, unless the query gives the targets.
+func Results(ctx context.Context, l *comparison.Workload, from Source) ([]comparison.TargetResult, error) {
+	own := &comparison.Comparison{Definitions: map[string]*workload.Definition{l.SHA256: l.Definition}}
+	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
+		newest := slices.MaxFunc(series.Rows, compareStarts).Experiment
+		isOlder := func(r *comparison.Run) bool { return r.Experiment != newest && l.GivenTargets() == nil }
+		own.SelectedRuns = append(own.SelectedRuns, slices.DeleteFunc(slices.Clone(series.Rows), isOlder)...)
+	}
+	err := Judge(ctx, own, from, l.RequiredTargets())
+	if err != nil && !errors.Is(err, difference.ErrTarget) { // a target may apply only to another workload
+		return nil, err
+	}
+	for i, r := range own.Targets {
+		own.Targets[i].Required = r.Words
+	}
+	return own.Targets, nil
+}
+
+func compareStarts(a, b *comparison.Run) int {
+	return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
+}
+
 // runsForTargets returns the newest run of each series, complete or not, if targets are required.
 func runsForTargets(l *comparison.Workload) (newest []*comparison.Run) {
 	if l.Lead.Targets == nil {
 		return nil
 	}
 	for _, series := range selection.GroupBy(l.SelectedRuns, l.Keys...) {
-		newest = append(newest, slices.MaxFunc(series.Rows, func(a, b *comparison.Run) int {
-			return cmp.Or(a.StartedAt.Compare(b.StartedAt), cmp.Compare(a.ID, b.ID))
-		}))
+		newest = append(newest, slices.MaxFunc(series.Rows, compareStarts))
 	}
 	return newest
 }
@@ -152,8 +174,9 @@ func noteRuns(r *comparison.TargetResult, runs []*Run, t target.Target, required
 		judged = append(judged, run.Run)
 	}
 	r.Judged = &judged
+	r.Words = comparison.DescribeTarget(t)
 	if slices.ContainsFunc(required, func(other target.Target) bool { return comparison.SameTarget(t, other) }) {
-		r.Required = comparison.DescribeTarget(t)
+		r.Required = r.Words
 	}
 }
 

@@ -159,7 +159,15 @@ func JudgeOne(
 			}
 		}
 		ofRun := judge.Passed
-		for _, v := range r.Values(t) {
+		values := r.Values(t)
+		if slices.ContainsFunc(values, func(v Value) bool { return len(v.invalid) > 0 }) {
+			for _, v := range r.values(t, true) {
+				if v.Known() && (result.Reference == nil || t.Worse(v.Value, *result.Reference)) {
+					result.Reference = &v.Value
+				}
+			}
+		}
+		for _, v := range values {
 			if v.Known() && (result.Worst == nil || t.Worse(v.Value, *result.Worst)) {
 				result.Worst, result.Where, result.AtLeast = &v.Value, v.Where, v.atLeast || v.cutShort.Reason != ""
 			}

@@ -93,7 +93,10 @@ func (n RowName) String() string {
 }
 
 // Values returns the run's values for a target. The result is never empty.
-func (r *Run) Values(t target.Target) (values []Value) {
+func (r *Run) Values(t target.Target) []Value { return r.values(t, false) }
+
+// values is like Values. With `despiteInvalid`, it also has the values that a warning invalidates.
+func (r *Run) values(t target.Target, despiteInvalid bool) (values []Value) {
 	r = r.namedAsIn(t)
 	scope, err := t.Resolve(r.Clients)
 	switch {
@@ -134,7 +137,7 @@ func (r *Run) Values(t target.Target) (values []Value) {
 			values = append(values, Value{invalid: invalid})
 		}
 		switch {
-		case slices.ContainsFunc(invalid, func(w record.Warning) bool { return !aboutFailures(w) }):
+		case !despiteInvalid && slices.ContainsFunc(invalid, func(w record.Warning) bool { return !aboutFailures(w) }):
 			// After other causes than failed operations, not even a miss is certain.
 		case r.Tails != nil && t.LimitsPercentile():
 			values = append(values, r.tailValues(t, phase)...)

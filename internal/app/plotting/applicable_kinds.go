@@ -134,6 +134,8 @@ func applies(kind plot.Kind, l, probe *conclusion.Workload, hasSamples bool) boo
 	switch kind.Name {
 	case "history":
 		return false
+	case "failover", "target":
+		return true
 	case "threads":
 		return selection.Differs(l.Runs, "threads")
 	case "cost": // its default metrics are sampled together

@@ -167,7 +167,7 @@ func (r *Runs) figure(ctx context.Context, chosen plot.Chosen, l *conclusion.Wor
 	figure.Stores = r.all.Stores()
 	figure.Provenance.LeftOut = r.LeftOut
 	figure.Provenance.InDeck = r.InDeck
-	if !isOfSizing(chosen.Kind) { // its footer names them
+	if !isOfSizing(chosen.Kind) || len(l.Sizings()) == 0 { // the footer of a sizing names them
 		plot.LeftOutNote(&figure, r.all.Comparison)
 	}
 	err = r.addDistrust(ctx, &figure, l)

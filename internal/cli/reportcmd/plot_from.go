@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"path/filepath"
 	"slices"
 	"strings"
 
@@ -28,12 +29,30 @@ func (f *plotFlags) restore(flags *pflag.FlagSet) (chart.Provenance, error) {
 	if err != nil {
 		return drawn, err
 	}
+	if len(drawn.Runs) == 0 {
+		drawn.Runs, err = runsOfFirstPart(f.from, drawn)
+	}
+	if err != nil {
+		return drawn, err
+	}
 	err = restoreFlags(flags, drawn.Options)
 	if err != nil {
 		return drawn, fmt.Errorf("%s: %w", f.from, err)
 	}
 	f.output = cmp.Or(f.output, f.from)
 	return drawn, nil
+}
+
+// runsOfFirstPart returns the runs of a large chart, which only the file of its first part lists.
+func runsOfFirstPart(file string, part chart.Provenance) ([]string, error) {
+	extension := filepath.Ext(file)
+	name := strings.TrimSuffix(file, fmt.Sprintf("-part%d%s", part.Picture, extension)) + extension
+	first, err := present.ReadChart(name)
+	if err != nil || first.Digest() != part.RunsSHA256 {
+		return nil, fmt.Errorf("%s is part %d of a large chart, and only the first part lists its runs: "+
+			"keep both files in one directory, under their original names", file, part.Picture)
+	}
+	return first.Runs, nil
 }
 
 // redrawPart renders the part of a figure that a file held. If the figure is now divided differently, it

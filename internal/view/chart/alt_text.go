@@ -13,11 +13,18 @@ import (
 // readers.
 const mostSaid = 120
 
+// longestRepeated limits the lists in the description of a later picture, which may name all series of the chart.
+const longestRepeated = 2000
+
 // description returns the figure's alternative text.
 func (f Figure) description() string {
 	var said []string
 	add := func(before string, texts ...string) {
-		if text := strings.Join(texts, "; "); text != "" {
+		text := strings.Join(texts, "; ")
+		if f.Provenance.Picture > 1 && len(text) > longestRepeated {
+			text = strings.ToValidUTF8(text[:longestRepeated], "") + "… (the first part has the rest)"
+		}
+		if text != "" {
 			said = append(said, before+withFullStop(text))
 		}
 	}

@@ -37,7 +37,6 @@ type endLabel struct {
 	at     float64  // the last y value
 	mark   Mark     // nil for a rule
 	minor  bool
-	apart  bool // the line may not reach the label
 
 	lines  []string // of the name
 	beside bool     // the value follows the name's last line
@@ -91,7 +90,7 @@ func (p Panel) end(series int) (label endLabel) {
 // endOf describes the end of a series in one mark. Its mark is nil if the series has no value.
 func (p Panel) endOf(m Mark, series int) endLabel {
 	var points []Point
-	end := endLabel{mark: m, apart: true}
+	end := endLabel{mark: m}
 	switch m := m.(type) {
 	case Curves:
 		points = m.Series[series]
@@ -103,7 +102,6 @@ func (p Panel) endOf(m Mark, series int) endLabel {
 		for place, e := range slices.Backward(values) {
 			if e.N > 0 && !math.IsNaN(e.Value) {
 				end.at = e.Value
-				end.apart = place < len(values)-1
 				lines, _ := end.mark.(Lines)
 				end.values = p.endValues(lines, values, place)
 				if lines.Alerts != nil && lines.endAlert(series) != "" {
@@ -172,7 +170,7 @@ type labelColumn struct {
 func layOutLabels(theme Theme, ends []endLabel, form labelForm, width vg.Length) labelColumn {
 	c := labelColumn{plain: theme.Value}
 	const ample = 220
-	needsSymbol := func(l endLabel) bool { return l.needsSymbol(ends, form) }
+	needsSymbol := func(l endLabel) bool { return l.needsSymbol(ends) }
 	if form == valueBelow && (width >= widestLabel || width >= ample && !slices.ContainsFunc(ends, needsSymbol)) {
 		c.plain = theme.Label
 	}
@@ -223,13 +221,13 @@ func wrapName(style draw.TextStyle, name string, width vg.Length) (lines []strin
 	return lines
 }
 
-// needsSymbol reports whether neither the colour nor the place of a label identifies its line.
-func (l endLabel) needsSymbol(all []endLabel, form labelForm) bool {
+// needsSymbol reports whether another line has the colour of a label. The place of a label identifies no line, because labels push each other aside.
+func (l endLabel) needsSymbol(all []endLabel) bool {
 	_, unmarked := l.mark.(Curves)
 	return l.mark != nil && slices.ContainsFunc(all, func(other endLabel) bool {
 		alike := other.mark != nil && other.look.entry != l.look.entry && other.look.color == l.look.color
 		helps := !unmarked || other.look.pattern != l.look.pattern && other.minor == l.minor
-		return alike && helps && (l.apart || other.apart || form >= nameOnly)
+		return alike && helps
 	})
 }
 

@@ -2,6 +2,7 @@ package chart
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
@@ -28,6 +29,8 @@ type Provenance struct {
 	Basis     string            `json:"basis,omitempty"`    // says which selected runs the chart omits
 	LeftOut   []string          `json:"left_out,omitempty"` // the names of the stores that only those runs have
 	InDeck    InDeck            `json:"in_deck,omitzero"`   // set for a slide of a deck
+	// RunsSHA256 replaces Runs in the file of a later picture, if they are many. The first picture lists them.
+	RunsSHA256 string `json:"runs_sha256,omitempty"`
 }
 
 // InDeck holds what a slide takes from its deck, whose last slide has the rest of the small print.
@@ -35,6 +38,15 @@ type InDeck struct {
 	Number int      `json:"number"`           // from 1
 	Footer []string `json:"footer,omitempty"` // replaces the figure's own
 	Shared string   `json:"shared,omitempty"` // the sentences that the subtitle omits
+}
+
+// mostRepeated is the number of runs that every picture of a chart lists. More runs also make more pictures, so
+// the size of all files would grow with their square.
+const mostRepeated = 200
+
+// Digest identifies the list of runs.
+func (p Provenance) Digest() string {
+	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(p.Runs, " "))))
 }
 
 // embedded is a provenance as a file has it. Program cannot tell the layout, because a build may have a pseudo-version.
@@ -50,6 +62,10 @@ const namespace = "https://github.com/benchctl/benchctl/chart"
 
 // json encodes the provenance as ASCII-only JSON, which all file formats preserve.
 func (p Provenance) json() ([]byte, error) {
+	if p.Picture > 1 && len(p.Runs) > mostRepeated {
+		p.RunsSHA256 = p.Digest()
+		p.Runs = []string{}
+	}
 	document, err := json.Marshal(embedded{Provenance: p, Layout: currentLayout})
 	var plain []byte
 	for _, r := range string(document) {
@@ -120,7 +136,7 @@ func (p Provenance) check() error {
 	if p.Kind == "" {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not name the kind of chart")
 	}
-	if len(p.Runs) == 0 {
+	if len(p.Runs) == 0 && p.RunsSHA256 == "" {
 		return usererr.Errorf(ErrProvenance, "cannot redraw the chart: its metadata does not list the runs that it shows")
 	}
 	for _, uid := range p.Runs {

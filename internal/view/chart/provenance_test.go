@@ -6,6 +6,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -145,5 +146,28 @@ func TestSVGIsAccessible(t *testing.T) {
 		if (len(ids) == 0) != asText {
 			t.Errorf("text as text %v, and %d glyphs", asText, len(ids))
 		}
+	}
+}
+
+func TestALaterPictureDoesNotGrowWithTheChart(t *testing.T) {
+	size := func(runs, picture int) int {
+		f := hardCases()["six-bars"]
+		f.Provenance = made
+		f.Provenance.Picture = picture
+		f.Provenance.Runs = slices.Repeat(made.Runs[:1], runs)
+		f.Caption = f.Provenance.Runs
+		var b bytes.Buffer
+		if err := f.Render(&b, SVG, Page); err != nil {
+			t.Fatal(err)
+		}
+		got, err := ReadProvenance(bytes.NewReader(b.Bytes()))
+		listed := picture == 1 || runs <= mostRepeated
+		if err != nil || listed && len(got.Runs) != runs || !listed && got.RunsSHA256 != f.Provenance.Digest() {
+			t.Errorf("picture %d of %d runs lists %d, with the hash %q: %v", picture, runs, len(got.Runs), got.RunsSHA256, err)
+		}
+		return b.Len()
+	}
+	if size(5000, 2) > size(mostRepeated, 2) || size(5000, 1) <= size(mostRepeated, 1) {
+		t.Error("only the first picture may grow")
 	}
 }

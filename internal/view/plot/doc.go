@@ -13,7 +13,7 @@
 //   - make.go: choosing the runs, and the steps that build every figure.
 //   - report_charts.go and slides.go: the charts that a report and its slides show.
 //   - setup*.go: choosing and comparing setups.
-//   - sizing.go: the common parts of the kinds target, headroom and failover.
+//   - sizing.go: the common parts of the kinds target, headroom and failover for a sizing experiment.
 //   - values*.go and missing_values.go: the drawn values, and the notes on absent ones.
 //   - panel*.go: rows of bars, lines, whiskers, targets, and the marks for failed requests and overload.
 //   - axis_scales.go: choosing linear or logarithmic axes.

@@ -4,12 +4,14 @@ import (
 	"context"
 	"slices"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/view/chart"
 )
 
@@ -29,6 +31,8 @@ type Kind struct {
 	// compare replaces make in the kinds that share their code with the slides on a comparison.
 	compare func(*briefing, *chart.Figure) error
 
+	ordinary *Kind // replaces a kind that is ofSizing for the runs of other experiments
+
 	ofAnswers bool // the kind shows the workload's `answers`, unless Options.Metric replaces them
 	described bool // make writes the subtitle and the footer itself
 	ofSizing  bool // the kind shows the verdict of the newest sizing experiment among the runs
@@ -38,9 +42,23 @@ type Kind struct {
 
 type maker func(*conclusion.Workload, Options) (chart.Figure, error)
 
+// formFor returns the form of a kind that draws a workload.
+func (k Kind) formFor(l *conclusion.Workload) Kind {
+	if k.ordinary == nil {
+		return k
+	}
+	ordinary := *k.ordinary
+	ordinary.Name = k.Name
+	if len(l.Sizings()) > 0 && (slices.ContainsFunc(l.Basis().Runs, (*comparison.Run).OfSizing) || ordinary.Fits(l) != nil) {
+		return k
+	}
+	return ordinary
+}
+
 // Fits returns an error if the kind cannot show the workload. Call it before Read to avoid
 // needless reading.
 func (k Kind) Fits(l *conclusion.Workload) error {
+	k = k.formFor(l)
 	if k.fits == nil {
 		return nil
 	}
@@ -52,16 +70,24 @@ func (k Kind) Read(ctx context.Context, from sizing.Detailed, l *conclusion.Work
 	if err := condition.Read(ctx, from, l); err != nil {
 		return err
 	}
+	k = k.formFor(l)
 	if !k.needsRunData() {
 		return nil
 	}
 	wants := func(i Input) bool { return slices.Contains(k.Needs, i) }
-	return reader.Details(ctx, k.charted(l).Workload, from, reader.Wanted{
+	l = k.charted(l)
+	if source, judges := from.(targetcheck.Source); judges && wants(targetResults) {
+		var err error
+		l.Details.Targets, err = targetcheck.Results(ctx, l.Workload, source)
+		return err
+	}
+	return reader.Details(ctx, l.Workload, from, reader.Wanted{
 		Quantiles: wants(Quantiles),
 		Seconds:   wants(Seconds),
 		Moments:   wants(Moments),
 		Threads:   wants(Threads),
 		PerSecond: wants(perSecond),
+		Faults:    wants(faultCourses),
 	})
 }
 
@@ -82,7 +108,9 @@ const (
 	Moments   Input = "moments"   // latency over time in the measured phases
 	Threads   Input = "threads"   // per-thread totals
 
-	perSecond Input = "per-second" // the operations in each second of every run
+	perSecond     Input = "per-second" // the operations in each second of every run
+	faultCourses  Input = "faults"     // the writes after each series' faults
+	targetResults Input = "targets"    // who meets each target
 )
 
 // All lists the kinds, sorted by name.
@@ -126,7 +154,9 @@ var All = withBriefFlag([]Kind{
 	{
 		Name:      "failover",
 		question:  "What happens when the leader fails?",
-		Help:      "for a sizing experiment, the requests served in time while\neach store's leader crashed or went silent",
+		Help:      "each store's writes after a fault, on one time axis; for a sizing\nexperiment, the requests served in time when the leader failed",
+		Needs:     []Input{Latency},
+		ordinary:  &Kind{question: "How long does a fault stop the writes?", Needs: []Input{faultCourses}, fits: withFaults, compare: faultTimeline},
 		ofSizing:  true,
 		described: true,
 		fits:      withFailover,
@@ -246,9 +276,18 @@ var All = withBriefFlag([]Kind{
 		compare:  sweep,
 	},
 	{
-		Name:      "target",
-		question:  "Which clusters meet the target?",
-		Help:      "for a sizing experiment, each candidate's latency at the\nrequired load, as bars against the target",
+		Name:     "target",
+		question: "Which clusters meet the target?",
+		Help:     "each setup's worst value, as bars against each target; for a\nsizing experiment, at the required load",
+		Needs:    []Input{Latency, Costs},
+		ordinary: &Kind{
+			question: "Which setups meet the targets?",
+			says:     "each bar is the worst value of its runs",
+			Needs:    []Input{targetResults},
+			omits:    ofIntervals,
+			fits:     withTargets,
+			make:     targetsOfRuns,
+		},
 		ofSizing:  true,
 		described: true,
 		fits:      withSizing,

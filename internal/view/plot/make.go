@@ -23,6 +23,7 @@ import (
 // comparison among them that allows the chart. It fills in the provenance except for Program and
 // Selection.
 func (k Kind) Make(l *conclusion.Workload, o Options) (chart.Figure, error) {
+	k = k.formFor(l)
 	if k.needsRunData() {
 		return k.makeOf(l, k.charted(l), o)
 	}
@@ -45,7 +46,7 @@ func hasValues(f chart.Figure) bool { return len(f.Panels) > 0 && len(f.Series) 
 // needsRunData reports whether Read reads data of each run, which it does for one candidate only.
 func (k Kind) needsRunData() bool {
 	return slices.ContainsFunc(k.Needs, func(i Input) bool {
-		return i == Quantiles || i == Seconds || i == Moments || i == Threads || i == perSecond
+		return !slices.Contains([]Input{Latency, Params, Costs, Alike, Alone}, i)
 	})
 }
 
@@ -151,6 +152,7 @@ func (k Kind) makeOf(whole, l *conclusion.Workload, o Options) (chart.Figure, er
 	}
 	if k.ofSizing || k.Name == "timeline" { // a timeline only counts the operations of one run
 		f, err := k.build(l, o)
+		warnOfViolations(&f, l)
 		return withNames(f, l.Runs), err
 	}
 	f, err := buildOrdinary(whole, l, func(l *conclusion.Workload) (chart.Figure, error) { return k.build(l, o) })
@@ -167,7 +169,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		return k.buildComparison(l, o)
 	}
 	selected := l
-	if o.Brief && !k.ofSizing && k.Name != "history" { // those choose their main setup themselves
+	if o.Brief && !k.ofSizing && k.Name != "history" && k.Name != "target" { // those choose their setups themselves
 		l = withMainSetup(l, k.sweptKeys(l, o)...)
 	}
 	if k.ofAnswers {
@@ -204,7 +206,7 @@ func (k Kind) build(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		if k.unmarked {
 			noteTroubles(&f, l)
 		}
-		stateTargets(&f, l, k.Name != "timeline")
+		stateTargets(&f, l, k.Name != "timeline" && k.Name != "target")
 		f.Title = slideTitle(l, f.Title, k.question)
 		basis = noteBasis(&f, l, o)
 		f.Provenance.Basis = basis

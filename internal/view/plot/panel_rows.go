@@ -156,8 +156,6 @@ func (b *briefing) addRow(bars *chart.Bars, rows setupRows, row int, values pane
 			remark = "not supported"
 		case s == nil:
 			remark = "no result"
-		case values.combined && b.source.disagrees(s):
-			remark = operationsDiffer
 		case values.isSparse(s):
 			remark = tooFewSamples
 		case store >= 0 && result.SetsApart(store):
@@ -173,6 +171,7 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 	f.Series = rows.stores
 	for _, values := range b.split(of) {
 		var bars chart.Bars
+		var combined []int
 		before := len(b.leads)
 		for row := range rows.names {
 			var ranked []finding.SetupResult
@@ -182,8 +181,14 @@ func (b *briefing) addBars(f *chart.Figure, rows setupRows, of workload.Figure) 
 				ranked = results
 			}
 			b.addRow(&bars, rows, row, values, ranked, b.Metric.Better)
+			if result.Combined && bars.Leads[row] != "" {
+				combined = append(combined, row)
+			}
 		}
 		b.nameLeads(&bars, b.leads[before:])
+		for _, row := range combined {
+			bars.Leads[row] += overAllPhases
+		}
 		panel := b.panel(of, values, bars)
 		panel.Groups = rows.names
 		f.Panels = append(f.Panels, panel)
@@ -210,24 +215,23 @@ func (b *briefing) nameLeads(bars *chart.Bars, leads []finding.Case) {
 	}
 }
 
-// lead returns the text beside a group of bars.
+// lead returns the text beside a group of bars. Phases that agree have one lead, which follows the last.
 func (b *briefing) lead(results []finding.SetupResult, values panelValues, drawn map[int]stats.Estimate, better string) string {
 	r, _ := resultWith(results, values.parts[0])
-	if !b.mayClaim() || r.Case == nil || r.Combined != values.combined {
+	if !b.mayClaim() || r.Case == nil || r.Combined && values.parts[0].Phase != r.Operations[len(r.Operations)-1].Phase {
 		return ""
 	}
 	b.leads = append(b.leads, *r.Case)
 	next := r.Case.Rivals[0]
-	if next.Ratio.Behind() && !next.Ratio.Follows(drawn[r.Case.Leader].Value, drawn[next.Side].Value, better) {
+	if !r.Combined && next.Ratio.Behind() && !next.Ratio.Follows(drawn[r.Case.Leader].Value, drawn[next.Side].Value, better) {
 		b.notes = appendOnce(b.notes, unlikeBars)
 	}
 	return b.FormatLead(r)
 }
 
+const overAllPhases = " over all phases"
+
 const unlikeBars = finding.UnlikeValues
 
 // ratiosOfRuns explains a clear lead between whiskers that overlap.
 const ratiosOfRuns = "Leads compare paired runs"
-
-// operationsDiffer replaces a bar that would stand for all operations.
-const operationsDiffer = "the operations differ"

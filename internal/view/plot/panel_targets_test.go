@@ -93,3 +93,34 @@ func TestAScopedTargetLeadsOnlyItsOperation(t *testing.T) {
 		t.Errorf("the line covers %v", covered)
 	}
 }
+
+func TestTargetDrawsTheWorstRunOfAnyExperiment(t *testing.T) {
+	testenv.Slow(t)
+	o := openArchive(t, "archives/fsync-matrix.db.gz")
+	l := o.withTarget("set:p99<20ms")
+	kind, _ := Find("target")
+	o.must(kind.Fits(l))
+	o.must(kind.Read(o.Context(), o.archive, l))
+	f, err := kind.Make(l, Options{})
+	o.must(err)
+	if len(f.Panels) != 1 || marksOfType[chart.Target](f.Panels[0])[0].At != 20e6 {
+		t.Fatal(shownBy(f))
+	}
+	bars := marksOfType[chart.Bars](f.Panels[0])[0]
+	for i, store := range f.Series {
+		for row, setup := range f.Panels[0].Groups {
+			worst := bars.Estimates[i][row]
+			runs := o.runs("p99 of set, "+store.Store+", "+setup, middleOf)
+			if worst.N != len(runs) || worst.N > 0 && worst.Value != slices.Max(runs) {
+				t.Errorf("%s, %s: drawn %+v, SQL gives %g", store.Store, setup, worst, runs)
+			}
+			remark := bars.Remarks[i][row]
+			if remark == "meets" && worst.Value >= 20e6 || remark == "misses" && worst.Value < 20e6 {
+				t.Errorf("%s, %s: %g %s the target", store.Store, setup, worst.Value, remark)
+			}
+		}
+	}
+	if kind.Fits(o.withTarget("")) == nil {
+		t.Error("the kind accepts runs without a target")
+	}
+}

@@ -90,10 +90,7 @@ func (b *briefing) addSizes(f *chart.Figure, over lines, of workload.Figure, pan
 		estimates := each(over, b.shown, values.of)
 		for i, line := range over.placed(b.shown) {
 			for size, s := range line {
-				remark := format.If(s != nil && values.combined && b.source.disagrees(s), operationsDiffer)
-				if remark == "" && values.isSparse(s) {
-					remark = tooFewSamples
-				}
+				remark := format.If(values.isSparse(s), tooFewSamples)
 				addBar(&bars, i, estimates[i][size], joinWords(remark, nameSubstitute(b.l, s, values.parts)), values.trouble(s))
 			}
 		}

@@ -124,7 +124,7 @@ func (b *briefing) metrics(usual ...workload.Figure) []workload.Figure {
 // warn adds the caveats about the drawn series.
 func (b *briefing) warn(f *chart.Figure, k Kind) {
 	basis := b.slide
-	title := claim{lead: leadOfCases(b.claimed), drawn: b.shown}
+	title := claim{lead: leadOfCases(b.claimed), drawn: b.shown, ofFaults: k.drawsFaults()}
 	if len(b.claimed)+len(b.gains) == 0 || slices.ContainsFunc(b.claimed, hasInterval) {
 		title.included = b.l.Summary.Findings.OfOneRun
 	}
@@ -201,7 +201,7 @@ func (b *briefing) setupOf(s *comparison.Series) finding.Setup {
 
 // split returns the values of a metric in the drawn series, for each panel that has any.
 func (b *briefing) split(of workload.Figure) []panelValues {
-	return b.known(of, b.source.split(b.slide.Series, b.shown.Series, of))
+	return b.known(of, b.source.separately(of, partsOf(b.l, of)))
 }
 
 // known omits the panels without a value, and notes the missing values.

@@ -77,7 +77,7 @@ func TestMatrixChartHasALinePerStoreAndNodeCount(t *testing.T) {
 		metric  string
 		want    func(rate float64, threads int) float64
 	}{
-		"all operations": {all, "", func(rate float64, _ int) float64 { return rate }},
+		"all operations": {all, "", func(rate float64, _ int) float64 { return rate / 1.1 }},
 		"one operation":  {only(slices.Clone(all), func(r testRecord) bool { return r.Op == "delete" }), "", func(rate float64, _ int) float64 { return 1.1 * rate }},
 		"per thread":     {all, "throughput-per-thread", func(rate float64, threads int) float64 { return rate / 1.1 / float64(threads) }},
 		"latency":        {all, "p99", func(rate float64, threads int) float64 { return 1.1 * 4e9 * float64(threads) / rate }},
@@ -105,13 +105,8 @@ func TestMatrixChartHasALinePerStoreAndNodeCount(t *testing.T) {
 	}
 }
 
-func TestOperationsThatDisagreeHaveTheirOwnPanels(t *testing.T) {
+func TestPhasesHaveTheirOwnPanelsEvenIfTheyAgree(t *testing.T) {
 	_, all := matrixOf(threeStores)
-	for i, r := range all {
-		if r.Store == "etcd" && r.Nodes == 3 && r.Op == "set" {
-			all[i].Throughput *= 3
-		}
-	}
 	var titles []string
 	for _, p := range figureOf(t, "threads", all).Panels {
 		titles = append(titles, p.Title)

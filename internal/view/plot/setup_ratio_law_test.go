@@ -140,7 +140,7 @@ func titlesAndLabels(f chart.Figure) (texts []string) {
 			operation := format.If(!strings.Contains(p.Title, ","), strings.ToLower(p.Title))
 			for row, lead := range bars.Leads {
 				if f.Brief == nil && bars.Texts == nil {
-					texts = append(texts, joinWords(p.Groups[row], operation, firstIn(lead, `([\d.]+×)`)))
+					texts = append(texts, joinWords(p.Groups[row], format.If(!strings.HasSuffix(lead, overAllPhases), operation), firstIn(lead, `([\d.]+×)`)))
 				}
 			}
 		}

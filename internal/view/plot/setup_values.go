@@ -1,7 +1,6 @@
 package plot
 
 import (
-	"cmp"
 	"maps"
 	"slices"
 
@@ -19,7 +18,6 @@ type setupValues struct {
 	l        *conclusion.Workload
 	bySeries map[string]storeResults    // empty unless the summary compares setups
 	aligned  map[string]finding.Aligned // the series that omit some rounds
-	combined []workload.Figure          // the metrics for which split has combined the operations
 }
 
 // storeResults holds the results of a setup, and the index of one store in them.
@@ -31,11 +29,10 @@ type storeResults struct {
 
 // panelValues supplies the values of one panel.
 type panelValues struct {
-	combined bool // a value stands for several operations that agree
-	marked   bool // an earlier row has the marks of the same requests
-	figure   workload.Figure
-	of       func(*comparison.Series) stats.Estimate
-	parts    []comparison.Part // that each value is of, or is combined from
+	marked bool // an earlier row has the marks of the same requests
+	figure workload.Figure
+	of     func(*comparison.Series) stats.Estimate
+	parts  []comparison.Part // that each value is of
 }
 
 // addTargets draws the targets that apply to all parts behind the values.
@@ -74,13 +71,6 @@ func resultWith(results []finding.SetupResult, part comparison.Part) (finding.Se
 	return finding.SetupResult{}, false
 }
 
-func partsOfResult(r finding.SetupResult) (parts []comparison.Part) {
-	for _, op := range r.Operations {
-		parts = append(parts, comparison.Part{Phase: op.Phase, Op: op.Op, Name: op.Name})
-	}
-	return parts
-}
-
 func isThroughput(of workload.Figure) bool {
 	return of == workload.FigureThroughput || of == workload.FigurePerThread
 }
@@ -113,56 +103,13 @@ func (v *setupValues) align(series []*comparison.Series) (narrowed, disjoint boo
 	return len(aligned) > 0, false
 }
 
-// split begins with one panel for all operations, if they agree in the series of the slide. If they disagree in any
-// drawn series, each operation has a panel, because a line must not join values of different meanings.
-func (v *setupValues) split(slide, shown []*comparison.Series, of workload.Figure) (panels []panelValues) {
-	ranked := string(of) == v.l.Primary().Name && (of == workload.FigureThroughput || of.OfLatency())
-	if ranked && len(slide) > 0 && !slices.ContainsFunc(slide, v.disagrees) {
-		v.combined = append(v.combined, of)
-		parts := partsOfResult(v.bySeries[slide[0].Name].results[0])
-		value := func(s *comparison.Series) stats.Estimate { return v.overall(s, of) }
-		panels = []panelValues{{combined: true, figure: of, parts: parts, of: value}}
-		if !slices.ContainsFunc(shown, v.disagrees) {
-			unranked := slices.DeleteFunc(partsOf(v.l, of), func(p comparison.Part) bool { return v.l.Answers.Of(p.Phase, p.Op) })
-			return append(panels, v.separately(of, unranked)...)
-		}
-	}
-	return append(panels, v.separately(of, partsOf(v.l, of))...)
-}
-
-// separately returns a panel for each part.
+// separately returns a panel for each part. Phases never share a value, because their average was not measured.
 func (v *setupValues) separately(of workload.Figure, parts []comparison.Part) (panels []panelValues) {
 	for _, part := range parts {
 		value := func(s *comparison.Series) stats.Estimate { return v.ofPart(s, of, part) }
 		panels = append(panels, panelValues{figure: of, parts: answered(of, part), of: value})
 	}
 	return panels
-}
-
-func (v *setupValues) disagrees(s *comparison.Series) bool {
-	results := v.bySeries[s.Name].results
-	return len(results) != 1 || !results[0].Combined
-}
-
-// overall returns the combined throughput, or the latency of the slowest operation. That latency is
-// unknown if any operation's is.
-func (v *setupValues) overall(s *comparison.Series, of workload.Figure) stats.Estimate {
-	own := v.bySeries[s.Name]
-	if v.disagrees(s) {
-		return stats.Estimate{}
-	}
-	if isThroughput(of) {
-		return own.results[0].Estimates[own.store]
-	}
-	var all []stats.Estimate
-	for _, op := range own.results[0].Operations {
-		e := v.ofPart(s, of, comparison.Part{Phase: op.Phase, Op: op.Op})
-		if e.N == 0 {
-			return e
-		}
-		all = append(all, e)
-	}
-	return slices.MaxFunc(all, func(a, b stats.Estimate) int { return cmp.Compare(a.Value, b.Value) })
 }
 
 func (v *setupValues) ofPart(s *comparison.Series, of workload.Figure, part comparison.Part) stats.Estimate {
@@ -197,32 +144,4 @@ func (v *setupValues) withRunsDrawn(l *conclusion.Workload) *conclusion.Workload
 	}
 	narrowed.Runs = slices.DeleteFunc(slices.Clone(l.Runs), func(r *comparison.Run) bool { return !kept[r] })
 	return narrowed
-}
-
-// combination says how the panels so far have combined several operations, or returns "".
-func (v *setupValues) combination() string {
-	var methods []string
-	if slices.ContainsFunc(v.combined, isThroughput) {
-		methods = append(methods, "the mean throughput")
-	}
-	if slices.ContainsFunc(v.combined, workload.Figure.OfLatency) {
-		methods = append(methods, "the worst latency")
-	}
-	parts := v.l.Answering()
-	if len(methods) == 0 || len(parts) == 1 {
-		return ""
-	}
-	return finding.List(methods) + " of " + listOperations(parts)
-}
-
-func listOperations(parts []comparison.Part) string {
-	const mostNamed = 4
-	if len(parts) > mostNamed {
-		return "the operations"
-	}
-	var names []string
-	for _, p := range parts {
-		names = append(names, p.Name)
-	}
-	return finding.List(names)
 }

@@ -28,6 +28,7 @@ import (
 func OfSizing() (chosen []Chosen) {
 	for _, name := range []string{"target", "headroom", "failover"} {
 		kind, _ := Find(name)
+		kind.ordinary = nil
 		chosen = append(chosen, Chosen{Kind: kind})
 	}
 	return chosen

@@ -91,8 +91,6 @@ func (b *briefing) describe(f *chart.Figure, k Kind) {
 		facts = append(facts, "no shared connections")
 	}
 	facts = append(facts, cmp.Or(condition.Of(drawn).Phrase(condition.Faults), format.If(!k.drawsFaults(), describeSharedFault(drawn))))
-	combination := b.source.combination()
-	f.Subtitle = joinSentences(f.Subtitle, format.If(combination != "", "one value is "+combination))
 	method := []string{k.describeAverages(*f, drawn)}
 	i := slices.IndexFunc(b.leads, func(c finding.Case) bool { return hasInterval(c) && c.Outcome() == finding.Differs })
 	notes := slices.Clone(b.notes)

@@ -163,22 +163,29 @@ func (t timed) readsDuringOutage() bool {
 
 // clipCatchUp ends the axis below a peak that would flatten the dip after a fault. The heading then has the peak.
 func (t timed) clipCatchUp(p *chart.Panel, rates []float64) {
-	const room = 2
 	usual := 0.0
 	for _, f := range t.faults {
 		if f.Recovery != nil {
 			usual = max(usual, f.Recovery.RateBefore)
 		}
 	}
+	p.Y.To = belowPeak(usual, rates)
+	if p.Y.To != nil {
+		p.YLabel += ", with a peak of " + format.Number(slices.Max(rates))
+	}
+}
+
+// belowPeak returns the end of an axis that omits a peak far above the usual rate, or nil if there is none.
+func belowPeak(usual float64, rates []float64) *float64 {
+	const room = 2
 	if usual == 0 || len(rates) == 0 {
-		return
+		return nil
 	}
-	slices.Sort(rates)
-	top := room * max(usual, rates[len(rates)*3/4]) // a faster phase is not a peak
-	if peak := slices.Max(rates); peak > top {
-		p.Y.To = &top
-		p.YLabel += ", with a peak of " + format.Number(peak)
+	top := room * max(usual, slices.Sorted(slices.Values(rates))[len(rates)*3/4]) // a faster phase is not a peak
+	if slices.Max(rates) <= top {
+		return nil
 	}
+	return &top
 }
 
 // offered returns the rate of the open-loop phases, unless only some of their operations are drawn.

@@ -59,6 +59,24 @@ func TestInvalidatingWarningComesFirstAndWithholdsTheFinding(t *testing.T) {
 	}
 }
 
+func TestAnInvalidResultNamesOnlyTheInvalidSeries(t *testing.T) {
+	for other, want := range map[record.Severity]string{
+		record.SeverityCaution: "Invalid result of etcd: other processes were busy.",
+		record.SeverityInvalid: "Invalid result of etcd and ZooKeeper: other processes were busy.",
+	} {
+		l := comparisontest.Workload(t, at("90"))
+		l.Caveats = append(l.Caveats, comparison.Caveat{
+			Warning: record.Warning{Code: "background-load", Severity: record.SeverityInvalid, Text: "other processes were busy"}, Runs: 2,
+			Affects: []comparison.Affected{{Series: l.Series[0].Name, Severity: record.SeverityInvalid}, {Series: l.Series[1].Name, Severity: other}},
+		})
+		kind, _ := Find("throughput")
+		f, err := kind.Make(l, Options{})
+		if err != nil || f.Wordings[f.Warnings[0]] != want {
+			t.Errorf("%s: %v, %q", other, err, f.Wordings)
+		}
+	}
+}
+
 func TestSubtitleStatesTheConditions(t *testing.T) {
 	const want = "3 nodes, 10 threads, values of 256 B."
 	if got := figureOf(t, "throughput", at("50", "90")).Subtitle; got != want {

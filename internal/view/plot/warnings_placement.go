@@ -42,7 +42,9 @@ func (k Kind) footerOf(f *chart.Figure, l *conclusion.Workload, title claim) {
 	f.Caveats = slices.DeleteFunc(f.Caveats, isOmitted)
 }
 
-func (k Kind) drawsFaults() bool { return k.Name == "outage" || k.Name == "recovery" }
+func (k Kind) drawsFaults() bool {
+	return k.Name == "outage" || k.Name == "recovery" || k.Name == "failover"
+}
 
 // addCaveats adds the caveats that a figure does not have yet, the most serious first. Those on one topic share a sentence.
 func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []comparison.Caveat) {
@@ -80,13 +82,25 @@ func addCaveats(f *chart.Figure, l *conclusion.Workload, title claim, caveats []
 	f.Warnings = slices.Concat(invalid, f.Warnings)
 }
 
+// warnOfViolations is for the charts of one experiment that do not have the caveat on incomplete runs.
+func warnOfViolations(f *chart.Figure, l *conclusion.Workload) {
+	own := slices.DeleteFunc(slices.Clone(l.SelectedRuns), func(r *comparison.Run) bool { return r.Experiment != l.Runs[0].Experiment })
+	text := describeViolations(own)
+	if text != "" {
+		f.Warnings = slices.Insert(f.Warnings, 0, text)
+		setWording(f, text, text)
+	}
+}
+
 const invalidResult = "Invalid result: "
 
 // invalidates reports whether a caveat makes any result of the workload unusable.
 func invalidates(c comparison.Caveat, l *conclusion.Workload) bool {
-	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool {
-		return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == record.SeverityInvalid })
-	})
+	return c.Severity == record.SeverityInvalid && slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return invalidatesSeries(c, l, s) })
+}
+
+func invalidatesSeries(c comparison.Caveat, l *conclusion.Workload, s *comparison.Series) bool {
+	return slices.ContainsFunc(l.Parts, func(p comparison.Part) bool { return c.SeverityFor(l.Ref(), s.Name, p) == record.SeverityInvalid })
 }
 
 // isUnshown reports whether a caveat is about an outage, leases or a percentile that the figure does not show.

@@ -78,18 +78,23 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 	if kind == warning.OperationsFailed && affected == nil { // failures during a fault are only a note, however many
 		affected = failingSeries(drawn)
 	}
+	if t.concern == ofInvalid { // the same warning may be only a caution for other series
+		affected = slices.DeleteFunc(affected, func(s *comparison.Series) bool {
+			return !slices.ContainsFunc(caveats, func(c comparison.Caveat) bool { return invalidatesSeries(c, drawn, s) })
+		})
+	}
 	who := nameSeries(drawn, affected)
 	rename := storename.Of(drawn.Runs).Renamer()
 	message := rename(cmp.Or(worst.Message, worst.Text))
 	switch {
-	case t.concern == ofInvalid && kind == warning.OperationsFailed && affected != nil:
+	case t.concern == ofInvalid && kind == warning.OperationsFailed && len(affected) > 0:
 		return invalidResult + describeFailures(drawn, affected)
 	case t.concern == ofInvalid:
 		return "Invalid result of " + who + ": " + message + "."
 	case t.concern == ofVoided:
 		return condition.StateVoided(condition.Voided(drawn.Runs, caveats[0]), message) + "."
 	case kind == warning.RunsIncomplete && t.concern == ofLostRuns:
-		return format.Count(int(worst.Numbers["violations"]), "run") + " violated a guarantee, first " + rename(worst.Strings["first"]) + "."
+		return describeViolations(drawn.SelectedRuns)
 	case kind == warning.RunsLostNodes:
 		return "The chart omits " + format.Count(int(worst.Numbers["runs"]), "run") + " that lost a node."
 	case t.code == warning.UnequalGuarantees.Code:
@@ -114,6 +119,22 @@ func (t topic) sentence(drawn *conclusion.Workload, caveats []comparison.Caveat)
 		return message + "."
 	}
 	return asSentence(message)
+}
+
+// describeViolations names the guarantees that each store violated in some runs, or returns "".
+func describeViolations(runs []*comparison.Run) string {
+	var sentences []string
+	violating := slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return r.Verified != record.Violated })
+	for _, store := range selection.GroupBy(violating, "store") {
+		var guarantees []string
+		for _, r := range store.Rows {
+			guarantees = append(guarantees, r.Violations...)
+		}
+		named := strings.Join(slices.Compact(slices.Sorted(slices.Values(guarantees))), ", ")
+		name := storename.Of(runs).Name(store.Rows[0].Store)
+		sentences = append(sentences, name+" violated a guarantee"+format.If(named != "", " ("+named+")")+" in "+format.Count(len(store.Rows), "run")+".")
+	}
+	return strings.Join(sentences, " ")
 }
 
 // withSubject completes the message of a kind that is a [warning.Kind.Predicate]. Its numbers are those of the worst run.

@@ -1,0 +1,87 @@
+package reader
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math"
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/core/sample"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// faultCourses returns the course of each series in each phase with a fault. It returns nil unless
+// all of them have samples, so that a chart treats all stores alike.
+func faultCourses(ctx context.Context, l *comparison.Workload, from sizing.Detailed) (map[*comparison.Series][]metric.FaultCourse, error) {
+	phases, err := phasesBy(ctx, l, from)
+	if err != nil {
+		return nil, err
+	}
+	courses := map[*comparison.Series][]metric.FaultCourse{}
+	for _, s := range l.Series {
+		for _, name := range l.Phases {
+			run, faults := medianOutage(comparison.RunsOf(s.Rows), name)
+			if run == nil {
+				continue
+			}
+			index := slices.IndexFunc(phases[run.ID], func(p record.Phase) bool { return p.Name == name })
+			if index < 0 {
+				return nil, nil
+			}
+			acks, err := acknowledgements(ctx, from, run.ID, index)
+			if errors.Is(err, archive.ErrPruned) || err == nil && len(acks) == 0 {
+				return nil, nil
+			}
+			if err != nil {
+				return nil, err
+			}
+			courses[s] = append(courses[s], metric.NewFaultCourse(phases[run.ID][index], faults, acks))
+		}
+	}
+	return courses, nil
+}
+
+// medianOutage returns the run whose longest outage in a phase is the median, or the higher of two, and its measured
+// faults. An average of runs would smooth their outages away. It returns nil if the phase had no such fault.
+func medianOutage(runs []*comparison.Run, phase string) (*comparison.Run, []record.Fault) {
+	faultsOf := func(r *comparison.Run) []record.Fault {
+		return slices.DeleteFunc(slices.Clone(r.Faults), func(f record.Fault) bool { return f.Phase != phase || f.Recovery == nil })
+	}
+	longest := func(r *comparison.Run) (outage time.Duration) {
+		for _, f := range faultsOf(r) {
+			if f.Recovery.FirstAck == nil {
+				return math.MaxInt64
+			}
+			outage = max(outage, f.Recovery.Outage)
+		}
+		return outage
+	}
+	runs = slices.DeleteFunc(slices.Clone(runs), func(r *comparison.Run) bool { return len(faultsOf(r)) == 0 })
+	if len(runs) == 0 {
+		return nil, nil
+	}
+	slices.SortStableFunc(runs, func(a, b *comparison.Run) int { return cmp.Compare(longest(a), longest(b)) })
+	median := runs[len(runs)/2]
+	return median, faultsOf(median)
+}
+
+// acknowledgements returns the times at which the writes of a phase succeeded, in order.
+func acknowledgements(ctx context.Context, from sizing.Detailed, run int64, phase int) (acks []time.Duration, _ error) {
+	take := func(h sample.Header, samples []sample.Sample) {
+		for i := range samples {
+			s := &samples[i]
+			if h.Phase == phase && s.Status == sample.OK && s.Op.Writes() {
+				acks = append(acks, time.Duration(s.End()))
+			}
+		}
+	}
+	err := from.Scan(ctx, run, []func(sample.Header, []sample.Sample){take})
+	slices.Sort(acks)
+	return acks, err
+}

@@ -1,0 +1,69 @@
+package metric
+
+import (
+	"slices"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/model/record"
+)
+
+// FaultCourse is the rate of acknowledged writes in one phase of a run. Its times count from the phase's first fault.
+type FaultCourse struct {
+	Phase        string
+	Begin, Width time.Duration // of the first column; one column begins with the fault
+	Rates        []float64     // per second, by column
+	Faults       []time.Duration
+	Outages      []Stretch // of the faults that [StoppedWrites]
+	Waited       bool      // the load was still waiting for replies long after a probe had written
+}
+
+// Stretch is a range of time.
+type Stretch struct{ From, To time.Duration }
+
+// NewFaultCourse takes the faults of a phase that have a Recovery, and the sorted times of its acknowledged writes. Neither may be empty.
+func NewFaultCourse(phase record.Phase, faults []record.Fault, acks []time.Duration) FaultCourse {
+	const columns, writesInColumn = 120, 10
+	faults = slices.SortedFunc(slices.Values(faults), func(a, b record.Fault) int { return int(a.Injected - b.Injected) })
+	zero := faults[0].Injected
+	after := phase.Ended - zero
+	usualGap := (phase.Ended - phase.Started) / time.Duration(len(acks))
+	c := FaultCourse{Phase: phase.Name, Width: max(after/columns, min(writesInColumn*usualGap, time.Second), time.Millisecond)}
+	c.Begin = -min(max(after/10, time.Second), zero-phase.Started).Truncate(c.Width)
+	before := func(at time.Duration) int {
+		n, _ := slices.BinarySearch(acks, at)
+		return n
+	}
+	for at := zero + c.Begin; at+c.Width <= phase.Ended; at += c.Width {
+		c.Rates = append(c.Rates, float64(before(at+c.Width)-before(at))/c.Width.Seconds())
+	}
+	for i, f := range faults {
+		until := phase.Ended
+		if i+1 < len(faults) {
+			until = faults[i+1].Injected
+		}
+		until = max(until, f.Injected)
+		c.Faults = append(c.Faults, f.Injected-zero)
+		if !StoppedWrites(f) {
+			continue
+		}
+		gap := longestGap(f.Injected, acks[before(f.Injected):before(until)], until)
+		outage := Stretch{max(gap.To-f.Recovery.Outage, gap.From), gap.To} // earlier, no write may have been due
+		if f.Probed() && gap.From < f.Injected+f.Recovery.Outage {
+			outage = Stretch{f.Injected, f.Injected + f.Recovery.Outage}
+			c.Waited = c.Waited || gap.To-outage.To > 2*c.Width
+		}
+		c.Outages = append(c.Outages, Stretch{outage.From - zero, outage.To - zero})
+	}
+	return c
+}
+
+// longestGap locates an outage, of which the archive has only the length.
+func longestGap(from time.Duration, acks []time.Duration, until time.Duration) (longest Stretch) {
+	for _, at := range append(slices.Clip(acks), until) {
+		if at-from >= longest.To-longest.From {
+			longest = Stretch{from, at}
+		}
+		from = at
+	}
+	return longest
+}

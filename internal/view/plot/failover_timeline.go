@@ -1,0 +1,114 @@
+package plot
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/model/metric"
+	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/view/chart"
+	"github.com/benchctl/benchctl/internal/workload"
+)
+
+// faultTimeline draws each series' writes after the faults of each phase, on one time axis. Without samples, it draws bars.
+func faultTimeline(b *briefing, f *chart.Figure) error {
+	b.choose(withMainSetup(b.l), b.l)
+	b.question = cmp.Or(format.If(b.l.Answers.Chart == workload.ChartTimeline, b.l.Answers.Question), b.question)
+	b.about = workload.FigureOutage
+	if b.primary.OfFaults() {
+		b.about = b.primary
+		b.claims = []string{format.If(len(b.slide.Series) == len(b.l.Series), decidedHeadline(b.l.Summary))}
+	}
+	figures := slices.Compact([]workload.Figure{b.about, workload.FigureOutage})
+	stopped := func(r *comparison.Run) bool { return slices.ContainsFunc(r.Faults, metric.StoppedWrites) }
+	if slices.ContainsFunc(b.slide.Runs, stopped) {
+		b.claims = append(b.claims, stateOutages(b.slide, "Writes stopped for ", func(f *comparison.Fault) float64 { return f.Outage.Value }))
+	}
+	if len(b.l.Details.FaultCourses) == 0 {
+		if len(figures) == 1 {
+			figures = append(figures, workload.FigureRecovery)
+		}
+		for _, of := range figures {
+			b.addBars(f, setupRowsOf(b.shown), of)
+		}
+		b.explain(f, figures, nil)
+		return nil
+	}
+	f.Series = legend(b.shown)
+	axis := &chart.Axis{Unit: chart.Count}
+	var waiting []string
+	for i, s := range b.shown.Series {
+		for _, course := range b.l.Details.FaultCourses[s] {
+			f.Panels = append(f.Panels, b.faultStrip(i, course, figures, axis))
+			if course.Waited {
+				waiting = appendOnce(waiting, storename.Of(b.l.Runs).Name(s.Store))
+			}
+		}
+		f.Columns = max(f.Columns, len(b.l.Details.FaultCourses[s]))
+	}
+	f.XLabel = "seconds after the first fault"
+	if faults := b.l.ComparedFaults(); len(faults) == 1 {
+		f.XLabel = "seconds after " + describeFault(faults[0].Op)
+	}
+	f.Subtitle = "The lines show the writes per second, and each outage is shaded."
+	if waiting != nil {
+		f.Subtitle += " After it, " + finding.List(waiting) + " accepted new writes while the load still waited for older requests."
+	}
+	b.notes = append(b.notes, format.If(len(b.shown.Runs) > len(b.shown.Series), "Each line is the run with the median outage."))
+	b.explain(f, figures, nil)
+	return nil
+}
+
+// faultStrip draws one phase of a series, and extends the axis to it.
+func (b *briefing) faultStrip(series int, c metric.FaultCourse, figures []workload.Figure, axis *chart.Axis) chart.Panel {
+	line := chart.Curves{Series: make([][]chart.Point, len(b.shown.Series))}
+	for i, rate := range c.Rates {
+		middle := c.Begin + time.Duration(i)*c.Width + c.Width/2
+		line.Series[series] = append(line.Series[series], chart.Point{X: middle.Seconds(), Y: rate})
+	}
+	axis.Low = min(axis.Low, c.Begin.Seconds())
+	axis.High = max(axis.High, (c.Begin + time.Duration(len(c.Rates)+1)*c.Width).Seconds())
+	var outages chart.Bands
+	for _, o := range c.Outages {
+		outages = append(outages, chart.Band{From: o.From.Seconds(), To: o.To.Seconds(), Over: o.To.Seconds()})
+	}
+	var faults chart.Rules
+	for _, at := range c.Faults {
+		faults.X = append(faults.X, chart.Rule{At: at.Seconds()})
+	}
+	s := b.shown.Series[series]
+	name := storename.Label(legend(b.shown)[series].Words[0])
+	p := chart.Panel{Title: name + ": " + b.stateImpact(s, c.Phase, figures), Set: string(b.about), X: axis, Marks: []chart.Mark{outages, faults, line}}
+	if len(c.Rates) > 0 {
+		p.Y.To = belowPeak(c.Rates[0], c.Rates)
+	}
+	return p
+}
+
+// stateImpact gives a series' results for each kind of fault in a phase.
+func (b *briefing) stateImpact(s *comparison.Series, phase string, figures []workload.Figure) string {
+	var texts []string
+	faults := b.l.ComparedFaults()
+	for _, part := range faults {
+		var values []string
+		for _, of := range figures {
+			e, remark := costOf(of).bar(s.Fault(part))
+			switch name := metric.Of(of).Label; {
+			case part.Phase != phase || e.N == 0:
+			case isFinite(e):
+				values = append(values, joinWords(name+" of "+format.If(e.AtLeast, "at least ")+formatNanoseconds(e.Value), remark))
+			default:
+				values = append(values, "the "+name+" did not end")
+			}
+		}
+		if values != nil {
+			texts = append(texts, joinWords(values...)+format.If(len(faults) > 1, " after "+describeFault(part.Op)))
+		}
+	}
+	return strings.Join(texts, "; ")
+}
