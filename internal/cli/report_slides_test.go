@@ -3,6 +3,7 @@ package cli
 import (
 	"bytes"
 	"fmt"
+	"html"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -12,7 +13,6 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
-	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -82,7 +82,7 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
-	expectMentions(t, strings.Join(first, " "), "measured once at 200 requests/s", "loopback")
+	expectMentions(t, strings.Join(slices.Concat(first, deck["method"]), " "), "measured once at 200 requests/s", "loopback")
 	expectMentions(t, strings.Join(deck["method"], " "), "Local reads can be stale", "Go clients", "quota-backend-bytes=8 GiB", "maxClientCnxns=0")
 	expectMentions(t, strings.Join(deck["failover"], " "), "need keepalive", "of the requests fail", "of no service")
 	pdf, err := os.ReadFile(filepath.Join(dir, "slides.pdf"))
@@ -123,7 +123,7 @@ func TestADeckShowsOnlyTheSelectedRuns(t *testing.T) {
 		{"store:zookeeper", "etcd", "target failover replication threads latency", "writes/s, 3 shared connections"},
 		{"store:etcd nodes:3", "ZooKeeper", "target failover stores", "writes/s"},
 		{"experiment:1 store:etcd nodes:3", "threads, connections", "stores", "How does etcd perform?"},
-		{"experiment:1 option.connections:3", "64 connections", "stores", "etcd 3.7.4 with connections=3; ZooKeeper 3.8.0 with connections=3"},
+		{"experiment:1 option.connections:3", "64 connections", "stores", "3 shared connections"},
 		{"nodes:5", "3 nodes", "target headroom", "(heap=512m)"},
 	} {
 		t.Run(c.selection, func(t *testing.T) {
@@ -209,9 +209,15 @@ func namesInOrder(t *testing.T, dir string) string {
 	orFatal(t, err)
 	names := make([]string, len(files)+1)
 	for _, file := range files {
-		drawn, err := present.ReadChart(file)
+		svg, err := os.ReadFile(file)
 		orFatal(t, err)
-		names[drawn.InDeck.Number] = strings.TrimSuffix(filepath.Base(file), ".svg")
+		number := 0
+		found := regexp.MustCompile(`in_deck[^\d]+number[^\d]+(\d+)`).FindStringSubmatch(html.UnescapeString(string(svg)))
+		if found != nil {
+			number, err = strconv.Atoi(found[1])
+			orFatal(t, err)
+		}
+		names[number] = strings.TrimSuffix(filepath.Base(file), ".svg")
 	}
 	return strings.TrimSpace(strings.Join(names[1:], " "))
 }

@@ -57,8 +57,6 @@ type Figure struct {
 	// figure that lacks the others. It may be nil.
 	Stores []string
 
-	// Experiments lists those whose results are drawn. The Provenance also has the runs that a brief chart omits.
-	Experiments []int64
 	// Placeholder means that the title only says why there is nothing to show. A deck omits such a figure.
 	Placeholder bool
 

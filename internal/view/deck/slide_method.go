@@ -202,8 +202,11 @@ func (p *smallPrint) table(remarks []remark) [][]string {
 		for _, scope := range scopes {
 			sentences = append(sentences, format.If(scope != "", scope+": ")+strings.Join(texts[scope], "; ")+".")
 		}
-		if sentences != nil || row != testBedRow {
-			table = append(table, []string{row}, []string{"", strings.Join(sentences, " ")})
+		text := strings.Join(sentences, " ")
+		if row != testBedRow { // it may begin with the name of a setting
+			table = append(table, []string{row}, []string{"", text})
+		} else if text != "" {
+			table = append(table, []string{row}, []string{"", format.Capitalize(text)})
 		}
 	}
 	scopes, texts := p.byScope(remarks, notesRow)

@@ -31,9 +31,6 @@ func writeFooter(f *chart.Figure, drawn *conclusion.Workload, stated ...conditio
 		}
 	}
 	f.Conditions = condition.Of(drawn).Footer(stated...)
-	for _, g := range selection.GroupBy(drawn.Runs, "experiment") {
-		f.Experiments = append(f.Experiments, g.Rows[0].Experiment)
-	}
 	dates := condition.Dates(drawn)
 	if dates != "" {
 		f.SlideFooter = append(f.SlideFooter, "The runs are from "+dates+".")
