@@ -13,6 +13,7 @@ import (
 	"testing"
 
 	"github.com/benchctl/benchctl/internal/cli/cmdenv"
+	"github.com/benchctl/benchctl/internal/cli/present"
 	"github.com/benchctl/benchctl/internal/testing/slidetest"
 	"github.com/benchctl/benchctl/internal/testing/testenv"
 )
@@ -226,15 +227,32 @@ func TestADeckFollowsTheTypedOrder(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
 	for args, want := range map[string]string{
-		"3,10,1":                               "",
-		"1,3,10":                               "",
-		"3,10,1 --slides target,review,method": "target review method",
+		"4,10,3":                             "review put-then-get target headroom failover put-then-get-3 features method",
+		"3,4,10":                             "review put-then-get put-then-get-4 target headroom failover features method",
+		"3,10 --slides target,stores,review": "target stores review",
 	} {
 		dir := t.TempDir()
 		deckOf(t, dir, releaseArchive(t, "5cb01816"), strings.Fields(args)...)
 		got := namesInOrder(t, dir)
 		if got != want {
 			t.Errorf("%s has the slides %q, want %q", args, got, want)
+		}
+	}
+}
+
+func TestRunsWithAFaultHaveASlideOfTheirOwn(t *testing.T) {
+	testenv.Slow(t)
+	t.Parallel()
+	file := releaseArchive(t, "5cb01816")
+	changeArchive(t, file, `insert into faults (run_id, fault, phase, action, target, nodes, injected_ns, outage_ns)
+		select id, 0, 'writes', 'kill', 'leader', '["node-1"]', 1, 2000000000 from runs where experiment = 3 order by id limit 4`)
+	dir := t.TempDir()
+	deckOf(t, dir, file, "3")
+	for name, want := range map[string]int{"put-then-get": 8, "put-then-get-3": 4} {
+		drawn, err := present.ReadChart(filepath.Join(dir, "slides", name+".svg"))
+		orFatal(t, err)
+		if len(drawn.Runs) != want {
+			t.Errorf("%s has %d runs, want %d", name, len(drawn.Runs), want)
 		}
 	}
 }

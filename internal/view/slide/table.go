@@ -106,12 +106,12 @@ func (t Table) layOut(on *sheet, room float64) (y tableLayout, fits bool) {
 
 func endsWord(r rune) bool { return r == ' ' || r == '/' || r == '-' }
 
-// wrapCell prefers to break a line before a parenthesis.
+// wrapCell prefers to break a line before a closing remark in parentheses.
 func wrapCell(on *sheet, f face, text string, room float64) []string {
 	lines := on.wrap(f, text, room)
 	value, remark, found := strings.Cut(text, " (")
 	apart := slices.Concat(on.wrap(f, value, room), on.wrap(f, "("+remark, room))
-	if found && len(apart) == len(lines) {
+	if found && strings.HasSuffix(text, ")") && len(apart) == len(lines) {
 		return apart
 	}
 	return lines
