@@ -52,10 +52,10 @@ func targetsOfRuns(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 		}
 		limit := results[0].Limit
 		f.Panels = append(f.Panels, chart.Panel{
-			Title:  "Target: " + name,
+			Title:  name,
 			Groups: rows.names,
 			Y:      barScale(sizing.CapacityMeasure{Unit: results[0].Unit, Limit: &limit}, bars.Estimates),
-			Marks:  []chart.Mark{bars, chart.Target{At: limit, Label: "target"}},
+			Marks:  []chart.Mark{bars, chart.Target{At: limit, Label: targetLabel + name, Short: "target"}},
 		})
 		for _, r := range results {
 			drawn := slices.ContainsFunc(l.Series, func(s *comparison.Series) bool { return isResultOf(r, s) })
