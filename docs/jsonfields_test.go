@@ -23,7 +23,7 @@ var jsonDocuments = []string{
 	"terminal.Document",
 	"terminal.Plan",
 	"safety.Review",
-	"terminal.Results",
+	"conclusion.Comparison",
 	"terminal.Differences",
 	"terminal.Self",
 	"terminal.History",

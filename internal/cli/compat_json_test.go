@@ -17,6 +17,7 @@ import (
 	"github.com/rogpeppe/go-internal/txtar"
 
 	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/app/bisect"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -177,7 +178,7 @@ func TestCompatJSONTypes(t *testing.T) {
 		"explain":                              new([]reportcmd.Explanation),
 		"report, .scorecard":                   new(scorecard.Scorecard),
 		"suite list":                           new([]runcmd.SuiteDocument),
-		"report":                               new(terminal.Results),
+		"report":                               new(conclusion.Comparison),
 		"history":                              new(terminal.History),
 		"bisect":                               new(bisect.Result),
 		"bisect --dry-run":                     new(bisect.Plan),
@@ -266,7 +267,8 @@ func jsonMembers(t *testing.T, document []byte) []string {
 }
 
 // removedMembers matches the members of the newest release that the changelog lists as removed.
-var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b|^\.unsupported\[`)
+var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findings|rounds|stores))\b|^\.unsupported\[|` +
+	`^\.scorecard\.|(^|\.review)\.(swept|caveats\[\])|\.cells\[\]\.(tied|inconclusive|runs)\b`)
 
 // omittedMembers matches the optional members that remain in their types, but that some commands of the newest
 // release printed: the interval of a maximum, and the note on the moves of a history.

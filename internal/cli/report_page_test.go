@@ -231,8 +231,8 @@ func TestReportInABrowser(t *testing.T) {
 	}
 	t.Run("several workloads", func(t *testing.T) {
 		do(t, chromedp.EmulateViewport(1280, 800), media("", "light"), chromedp.Navigate(reviewedPage(t, "second")))
-		if !evaluated[bool](ctx, t, `[...document.querySelectorAll(".scorecard .about span")].some(e => e.getBoundingClientRect().bottom < innerHeight)`) {
-			t.Error("the key to the scorecard's marks is not on the first screen")
+		if !evaluated[bool](ctx, t, `document.querySelector(".scorecard tbody td").getBoundingClientRect().bottom < innerHeight`) {
+			t.Error("the table does not begin on the first screen")
 		}
 		evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 		expectAccessible(ctx, t)

@@ -82,7 +82,7 @@ func TestAReportBeginsWithOneTable(t *testing.T) {
 	}
 	for _, row := range whole.Rows {
 		ahead := slices.IndexFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
-		want, ranked := map[string]int{"The leader crashes: store accepts writes after": -1, "The leader's process freezes: store accepts writes after": 0}[row.Group+": "+row.Name]
+		want, ranked := map[string]int{"What if the leader crashes?: store accepts writes after": -1, "What if the leader's process freezes?: store accepts writes after": 0}[row.Group+": "+row.Name]
 		if ranked && ahead != want || strings.HasPrefix(row.Name, "writes/s") && ahead != 1 {
 			t.Errorf("%s marks column %d: %+v", row.Name, ahead, row.Cells)
 		}

@@ -66,7 +66,7 @@ func TestLawADeckCanBeShownAsItIs(t *testing.T) {
 			file := releaseArchive(t, "5cb01816")
 			changeArchive(t, file, c.change)
 			first := deckOf(t, t.TempDir(), file, strings.Fields(c.args)...)["review"]
-			if len(first) == 0 || !strings.Contains(first[0], c.title) {
+			if len(first) == 0 || !strings.Contains(first[0], c.title) && !(strings.HasPrefix(first[0], "Recommended: ") && slidetest.Contains(first, c.title)) {
 				t.Errorf("the first slide is %q, want the title %q", first, c.title)
 			}
 		})
@@ -80,7 +80,8 @@ func TestTheDeckBeginsWithTheTarget(t *testing.T) {
 	dir := t.TempDir()
 	deck := deckOf(t, dir, archive)
 	first := deck["review"]
-	if slices.Index(first, "Target load") > slices.Index(first, "Speed") || !slices.Contains(first, "Leader silent") || slidetest.Contains(first, "Warning") {
+	isSpeed := func(text string) bool { return strings.HasPrefix(text, "writes/s") }
+	if slices.Index(first, "meets p99 < 50 ms") > slices.IndexFunc(first, isSpeed) || !slidetest.Contains(first, "What if the leader goes silent?") || slidetest.Contains(first, "Warning") {
 		t.Errorf("the first slide is %q", first)
 	}
 	expectMentions(t, strings.Join(slices.Concat(first, deck["method"]), " "), "measured once at 200 requests/s", "loopback")
@@ -172,7 +173,7 @@ func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) 
 func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for selection, want := range map[string]string{"6": "Some phases", "9,10": "Speed: Some phases"} {
+	for selection, want := range map[string]string{"6": "Some phases", "9,10": "In the comparison, some phases"} {
 		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
 		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
 		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")

@@ -11,7 +11,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/history"
-	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -142,9 +141,6 @@ func Aggregate(m Measured) (*Comparison, error) {
 		if len(rows[i]) == 0 {
 			if !slices.ContainsFunc(g.Rows, m.compares) {
 				c.NoteExcluded(fmt.Sprintf("%s@%d", g.Rows[0].Workload, g.Rows[0].WorkloadVersion), CaveatMessages(left))
-			}
-			if !slices.ContainsFunc(g.Rows, func(r *Run) bool { return r.State != record.Failed }) {
-				c.Failed = append(c.Failed, g.Rows)
 			}
 			continue
 		}

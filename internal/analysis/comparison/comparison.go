@@ -42,7 +42,6 @@ type Comparison struct {
 	Corrupt      []Caveat                        `json:"-"` // about the selected runs that could not be read
 	Definitions  map[string]*workload.Definition `json:"-"`
 	Required     *Requirements                   `json:"-"`
-	Failed       [][]*Run                        `json:"-"` // the runs of each workload in which every run failed
 
 	GateInput    *Measured   `json:"-"` // nil unless the runs were read for thresholds
 	Unreconciled []*Workload `json:"-"` // with all selected runs; nil if Workloads has them

@@ -17,7 +17,7 @@ func fasterButLarger(stores, heaps [2]string) (records []comparisontest.Record) 
 		for side, store := range stores {
 			r := comparisontest.Record{
 				Run: int64(len(records) + 1), Experiment: 1, Repeat: repeat + 1, Position: len(records),
-				Workload: []string{"v", "w"}[repeat/10], // a scorecard needs two
+				Workload: []string{"v", "w"}[repeat/10],
 				Store:    store, Nodes: 3, Threads: 16, Phase: "p", Op: "set", Ops: 1000,
 				Throughput: float64(1000*(1+side) + repeat),
 				Cost:       record.Cost{Ops: 1000, CPUSeconds: 1, RSSBytes: int64(150*(1+7*side)+repeat) << 20},
@@ -50,12 +50,6 @@ func TestReservedMemoryIsNotRankedAgainstAnotherStore(t *testing.T) {
 			text := compared.Workloads[0].Summarize().Text()
 			if strings.Contains(text, "worse") != ranked {
 				t.Errorf("the summary is %q", text)
-			}
-			if c.stores[0] != c.stores[1] { // a scorecard needs two stores
-				_, row := comparisontest.DescribeRow(t, compared.Scorecard(), "Server memory")
-				if row.Cells[0].Best != ranked || (row.Cells[1].Incomparable == "") != ranked {
-					t.Errorf("the scorecard has %+v", row.Cells)
-				}
 			}
 			all, err := difference.Criteria{}.Split(compared.Comparison, nil, "")
 			if err != nil {

@@ -11,6 +11,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/stats"
@@ -54,10 +55,10 @@ func TestASearchAtItsCeilingIsALowerBound(t *testing.T) {
 				t.Fatal(err)
 			}
 			d := all[1]
-			_, row := comparisontest.DescribeRow(t, compared.Scorecard(), "Sustainable rate")
 			for i, want := range c.atLeast {
 				document, _ := json.Marshal(d.Workload.Series[i].Phase("search").Rate)
-				got := []bool{strings.Contains(string(document), `"at_least":true`), d.Tables[0].Rows[0].Cells[i].Estimate.AtLeast, strings.HasPrefix(row.Cells[i].Text, "at least")}
+				cell := scorecard.ResultCell(d.Workload.Series[i], d.Workload.Primary(), d.Workload.Parts[0])
+				got := []bool{strings.Contains(string(document), `"at_least":true`), d.Tables[0].Rows[0].Cells[i].Estimate.AtLeast, strings.HasPrefix(cell.Text, "≥")}
 				if slices.Contains(got, !want) {
 					t.Errorf("side %d is a lower bound: %v, want %v", i, got, want)
 				}

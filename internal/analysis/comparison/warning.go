@@ -147,34 +147,3 @@ func (m Measured) CorruptCaveats() (caveats []Caveat) {
 	}
 	return caveats
 }
-
-// SeriesCaveat is a caveat that finds the results of a series without reading all of Affects,
-// which can name thousands of series.
-type SeriesCaveat struct {
-	Caveat
-	BySeries map[string][]Affected // by Affected.Series
-}
-
-// IndexCaveats groups the affected results of each caveat by series.
-func IndexCaveats(caveats []Caveat) []SeriesCaveat {
-	all := make([]SeriesCaveat, len(caveats))
-	for i, c := range caveats {
-		all[i] = SeriesCaveat{c, map[string][]Affected{}}
-		for _, a := range c.Affects {
-			all[i].BySeries[a.Series] = append(all[i].BySeries[a.Series], a)
-		}
-	}
-	return all
-}
-
-// SeverityOf is [Caveat.SeverityFor].
-func (c SeriesCaveat) SeverityOf(workload, series string, part Part) record.Severity {
-	if series == "" {
-		return c.SeverityFor(workload, series, part)
-	}
-	own, general := Caveat{Affects: c.BySeries[series]}.SeverityFor(workload, series, part), Caveat{Affects: c.BySeries[""]}.SeverityFor(workload, series, part)
-	if warning.Weight(general) > warning.Weight(own) {
-		return general
-	}
-	return own
-}

@@ -56,10 +56,15 @@ func TestUnlikeWorkIsMarked(t *testing.T) {
 			if c.want == "native-lock" { // the recipe is the substitute
 				marked = 1
 			}
-			if cells := compared.Scorecard().Rows[0].Cells; cells[marked].Caution != c.want || cells[1-marked].Caution != "" {
-				t.Errorf("the scorecard's cautions are %q and %q", cells[0].Caution, cells[1].Caution)
-			}
 			l := compared.Workloads[0]
+			for side, series := range l.Series {
+				isMarked := func(caveat comparison.Caveat) bool {
+					return caveat.Code == c.want && caveat.SeverityFor("", series.Name, l.Parts[0]) != ""
+				}
+				if slices.ContainsFunc(l.Caveats, isMarked) != (side == marked && c.want != "") {
+					t.Errorf("the caveats of %s are %v", series.Name, l.Caveats)
+				}
+			}
 			i := slices.IndexFunc(l.Caveats, func(c comparison.Caveat) bool { return c.Code == "synced-reads" || c.Code == "native-lock" })
 			if (i >= 0) != (c.want != "") {
 				t.Fatalf("caveats: %v", l.Caveats)

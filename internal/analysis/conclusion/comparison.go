@@ -1,5 +1,5 @@
 // Package conclusion attaches conclusions to the results that they were drawn from: a summary and verdicts to each
-// workload, and a verdict, a scorecard and a review to the whole comparison. Package results fills them in, and the views display them.
+// workload, and a verdict and a review to the whole comparison. Package results fills them in, and the views display them.
 //
 // Start with [Of], which wraps aggregated results in a [Comparison] with one [Workload] for each of their workloads.
 package conclusion
@@ -12,7 +12,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/historygate"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -28,7 +27,7 @@ type Comparison struct {
 	OmittedSearches []int64 `json:"omitted_searches,omitempty"`
 	// Verdict is set if thresholds or targets apply to the runs.
 	Verdict *verdict.Verdict `json:"verdict,omitempty"`
-	// Review is set for a report, if the runs include the comparison suite or a sizing.
+	// Review is set for a report, if the runs answer several questions, or include the comparison suite or a sizing.
 	Review *Review `json:"review,omitempty"`
 	// OverTime says what changed between experiments.
 	OverTime overtime.Answer `json:"over_time,omitempty"`
@@ -120,19 +119,6 @@ func (c *Comparison) Summarize(judged []*difference.Differences, experiments []r
 		}
 		l.Summary.Advise(l.Workload, given)
 	}
-}
-
-// Scorecard compares the stores or setups across the workloads, as [scorecard.Of] does.
-// It returns nil unless there are several workloads. Call it after [Comparison.Summarize].
-func (c *Comparison) Scorecard() *scorecard.Scorecard {
-	if len(c.Workloads) < 2 {
-		return nil
-	}
-	summaries := map[*comparison.Workload]*summary.Summary{}
-	for _, l := range c.Workloads {
-		summaries[l.Workload] = l.Summarize()
-	}
-	return scorecard.Of(c.Comparison, summaries)
 }
 
 // MarkedHistory returns the history of the selected runs with the changes that OverTime proposes, and without a verdict.

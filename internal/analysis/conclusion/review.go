@@ -12,19 +12,24 @@ import (
 type Review struct {
 	scorecard.Scorecard
 	Title string `json:"title"`
-	// Finding says who meets the target, or else it is the first sentence of the comparison's answer. A violated
-	// guarantee or an invalid result takes its place.
+	// Recommendation is that of a sizing, if it names a cluster and no store has violated a guarantee.
+	Recommendation string `json:"recommendation,omitempty"`
+	// Recommended and Reason are the Recommendation as a title and a sentence.
+	Recommended, Reason string `json:"-"`
+	// Finding says who meets the target, or else who leads. A violated guarantee or an invalid result takes its place.
 	Finding string `json:"finding"`
-	// Topic is that of the rows on which the Finding rests, or "".
+	// Topic is the question of the rows on which the Finding rests, or "".
 	Topic string `json:"-"`
+	// Cause is the code of the first warning that invalidates cells of a comparison, or "".
+	Cause string `json:"-"`
 	// Doubts holds the reasons not to rely on some cells, the most severe first.
 	Doubts []string `json:"doubts,omitempty"`
-	// Caveat is the condition that changes the meaning of the speeds most, unless there are Doubts.
+	// Caveat is the condition that changes the meaning of a comparison most, unless there are Doubts.
 	Caveat string `json:"caveat,omitempty"`
 	// Notes begins with one note for each of the Sources, which has the conditions that the others do not share.
 	// The shared conditions, the clients and their settings follow.
 	Notes       []string        `json:"notes,omitempty"`
-	Experiments []int64         `json:"experiments"`
+	Experiments []int64         `json:"experiments"` // in the order of the rows
 	Sources     []*ReviewSource `json:"sources,omitempty"`
 	// LeftOut lists the other selected experiments: the suites and then the rest, each the newest first. They change no cell.
 	LeftOut []int64 `json:"left_out,omitempty"`
@@ -43,6 +48,7 @@ type ReviewSource struct {
 	Started    time.Time      `json:"started"`
 	Sizing     bool           `json:"sizing,omitempty"` // otherwise it is a comparison
 	Status     verdict.Status `json:"status,omitempty"` // of the experiment's verdict, if it has one
+	Name       string         `json:"-"`                // of the workload
 	// Conditions says what the rows depend on.
 	Conditions []ReviewCondition `json:"conditions,omitempty"`
 	// Distrust holds the review's Doubts that name a violation or an invalid result of this source.

@@ -2,18 +2,21 @@ package condition
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/storename"
+	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file answers the questions that the views of a review have about it.
 
-// ReviewSource returns the newest sizing or comparison of a workload in a review, or nil. The review may be nil.
+// ReviewSource returns the first sizing or comparison of a workload in a review, or nil. The review may be nil.
 func ReviewSource(r *conclusion.Review, l *conclusion.Workload, sizing bool) *conclusion.ReviewSource {
 	if r == nil {
 		return nil
@@ -86,5 +89,45 @@ func ReviewSubject(source *conclusion.ReviewSource) string {
 	if source.Sizing {
 		return "Load and failures"
 	}
-	return "Speed"
+	return source.Name
+}
+
+// LoadOfSource states the load and the limits of a source's rows.
+func LoadOfSource(source *conclusion.ReviewSource) []string {
+	if source.Shown == nil {
+		return nil
+	}
+	if source.Sizing {
+		s := source.Workload.NewestSizing().Verdict.Sizing
+		return append([]string{finding.StateLoad(s.Writes, s.Reads)}, hardwareOf(source.Shown)...)
+	}
+	main := source.Shown.Copy()
+	main.Runs = nil
+	for _, s := range main.Series {
+		main.Runs = append(main.Runs, s.Rows[0].Run)
+	}
+	stated := Of(main)
+	load := stated.Texts(Nodes, Threads, Connections, Coordination)
+	if !main.Grouped() { // the rates of several groups fill a line by themselves
+		load = append(load, stated.Texts(Mix)...)
+	}
+	return slices.Concat([]string{source.Name}, load, stated.Texts(Faults), hardwareOf(main))
+}
+
+// ReviewLoad returns the sentence on the load and the limits that all rows share, or "".
+func ReviewLoad(r *conclusion.Review) string {
+	return format.If(r.Conditions != "", "Conditions: "+r.Conditions+".")
+}
+
+// InTypedOrder sorts experiments as a selection lists them. Those that it does not number come last.
+func InTypedOrder(experiments []int64, e *selection.Expression) []int64 {
+	terms := e.Listed("experiment")
+	place := func(id int64) int {
+		i := slices.IndexFunc(terms, func(term *selection.Expression) bool { return term.Match([]string{strconv.FormatInt(id, 10)}) })
+		if i < 0 {
+			return len(terms)
+		}
+		return i
+	}
+	return slices.SortedStableFunc(slices.Values(experiments), func(a, b int64) int { return place(a) - place(b) })
 }

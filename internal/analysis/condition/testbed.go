@@ -191,14 +191,18 @@ func readNotes(ctx context.Context, from sizing.Detailed) (map[int64]string, err
 	return source.Notes(ctx)
 }
 
-// describeEmulation returns the emulated hardware that all runs share.
-func describeEmulation(l *conclusion.Workload) string {
-	var texts []string
+// hardwareOf returns the emulated hardware and the limits that all runs share.
+func hardwareOf(l *conclusion.Workload) (texts []string) {
 	for _, d := range dimension.All {
 		if d.Condition != nil && !selection.Varies(l.Runs, d.Key) {
 			texts = append(texts, d.Condition(d.Of(l.Runs[0].Setup)))
 		}
 	}
+	return slices.DeleteFunc(texts, func(text string) bool { return text == "" })
+}
+
+func describeEmulation(l *conclusion.Workload) string {
+	texts := hardwareOf(l)
 	if slices.ContainsFunc(l.Runs, func(r *comparison.Run) bool { return r.Setup.NodeCPU != "" }) {
 		texts = append(texts, "quota periods of "+format.ExactDuration(hardware.QuotaPeriod))
 	}

@@ -23,8 +23,8 @@ type Setups struct {
 
 	Sharing *Sharing     // set if the main setup was also measured with shared connections
 	Latency *MainLatency // nil unless the latency of several stores was read
-	// Alternatives has the same for the setups of the main size that have other settings, by their index in All.
-	Alternatives map[int]*Alternative
+	// OtherSharing has the Sharing of the setups of the main size that have other settings, by their index in All.
+	OtherSharing map[int]*Sharing
 
 	// Rising has each store's gain between the two highest thread counts, where it shows that the store was
 	// not at its limit. A pair names no operation if that holds for all.
@@ -32,12 +32,6 @@ type Setups struct {
 	// GeneratorLeads has the leads in the main setup that the load generator explains. A ratio is that of the
 	// generator's CPU time per operation.
 	GeneratorLeads []Pair
-}
-
-// Alternative holds the further results of a setup with other settings than the main one. Each may be nil.
-type Alternative struct {
-	Sharing *Sharing
-	Latency *MainLatency
 }
 
 // Setup is one combination of all settings but the store.

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/judge"
 	"github.com/benchctl/benchctl/internal/text/format"
@@ -16,7 +17,33 @@ func (s Sizing) Recommendation() string {
 	if s.Status == judge.Violated || s.Status == judge.Incomplete {
 		return ""
 	}
-	var chosen []string
+	chosen := s.recommendedClusters()
+	if len(chosen) == 0 {
+		return "No cluster is known to meet " + s.nameTargets() + " and to survive a failed node."
+	}
+	return "Recommended: " + joinFewNames(chosen) + ", " + s.reason(len(chosen)) + "."
+}
+
+// Recommended splits the [Sizing.Recommendation] into a title and a sentence. Both are empty if no cluster qualifies.
+func (s Sizing) Recommended() (title, reason string) {
+	chosen := s.recommendedClusters()
+	switch len(chosen) {
+	case 0:
+		return "", ""
+	case 1:
+		return "Recommended: " + chosen[0], "It is " + s.reason(1) + "."
+	}
+	return "Recommended: " + strings.Join(chosen, " or "), "They are " + s.reason(len(chosen)) + "."
+}
+
+func (s Sizing) reason(clusters int) string {
+	if clusters == 1 {
+		return fmt.Sprintf("the smallest cluster that met %s and survives a failed node", s.nameTargets())
+	}
+	return fmt.Sprintf("the smallest clusters that met %s and survive a failed node", s.nameTargets())
+}
+
+func (s Sizing) recommendedClusters() (chosen []string) {
 	for _, sizes := range s.byStore() {
 		best := slices.IndexFunc(sizes, func(c SizedCandidate) bool { return c.passed() && c.Survives })
 		if best >= 0 {
@@ -24,13 +51,7 @@ func (s Sizing) Recommendation() string {
 			chosen = append(chosen, sizes[0].Store+" on "+format.Count(sizes[best].Nodes, "node")+format.If(smaller, " (a smaller cluster is undecided)"))
 		}
 	}
-	switch len(chosen) {
-	case 0:
-		return "No cluster is known to meet " + s.nameTargets() + " and to survive a failed node."
-	case 1:
-		return fmt.Sprintf("Recommended: %s, the smallest cluster that met %s and survives a failed node.", chosen[0], s.nameTargets())
-	}
-	return fmt.Sprintf("Recommended: %s, the smallest clusters that met %s and survive a failed node.", joinFewNames(chosen), s.nameTargets())
+	return chosen
 }
 
 func (c SizedCandidate) passed() bool { return c.Status == judge.Passed }

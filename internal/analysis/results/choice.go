@@ -343,7 +343,7 @@ func (c *chooser) reviewedCandidates(ctx context.Context) (all []Candidate, err 
 		if err != nil {
 			return nil, err
 		}
-		chosen, err = choice.choose(ctx, false)
+		chosen, err = choice.suites(ctx)
 		if err != nil {
 			return nil, err
 		}

@@ -129,7 +129,8 @@ type Query struct {
 	OverTime bool
 	// Review also builds the table with which a report begins, unless the query has thresholds. The targets
 	// of Require then apply only to the experiments in that table, unless the selection lists others.
-	Review bool
+	Review          bool
+	reviewsOneStore bool // one experiment gets a review even if it has only one store
 }
 
 // Of compares and judges the selected runs. If the query has thresholds, the verdict is about

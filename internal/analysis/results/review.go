@@ -18,6 +18,7 @@ import (
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file builds the table with which a report begins. A cell has the same value as in its experiment's own
@@ -29,8 +30,7 @@ type reviewBuilder struct {
 	runs  [][]*comparison.Run // by column
 	parts []*reviewPart       // one for each source
 
-	// These describe the next rows.
-	group, topic string
+	group string // the question of the next rows
 }
 
 // reviewPart is a source with what the builder knows about it.
@@ -42,23 +42,43 @@ type reviewPart struct {
 	runs    []*comparison.Run    // behind the rows
 	series  []*comparison.Series // of a comparison's main setup
 	finding string
-	decides string                    // the topic of the rows behind the finding
+	judged  bool                      // the finding says who meets a target
+	decides string                    // the question of the rows behind the finding
 	meets   map[int]sizing.StepResult // by column, for a sizing
 	caveat  string
 
+	failures     []string       // of the leader in a sizing, such as "the leader crashes"
+	recommending *sizing.Sizing // set if it has a recommendation
+
+	firstRow, endRow int
+
 	violations, invalid, doubts []string
+	failed                      []int // the columns whose runs all failed
 	distrusted                  []int // the columns whose cells are invalid
 	voided                      []int // the columns whose absolute values are invalid, but whose leads hold
 }
 
-// addReview sets Review if the selection has an execution of the comparison suite, or a sizing.
+// ReviewOf returns the table of one experiment, or nil if it has only one workload.
+func ReviewOf(ctx context.Context, from *archive.Archive, experiment int64) (*conclusion.Review, error) {
+	own, err := selection.Parse(fmt.Sprintf("experiment:%d", experiment))
+	if err != nil {
+		return nil, err
+	}
+	r, err := Of(ctx, from, Query{Selection: own, Review: true, reviewsOneStore: true})
+	if err != nil {
+		return nil, err
+	}
+	return r.Review, nil
+}
+
+// addReview sets Review if the selection answers several questions, or has the comparison suite or a sizing.
 func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) error {
 	choice, err := r.newReviewChoice(ctx, from, q)
 	if err != nil {
 		return err
 	}
 	b := reviewBuilder{Review: &conclusion.Review{Listed: condition.ReviewListsExperiments(q.Selection)}}
-	chosen, err := choice.choose(ctx, b.Listed)
+	chosen, err := choice.choose(ctx, q, b.Listed)
 	if err != nil {
 		return err
 	}
@@ -67,31 +87,26 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 		if err != nil {
 			return err
 		}
-	}
-	for _, sizing := range []bool{false, true} {
-		for _, e := range choice.all {
-			if e.own != nil && e.sizing == sizing {
-				b.addSources(e)
-			}
-		}
+		b.addSources(e)
 	}
 	b.sortColumns(storename.SidesFrom(ctx))
-	for _, sizing := range []bool{true, false} { // a target decides more than a speed
-		for _, p := range b.parts {
-			if p.Sizing == sizing {
-				b.addRows(p)
-			}
-		}
+	for _, p := range b.parts {
+		b.addRows(p)
 	}
 	if len(b.Rows) == 0 {
 		return nil
 	}
-	b.addFeatures()
 	err = b.addConditions(ctx, from)
 	if err != nil {
 		return err
 	}
+	b.mergeRows()
+	if !slices.ContainsFunc(chosen, (*reviewedExperiment).leads) && b.countQuestions() < 2 {
+		return nil
+	}
 	b.addDoubts()
+	b.addFinding()
+	b.addFeatures()
 	b.finish()
 	for _, e := range choice.ranked() {
 		if !slices.Contains(b.Experiments, e.Experiment) {
@@ -107,20 +122,17 @@ func (r *Result) addReview(ctx context.Context, from *archive.Archive, q Query) 
 	return r.judgeChosen(ctx, from, q, chosen)
 }
 
-// addSources adds an experiment's workloads and columns. An experiment that is no suite needs to compare setups in one workload.
+// addSources adds an experiment's workloads and columns, including the workloads that have no result.
 func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 	workloads := e.own.Workloads
-	switch {
-	case e.sizing && len(workloads) > 0 && !workloads[0].AboutSizing(): // the user has selected steps
+	if e.sizing && len(workloads) > 0 && !workloads[0].AboutSizing() { // the user has selected steps
 		return
-	case e.precedence() == 2 && (len(workloads) != 1 || workloads[0].SearchVerdict() != nil || len(setupsOf(workloads[0]).All) == 0):
-		return
-	case len(workloads) == 0:
-		workloads = []*conclusion.Workload{nil}
 	}
 	b.Experiments = append(b.Experiments, e.Experiment)
-	for _, l := range workloads {
-		source := &conclusion.ReviewSource{Experiment: e.Experiment, Suite: e.Suite, Started: e.runs[0].StartedAt, Sizing: e.sizing, Workload: l}
+	var names []string
+	add := func(name string, l *conclusion.Workload) {
+		names = append(names, name)
+		source := &conclusion.ReviewSource{Experiment: e.Experiment, Suite: e.Suite, Started: e.runs[0].StartedAt, Sizing: e.sizing, Workload: l, Name: name}
 		p := &reviewPart{ReviewSource: source, of: e, columns: map[string]int{}}
 		b.Sources = append(b.Sources, source)
 		b.parts = append(b.parts, p)
@@ -133,6 +145,19 @@ func (b *reviewBuilder) addSources(e *reviewedExperiment) {
 		}
 		b.addColumnsWithoutResult(p)
 	}
+	for _, l := range workloads {
+		add(l.Name, l)
+	}
+	failed := slices.DeleteFunc(slices.Clone(e.selected), func(run record.Run) bool { return run.State != record.Failed })
+	for _, run := range slices.Concat(failed, e.violated) {
+		if !slices.Contains(names, run.Workload) {
+			add(run.Workload, nil)
+		}
+	}
+}
+
+func (b *reviewBuilder) firstPartOf(e *reviewedExperiment) *reviewPart {
+	return b.parts[slices.IndexFunc(b.parts, func(p *reviewPart) bool { return p.of == e })]
 }
 
 // addColumn adds the column of a store in the version of its runs, unless another source has done so.
@@ -154,7 +179,7 @@ func (b *reviewBuilder) addColumn(p *reviewPart, name string, runs []*comparison
 
 // addColumnsWithoutResult adds the stores whose runs all failed, so that no claim covers them silently.
 func (b *reviewBuilder) addColumnsWithoutResult(p *reviewPart) {
-	failed := slices.DeleteFunc(slices.Clone(p.of.selected), func(run record.Run) bool { return run.State != record.Failed })
+	failed := slices.DeleteFunc(slices.Clone(p.of.selected), func(run record.Run) bool { return run.State != record.Failed || run.Workload != p.Name })
 	slices.SortFunc(failed, func(x, y record.Run) int {
 		return cmp.Or(cmp.Compare(x.Store, y.Store), cmp.Compare(y.StoreVersion, x.StoreVersion))
 	})
@@ -171,6 +196,7 @@ func (b *reviewBuilder) addColumnsWithoutResult(p *reviewPart) {
 			b.runs = append(b.runs, nil)
 		}
 		p.columns[run.Store] = i
+		p.failed = append(p.failed, i)
 	}
 }
 
@@ -183,7 +209,7 @@ func (b *reviewBuilder) columnsOf(p *reviewPart, store string) (columns []int) {
 	return columns
 }
 
-// addRows adds the rows of a source. If another source is of the same kind, they name their experiment.
+// addRows adds the rows of a source. If another source is of the same kind, its notes name it.
 func (b *reviewBuilder) addRows(p *reviewPart) {
 	p.name = "the comparison"
 	if p.Sizing {
@@ -191,23 +217,33 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	}
 	alike := b.hasAlike(p)
 	if alike {
-		p.name = fmt.Sprintf("experiment %d", p.Experiment) + format.If(len(p.of.own.Workloads) > 1, "'s "+p.workloadName())
+		p.name = fmt.Sprintf("%s (experiment %d)", p.Name, p.Experiment)
 	}
 	first := len(b.Rows)
 	notes := b.Notes
 	b.Notes = nil
+	b.group = p.Name
 	switch {
+	case p.Workload == nil && len(p.failed) > 0:
+		b.addRow(essential, "result", map[int]scorecard.Cell{p.failed[0]: allFailed})
 	case p.Workload == nil:
 	case p.Sizing:
 		b.addSizing(p)
 	default:
 		b.addComparison(p)
 	}
+	for _, column := range p.failed {
+		if first < len(b.Rows) {
+			b.Rows[first].Cells[column] = allFailed
+		}
+	}
 	b.addViolations(p, first)
+	p.firstRow, p.endRow = first, len(b.Rows)
 	for i := first; i < len(b.Rows); i++ {
 		b.Rows[i].Experiment = p.Experiment
-		b.Rows[i].Group += format.If(alike, " ("+p.name+")")
-		b.Rows[i].Topic += format.If(alike, " ("+b.shortName(p)+")")
+		if !p.Sizing && p.Workload != nil {
+			b.Rows[i].Ref = p.Workload.Ref()
+		}
 		markInvalid(b.Rows[i].Cells, p.distrusted)
 	}
 	p.finding = b.stateFinding(p, b.Rows[first:])
@@ -224,33 +260,49 @@ func (b *reviewBuilder) addRows(p *reviewPart) {
 	b.note(slices.Concat(notes, own)...)
 }
 
-// shortName tells a source from the others on a slide: by its workload, with the version if necessary, or else by its experiment.
-func (b *reviewBuilder) shortName(p *reviewPart) string {
-	for _, nameOf := range []func(*reviewPart) string{(*reviewPart).workloadName, (*reviewPart).workloadRef} {
-		shares := func(other *reviewPart) bool { return other != p && nameOf(other) == nameOf(p) }
-		if !p.Sizing && !slices.ContainsFunc(b.parts, shares) {
-			return nameOf(p)
+var allFailed = scorecard.Cell{State: scorecard.Failed, Text: "all runs failed"}
+
+// mergeRows joins the rows of experiments that measured different stores in the same way. Nothing has ranked
+// those against each other. Where equal headings remain, they name their experiments.
+func (b *reviewBuilder) mergeRows() {
+	var rows []scorecard.Row
+	for _, row := range b.Rows {
+		i := slices.IndexFunc(rows, func(other scorecard.Row) bool { return complements(row, other) })
+		if i < 0 {
+			rows = append(rows, row)
+			continue
+		}
+		for column, cell := range row.Cells {
+			if cell != absent {
+				rows[i].Cells[column] = cell
+			}
+		}
+		removeRanks(rows[i].Cells)
+	}
+	b.Rows = slices.Clone(rows)
+	for i, row := range rows {
+		if slices.ContainsFunc(rows, func(other scorecard.Row) bool { return row.SharesHeading(other) && row.Experiment != other.Experiment }) {
+			b.Rows[i].Conditions = format.JoinNames(row.Conditions, fmt.Sprintf("experiment %d", row.Experiment))
 		}
 	}
-	return p.name
+}
+
+func complements(a, b scorecard.Row) bool {
+	isAlike := a.Ref != "" && a.Ref == b.Ref && a.SharesHeading(b) && a.Name == b.Name
+	return isAlike && slices.EqualFunc(a.Cells, b.Cells, func(x, y scorecard.Cell) bool { return x == absent || y == absent })
+}
+
+func (b *reviewBuilder) countQuestions() (n int) {
+	for i, row := range b.Rows {
+		if i == 0 || !row.SharesHeading(b.Rows[i-1]) {
+			n++
+		}
+	}
+	return n
 }
 
 func (b *reviewBuilder) hasAlike(p *reviewPart) bool {
 	return slices.ContainsFunc(b.parts, func(other *reviewPart) bool { return other != p && other.Sizing == p.Sizing })
-}
-
-func (p *reviewPart) workloadName() string {
-	if p.Workload == nil {
-		return p.of.runs[0].Workload
-	}
-	return p.Workload.Name
-}
-
-func (p *reviewPart) workloadRef() string {
-	if p.Workload == nil {
-		return fmt.Sprintf("%s@%d", p.of.runs[0].Workload, p.of.runs[0].WorkloadVersion)
-	}
-	return p.Workload.Ref()
 }
 
 // within limits a sentence to a source.
@@ -277,21 +329,24 @@ func (b *reviewBuilder) stores() (stores []string) {
 
 // The levels of [scorecard.Row.Detail].
 const (
-	decisive = iota
+	essential = iota // each question has such a row
+	decisive
 	useful
 	secondary
 	minor
 )
 
+var absent = scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
+
 // addRow adds a row with some cells by column, unless none has a text.
 func (b *reviewBuilder) addRow(detail int, name string, cells map[int]scorecard.Cell) {
-	row := scorecard.Row{Group: b.group, Topic: b.topic, Detail: detail, Name: name}
+	row := scorecard.Row{Group: b.group, Detail: detail, Name: name}
 	known := false
 	for column := range b.Columns {
 		cell := cells[column]
 		known = known || cell.Text != ""
 		if cell.Text == "" {
-			cell = scorecard.Cell{State: scorecard.NotMeasured, Text: "–"}
+			cell = absent
 		}
 		row.Cells = append(row.Cells, cell)
 	}
@@ -352,6 +407,7 @@ func (b *reviewBuilder) finish() {
 	}
 	switch {
 	case b.Unfinished != nil: // resuming may add them
+	case slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return !p.of.leads() }): // the user has chosen the questions
 	case lacks(false):
 		b.Command = nextcommand.Comparison(stores)
 	case lacks(true):

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/reader"
 	"github.com/benchctl/benchctl/internal/archive"
@@ -16,23 +17,35 @@ import (
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
 	"github.com/benchctl/benchctl/internal/text/format"
 	"github.com/benchctl/benchctl/internal/workload/ramp"
+	"github.com/benchctl/benchctl/internal/workload/selection"
 )
 
 // This file chooses the experiments of a review, and reads each by itself. Nothing else on the page chooses runs.
 
-// mostReviewed is the number of listed experiments that fit one table.
-const mostReviewed = 4
+// mostReviewed limits the experiments of a table, because each is read by itself.
+const mostReviewed = 20
 
 // reviewedExperiment is an experiment that a review may show.
 type reviewedExperiment struct {
 	record.Invocation
-	sizing   bool
-	named    int          // the number of its stores, if the selection names stores
-	runs     []record.Run // all attempts
-	selected []record.Run
-	violated []record.Run // selected or not, so that no selection hides a violation
-	own      *Result      // of the selected runs
+	sizing    bool
+	named     int // the number of its stores, if the selection names stores
+	questions map[question]bool
+	versions  map[string]string // by store, of its complete runs
+	runs      []record.Run      // all attempts
+	selected  []record.Run
+	violated  []record.Run // selected or not, so that no selection hides a violation
+	own       *Result      // of the selected runs
 }
+
+// question identifies a row of the table. A workload with a fault asks another one than without.
+type question struct {
+	workload string
+	faults   bool
+}
+
+// leads reports whether an experiment has a table even by itself.
+func (e *reviewedExperiment) leads() bool { return e.precedence() < 2 }
 
 // precedence is 0 for an execution of one of the two suites, 1 for any other sizing, and 2 for the rest.
 func (e *reviewedExperiment) precedence() int {
@@ -62,22 +75,29 @@ func (r *Result) newReviewChoice(ctx context.Context, from *archive.Archive, q Q
 	if c.ids == nil {
 		c.ids, _, err = reader.Find(ctx, from, q.Selection)
 	}
-	sizings := map[int64]bool{}
-	named := map[int64][]string{}
+	selected := r.SelectedOf()
+	byID := map[int64]*reviewedExperiment{}
+	for _, v := range slices.Backward(invocations) {
+		if selected[v.Experiment] > 0 {
+			e := &reviewedExperiment{Invocation: v, questions: map[question]bool{}, versions: map[string]string{}}
+			e.sizing = strings.HasPrefix(v.Suite, nextcommand.SizingSuite+"@")
+			byID[v.Experiment] = e
+			c.all = append(c.all, e)
+		}
+	}
 	namesStores := slices.Contains(q.Selection.Keys(), "store")
 	for _, l := range r.Workloads {
 		for _, run := range l.Selected().Runs {
-			sizings[run.Experiment] = run.Params[ramp.Param] != "" && run.Origin == nil
-			if namesStores && !slices.Contains(named[run.Experiment], run.Store) {
-				named[run.Experiment] = append(named[run.Experiment], run.Store)
+			e := byID[run.Experiment]
+			if e == nil {
+				continue
 			}
-		}
-	}
-	selected := r.SelectedOf()
-	for _, v := range slices.Backward(invocations) {
-		if selected[v.Experiment] > 0 {
-			sized := sizings[v.Experiment] || strings.HasPrefix(v.Suite, nextcommand.SizingSuite+"@")
-			c.all = append(c.all, &reviewedExperiment{Invocation: v, sizing: sized, named: len(named[v.Experiment])})
+			e.sizing = e.sizing || run.Params[ramp.Param] != "" && run.Origin == nil
+			e.questions[question{l.Name, len(run.Faults) > 0}] = true
+			e.versions[run.Store] = run.StoreVersion
+			if namesStores {
+				e.named = len(e.versions)
+			}
 		}
 	}
 	return c, err
@@ -90,33 +110,98 @@ func (c *reviewChoice) ranked() []*reviewedExperiment {
 	})
 }
 
-// choose returns the newest execution of each suite that has a result. Without one of the sizing suite, the newest
-// other sizing counts. If the experiments were listed, the newest of the others fill the table.
-func (c *reviewChoice) choose(ctx context.Context, listed bool) (chosen []*reviewedExperiment, _ error) {
-	ranked := c.ranked()
-	add := func(wanted func(*reviewedExperiment) bool, most int) error {
-		for _, e := range ranked {
-			if len(chosen) == most || !wanted(e) || slices.Contains(chosen, e) {
-				continue
-			}
-			hasResult, err := c.readRuns(ctx, e)
-			if err != nil {
-				return err
-			}
-			if hasResult {
-				chosen = append(chosen, e)
+// suites returns the newest execution of each suite that has a result, the sizing first. Without one of the sizing
+// suite, the newest other sizing counts.
+func (c *reviewChoice) suites(ctx context.Context) (chosen []*reviewedExperiment, _ error) {
+	for _, sizing := range []bool{true, false} {
+		wanted := slices.DeleteFunc(c.ranked(), func(e *reviewedExperiment) bool { return e.sizing != sizing || !e.leads() })
+		first, err := c.withResults(ctx, wanted, 1)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, first...)
+	}
+	return chosen, nil
+}
+
+// withResults returns the first experiments that have a result.
+func (c *reviewChoice) withResults(ctx context.Context, all []*reviewedExperiment, most int) (chosen []*reviewedExperiment, _ error) {
+	for i := 0; i < len(all) && len(chosen) < most; i++ {
+		hasResult, err := c.readRuns(ctx, all[i])
+		if err != nil {
+			return nil, err
+		}
+		if hasResult {
+			chosen = append(chosen, all[i])
+		}
+	}
+	return chosen, nil
+}
+
+// choose returns the experiments in the order of their rows: those that are listed, or else the suites and the answers
+// to further questions. It returns none if they would make no table.
+func (c *reviewChoice) choose(ctx context.Context, q Query, listed bool) ([]*reviewedExperiment, error) {
+	chosen, err := c.suites(ctx)
+	if err != nil || q.hasSides() || q.judges() && !listed {
+		return chosen, err
+	}
+	all := slices.Concat(chosen, c.furtherAnswers(chosen))
+	if listed {
+		all = c.inTypedOrder(q.Selection)
+	}
+	questions := 0
+	stores := map[string]string{}
+	for _, e := range all {
+		questions += len(e.questions)
+		maps.Copy(stores, e.versions)
+	}
+	if chosen == nil && (questions < 2 || len(all)+len(stores) < 3 && !q.reviewsOneStore) {
+		return nil, nil
+	}
+	return c.withResults(ctx, all, mostReviewed)
+}
+
+// inTypedOrder returns all experiments in the order of the deck's slides.
+func (c *reviewChoice) inTypedOrder(e *selection.Expression) (all []*reviewedExperiment) {
+	byID := map[int64]*reviewedExperiment{}
+	for _, one := range c.all {
+		byID[one.Experiment] = one
+	}
+	for _, id := range condition.InTypedOrder(slices.Sorted(maps.Keys(byID)), e) {
+		all = append(all, byID[id])
+	}
+	return all
+}
+
+// furtherAnswers returns the newest comparison of stores for each question that the suites leave open, the oldest
+// first. It must have two of the table's stores, and no other version of any.
+func (c *reviewChoice) furtherAnswers(suites []*reviewedExperiment) (further []*reviewedExperiment) {
+	answered := map[question]bool{}
+	versions := map[string]string{}
+	for _, e := range suites {
+		maps.Copy(versions, e.versions)
+		if !e.sizing {
+			maps.Copy(answered, e.questions)
+		}
+	}
+	for _, e := range c.ranked() {
+		isNew := slices.ContainsFunc(slices.Collect(maps.Keys(e.questions)), func(q question) bool { return !answered[q] })
+		common := 0
+		for store, version := range e.versions {
+			known, has := versions[store]
+			isNew = isNew && (!has || known == version)
+			if has || len(versions) == 0 {
+				common++
 			}
 		}
-		return nil
+		if isNew && common >= 2 && !e.leads() {
+			further = append(further, e)
+			maps.Copy(answered, e.questions)
+			maps.Copy(versions, e.versions)
+		}
 	}
-	err := add(func(e *reviewedExperiment) bool { return !e.sizing && e.precedence() == 0 }, 1)
-	if err == nil {
-		err = add(func(e *reviewedExperiment) bool { return e.sizing }, len(chosen)+1)
-	}
-	if err == nil && listed && len(chosen) > 0 {
-		err = add(func(*reviewedExperiment) bool { return true }, mostReviewed)
-	}
-	return chosen, err
+	slices.SortFunc(further, func(a, b *reviewedExperiment) int { return slices.Index(c.all, b) - slices.Index(c.all, a) })
+	return further
 }
 
 // readRuns reports whether a selected run is complete, or any run has violated a guarantee.
@@ -260,11 +345,13 @@ func (r *Result) narrowVerdict(ctx context.Context, from *archive.Archive, q Que
 	return nil
 }
 
-// violators counts the runs that violated a guarantee, by store.
-func (e *reviewedExperiment) violators() (stores []string, counts map[string]int) {
+// violators counts the runs of a source that violated a guarantee, by store.
+func (p *reviewPart) violators() (stores []string, counts map[string]int) {
 	counts = map[string]int{}
-	for _, run := range e.violated {
-		counts[run.Store]++
+	for _, run := range p.of.violated {
+		if run.Workload == p.Name {
+			counts[run.Store]++
+		}
 	}
 	return slices.Sorted(maps.Keys(counts)), counts
 }

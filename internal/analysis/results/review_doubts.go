@@ -8,17 +8,101 @@ import (
 	"strings"
 	"time"
 
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/archive"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file carries the violations, doubts and conditions of each source to the review.
 
+// addDoubts collects whatever the experiment's own answer warns of.
+func (s questionRows) addDoubts() {
+	p := s.part
+	for _, c := range s.summary.Invalid {
+		if c.Code == warning.RunsIncomplete.Code && len(p.of.violated) > 0 {
+			continue // the violation names its store
+		}
+		p.invalid = append(p.invalid, "In "+p.name+", the results are invalid: "+c.Text+".")
+		s.Cause = cmp.Or(s.Cause, c.Code)
+		for name, column := range p.columns {
+			if s.invalidates(c, name) {
+				p.distrusted = append(p.distrusted, column)
+			}
+		}
+	}
+	add := func(text string) { p.doubts = append(p.doubts, s.within(p, strings.TrimSuffix(text, ".")+".")) }
+	var stated []string // a code can have several caveats
+	for _, c := range p.Workload.Caveats {
+		voided := condition.Voided(p.runs, c)
+		if len(voided) == 0 || slices.Contains(stated, c.Code) {
+			continue
+		}
+		stated = append(stated, c.Code)
+		s.Cause = cmp.Or(s.Cause, c.Code)
+		add(condition.StateVoided(voided, c.Message))
+		for _, r := range voided {
+			p.voided = append(p.voided, s.columnsOf(p, r.Store)...)
+		}
+	}
+	if p.Workload.Unfinished != nil {
+		p.doubts = append(p.doubts, fmt.Sprintf("The results are provisional, because experiment %d is unfinished.", p.Experiment))
+	}
+	attempts := verdict.CountAttempts(p.of.own.Comparison.Comparison, 0)
+	attempts.Violated = 0
+	for _, obstacle := range attempts.Obstacles() {
+		p.doubts = append(p.doubts, fmt.Sprintf("Experiment %d is incomplete: %s.", p.Experiment, obstacle))
+	}
+	failures := s.summary.Findings.Concerns.Failures
+	if failures != nil {
+		add(failures.String())
+	}
+	if !s.summary.LikeForLike() {
+		sides := "stores"
+		if len(p.columns) == 1 {
+			sides = "setups"
+		}
+		add("the " + sides + " are not like for like" + s.explainUnlike())
+	}
+	v := p.of.own.Verdict
+	switch {
+	case v == nil:
+		return
+	case v.Experiment == 0 || p != s.firstPartOf(p.of): // the verdict on a query's targets precedes the review
+	case v.Status == verdict.Pass:
+		s.note(s.within(p, v.Lines()[0]))
+	default:
+		add(v.Lines()[0])
+	}
+	p.Status = v.Status
+}
+
+// explainUnlike names a difference that the conditions do not state, after a colon.
+func (s questionRows) explainUnlike() string {
+	for _, c := range s.part.Workload.Caveats {
+		if c.Code == warning.DifferentTransports.Code || c.Code == warning.MixedTLS.Code || warning.UnequalPremise(c.Code) {
+			return ": " + c.Text
+		}
+	}
+	return ", because their guarantees differ or are unknown"
+}
+
+// invalidates reports whether a warning is about some series of a store, or about none in particular.
+func (s questionRows) invalidates(c comparison.Caveat, store string) bool {
+	return len(c.Affects) == 0 || slices.ContainsFunc(c.Affects, func(a comparison.Affected) bool {
+		all := s.part.Workload.Basis().Series
+		i := slices.IndexFunc(all, func(series *comparison.Series) bool { return series.Name == a.Series })
+		return a.Severity == record.SeverityInvalid && (i < 0 || all[i].Store == store)
+	})
+}
+
 // addViolations adds a row to the first group of a source, whose rows begin at `first`.
 func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
-	stores, counts := p.of.violators()
+	stores, counts := p.violators()
 	cells := map[int]scorecard.Cell{}
 	for _, store := range stores {
 		failed := "in " + format.Count(counts[store], "run")
@@ -31,28 +115,26 @@ func (b *reviewBuilder) addViolations(p *reviewPart, first int) {
 	}
 	others := slices.Clone(b.Rows[first:])
 	b.Rows = b.Rows[:first]
-	b.group = "Guarantees"
-	b.topic = b.group
 	if len(others) > 0 {
 		b.group = others[0].Group
-		b.topic = others[0].Topic
 	}
-	b.addRow(decisive, "violated a guarantee", cells)
+	b.addRow(essential, "violated a guarantee", cells)
 	b.Rows = append(b.Rows, others...)
 }
 
 // markInvalid marks the cells of the stores that cannot be trusted. No cell of that row is then called better.
 func markInvalid(cells []scorecard.Cell, distrusted []int) {
+	if len(distrusted) > 0 {
+		removeRanks(cells)
+	}
+	markVoided(cells, distrusted)
+}
+
+func removeRanks(cells []scorecard.Cell) {
 	for i := range cells {
-		cell := &cells[i]
-		if len(distrusted) > 0 {
-			cell.Best = false
-			cell.Lead = ""
-			cell.Undecided = false
-		}
-		if slices.Contains(distrusted, i) && cell.State == scorecard.Measured {
-			cell.Invalid = true
-		}
+		cells[i].Best = false
+		cells[i].Lead = ""
+		cells[i].Undecided = false
 	}
 }
 
@@ -66,10 +148,9 @@ func markVoided(cells []scorecard.Cell, voided []int) {
 	}
 }
 
-// addDoubts sets the first sentence and the doubts. The newest sizing speaks for the page, or else the newest comparison.
+// addDoubts sets the doubts and the caveat.
 func (b *reviewBuilder) addDoubts() {
 	var violations, invalid, doubts []string
-	var compared, sized *reviewPart
 	names := condition.ReviewNames(b.Review)
 	rename := names.Renamer()
 	for _, p := range b.parts {
@@ -79,11 +160,6 @@ func (b *reviewBuilder) addDoubts() {
 		p.Distrust = slices.Concat(p.violations, p.invalid)
 		for i, text := range p.Distrust {
 			p.Distrust[i] = rename(text)
-		}
-		if p.finding != "" && p.Sizing {
-			sized = cmp.Or(sized, p)
-		} else if p.finding != "" {
-			compared = cmp.Or(compared, p)
 		}
 		if p.Workload != nil {
 			b.Unfinished = cmp.Or(b.Unfinished, p.Workload.Unfinished)
@@ -103,13 +179,6 @@ func (b *reviewBuilder) addDoubts() {
 			b.Doubts = append(b.Doubts, doubt)
 		}
 	}
-	b.Finding = b.stateDistrust()
-	speaker := cmp.Or(sized, compared)
-	if b.Finding == "" && speaker != nil {
-		b.Finding = speaker.finding
-		b.Topic = speaker.decides
-	}
-	b.Finding = names.ProseRenamer()(b.Finding)
 	for i, doubt := range b.Doubts {
 		b.Doubts[i] = rename(doubt)
 	}
@@ -140,7 +209,26 @@ func (b *reviewBuilder) addConditions(ctx context.Context, from *archive.Archive
 		}
 	}
 	b.noteConditions()
+	b.stateLoads()
 	return nil
+}
+
+// stateLoads gives the table the load and the limits that all sources share, and each question the rest of its own.
+func (b *reviewBuilder) stateLoads() {
+	loads := map[*reviewPart][]string{}
+	for _, p := range b.parts {
+		loads[p] = condition.LoadOfSource(p.ReviewSource)
+	}
+	isOwn := func(text string) bool {
+		return slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return !slices.Contains(loads[p], text) })
+	}
+	b.Conditions = format.JoinNames(slices.DeleteFunc(slices.Clone(loads[b.parts[0]]), isOwn)...)
+	for _, p := range b.parts {
+		own := slices.DeleteFunc(slices.Clone(loads[p]), func(text string) bool { return !isOwn(text) })
+		for i := p.firstRow; i < p.endRow && b.Rows[i].Group == b.Rows[p.firstRow].Group; i++ {
+			b.Rows[i].Conditions = format.JoinNames(own...)
+		}
+	}
 }
 
 // noteConditions states a condition once for the page only if every source has it.

@@ -24,7 +24,7 @@ func TestAnInvalidValueKeepsItsLeadButGetsNoStar(t *testing.T) {
 		c.Summarize(nil, nil)
 		p := &reviewPart{ReviewSource: &conclusion.ReviewSource{Workload: c.Workloads[0]}, columns: map[string]int{}}
 		p.of = &reviewedExperiment{own: &Result{Comparison: c}}
-		b := reviewBuilder{Review: &conclusion.Review{}}
+		b := reviewBuilder{Review: &conclusion.Review{}, parts: []*reviewPart{p}}
 		b.addComparedColumns(p)
 		b.addRows(p)
 		cell := b.Rows[0].Cells[1]

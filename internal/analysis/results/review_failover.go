@@ -2,7 +2,6 @@ package results
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
@@ -14,11 +13,12 @@ import (
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
-// addFailures adds the rows and notes of both failures of the leader. `columns` has the column of each store.
-func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) {
+// addFailures adds the rows and notes of both failures of the leader. It returns their names.
+// `columns` has the column of each store.
+func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) []string {
 	examples := finding.FailuresOf(s.FailoverExamples())
 	if len(examples.Stores) == 0 {
-		return
+		return nil
 	}
 	names := condition.ReviewNames(b.Review)
 	for i, c := range s.FailoverExamples() {
@@ -34,6 +34,7 @@ func (b *reviewBuilder) addFailures(s *sizing.Sizing, columns map[string]int) {
 		b.note(format.If(examples.Libraries() != "", "the failures were measured with "+examples.Libraries()))
 	}
 	b.note(examples.Unmeasured()...)
+	return []string{examples.StateFailure(false), examples.StateFailure(true)}
 }
 
 // describeFailureSizes names the clusters behind the rows on failures, unless they have the size that the rows on the load name.
@@ -60,11 +61,7 @@ func describeFailureLoad(s *sizing.Sizing, f finding.LeaderFailures) string {
 
 // addFailure adds the rows of one failure of the leader. The clients' rows need the stores' own libraries.
 func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked bool, columns map[string]int) {
-	b.group = format.Capitalize(f.StateFailure(silence))
-	b.topic = topicCrash
-	if silence {
-		b.topic = cmp.Or(format.If(f.StateFailure(true) == finding.StateFailure(true), topicSilence), topicFreeze)
-	}
+	b.group = questionOfFailure(f.StateFailure(silence))
 	store := map[int]finding.Wait{}
 	clients := map[int]finding.Wait{}
 	failed := map[int]scorecard.Cell{}
@@ -79,6 +76,9 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 		}
 		timeouts[column] = f.Stores[line.Store].StateTimeout(silence)
 		store[column] = r.Store
+		if r.Store.NoFailover {
+			unmeasured[column] = measured(finding.NoFailoverCell)
+		}
 		if line.Attempted {
 			unmeasured[column] = groupCell(line, silence)
 		}
@@ -88,8 +88,16 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 			lost[column] = measured(line.Lost())
 		}
 	}
+	complete := len(clients) > 0 // the clients' row has a cell for every store that fails over
+	for column, wait := range store {
+		_, has := clients[column]
+		complete = complete && (has || wait.NoFailover)
+	}
 	detail := decisive
-	if !silence && len(clients) == len(store) { // clients follow a crash closely
+	switch {
+	case !complete || f.HasAdapters():
+		detail = essential
+	case !silence: // clients follow a crash closely
 		detail = minor
 	}
 	b.addRow(detail, "store accepts writes after", waitCells(store, timeouts, ranked && len(store) == len(columns)))
@@ -99,8 +107,16 @@ func (b *reviewBuilder) addFailure(f finding.LeaderFailures, silence, ranked boo
 		return
 	}
 	recoveries := waitCells(clients, nil, ranked && len(clients) == len(columns))
-	maps.Copy(recoveries, unmeasured)
-	b.addRow(decisive, f.NameClients()+" recover after", recoveries)
+	for column, cell := range unmeasured {
+		if len(clients) > 0 || cell.State == scorecard.NotMeasured {
+			recoveries[column] = cmp.Or(recoveries[column], cell)
+		}
+	}
+	detail = essential
+	if len(clients) == 0 {
+		detail = secondary
+	}
+	b.addRow(detail, f.NameClients()+" recover after", recoveries)
 	b.addRow(minor, "requests failed", failed)
 	if silence || slices.ContainsFunc(f.Stores, finding.FailingStore.LosesMembersInACrash) {
 		b.addRow(decisive, "their sessions lost", lost)
@@ -139,6 +155,9 @@ func (b *reviewBuilder) addGroups(f finding.LeaderFailures, silence bool, column
 		cells[name][column] = groupCell(line, silence)
 		if silence || line.First() || line.Recovery != nil && (line.Back().AtLeast || line.LostSome()) {
 			details[name] = decisive
+		}
+		if line.Remedied { // the default clients' row would mislead without it
+			details[name] = essential
 		}
 	}
 	slices.Sort(remedied)

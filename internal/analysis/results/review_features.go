@@ -16,10 +16,9 @@ import (
 	"github.com/benchctl/benchctl/internal/workload/ramp"
 )
 
-// addFeatures takes the scorecard's rows on the stores' features and reads, and names the clients.
+// addFeatures adds the rows on the stores' features and reads, and names the clients.
 func (b *reviewBuilder) addFeatures() {
 	b.group = "Features"
-	b.topic = ""
 	runs := make([][]*scorecard.Run, len(b.runs))
 	libraries := map[int]scorecard.Cell{}
 	for column, own := range b.runs {
@@ -34,7 +33,7 @@ func (b *reviewBuilder) addFeatures() {
 		libraries[column] = measured(strings.Join(slices.Compact(names), " and "))
 	}
 	columns := scorecard.ColumnsOf(runs)
-	for _, p := range slices.Concat(columns.Capabilities(nil), columns.ReadConsistency()) {
+	for _, p := range slices.Concat(columns.Capabilities(), columns.ReadConsistency()) {
 		cells := map[int]scorecard.Cell{}
 		for column, cell := range p.Cells {
 			if cell.State != scorecard.NotMeasured {

@@ -1,25 +1,88 @@
 package results
 
 import (
+	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
+	"github.com/benchctl/benchctl/internal/text/format"
 )
 
 // This file writes the first sentence of a review, which is also the title of its first slide. It only repeats cells.
 
-// The topics of the rows.
-const (
-	topicTarget  = "Target load"
-	topicCrash   = "Leader crashes"
-	topicSilence = "Leader silent"
-	topicFreeze  = "Leader frozen"
-	topicSpeed   = "Speed"
-)
+// questionOfLoad heads the first rows of a sizing.
+const questionOfLoad = "Which clusters carry your load?"
+
+// questionOfFailure heads the rows on a failure of the leader, such as "the leader crashes".
+func questionOfFailure(failure string) string { return "What if " + failure + "?" }
+
+// addFinding lets a sizing speak for the table, or else a comparison with targets, or else all comparisons.
+func (b *reviewBuilder) addFinding() {
+	speakers := slices.DeleteFunc(slices.Clone(b.parts), func(p *reviewPart) bool { return p.finding == "" })
+	i := slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.Sizing })
+	if i < 0 {
+		i = slices.IndexFunc(speakers, func(p *reviewPart) bool { return p.judged })
+	}
+	if len(speakers) == 1 {
+		i = 0
+	}
+	b.Finding = b.stateDistrust()
+	switch {
+	case b.Finding != "":
+	case i < 0:
+		b.Finding = b.countLeads()
+	case b.hasAlike(speakers[i]):
+		b.Finding = b.within(speakers[i], speakers[i].finding)
+	default:
+		b.Finding = speakers[i].finding
+		b.Topic = speakers[i].decides
+	}
+	rename := condition.ReviewNames(b.Review).ProseRenamer()
+	b.Finding = rename(b.Finding)
+	violated := slices.ContainsFunc(b.parts, func(p *reviewPart) bool { return len(p.violations) > 0 })
+	if i < 0 || violated || speakers[i].recommending == nil {
+		return
+	}
+	title, reason := speakers[i].recommending.Finding().Recommended()
+	b.Recommended = rename(title)
+	b.Reason = reason
+	b.Recommendation = rename(format.If(title != "", speakers[i].recommending.Recommendation))
+}
+
+// countLeads says in how many questions each store is the best in every ranked row.
+func (b *reviewBuilder) countLeads() string {
+	leads := make([]int, len(b.Columns))
+	for _, p := range b.parts {
+		rows := slices.DeleteFunc(slices.Clone(b.Rows), func(row scorecard.Row) bool {
+			return row.Experiment != p.Experiment || p.Workload == nil || row.Ref != p.Workload.Ref() || row.Metric == "" || row.Detail > decisive
+		})
+		for column := range b.Columns {
+			if len(rows) > 0 && !slices.ContainsFunc(rows, func(row scorecard.Row) bool { return !row.Cells[column].Best }) {
+				leads[column]++
+			}
+		}
+	}
+	var clauses []string
+	for slices.Max(leads) > 0 {
+		column := slices.Index(leads, slices.Max(leads))
+		name := condition.ReviewNames(b.Review).Side(b.Columns[column].Name, b.Columns[column].Version)
+		clause := fmt.Sprintf("%s in %d", name, leads[column])
+		if clauses == nil {
+			clause = fmt.Sprintf("%s leads in %d of %d questions", name, leads[column], b.countQuestions())
+		}
+		clauses = append(clauses, clause)
+		leads[column] = 0
+	}
+	if clauses == nil {
+		return format.If(len(b.Columns) > 1, "No store has a clear lead over all others.")
+	}
+	return strings.Join(clauses, ", ") + "."
+}
 
 // stateFinding returns the sentence on the rows of one source.
 func (b *reviewBuilder) stateFinding(p *reviewPart, rows []scorecard.Row) string {
@@ -38,20 +101,17 @@ func (b *reviewBuilder) stateFinding(p *reviewPart, rows []scorecard.Row) string
 		}
 	}
 	text := finding.WhoMeets("store", met, missed, len(b.Columns)-len(met)-missed)
-	if b.hasAlike(p) {
-		return b.within(p, text+".")
-	}
-	p.decides = topicTarget
+	p.decides = questionOfLoad
 	if len(met) < len(b.Columns) {
 		return text + "."
 	}
-	for _, failure := range [][2]string{{topicSilence, "goes silent"}, {topicFreeze, "freezes"}, {topicCrash, "crashes"}} {
+	for _, failure := range slices.Backward(p.failures) {
 		differs := func(row scorecard.Row) bool {
-			return row.Topic == failure[0] && slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
+			return row.Group == questionOfFailure(failure) && slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Best })
 		}
 		if slices.ContainsFunc(rows, differs) {
-			p.decides = failure[0]
-			return text + "; they differ when the leader " + failure[1] + "."
+			p.decides = questionOfFailure(failure)
+			return text + "; they differ when " + failure + "."
 		}
 	}
 	return text + "."
@@ -77,7 +137,7 @@ func (b *reviewBuilder) stateDistrust() string {
 	var violators []string
 	invalid := false
 	for _, p := range b.parts {
-		stores, _ := p.of.violators()
+		stores, _ := p.violators()
 		for _, store := range stores {
 			violators = append(violators, condition.ReviewNames(b.Review).Name(store))
 		}

@@ -57,6 +57,9 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	s := v.Sizing
 	p.Status = v.Status
 	p.finding = v.Headline
+	if p.Workload.Sizings()[0].Sizing.Recommendation != "" && s.Recommendation != "" { // a selection may have withdrawn it
+		p.recommending = s
+	}
 	candidates := map[int][]*sizing.Candidate{}
 	for _, c := range s.Candidates {
 		if len(runsOfCandidate(p.Workload, c)) > 0 {
@@ -96,7 +99,7 @@ func (b *reviewBuilder) addSizing(p *reviewPart) {
 	for _, row := range b.Rows[first:] {
 		markInvalid(row.Cells, unjudged)
 	}
-	b.addFailures(s, p.columns)
+	p.failures = b.addFailures(s, p.columns)
 	for _, row := range b.Rows[first:] {
 		for column := range candidates {
 			cell := &row.Cells[column]
@@ -168,8 +171,7 @@ func compareCandidates(a, b *sizing.Candidate) int {
 // addLoad names each store's best cluster. The other rows compare clusters of one size, which is the largest of
 // those, unless a store lacks that size or has another result there.
 func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candidates map[int][]*sizing.Candidate) {
-	b.group = "Your load: " + format.JoinNames(finding.StateLoad(s.Writes, s.Reads), s.Emulated)
-	b.topic = topicTarget
+	b.group = questionOfLoad
 	b.note(format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 	shown := map[int]*sizing.Candidate{}
 	nodes := 0
@@ -188,7 +190,7 @@ func (b *reviewBuilder) addLoad(l *conclusion.Workload, s *sizing.Sizing, candid
 		}
 		b.addRow(detail, name, cells)
 	}
-	add(decisive, "meets "+finding.List(targets), func(c *sizing.Candidate) string {
+	add(essential, "meets "+finding.List(targets), func(c *sizing.Candidate) string {
 		return candidateOf(s, c).Cells.Meets + ", on " + format.Count(c.Nodes, "node")
 	})
 	size := ""

@@ -140,8 +140,7 @@ func expectSeriesNamed(t *testing.T, l *conclusion.Workload, s *comparison.Serie
 	}
 	for _, row := range rows {
 		if slices.ContainsFunc(row.Cells, func(c scorecard.Cell) bool { return c.Estimate.Value == writes.Throughput.Value }) {
-			expect("page", row.Group)
-			expect("first slide", row.Topic)
+			expect("page", row.Name)
 		}
 	}
 	for topic, f := range slides {
@@ -263,7 +262,7 @@ func TestTheSharedConnectionsOfASuiteAreNoVariedSetting(t *testing.T) {
 		setups = append(setups, comparisontest.Record{Store: "etcd", Nodes: 3, Threads: 16, Options: map[string]string{"connections": count}})
 		_, rows, slides := speedViews(t, pairedRounds(1, setups))
 		_, drawn := slides["settings"]
-		if drawn != (i == 2) || len(rows) < 2*len(setups) {
+		if drawn != (i == 2) || len(rows) < len(setups) {
 			t.Errorf("up to %s connections: got %d rows, and the slide is drawn: %t", count, len(rows), drawn)
 		}
 	}
@@ -275,9 +274,10 @@ func TestNodesAreCalledVotersBesideObservers(t *testing.T) {
 			{Store: "etcd", Nodes: 3, Threads: 16},
 			{Store: "zookeeper", Nodes: 3, Threads: 16, Notes: []string{testbed.MembersNote(make([]driver.Member, count))}},
 		}
-		l, rows, slides := speedViews(t, pairedRounds(1, setups))
+		l, _, slides := speedViews(t, pairedRounds(1, setups))
+		load := strings.Join(condition.LoadOfSource(&conclusion.ReviewSource{Shown: l}), ", ")
 		alone, _, _ := speedViews(t, pairedRounds(1, setups[1:]))
-		for _, text := range []string{l.Summary.Text(), alone.Summary.Text(), rows[0].Group, slides["stores"].Subtitle} {
+		for _, text := range []string{l.Summary.Text(), alone.Summary.Text(), load, slides["stores"].Subtitle} {
 			if !strings.Contains(text, want) {
 				t.Errorf("with %d members, %q lacks %q", count, text, want)
 			}

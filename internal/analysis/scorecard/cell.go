@@ -1,12 +1,16 @@
 package scorecard
 
 import (
-	"slices"
+	"strings"
 
-	"github.com/benchctl/benchctl/core/sample"
-	"github.com/benchctl/benchctl/internal/loadgen/protocol"
-	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/analysis/comparison"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
+	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/stats"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/text/format"
+	"github.com/benchctl/benchctl/internal/workload"
 )
 
 // Cell is one column's entry in a row.
@@ -14,23 +18,18 @@ type Cell struct {
 	State    State          `json:"state"`
 	Text     string         `json:"text"` // the value or the state, formatted
 	Estimate stats.Estimate `json:"estimate,omitzero"`
-	// Best is set if no comparable cell of the row is shown to be better. If several cells
-	// are best, Tied is set too. If the tied cells are not shown to be equivalent,
-	// Inconclusive is set as well.
-	Best         bool `json:"best,omitempty"`
-	Tied         bool `json:"tied,omitempty"`
-	Inconclusive bool `json:"inconclusive,omitempty"`
-	// Lead is the factor by which the best cell of a review is ahead of the next, such as "1.9×". If the cell
+	// Best is set if the cell is clearly better than all others of its row.
+	Best bool `json:"best,omitempty"`
+	// Lead is the factor by which the best cell is ahead of the next, such as "1.9×". If the cell
 	// was not ranked against all other stores of its experiment, it is not best, and Lead names the next, as in "1.9× vs etcd".
 	Lead string `json:"lead,omitempty"`
-	// Undecided means that the cell is the first of a review's row, but has no clear lead.
+	// Undecided means that the cell is the first of its row, but has no clear lead.
 	Undecided bool `json:"-"`
 	// Incomparable is the reason why the cell cannot be ranked against the largest group
 	// of comparable cells in its row.
-	Incomparable string  `json:"incomparable,omitempty"`
-	Invalid      bool    `json:"invalid,omitempty"` // a warning says not to use the number
-	Caution      string  `json:"caution,omitempty"` // the code of the first caution about this number in particular
-	Runs         []int64 `json:"runs,omitempty"`    // the evidence; empty for declared properties
+	Incomparable string `json:"incomparable,omitempty"`
+	Invalid      bool   `json:"invalid,omitempty"` // a warning says not to use the number
+	Caution      string `json:"caution,omitempty"` // the code of the warning that this store did other work than the rest
 }
 
 // State says what is known about a cell.
@@ -48,45 +47,63 @@ const (
 // emptyCell returns a cell that only names its state.
 func emptyCell(state State) Cell { return Cell{State: state, Text: string(state)} }
 
-// noResult returns a cell that says why some runs gave no result.
-func noResult(reason string, runs []int64) Cell {
-	return Cell{State: NotMeasured, Text: string(NotMeasured) + ": " + reason, Runs: runs}
+// ValueCell returns the cell of an estimate that has a value.
+func ValueCell(m comparison.Metric, e stats.Estimate) Cell {
+	return Cell{State: Measured, Text: format.If(e.AtLeast, "≥ ") + m.Unit.Format(e.Value), Estimate: e}
 }
 
-func allFailed(runs []*Run) Cell {
-	return Cell{State: Failed, Text: "all runs failed", Runs: runIDs(runs)}
-}
-
-// missingCell explains why a column has no result for a workload with the given operations. `attempts`
-// are the column's selected runs of that workload.
-func (c *Columns) missingCell(column int, ops []string, s Setting, attempts []*Run) Cell {
-	if len(attempts) == 0 {
-		for _, name := range ops {
-			op, err := sample.ParseOp(name)
-			if err != nil || op == sample.OpPut { // a store without put can execute most workloads that have it
-				continue
-			}
-			native := protocol.NativeLockCapability(op)
-			if (native == "" || c.lacks(column)(native)) && slices.ContainsFunc(op.Needs(), c.lacks(column)) {
-				return emptyCell(NotSupported)
-			}
-		}
+// ResultCell returns a metric for a part of a series, or says why it has no value.
+func ResultCell(s *comparison.Series, m comparison.Metric, part comparison.Part) Cell {
+	rows := rowsOf(s, m, part)
+	if len(rows) == 0 {
 		return emptyCell(NotMeasured)
 	}
-	shown := func(r *Run) bool { return r.matches(s.keys, s.values) }
-	if slices.ContainsFunc(attempts, shown) {
-		attempts = slices.DeleteFunc(slices.Clone(attempts), func(r *Run) bool { return !shown(r) })
+	isRate := m.Name == string(workload.FigureRate)
+	e := m.Estimate(rows)
+	if m.Fault || isRate { // the medians of these metrics include runs without a value
+		e = s.Answer(workload.Figure(m.Name), part)
 	}
-	runs := countedRuns(attempts)
+	switch r := rows[0]; {
+	case e.N == 0 && m.Fault && s.Fault(part).Unmeasured(m.Name) != "":
+		return emptyCell(NotMeasured)
+	case e.N == 0 && m.Fault && published.NoFailover(r.Run.Run, r.Setup, r.Guarantees):
+		return Cell{State: Measured, Text: finding.NoFailoverCell}
+	case e.N == 0 && m.Fault:
+		return Cell{State: Failed, Text: "no recovery"}
+	case e.N == 0:
+		return Cell{State: NotMeasured, Text: whyNoValue(m, r)}
+	case e.Value == 0 && isRate:
+		return Cell{State: Failed, Text: "no rate found"}
+	}
+	cell := ValueCell(m, e)
+	if metric.Of(m.Name).Anomaly && e.Value == 0 { // the median would hide a rare anomaly
+		worst := finding.AnomalyCase{Values: m.Values(rows)}.Worst()
+		cell.Text += format.If(worst > 0, " (worst run: "+m.Unit.Format(worst)+")")
+	}
+	return cell
+}
+
+// rowsOf returns the rows from which a metric is computed for a part of a series.
+func rowsOf(s *comparison.Series, m comparison.Metric, part comparison.Part) []*comparison.Row {
 	switch {
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.Compared }):
-		return noResult("other settings", runIDs(runs))
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete && r.LostNodes > 0 }):
-		return noResult("lost a node", runIDs(runs))
-	case slices.ContainsFunc(runs, func(r *Run) bool { return r.State == record.Complete }):
-		return noResult("not recorded", runIDs(runs))
-	case len(runs) > 0:
-		return allFailed(runs)
+	case m.Fault:
+		return comparison.FaultRowsOf(s.Rows, part)
+	case m.Phase:
+		return s.InPhase(part.Phase)
+	case s.Operation(part) == nil:
+		return nil
 	}
-	return noResult(string(attempts[len(attempts)-1].State), runIDs(attempts))
+	return s.Operation(part).Rows
+}
+
+// whyNoValue explains why a complete run has no value of a metric.
+func whyNoValue(m comparison.Metric, r *comparison.Row) string {
+	leases := r.Warned(warning.LeasesNotMeasured.Code)
+	switch {
+	case metric.Of(m.Name).Group == metric.Latency && r.MaxNS > 0:
+		return "too few samples"
+	case m.Name == metric.LostLeases && leases.Code != "":
+		return string(NotMeasured) + ": " + strings.ReplaceAll(leases.Strings["reason"], "-", " ")
+	}
+	return string(NotMeasured)
 }

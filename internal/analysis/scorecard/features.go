@@ -5,8 +5,8 @@ import (
 	"strings"
 
 	"github.com/benchctl/benchctl/core/driver"
-	"github.com/benchctl/benchctl/core/sample"
 	"github.com/benchctl/benchctl/internal/archive/published"
+	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/text/format"
 )
 
@@ -53,58 +53,60 @@ func FeatureRows() (rows []FeatureRow) {
 			Interface:  f.offeredBy,
 			Field:      f.field,
 			Capability: f.capability,
-			Offered:    func(r *Run) bool { return f.cell([]*Run{r}, nil).State == Declared },
+			Offered:    func(r *Run) bool { return f.cell([]*Run{r}).State == Declared },
 			Declared:   func(r *Run) bool { return f.supportIn([]*Run{r}) != "" },
 		})
 	}
 	return rows
 }
 
-// ColumnsOf returns columns that the caller has formed. They yield only rows of words.
-func ColumnsOf(runs [][]*Run) *Columns { return &Columns{runs: runs} }
-
-// Use is an operation that succeeded in some runs of one column.
-type Use struct {
-	Op   string
-	Runs []*Run
+// Run is a run with the guarantees that its plugin declared.
+type Run struct {
+	*record.Run
+	Guarantees *driver.Guarantees
 }
 
-// Capabilities returns a row for each feature that some column used, declared or lacks.
-func (c *Columns) Capabilities(uses []Use) (rows []Property) {
-	used := make([]map[driver.Capability][]*Run, len(c.runs))
-	for i := range used {
-		used[i] = map[driver.Capability][]*Run{}
+// Columns holds the runs of each column.
+type Columns struct{ runs [][]*Run }
+
+// ColumnsOf returns columns that the caller has formed.
+func ColumnsOf(runs [][]*Run) *Columns { return &Columns{runs: runs} }
+
+// Property is a row of words.
+type Property struct {
+	Name  string
+	Cells []Cell // one per column
+}
+
+// property returns one row, or none if nothing is known about any column.
+func (c *Columns) property(name string, cellOf func(column int) Cell) []Property {
+	p := Property{Name: name}
+	for i := range c.runs {
+		p.Cells = append(p.Cells, cellOf(i))
 	}
-	for _, u := range uses {
-		op, err := sample.ParseOp(u.Op)
-		if err != nil {
-			continue // an imported operation can have any name
-		}
-		of := used[u.Runs[0].Column]
-		for _, capability := range op.Needs() {
-			if of[capability] == nil {
-				of[capability] = u.Runs
-			}
-		}
+	if !slices.ContainsFunc(p.Cells, func(cell Cell) bool { return cell.State != NotMeasured }) {
+		return nil
 	}
+	return []Property{p}
+}
+
+// Capabilities returns a row for each feature that some column declared or lacks.
+func (c *Columns) Capabilities() (rows []Property) {
 	for _, f := range features {
-		row := c.property(f.name, func(column int) Cell { return f.cell(c.runs[column], used[column][f.capability]) })
-		rows = append(rows, row...)
+		rows = append(rows, c.property(f.name, func(column int) Cell { return f.cell(c.runs[column]) })...)
 	}
 	return rows
 }
 
 // cell describes the feature in a column. One run that has it is enough, because a setup may lack a
-// feature of its store. `used` are runs that executed it.
-func (f feature) cell(runs, used []*Run) Cell {
+// feature of its store.
+func (f feature) cell(runs []*Run) Cell {
 	offered := func(r *Run) bool {
 		return slices.ContainsFunc(r.Capabilities, func(c string) bool { return f.comesWith(driver.Capability(c)) })
 	}
 	withheld := func(r *Run) bool { return slices.ContainsFunc(r.Guarantees.Lacks, f.comesWith) }
 	described := func(r *Run) bool { return r.Capabilities != nil }
 	switch {
-	case used != nil:
-		return Cell{State: Measured, Text: f.describe(runs), Runs: runIDs(used)}
 	case slices.ContainsFunc(runs, offered):
 		return Cell{State: Declared, Text: f.describe(runs)}
 	case slices.ContainsFunc(runs, withheld) && f.supportIn(runs) == driver.BuiltIn:

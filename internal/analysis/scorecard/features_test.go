@@ -15,7 +15,7 @@ func runOf(store string, g driver.Guarantees, capabilities ...string) *Run {
 // textOf returns a column's text in a row, or "" if there is no such row.
 func textOf(runs []*Run, row string) string {
 	c := ColumnsOf([][]*Run{runs})
-	for _, p := range slices.Concat(c.Capabilities(nil), c.ReadConsistency()) {
+	for _, p := range slices.Concat(c.Capabilities(), c.ReadConsistency()) {
 		if p.Name == row {
 			return p.Cells[0].Text
 		}

@@ -110,19 +110,12 @@ func TestGateOnAnomalies(t *testing.T) {
 }
 
 func TestScorecardShowsAnomalies(t *testing.T) {
-	records := anomalyRuns("lost-leases", "lost-leases", eightOf(0, 0.5), eightOf(noValue))
-	for _, r := range anomalyRuns("throughput, stale-reads", "stale-reads", eightOf(0), eightOf(0.02)) {
-		r.Run, r.Workload, r.Reads = r.Run+100, "fresh", driver.Sequential
-		records = append(records, r)
-	}
-	card := comparisontest.Compare(t, records).Scorecard()
-	if len(card.Columns) != 2 {
-		t.Fatalf("a workload's own read mode made the columns %+v", card.Columns)
-	}
-	for name, want := range map[string][2]string{"Lost leases": {"50.0 %", "not measured"}, "Stale reads": {"0 %", "2.00 %"}} {
-		i := slices.IndexFunc(card.Rows, func(r scorecard.Row) bool { return r.Name == name })
-		if i < 0 || !strings.Contains(card.Rows[i].Cells[0].Text, want[0]) || !strings.Contains(card.Rows[i].Cells[1].Text, want[1]) {
-			t.Errorf("want a row %s with %q in %+v", name, want, card.Rows)
+	l := comparisontest.Workload(t, anomalyRuns("lost-leases", "lost-leases", eightOf(0, 0.5), eightOf(noValue)))
+	m := l.Primary()
+	for i, want := range []string{"0 % (worst run: 50.0 %)", "not measured"} {
+		got := scorecard.ResultCell(l.Series[i], m, m.Parts(l.Workload)[0]).Text
+		if got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }

@@ -68,9 +68,6 @@ func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
 	if bySetup {
 		setups.StoreNames = found.StoreNames
 		setups.Latency = rankLatency(allMetrics, setups.MainSetup())
-		for i, other := range setups.Alternatives {
-			other.Latency = rankLatency(allMetrics, setups.All[i])
-		}
 		found.Claim = setups
 		s.NotAtLimit = setups.RisingStores()
 		found.Opposed = len(setups.Reversals()) > 0

@@ -216,7 +216,7 @@ func (s *Summary) claimSetups(l *comparison.Workload) (claim finding.Setups, mad
 		claim.Planned = planned
 	}
 	claim.Sharing = g.sharing(claim.All)
-	claim.Alternatives = g.alternatives(claim.All)
+	claim.OtherSharing = g.otherSharing(claim.All)
 	s.mainTests = testsOf(g.main.results)
 	for _, dim := range []finding.Dimension{finding.Nodes, finding.Threads} {
 		if l.NoScaling && len(g.stores) > 1 {

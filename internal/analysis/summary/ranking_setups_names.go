@@ -102,14 +102,14 @@ func (g *setupGrid) sharing(described []finding.Setup) *finding.Sharing {
 	return s
 }
 
-// alternatives returns the other setups of the main size, each with its results on shared connections.
-func (g *setupGrid) alternatives(described []finding.Setup) map[int]*finding.Alternative {
-	all := map[int]*finding.Alternative{}
+// otherSharing returns the results on shared connections of the other setups of the main size.
+func (g *setupGrid) otherSharing(described []finding.Setup) map[int]*finding.Sharing {
+	all := map[int]*finding.Sharing{}
 	for _, row := range g.alongside(g.namedSettings()...) {
 		if row != g.main {
 			around := *g
 			around.main = row
-			all[slices.Index(g.setups, row)] = &finding.Alternative{Sharing: around.sharing(described)}
+			all[slices.Index(g.setups, row)] = around.sharing(described)
 		}
 	}
 	return all

@@ -9,6 +9,7 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/comparison"
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/condition"
+	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/results"
 	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/text/usererr"
@@ -81,7 +82,7 @@ func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, cho
 	}
 	if result.Review == nil {
 		return figure, "", usererr.Usagef(
-			"the %s slide needs an execution of the suite compare-stores or a sizing, but the selection has neither",
+			"the %s slide needs several workloads or listed experiments, the suite compare-stores or a sizing",
 			name)
 	}
 	if len(result.Review.LeftOut) > 0 {
@@ -89,9 +90,9 @@ func (r *Runs) table(ctx context.Context, name string) (figure chart.Figure, cho
 		for _, id := range result.Review.Experiments {
 			drawn = append(drawn, fmt.Sprintf("experiment %d", id))
 		}
-		choice = "drew " + strings.Join(drawn, " and ") + ", as the report does"
+		choice = "drew " + finding.List(drawn) + ", as the report does"
 	}
-	figure, err = deck.Table(ctx, r.From, result.Review, name)
+	figure, err = deck.Table(ctx, result.Review, name)
 	figure.Stores = result.Stores()
 	return figure, choice, err
 }

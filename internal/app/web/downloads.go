@@ -67,7 +67,7 @@ func (s *Server) file(w http.ResponseWriter, r *http.Request) error {
 	}
 	if name == "comparison.json" {
 		attach(w, name, "application/json")
-		return terminal.WriteJSON(w, terminal.Results{Comparison: c.Comparison, Scorecard: c.Scorecard()})
+		return terminal.WriteJSON(w, c.Comparison)
 	}
 	page, err := s.review(r.Context(), c, false)
 	if err != nil {

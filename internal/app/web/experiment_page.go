@@ -9,7 +9,6 @@ import (
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/results"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/view/page"
 )
 
@@ -65,7 +64,10 @@ func (c compared) answer(p page.Page) (above, below []page.Section) {
 	if c.Verdict != nil && c.Verdict.Sizing != nil {
 		return nil, append(withID("review"), verdict...)
 	}
-	return verdict, []page.Section{c.summary()}
+	if len(c.Workloads) > 1 {
+		below = withID("review")
+	}
+	return verdict, append(below, c.summary())
 }
 
 // summary returns the report's summary, linked to the pages that show its evidence.
@@ -82,17 +84,6 @@ func (c compared) summary() page.Section {
 	if len(c.Workloads) > 1 {
 		for i, l := range c.Workloads {
 			section.Conclusion.Findings[i].Workload.Address = results(l)
-		}
-	}
-	if card := section.Scorecard(); card != nil {
-		card.Link = func(row scorecard.Row, cell scorecard.Cell) string {
-			switch {
-			case row.Metric != "" && cell.State != scorecard.Failed:
-				return results(c.About(row.Workload))
-			case len(cell.Runs) > 0:
-				return runList(cell.Runs)
-			}
-			return to("/compare", c.selected)
 		}
 	}
 	return section

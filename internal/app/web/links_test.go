@@ -123,15 +123,15 @@ func TestEveryLink(t *testing.T) {
 
 func TestPagesShowTheScorecard(t *testing.T) {
 	h := shown(t, imported(t, "workload,store,threads,op,throughput\nv,a,1,get,5\nv,b,1,get,6\nw,a,1,set,7\nw,b,1,set,8\n"), "")
-	for path, link := range map[string]string{"/experiments/1": `href="[^"]*compare\?select=[^"]*workload%3Aw[^"]*"`, "/compare": `href="#s\d+"`} {
+	for _, path := range []string{"/experiments/1", "/compare"} {
 		body := get(h, "http://localhost"+path).Body.String()
-		for _, want := range []string{`class="finding`, `<a class="result" ` + link + `>8[.0]*/s</a>`} {
+		for _, want := range []string{`class="finding`, `<span class="result">8[.0]*</span>`} {
 			if !regexp.MustCompile(want).MatchString(body) {
 				t.Errorf("%s has no %s:\n%s", path, want, text(strings.NewReader(body)))
 			}
 		}
 	}
-	if document := get(h, "http://localhost/files/comparison.json").Body.String(); !strings.Contains(document, `"scorecard": {`) {
+	if document := get(h, "http://localhost/files/comparison.json").Body.String(); !strings.Contains(document, `"review": {`) {
 		t.Errorf("the JSON has no scorecard: %.300s", document)
 	}
 	if style := get(h, "http://localhost/static/style.css").Body.String(); !strings.Contains(style, ".scorecard .is-best") {

@@ -39,11 +39,10 @@ func Report(a *cmdenv.App) *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "report [SELECT] [-o DIR]",
 		Short: "Print a comparison of runs, or write a report for a design review",
-		Long: `Print one table that sets the stores side by side, from the newest execution of
-compare-stores and the newest sizing. If SELECT leads to other experiments or to
-only one, or there are no such suites, print the same answer as run and compare:
-a table for the leading workload and for those that you name or list, the main
-warnings, and what was omitted. --notes adds every workload, metric and warning.
+		Long: `Print one table with a row for each question and a column for each store. It has
+the experiments that you list, or else the newest suites and comparisons. If
+SELECT leads to one workload or one store, print the same answer as run and
+compare. --notes adds every workload, metric and warning.
 With -o, write a report with slides and an appendix to a directory, as a single
 HTML file and as Markdown.
 
@@ -128,9 +127,9 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 				report := present.Report{Dir: output, Title: title, Margin: margin, Slides: slides, Missing: choice.Missing}
 				err = present.WriteReport(cmd.Context(), a, from, report, q, r)
 			case asJSON:
-				err = terminal.WriteJSON(a.JSON, terminal.Results{Comparison: r.ForJSON(), Scorecard: r.Scorecard()})
+				err = terminal.WriteJSON(a.JSON, r.ForJSON())
 			default:
-				if len(args) > 0 && asksForOwnAnswers(r) {
+				if asksForOwnAnswers(r, len(args) > 0, len(require) > 0) {
 					r.Review = nil
 				}
 				err = printReport(cmd.Context(), a, from, q, r, choice, layout)
@@ -158,16 +157,18 @@ SELECT is a selection, as in ` + "`benchctl runs`" + `. The default is all compl
 	return cmd
 }
 
-// asksForOwnAnswers reports whether a selection has only one experiment, or lists more than a comparison and a sizing.
-func asksForOwnAnswers(r *results.Result) bool {
-	if len(r.SelectedOf()) == 1 {
-		return true
-	}
-	if r.Review == nil || !r.Review.Listed {
+// asksForOwnAnswers reports whether a selection's answers say more than its table. That is so if they are about
+// one workload, one store or listed targets, unless a sizing stands beside a comparison.
+func asksForOwnAnswers(r *results.Result, selects, judges bool) bool {
+	if r.Review == nil || !selects {
 		return false
 	}
 	sources := r.Review.Sources
-	return len(r.Review.LeftOut) > 0 || len(sources) != 2 || sources[0].Sizing == sources[1].Sizing
+	if len(sources) == 2 && sources[0].Sizing != sources[1].Sizing && len(r.Review.LeftOut) == 0 {
+		return false
+	}
+	isWhole := r.Review.Listed || len(r.SelectedOf()) == 1
+	return isWhole && (len(r.Workloads) == 1 || len(r.Review.Columns) == 1 || judges)
 }
 
 // printReport prints a comparison as text or as Markdown.

@@ -42,8 +42,11 @@ func printConclusion(ctx context.Context, a *cmdenv.App, from *archive.Archive, 
 	if asJSON || !k.OnePager || !finished && !k.Search {
 		return printExperiment(ctx, a, from, r, asJSON)
 	}
-	page := onePagerOf(a, r)
-	if !k.Judged && page.Scorecard == nil {
+	page, err := onePagerOf(ctx, a, from, r)
+	if err != nil {
+		return err
+	}
+	if !k.Judged && page.Review == nil {
 		return printExperiment(ctx, a, from, r, false)
 	}
 	if k.Slides {
@@ -59,15 +62,15 @@ func writeFiles(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *re
 	switch {
 	case writesSlides(r.Plan.Terms, f) && finished:
 		if k.OnePager && f.report != "" {
-			err = writeOnePager(a, r, f)
+			err = writeOnePager(ctx, a, from, r, f)
 		}
 		return errors.Join(err, writeExperimentReport(ctx, a, from, r.Experiment, reportDirectory(a, r.Plan, f)))
 	case k.Slides, !k.OnePager:
 		return nil
 	case k.Search:
-		return errors.Join(writeOnePager(a, r, f), drawCapacities(ctx, a, from, r, file))
+		return errors.Join(writeOnePager(ctx, a, from, r, f), drawCapacities(ctx, a, from, r, file))
 	case finished, k.Judged && cmdenv.AreFiles([]string{file}): // a pipeline must not post an earlier verdict
-		return writeOnePager(a, r, f)
+		return writeOnePager(ctx, a, from, r, f)
 	}
 	return nil
 }
@@ -93,9 +96,13 @@ func writeExperimentReport(ctx context.Context, a *cmdenv.App, from *archive.Arc
 	return present.WriteReport(ctx, a, from, present.Report{Dir: dir}, q, r)
 }
 
-func writeOnePager(a *cmdenv.App, r *results.Result, f *runFlags) error {
+func writeOnePager(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result, f *runFlags) error {
+	page, err := onePagerOf(ctx, a, from, r)
+	if err != nil {
+		return err
+	}
 	file := reportFile(a, r.Plan, f)
-	written, err := a.WriterFor(f.report)(file, onePagerOf(a, r).WriteMarkdown)
+	written, err := a.WriterFor(f.report)(file, page.WriteMarkdown)
 	if err != nil {
 		return err
 	}
@@ -104,7 +111,7 @@ func writeOnePager(a *cmdenv.App, r *results.Result, f *runFlags) error {
 }
 
 // onePagerOf returns the one-page report of an experiment with a gate or a scorecard.
-func onePagerOf(a *cmdenv.App, r *results.Result) page.OnePager {
+func onePagerOf(ctx context.Context, a *cmdenv.App, from *archive.Archive, r *results.Result) (_ page.OnePager, err error) {
 	page := page.OnePager{
 		Title: results.Title(r.Plan), Comparison: r.Comparison,
 		Missing: r.Attempts.Missing + r.Attempts.Lost, Violated: r.Attempts.Violated,
@@ -117,13 +124,11 @@ func onePagerOf(a *cmdenv.App, r *results.Result) page.OnePager {
 	}
 	if gate := r.Plan.Gate; gate != nil {
 		page.Details = fmt.Sprintf("benchctl compare --explain --by %s --vs %s experiment:%d%s", results.SetupKey, gate.Baseline, r.Experiment, a.ArchiveFlag())
-	} else if r.Selected > 0 {
-		if len(r.Workloads) > 0 { // a report needs a complete run
-			page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.ArchiveFlag())
-		}
-		if !r.Plan.Kind().Search {
-			page.Scorecard = r.Scorecard()
+	} else if r.Selected > 0 && len(r.Workloads) > 0 { // a report needs a complete run
+		page.Details = fmt.Sprintf("benchctl report experiment:%d -o review%s", r.Experiment, a.ArchiveFlag())
+		if !r.Plan.Kind().Judged {
+			page.Review, err = results.ReviewOf(ctx, from, r.Experiment)
 		}
 	}
-	return page
+	return page, err
 }

@@ -1,16 +1,12 @@
 package comparisontest
 
 import (
-	"slices"
-	"strings"
-	"testing"
 	"time"
 
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/record"
 )
 
-// ScoredRuns collects the runs of a scorecard.
+// ScoredRuns collects the runs of several workloads and stores.
 type ScoredRuns []Record
 
 // Add adds six repeats whose throughput varies by about 1 %.
@@ -26,39 +22,7 @@ func (s *ScoredRuns) Add(workload, store string, throughput float64, change ...f
 	}
 }
 
-// DescribeRow describes the cells of the last row with this name.
-func DescribeRow(t *testing.T, card *scorecard.Scorecard, name string) (cells string, row scorecard.Row) {
-	t.Helper()
-	for _, row := range slices.Backward(card.Rows) {
-		if row.Name != name {
-			continue
-		}
-		var words []string
-		for _, c := range row.Cells {
-			switch {
-			case c.Invalid:
-				words = append(words, "invalid")
-			case c.Inconclusive:
-				words = append(words, "inconclusive")
-			case c.Tied:
-				words = append(words, "tied")
-			case c.Best:
-				words = append(words, "best")
-			case c.Incomparable != "":
-				words = append(words, c.Incomparable)
-			case c.Estimate.N > 0:
-				words = append(words, "number")
-			default:
-				words = append(words, c.Text)
-			}
-		}
-		return strings.Join(words, " | "), row
-	}
-	t.Fatalf("no row %q in %+v", name, card.Rows)
-	return "", row
-}
-
-// WithFirstWorkload returns runs of another workload, because a scorecard needs two.
+// WithFirstWorkload returns runs of another workload.
 func WithFirstWorkload(stores ...string) (runs ScoredRuns) {
 	for _, store := range stores {
 		runs.Add("first", store, 50)

@@ -22,6 +22,8 @@ type Brief struct {
 	Captions string
 	// Highlighted names a group of Figure.Table.
 	Highlighted string
+	// Loads has the small print below the names of Figure.Table's groups, by their row.
+	Loads map[int]string
 	// Distrusted lists the cells of Figure.Table that are red, by their row and column.
 	Distrusted [][2]int
 }
@@ -164,15 +166,16 @@ func (f Figure) slideTable() *slide.Table {
 			t.Columns[i].Store = f.Series[i].Store
 		}
 	}
-	group := ""
+	var group, load string
 	for r, texts := range f.Table {
 		if len(texts) == 1 {
 			group = texts[0]
+			load = f.Brief.Loads[r]
 		}
 		if r == 0 || len(texts) < 2 {
 			continue
 		}
-		row := slide.Row{Group: group, Name: texts[0], Highlighted: group != "" && group == f.Brief.Highlighted}
+		row := slide.Row{Group: group, Load: load, Name: texts[0], Highlighted: group != "" && group == f.Brief.Highlighted}
 		row.Cells = make([]slide.Cell, len(t.Columns))
 		for c := range min(len(row.Cells), len(texts)-1) {
 			row.Cells[c] = slide.Cell{Text: texts[c+1], Distrusted: slices.Contains(f.Brief.Distrusted, [2]int{r, c + 1})}

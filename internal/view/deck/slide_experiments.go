@@ -44,19 +44,7 @@ func listedExperiments(c *conclusion.Comparison) []int64 {
 	if err != nil || !condition.ReviewListsExperiments(e) {
 		return nil
 	}
-	return inTypedOrder(selected, e)
-}
-
-func inTypedOrder(experiments []int64, e *selection.Expression) []int64 {
-	terms := e.Listed("experiment")
-	place := func(id int64) int {
-		i := slices.IndexFunc(terms, func(term *selection.Expression) bool { return term.Match([]string{strconv.FormatInt(id, 10)}) })
-		if i < 0 {
-			return len(terms)
-		}
-		return i
-	}
-	return slices.SortedStableFunc(slices.Values(experiments), func(a, b int64) int { return place(a) - place(b) })
+	return condition.InTypedOrder(selected, e)
 }
 
 func (d *Drawing) planExperiments(ctx context.Context, from *archive.Archive) (slides []*deckSlide, _ error) {
@@ -97,12 +85,8 @@ func (d *Drawing) readSubjects(ctx context.Context, from *archive.Archive) (subj
 		sources = slices.DeleteFunc(slices.Clone(d.review.Sources), func(s *conclusion.ReviewSource) bool { return s.Workload == nil })
 	}
 	if experiments == nil && d.review != nil {
-		for _, ofSizing := range []bool{true, false} { // a target decides more than a speed
-			for _, source := range sources {
-				if source.Sizing == ofSizing {
-					subjects = append(subjects, subject{source.Workload, source.Distrust})
-				}
-			}
+		for _, source := range sources {
+			subjects = append(subjects, subject{source.Workload, source.Distrust})
 		}
 		return subjects, nil
 	}

@@ -79,11 +79,11 @@ func (d *Drawing) planDeck(ctx context.Context, from *archive.Archive) ([]*deckS
 	}
 	slides = append(slides, d.changes...)
 	if d.review != nil {
-		decision, err := Table(ctx, d.From, d.review, decisionName)
+		decision, err := Table(ctx, d.review, decisionName)
 		if err != nil {
 			return nil, err
 		}
-		features, err := Table(ctx, d.From, d.review, featuresName)
+		features, err := Table(ctx, d.review, featuresName)
 		if err != nil {
 			return nil, err
 		}

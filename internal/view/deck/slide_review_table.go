@@ -11,7 +11,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
 	"github.com/benchctl/benchctl/internal/analysis/scorecard"
-	"github.com/benchctl/benchctl/internal/analysis/sizing"
 	"github.com/benchctl/benchctl/internal/analysis/targetcheck"
 	"github.com/benchctl/benchctl/internal/model/storename"
 	"github.com/benchctl/benchctl/internal/model/warning"
@@ -23,16 +22,12 @@ import (
 // This file builds the slides of a review's table.
 
 // Table builds the slide "review", which has a review's results, or the slide "features".
-func Table(ctx context.Context, from sizing.Detailed, r *conclusion.Review, name string) (f chart.Figure, _ error) {
+func Table(ctx context.Context, r *conclusion.Review, name string) (f chart.Figure, _ error) {
 	switch name {
 	case "features":
 		f = featuresFigure(r)
 	case "review":
-		found, err := cautionsOf(ctx, from, r)
-		if err != nil {
-			return f, err
-		}
-		f = found.resultsFigure(r)
+		f = resultsFigure(r)
 	default:
 		return f, fmt.Errorf("unknown table %q: want review or features", name)
 	}
@@ -68,92 +63,123 @@ func provenanceOf(r *conclusion.Review, kind string) (p chart.Provenance) {
 // mostRows is the number of rows that an audience can take in.
 const mostRows = 12
 
-// decidingRows omits the details until the measured rows fit the first slide, and then the last topics.
-func (c cautions) decidingRows(r *conclusion.Review) (rows []scorecard.Row, omitted int) {
-	rows = slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
+// resultsFigure omits the details until the rest fits one slide. Every question keeps a row.
+func resultsFigure(r *conclusion.Review) chart.Figure {
+	rows := slices.DeleteFunc(condition.ReviewRows(r), func(row scorecard.Row) bool { return row.Experiment == 0 })
 	all := len(rows)
-	most := mostRows + countAdapters(r.Sources) // the user asked for these rows in addition
-	for len(rows) > most {
-		finest := finestDetail(rows)
-		last := rows[len(rows)-1]
-		if finest == 0 && last.Topic == rows[0].Topic {
-			return rows[:most], all - most
+	most := mostRows + countAdapters(r) // the user asked for these rows in addition
+	for {
+		f := describedTable(r, rows, all-len(rows))
+		finest := 0
+		for _, row := range rows {
+			finest = max(finest, row.Detail)
 		}
-		rows = slices.DeleteFunc(rows, func(row scorecard.Row) bool {
-			return row.Detail == finest && (finest > 0 || row.Topic == last.Topic)
-		})
+		if finest == 0 || len(rows) <= most && len(f.Pictures()) == 1 {
+			return f
+		}
+		last := len(rows) - 1
+		for rows[last].Detail < finest {
+			last--
+		}
+		trimmed := rows[last]
+		rows = slices.DeleteFunc(rows, func(row scorecard.Row) bool { return row.Detail == finest && row.SharesHeading(trimmed) })
 	}
-	for finestDetail(rows) > 0 && len(c.describedTable(r, rows, all-len(rows)).Pictures()) > 1 {
-		finest := finestDetail(rows)
-		rows = slices.DeleteFunc(rows, func(row scorecard.Row) bool { return row.Detail == finest })
-	}
-	return rows, all - len(rows)
 }
 
-func finestDetail(rows []scorecard.Row) (finest int) {
-	for _, row := range rows {
-		finest = max(finest, row.Detail)
+// failuresOf returns the failures of the leader in a review's sizings.
+func failuresOf(r *conclusion.Review) (all []finding.LeaderFailures) {
+	for _, source := range r.Sources {
+		if source.Sizing && source.Shown != nil {
+			all = append(all, finding.FailuresOf(source.Workload.NewestSizing().Verdict.Sizing.FailoverExamples()))
+		}
 	}
-	return finest
+	return all
 }
 
-func (c cautions) resultsFigure(r *conclusion.Review) chart.Figure {
-	rows, omitted := c.decidingRows(r)
-	return c.describedTable(r, rows, omitted)
+func countAdapters(r *conclusion.Review) (count int) {
+	for _, failures := range failuresOf(r) {
+		for _, line := range failures.Lines(true) {
+			if line.Adapter != "" {
+				count++
+			}
+		}
+	}
+	return count
 }
 
 // describedTable returns the first slide with some rows.
-func (c cautions) describedTable(r *conclusion.Review, rows []scorecard.Row, omitted int) chart.Figure {
+func describedTable(r *conclusion.Review, rows []scorecard.Row, omitted int) chart.Figure {
 	f := tableFigure(r, rows)
 	title, isFinding := titleOfResults(r, f.Table[0][1:])
 	f.Title = title
-	if isFinding && slices.ContainsFunc(rows, func(row scorecard.Row) bool { return row.Topic != r.Topic }) {
+	if isFinding && slices.ContainsFunc(rows, func(row scorecard.Row) bool { return row.Group != r.Topic }) {
 		f.Brief.Highlighted = r.Topic
 	}
-	f.Warnings = slices.Clone(r.Doubts)
-	f.Wordings = map[string]string{}
-	var shown []*conclusion.ReviewSource
-	var inSubtitle *conclusion.ReviewSource
+	subtitle := []string{condition.ReviewLoad(r), condition.StateFailoverOfReview(r)}
+	if r.Recommendation != "" {
+		f.Title = r.Recommended
+		subtitle = slices.Insert(subtitle, 0, r.Reason, format.If(isFinding && r.Topic != "", r.Finding))
+	}
+	f.Subtitle = strings.Join(strings.Fields(strings.Join(subtitle, " ")), " ")
+	addDoubts(&f, r, omitted)
+	f.Conditions = sharedConditions(r).Footer(condition.Mix, condition.Values, condition.Emulated)
+	f.Caption = slices.Concat(r.Doubts, r.Notes)
+	return f
+}
+
+// addDoubts gives the red line to the invalid values, and the footer to the first of the other doubts.
+func addDoubts(f *chart.Figure, r *conclusion.Review, omittedRows int) {
+	var distrust []string
 	for _, source := range r.Sources {
-		i := slices.IndexFunc(rows, func(row scorecard.Row) bool { return row.Experiment == source.Experiment })
-		if i < 0 || source.Workload == nil {
-			continue
+		distrust = append(distrust, source.Distrust...)
+		if source.Sizing && source.Shown != nil {
+			s := source.Workload.NewestSizing().Verdict.Sizing
+			f.Notes = append(f.Notes, format.If(s.RaisedWrites+s.RaisedReads > 0, finding.StateRaised(s.RaisedWrites, s.RaisedReads)))
 		}
-		for _, caution := range c[source.Experiment] {
-			if len(r.Sources) > 1 {
-				caution = caution.under(rows[i].Topic)
-			}
-			caution.addTo(&f)
-		}
-		if source.Shown == nil {
-			continue
-		}
-		shown = append(shown, source)
-		if source.Sizing {
-			f.Notes = append(f.Notes, describeRepeats(source))
-		}
-		if i == 0 {
-			subject := condition.ReviewSubject(source)
-			if source.Sizing || len(r.Sources) > 1 {
-				subject = rows[0].Topic
-			}
-			f.Subtitle = subject + ": " + describeLoad(r, source) + "."
-			f.Subtitle = strings.TrimSpace(f.Subtitle + " " + describeRaised(source))
-			inSubtitle = source
-		} else {
-			f.Notes = append(f.Notes, describeRaised(source))
-		}
+	}
+	f.Warnings = distrust
+	if len(distrust) != 1 && r.Cause != "" {
+		f.Warnings = []string{"the red values are invalid (" + r.Cause + ")"}
+	}
+	doubts := slices.DeleteFunc(append(slices.Clone(r.Doubts), r.Caveat), func(text string) bool { return text == "" || slices.Contains(distrust, text) })
+	shown := min(len(doubts), 1)
+	f.Notes = append(f.Notes, doubts[:shown]...)
+	for _, failures := range failuresOf(r) {
+		repeats := failures.Repeats()
+		f.Notes = append(f.Notes, format.If(repeats != "", failures.WithLoopback(format.Capitalize(repeats)+failures.LibraryRate())))
 	}
 	explains := func(note string) bool {
 		return strings.Contains(strings.ToLower(note), strings.ToLower(finding.UnlikeValues))
 	}
 	f.Notes = append(f.Notes, format.If(slices.ContainsFunc(r.Notes, explains), finding.UnlikeValues))
-	f.Subtitle = strings.TrimSpace(f.Subtitle + " " + condition.StateFailoverOfReview(r))
-	f.Notes = append(f.Notes, format.If(omitted > 0, "The report has "+format.Count(omitted, "more row")+"."))
+	var more []string
+	if omittedRows > 0 {
+		more = append(more, format.Count(omittedRows, "more row"))
+	}
+	if shown < len(doubts) {
+		more = append(more, format.Count(len(doubts)-shown, "more warning"))
+	}
+	f.Notes = append(f.Notes, format.If(more != nil, "The report has "+finding.List(more)))
 	f.Notes = slices.DeleteFunc(f.Notes, func(text string) bool { return text == "" })
-	f.Conditions = footerOf(r, shown, inSubtitle)
-	f.Caption = r.Notes
-	return f
+}
+
+// sharedConditions returns the versions of the stores, and the conditions that all rows have.
+func sharedConditions(r *conclusion.Review) (shared condition.Statement) {
+	sources := slices.DeleteFunc(slices.Clone(r.Sources), func(s *conclusion.ReviewSource) bool { return s.Shown == nil })
+	var versions condition.Statement
+	for i, source := range sources {
+		own := condition.OfSource(r, source)
+		if i == 0 {
+			shared = own
+		}
+		shared = shared.Without(shared.Without(own))
+		versions = append(versions, own.Only(condition.Version).Without(versions)...)
+	}
+	shared = append(versions, shared.Without(versions)...)
+	if countAdapters(r) > 0 {
+		return shared.WithAdapters()
+	}
+	return shared
 }
 
 // titleOfResults prefers the review's finding. That on one store's speed compares setups, which the table does not.
@@ -189,18 +215,18 @@ func featuresFigure(r *conclusion.Review) chart.Figure {
 }
 
 func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
-	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{}}
+	f := chart.Figure{Table: [][]string{{""}}, Brief: &chart.Brief{Loads: map[int]string{}}}
 	for _, c := range r.Columns {
 		name := condition.ReviewNames(r).Side(c.Name, c.Version)
 		f.Table[0] = append(f.Table[0], name)
 		f.Series = append(f.Series, chart.Series{Words: []string{name}, Store: c.Store})
 	}
 	rename := condition.ReviewNames(r).ProseRenamer()
-	topic := ""
-	for _, row := range rows {
-		if row.Topic != topic {
-			topic = row.Topic
-			f.Table = append(f.Table, []string{topic})
+	var remarks []string // on the substitutes for native operations
+	for i, row := range rows {
+		if row.Experiment != 0 && (i == 0 || !row.SharesHeading(rows[i-1])) {
+			f.Brief.Loads[len(f.Table)] = row.Conditions
+			f.Table = append(f.Table, []string{row.Group})
 		}
 		unlike := incomparableRow(row)
 		texts := []string{row.Name + format.If(unlike != "", " ("+unlike+")")}
@@ -209,7 +235,16 @@ func tableFigure(r *conclusion.Review, rows []scorecard.Row) chart.Figure {
 			if c.Invalid || c.State == scorecard.Failed {
 				f.Brief.Distrusted = append(f.Brief.Distrusted, [2]int{len(f.Table), len(texts)})
 			}
-			texts = append(texts, rename(cellText(c)))
+			kind := warning.Lookup(c.Caution)
+			mark := ""
+			if kind != nil && kind.Remark != "" {
+				if !slices.Contains(remarks, kind.Remark) {
+					remarks = append(remarks, kind.Remark)
+					f.Notes = append(f.Notes, strings.Repeat("*", len(remarks))+" "+format.Capitalize(kind.Remark))
+				}
+				mark = strings.Repeat("*", 1+slices.Index(remarks, kind.Remark))
+			}
+			texts = append(texts, rename(cellText(c, mark)))
 		}
 		f.Table = append(f.Table, texts)
 	}
@@ -227,16 +262,12 @@ func incomparableRow(row scorecard.Row) (mark string) {
 	return mark
 }
 
-// cellText rounds a count to three digits, and adds the cell's standing and its substitute for a native operation.
-func cellText(c scorecard.Cell) string {
+// cellText rounds a count to three digits, and adds the mark of a footnote and the cell's standing.
+func cellText(c scorecard.Cell, mark string) string {
 	text := c.Text
 	if c.Estimate.N > 0 && text == format.Number(c.Estimate.Value) {
 		text = format.Number(format.ThreeDigits(c.Estimate.Value))
 	}
 	standing := cmp.Or(c.Incomparable, c.Lead, format.If(c.Undecided, "no clear lead"))
-	kind := warning.Lookup(c.Caution)
-	if kind != nil {
-		standing = format.JoinNames(standing, kind.Remark)
-	}
-	return text + format.If(standing != "", " ("+standing+")")
+	return text + mark + format.If(standing != "", " ("+standing+")")
 }

@@ -1,6 +1,7 @@
 package deck
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,14 +19,14 @@ func TestTheSlideHasTheMarksOfEveryRow(t *testing.T) {
 	built.Lead = "2×"
 	built.Caution = warning.BuiltByDriver.Code
 	for want, cells := range map[string][]scorecard.Cell{
-		"row|1|1|–":                           {plain, plain, absent},
-		"row (not like for like)|1|1|–":       {unlike, unlike, absent},
-		"row|1|1|1 (not like for like)":       {plain, plain, unlike},
-		"row|1|1 (2×, built by the driver)|–": {plain, built, absent},
+		"row|1|1|–":                     {plain, plain, absent},
+		"row (not like for like)|1|1|–": {unlike, unlike, absent},
+		"row|1|1|1 (not like for like)": {plain, plain, unlike},
+		"row|1|1* (2×)|–":               {plain, built, absent},
 	} {
 		f := tableFigure(&conclusion.Review{}, []scorecard.Row{{Name: "row", Cells: cells}})
 		got := strings.Join(f.Table[1], "|")
-		if got != want {
+		if got != want || strings.Contains(got, "*") != slices.Contains(f.Notes, "* Built by the driver") {
 			t.Errorf("got %q, want %q", got, want)
 		}
 	}

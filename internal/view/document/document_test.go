@@ -7,8 +7,8 @@ import (
 
 func TestBlocksInBothFormats(t *testing.T) {
 	grouped := GroupedTable{Columns: []string{"a"}, Rows: []GroupedRow{
-		{"G", "x", []Cell{{Span: Span{"1", "#s", Bold}, Marks: "†"}}},
-		{"H", "y", []Cell{{Span: Span{Text: "long"}, Narrow: "l"}}},
+		{"G", "x", []string{"1"}},
+		{"H", "y", []string{"2"}},
 	}}
 	for name, c := range map[string]struct {
 		block          Block
@@ -21,8 +21,8 @@ func TestBlocksInBothFormats(t *testing.T) {
 		"notes":        {Notes([]string{"a\nb"}, []string{"c"}), "· a\n  b\n! c\n", "- a<br>b\n- c\n"},
 		"command":      {LabeledCommand{"See:", "benchctl runs"}, "See:\n  benchctl runs\n", "See: `benchctl runs`\n"},
 		"table":        {Table{Columns: []Column{{"n", true}}, Rows: [][]string{{"10"}}}, " n\n────\n10\n", "| n |\n| ---:|\n| 10 |\n"},
-		"grouped table": {grouped, "   a\n───────\nx  1†\n\ny  l\n",
-			"| | a |\n| --- | --- |\n| **G** | |\n| x | **[1](#s)**† |\n| **H** | |\n| y | long |\n"},
+		"grouped table": {grouped, "     a\n────────\nG\n  x  1\nH\n  y  2\n",
+			"| | a |\n| --- | --- |\n| **G** | |\n| x | 1 |\n| **H** | |\n| y | 2 |\n"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			for f, want := range map[Format]string{Text: c.text, Markdown: c.markdown} {
@@ -39,7 +39,7 @@ func TestBlocksEscapeTheirText(t *testing.T) {
 	for _, b := range []Block{
 		Heading(1, s), Headline(s), Paragraph(s), Literal(s), Sentences{s}, Caption{s, s}, Alert{s, s}, LabeledCommand{s, s}, Numbered{s},
 		List{{Term: Span{Text: s}, Text: s}, {Text: s, Literal: true}}, Table{Columns: []Column{{Name: s}}, Rows: [][]string{{s}}},
-		GroupedTable{[]string{s}, []GroupedRow{{s, s, []Cell{{Span: Span{Text: s}}}}}},
+		GroupedTable{[]string{s}, []GroupedRow{{s, s, []string{s}}}},
 	} {
 		text, markdown := b.render(Text), b.render(Markdown)
 		if strings.Contains(text+markdown, "\x1b") || !strings.Contains(text, "<b>") || strings.Contains(markdown, "<b>") {

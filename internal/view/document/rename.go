@@ -60,6 +60,10 @@ func (r Renamer) block(block Block) Block {
 			item.Text = r.Note(item.Text)
 			return item
 		})
+	case GroupedTable:
+		b.Rows = Map(b.Rows, func(row GroupedRow) GroupedRow { return GroupedRow{row.Group, r.Text(row.Name), r.Each(row.Cells)} })
+		b.Columns = r.Each(b.Columns)
+		return b
 	case Table:
 		b.Columns = Map(b.Columns, func(c Column) Column { return Column{r.Text(c.Name), c.Right} })
 		b.Rows = Map(b.Rows, r.Each)

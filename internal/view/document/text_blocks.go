@@ -156,12 +156,8 @@ func (a Anchor) render(f Format) string {
 // Style is the emphasis of a span.
 type Style string
 
-// The styles, as Markdown delimiters.
-const (
-	Bold   Style = "**"
-	Italic Style = "*"
-	Struck Style = "~~"
-)
+// Bold is a style, as its Markdown delimiter.
+const Bold Style = "**"
 
 // Span is text within a line. A terminal shows neither its link nor its style.
 type Span struct {

@@ -40,19 +40,19 @@ func hashed(text string) string {
 }
 
 var pageTemplate = template.Must(template.New("page").Funcs(template.FuncMap{
-	"svg":          func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by internal/view/chart, whose texts are escaped
-	"style":        func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
-	"script":       func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
-	"policy":       func() string { return policy },
-	"coded":        tables.WithCodeSpans,
-	"shell":        escape.ShellLine,
-	"split":        strings.Split,
-	"class":        class,
-	"shown":        shownCell,
-	"folded":       func(s Section) bool { return s.folded },
-	"hasAppendix":  func(p Page) bool { return p.appendix },
-	"notes":        func(p Page) []string { return p.notes },
-	"isReview":     func(s *tables.Scorecard) bool { return s.Review != nil },
+	"svg":         func(picture []byte) template.HTML { return template.HTML(picture) }, // drawn by internal/view/chart, whose texts are escaped
+	"style":       func() template.HTML { return template.HTML("<style>" + Style + "</style>") },
+	"script":      func() template.HTML { return template.HTML("<script>" + Script + "</script>") },
+	"policy":      func() string { return policy },
+	"coded":       tables.WithCodeSpans,
+	"shell":       escape.ShellLine,
+	"split":       strings.Split,
+	"class":       class,
+	"shown":       shownCell,
+	"folded":      func(s Section) bool { return s.folded },
+	"hasAppendix": func(p Page) bool { return p.appendix },
+	"notes":       func(p Page) []string { return p.notes },
+
 	"repeatsChart": func(s Section) bool { return s.Figure != nil && s.Figure.Title == s.Title },
 	"verdict":      func(s Section) *terminal.VerdictPanel { return s.verdict },
 

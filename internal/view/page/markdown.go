@@ -63,10 +63,8 @@ func (s Section) document() (doc document.Document) {
 			doc.Add(document.Caption{Title: t.Name}, t.Block())
 		}
 	}
-	if s.scorecard != nil && s.scorecard.Review != nil {
-		doc.Add(terminal.ReviewDocument(*s.scorecard))
-	} else if s.scorecard != nil {
-		doc.Add(document.Heading(3, "Scorecard"), s.scorecard.Document())
+	if s.scorecard != nil {
+		doc.Add(terminal.ReviewDocument(s.scorecard.Review))
 	}
 	for _, text := range s.Text {
 		doc.Add(document.Paragraph(text))

@@ -43,8 +43,7 @@ type Section struct {
 	verdict   *terminal.VerdictPanel
 }
 
-// Scorecard returns the scorecard of a [SummarySection], or nil. The caller may set the
-// scorecard's Link field.
+// Scorecard returns the table of a review's section, or nil.
 func (s Section) Scorecard() *tables.Scorecard { return s.scorecard }
 
 // File is a text with a caption.

@@ -17,7 +17,7 @@ import (
 
 // reviewConclusion returns what precedes the table.
 func reviewConclusion(r *conclusion.Review) *Conclusion {
-	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: terminal.StateLeftOut(r)}
+	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Recommendation + " " + r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: terminal.StateLeftOut(r)}
 	for _, doubt := range tables.ShortList(condition.ReviewDoubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}
@@ -64,7 +64,7 @@ func (r Review) addReview(page *Page) {
 		ID:         "review",
 		Title:      "The stores side by side",
 		Conclusion: reviewConclusion(r.Review),
-		scorecard:  terminal.ReviewTable(r.Review),
+		scorecard:  tables.ScorecardOf(r.Review),
 		opens:      true,
 	}
 	first = append(first, table)

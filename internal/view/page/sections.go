@@ -1,7 +1,6 @@
 package page
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
 	"path/filepath"
@@ -15,7 +14,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/finding"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/model/metric"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/model/storename"
@@ -84,31 +82,22 @@ func New(r Review) (page Page, err error) {
 // page builds the page of workloads that are not about sizing.
 func (r Review) page() (Page, error) {
 	page := Page{Title: r.title(), Lead: r.lead(), Sections: []Section{SummarySection(r.Comparison)}}
-	evidence := map[evidenceOf]string{}
 	for i, l := range r.Workloads {
 		if len(r.Workloads) > 1 {
-			evidence[evidenceOf{l.Workload, ""}] = page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, tables.TargetsInReview(r.Comparison)))
-			page.Sections[0].Conclusion.Findings[i].Workload.Address = evidence[evidenceOf{l.Workload, ""}]
+			address := page.addLinked(Section{Title: l.Ref()}.withAnswer(r.Comparison, l, tables.TargetsInReview(r.Comparison)))
+			page.Sections[0].Conclusion.Findings[i].Workload.Address = address
 		}
-		if err := r.results(&page, l, evidence); err != nil {
+		if err := r.results(&page, l); err != nil {
 			return page, err
 		}
 	}
 	page.addTargets(r.Comparison)
 	rule := "The guarantees of each setup. " +
 		"Neither of two setups is called better if they differ in a guarantee that the workload uses, or if only one of them is called in-process or uses TLS."
-	evidence[evidenceOf{}] = page.addLinked(Section{Title: "Guarantees", Text: []string{rule},
+	page.add(Section{Title: "Guarantees", Text: []string{rule},
 		Groups: []tables.Group{{Notes: slices.Concat(terminal.GuaranteesOf(r.Comparison), r.Verified)}}})
 	page.add(Section{Title: "Limits and warnings", Groups: r.limits()})
-	failures := page.addLinked(r.failures())
-	if card := page.Sections[0].scorecard; card != nil {
-		card.Link = func(row scorecard.Row, _ scorecard.Cell) string {
-			if row.Workload == nil && row.Ref != "" { // every run of the workload failed
-				return failures
-			}
-			return cmp.Or(evidence[evidenceOf{row.Workload, metric.Of(row.Metric).Group}], evidence[evidenceOf{row.Workload, ""}])
-		}
-	}
+	page.add(r.failures())
 	page.add(Section{Title: "Method", Groups: []tables.Group{{Notes: r.method()}}})
 	page.add(r.environmentSection())
 	page.add(r.reproduceSection())
@@ -121,14 +110,6 @@ func (r Review) page() (Page, error) {
 func (r Review) environmentSection() Section {
 	stores := setupsTable(terminal.NamesIn(r.Comparison), r.Setups)
 	return Section{Title: "Environment", Tables: []tables.Named{{Name: "Stores", Table: stores}}, Groups: []tables.Group{{Name: "Machines", Notes: r.Machines}}}
-}
-
-// evidenceOf identifies the section that shows a group of a workload's metrics. If `group`
-// is unset, it identifies the workload's conclusion. If `workload` is nil, it identifies
-// the section on guarantees.
-type evidenceOf struct {
-	workload *comparison.Workload
-	group    metric.Group
 }
 
 func (r Review) title() string {
@@ -178,9 +159,8 @@ func FileSuffix(c *conclusion.Comparison, l *conclusion.Workload) string {
 }
 
 // results adds the sections that support a workload's conclusion. The conclusion must be
-// the last section of the page so far. The addresses of the sections are recorded in
-// `evidence`.
-func (r Review) results(page *Page, l *conclusion.Workload, evidence map[evidenceOf]string) error {
+// the last section of the page so far.
+func (r Review) results(page *Page, l *conclusion.Workload) error {
 	figures, err := r.Draw(l, FileSuffix(r.Comparison, l))
 	if err != nil {
 		return err
@@ -206,19 +186,19 @@ func (r Review) results(page *Page, l *conclusion.Workload, evidence map[evidenc
 	if l.Question != "" {
 		results.Text = slices.Insert(results.Text, 0, fmt.Sprintf("%s: %s.", l.Ref(), strings.TrimSuffix(l.Question, ".")))
 	}
-	page.addLinked(results)
+	page.add(results)
 	if len(l.Faults) > 0 {
-		evidence[evidenceOf{l.Workload, metric.Faults}] = page.addLinked(tableSection("Faults", g.Named(g.FaultMetrics())))
+		page.add(tableSection("Faults", g.Named(g.FaultMetrics())))
 	}
 	ofLatency := func(f Figure) bool { return f.Kind == "latency" || f.Kind == "cdf" || f.Kind == "tradeoff" }
 	ofUsage := func(f Figure) bool { return f.Kind == "cost" }
 	page.addFigures(figures, func(f Figure) bool { return !ofLatency(f) && !ofUsage(f) })
 	several := len(r.Workloads) > 1 // each workload is then a section, and these are its subsections
 	percentiles := g.Named(g.Only(workload.FigureP50, workload.FigureP90, workload.FigureP99, workload.FigureP999, workload.FigureMax))
-	evidence[evidenceOf{l.Workload, metric.Latency}] = page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
+	page.addMetrics(Section{Title: "Latency", Under: several}, figures, ofLatency, percentiles,
 		"The percentiles of the latency of each run's successful operations.")
 	usage := g.Named(g.Only("cpu", metric.Memory, "written", metric.NodeCPU))
-	evidence[evidenceOf{l.Workload, metric.Resources}] = page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
+	page.addMetrics(Section{Title: "Resource usage", Under: several}, figures, ofUsage, usage,
 		"Resource usage of the servers over the whole seconds of the phase: "+
 			"CPU time and bytes written to storage per completed operation, and the sum of each server's peak memory.")
 	if d := r.differences(l); d != nil && len(d.Tables) > 0 {
@@ -252,25 +232,24 @@ func (p *Page) addFigures(figures []Figure, wanted func(Figure) bool) {
 }
 
 // addMetrics adds the section on a group of metrics, with the wanted figures and then the table.
-// It returns the section's address, or "" if there is nothing to show.
-func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t tables.Named, legend string) string {
+func (p *Page) addMetrics(s Section, figures []Figure, wanted func(Figure) bool, t tables.Named, legend string) {
 	t.Name = legend + " " + t.Name
 	numbers := tableSection(s.Title+" in numbers", t)
 	if !slices.ContainsFunc(figures, wanted) {
 		if len(t.Rows) == 0 {
-			return ""
+			return
 		}
 		s.Text = numbers.Text
 		s.Tables = numbers.Tables
 		s.Collapsed = numbers.Collapsed
-		return p.addLinked(s)
+		p.add(s)
+		return
 	}
-	address := p.addLinked(s)
+	p.add(s)
 	p.addFigures(figures, wanted)
 	if len(t.Rows) > 0 {
 		p.add(numbers)
 	}
-	return address
 }
 
 // differences returns the differences of a workload, or nil.

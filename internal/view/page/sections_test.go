@@ -92,8 +92,8 @@ func TestSummaryOfSeveralWorkloadsLinksToEvidence(t *testing.T) {
 	second := comparisontest.Changed(viewtest.Measured(6, sides...), func(r *comparisontest.Record) { r.Run, r.Workload = r.Run+10_000, "x" })
 	page := pageOf(t, append(viewtest.Measured(6, sides...), second...))
 	summary := section(page, "Summary")
-	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 || !strings.Contains(summary, "### Scorecard") {
-		t.Errorf("want a line for each workload and a scorecard:\n%s", summary)
+	if n := len(regexp.MustCompile(`(?m)^- \*\*\[[wx]@1\]\(#s\d+\)\*\*: On .*, b is `).FindAllString(summary, -1)); n != 2 {
+		t.Errorf("want a line for each workload:\n%s", summary)
 	}
 	for _, link := range regexp.MustCompile(`\]\(#(\w+)\)`).FindAllStringSubmatch(summary, -1) {
 		if strings.Count(page, `<a id="`+link[1]+`">`) != 1 {

@@ -3,11 +3,9 @@ package page
 import (
 	"io"
 	"slices"
-	"strings"
 
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/gate"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
 	"github.com/benchctl/benchctl/internal/plan/nextcommand"
@@ -22,7 +20,7 @@ import (
 type OnePager struct {
 	Title      string
 	Comparison *conclusion.Comparison // nil if no run is complete
-	Scorecard  *scorecard.Scorecard
+	Review     *conclusion.Review
 	Gate       *gate.Gate
 	Evidence   []string // for the causes of the gate's regressions and suspect results
 	Missing    int      // planned runs that have no result
@@ -60,13 +58,6 @@ func (p OnePager) notes(v *verdict.Verdict) (notes []string) {
 		notes = slices.Concat(v.Notes, p.invalidating())
 	}
 	notes = append(notes, p.Notes...)
-	if p.Scorecard != nil {
-		var versions []string
-		for _, c := range p.Scorecard.Columns {
-			versions = append(versions, tables.Scorecard{Scorecard: p.Scorecard}.Names().Versioned(c.Store, c.Version))
-		}
-		notes = append(notes, "versions: "+strings.Join(slices.Compact(versions), ", "))
-	}
 	if p.Comparison != nil {
 		notes = append(notes, p.Comparison.Machines...)
 	}
@@ -119,10 +110,10 @@ func (p OnePager) document() (doc document.Document) {
 		doc.Add(answer.Answer{Sections: terminal.GatedResults(v)}.Document())
 	case v != nil && v.Capacities != nil:
 		doc.Add(tables.CapacitySteps(v.Capacities))
-	case p.Scorecard != nil:
-		doc.Add(tables.Scorecard{Scorecard: p.Scorecard, Cautions: true}.Document())
+	case p.Review != nil:
+		doc.Add(document.Paragraph(p.Review.Finding), document.Warnings(tables.ShortList(p.Review.Doubts)...), terminal.ReviewDocument(p.Review))
 	default:
-		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads, and of several stores or setups."))
+		doc.Add(document.Paragraph("There is no scorecard: it needs results of several workloads."))
 	}
 	return append(doc, document.Paragraph("Notes:"), document.Facts(p.notes(v)...), document.LabeledCommand{Label: "Details:", Command: p.Details})
 }

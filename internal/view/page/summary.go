@@ -61,7 +61,7 @@ func (a Alert) Label() string {
 
 // SummarySection returns a section with the conclusion about a comparison. For one
 // workload, the section has the ranking. For several workloads, it has one line per
-// workload and the scorecard. Call SummarySection after [conclusion.Comparison.Summarize],
+// workload. Call SummarySection after [conclusion.Comparison.Summarize],
 // and render the section with the "sections" template.
 func SummarySection(c *conclusion.Comparison) Section {
 	return summarySection(c).renamed(terminal.RenamerOf(c))
@@ -73,7 +73,6 @@ func summarySection(c *conclusion.Comparison) Section {
 		return s.withAnswer(c, c.Workloads[0], tables.TargetsInVerdict(c))
 	}
 	s.Conclusion = &Conclusion{}
-	ranked := terminal.DivideWorkloads(c).Ranked
 	var invalid, main []comparison.Caveat
 	said := tables.TargetsInVerdict(c)
 	for _, l := range c.Workloads {
@@ -104,13 +103,6 @@ func summarySection(c *conclusion.Comparison) Section {
 		}
 	}
 	s.Conclusion.Alerts = alerts(invalid, main)
-	if card := ranked.Scorecard(); card != nil {
-		alerted := func(c comparison.Caveat) bool {
-			return slices.ContainsFunc(invalid, func(other comparison.Caveat) bool { return other.Code == c.Code })
-		}
-		card.Caveats = slices.DeleteFunc(card.Caveats, alerted)
-		s.scorecard = &tables.Scorecard{Scorecard: card}
-	}
 	return s
 }
 

@@ -17,6 +17,7 @@ type Column struct{ Label, Store string }
 // Row is a row of a table. Rows of one group are adjacent.
 type Row struct {
 	Group, Name string
+	Load        string // in small print below the group
 	Highlighted bool
 	Cells       []Cell
 }
@@ -30,15 +31,25 @@ type Cell struct {
 const (
 	cellGap       = 22
 	narrowestCell = 128
-	cellPadding   = 7
+)
+
+// tableType holds the sizes of a table's texts, and the heights of their lines.
+type tableType struct{ text, line, load, loadLine, padding float64 }
+
+// A table takes the dense type only if that saves it from a second page.
+var (
+	usualType = tableType{text: TextSize, line: lineHeight, load: SmallSize, loadLine: 19, padding: 7}
+	denseType = tableType{text: 17, line: 20, load: 14, loadLine: 16, padding: 5}
 )
 
 // tableLayout holds the lines of each cell. The first row has the headings, and the first two columns
 // have the group and the name.
 type tableLayout struct {
 	Table
+	tableType
 	widths []float64
 	lines  [][][]string
+	loads  [][]string // the lines of [Row.Load], for each row that starts a group
 }
 
 func (t Table) texts() [][]string {
@@ -56,52 +67,90 @@ func (t Table) texts() [][]string {
 	return texts
 }
 
-func faceAt(row, column int) face {
-	switch {
-	case row == 0:
+func (y tableLayout) faceAt(row, column int) face {
+	if row == 0 {
 		return heading
-	case column == 0:
-		return strong
 	}
-	return plain
+	return face{size: y.text, bold: column == 0, ink: black}
 }
 
-// layOut wraps the widest cells until the table fits. It reports whether they stay legible.
-func (t Table) layOut(on *sheet, room float64) (y tableLayout, fits bool) {
-	texts := t.texts()
+func (y tableLayout) loadFace() face { return face{size: y.load, ink: grey} }
+
+// layOut returns the lowest of a few layouts, and reports whether its cells stay legible.
+func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout, fits bool) {
+	for i, labelShares := range [][2]float64{{1, 2.2}, {2, 1.5}, {2, 2}, {2.7, 1.5}, {3.4, 1.5}, {3.4, 2.2}} {
+		y := tableLayout{Table: t, tableType: size}
+		legible := y.setWidths(on, room, labelShares)
+		y.wrap(on)
+		if i == 0 || legible && (!fits || y.height() < best.height()) {
+			best = y
+			fits = legible
+		}
+	}
+	return best, fits
+}
+
+// setWidths narrows the widest columns until the table fits. The group and the name may be as wide as several cells.
+func (y *tableLayout) setWidths(on *sheet, room float64, labelShares [2]float64) (fits bool) {
+	texts := y.texts()
 	natural := make([]float64, len(texts[0]))
 	longestWord := make([]float64, len(natural))
 	for r, row := range texts {
 		for c, text := range row {
 			if text != "" {
-				natural[c] = max(natural[c], on.widthOf(faceAt(r, c), text)+cellGap)
-				longestWord[c] = max(longestWord[c], on.widthOf(faceAt(r, c), strings.FieldsFunc(text, endsWord)...)+cellGap+gap)
+				natural[c] = max(natural[c], on.widthOf(y.faceAt(r, c), text)+cellGap)
+				longestWord[c] = max(longestWord[c], on.widthOf(y.faceAt(r, c), strings.FieldsFunc(text, endsWord)...)+cellGap+gap)
 			}
 		}
 	}
-	y = tableLayout{Table: t, widths: make([]float64, len(natural))}
+	y.widths = make([]float64, len(natural))
 	total := room + 1
 	for limit := room; total > room && limit >= narrowestCell; limit -= 4 {
 		total = 0
 		for c := range natural {
-			y.widths[c] = min(natural[c], max(limit, min(longestWord[c], room/3)))
-			if c == 1 {
-				y.widths[c] = min(natural[c], 2.2*limit)
+			most := limit
+			if c < len(labelShares) {
+				most *= labelShares[c]
 			}
+			y.widths[c] = min(natural[c], max(most, min(longestWord[c], room/3)))
 			total += y.widths[c]
 		}
 	}
-	for c := 1; c < len(natural); c++ {
-		y.widths[c] += (room - total) / float64(len(natural)-1)
+	first := 1
+	if slices.ContainsFunc(y.Rows, func(r Row) bool { return r.Load != "" }) {
+		first = 0
 	}
-	for r, row := range texts {
+	for c := first; c < len(natural); c++ {
+		y.widths[c] += (room - total) / float64(len(natural)-first)
+	}
+	return total <= room
+}
+
+// wrap breaks the texts into lines. A load also takes the column of the names, if these end above it.
+func (y *tableLayout) wrap(on *sheet) {
+	for r, row := range y.texts() {
 		var cells [][]string
 		for c, text := range row {
-			cells = append(cells, wrapCell(on, faceAt(r, c), text, y.widths[c]-cellGap))
+			cells = append(cells, wrapCell(on, y.faceAt(r, c), text, y.widths[c]-cellGap))
 		}
 		y.lines = append(y.lines, cells)
+		y.loads = append(y.loads, nil)
+		if r == 0 || !y.startsGroup(r) || y.Rows[r-1].Load == "" {
+			continue
+		}
+		room := y.widths[0] - cellGap
+		if (r == len(y.Rows) || y.startsGroup(r+1)) && len(cells[1]) <= len(cells[0]) {
+			room += y.widths[1]
+		}
+		y.loads[r] = on.wrap(y.loadFace(), y.Rows[r-1].Load, room)
 	}
-	return y, total <= room
+}
+
+func (y tableLayout) height() (total float64) {
+	for r := range y.lines {
+		total += y.heightOf(r, false)
+	}
+	return total
 }
 
 func endsWord(r rune) bool { return r == ' ' || r == '/' || r == '-' }
@@ -117,29 +166,41 @@ func wrapCell(on *sheet, f face, text string, room float64) []string {
 	return lines
 }
 
-// heightOf returns the height of a row. The name of a group may reach into the next row of that group.
+// heightOf returns the height of a row. The last row of a group or a page grows until the group's heading fits.
 func (y tableLayout) heightOf(row int, endsPage bool) float64 {
-	cells := y.lines[row]
-	alone := row > 0 && (endsPage || row == len(y.Rows) || y.Rows[row].Group != y.Rows[row-1].Group) && y.startsGroup(row)
+	height := y.heightOfCells(row)
+	if row == 0 || !endsPage && row < len(y.Rows) && !y.startsGroup(row+1) {
+		return height
+	}
+	above := 0.0
+	for !y.startsGroup(row) {
+		row--
+		above += y.heightOfCells(row)
+	}
+	return max(height, y.line*float64(len(y.lines[row][0]))+y.loadLine*float64(len(y.loads[row]))+y.padding-above)
+}
+
+func (y tableLayout) heightOfCells(row int) float64 {
 	lines := 1
-	for c, cell := range cells {
-		if c > 0 || alone {
-			lines = max(lines, len(cell))
-		}
+	for _, cell := range y.lines[row][1:] {
+		lines = max(lines, len(cell))
 	}
-	if row > 0 && y.startsGroup(row) {
-		lines = max(lines, len(cells[0])-1)
-	}
-	return float64(lineHeight*lines) + cellPadding
+	return y.line*float64(lines) + y.padding
 }
 
 func (y tableLayout) startsGroup(row int) bool {
-	return row == 1 || y.Rows[row-1].Group != y.Rows[row-2].Group
+	return row == 1 || y.Rows[row-1].Group != y.Rows[row-2].Group || y.Rows[row-1].Load != y.Rows[row-2].Load
 }
 
 // pages divides the columns and then the rows that do not fit.
 func (t Table) pages(on *sheet, area box) (bodies []body) {
-	y, fits := t.layOut(on, area.width())
+	y, fits := t.layOut(on, area.width(), usualType)
+	if fits && y.height() > area.height() {
+		dense, _ := t.layOut(on, area.width(), denseType)
+		if dense.height() <= area.height() {
+			return []body{dense.draw}
+		}
+	}
 	if !fits && len(t.Columns) > 1 {
 		half := (len(t.Columns) + 1) / 2
 		return slices.Concat(t.withColumns(0, half).pages(on, area), t.withColumns(half, len(t.Columns)).pages(on, area))
@@ -174,11 +235,7 @@ func (t Table) withColumns(from, to int) Table {
 
 func (y tableLayout) draw(on *sheet, area box) {
 	const mostPadding = 14
-	spare := area.height()
-	for r := range y.lines {
-		spare -= y.heightOf(r, false)
-	}
-	padding := min(spare/float64(len(y.lines)), mostPadding)
+	padding := min((area.height()-y.height())/float64(len(y.lines)), mostPadding)
 	tops := []float64{area.top}
 	for r := range y.lines {
 		tops = append(tops, tops[r]+y.heightOf(r, false)+padding)
@@ -190,18 +247,24 @@ func (y tableLayout) draw(on *sheet, area box) {
 		if r > 0 && y.startsGroup(r) {
 			on.rule(area, tops[r])
 		}
+		top := tops[r] + (y.padding+padding)/2
+		for i, line := range y.loads[r] {
+			on.writeAround(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+y.loadLine*(float64(i)+0.5), line)
+		}
 		x := area.left
 		for c, lines := range cells {
-			f := faceAt(r, c)
+			f := y.faceAt(r, c)
 			switch {
 			case c == 0 && (r == 0 || !y.startsGroup(r)):
 				lines = nil
 			case c > 1 && r == 0 && y.Columns[c-2].Store != "":
 				f = f.in(on.hues[y.Columns[c-2].Store])
 			case c > 1 && r > 0 && y.Rows[r-1].Cells[c-2].Distrusted:
-				f = strong.in(red)
+				f = face{size: y.text, bold: true, ink: red}
 			}
-			on.writeAround(f, x, tops[r]+(cellPadding+padding+float64(lineHeight*len(lines)))/2, lines...)
+			for i, line := range lines {
+				on.writeAround(f, x, top+y.line*(float64(i)+0.5), line)
+			}
 			x += y.widths[c]
 		}
 	}

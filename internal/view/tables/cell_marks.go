@@ -13,13 +13,9 @@ import (
 // scoreMarks are the symbols that follow a cell's text. They carry the meaning in every
 // format, so that nothing depends on colour.
 var scoreMarks = []scoreMark{
-	{"★", "best", "significantly better than every comparable result",
-		func(c scorecard.Cell) bool { return c.Best && !c.Tied }},
-	{"≈", "tied", "equivalent to the best",
-		func(c scorecard.Cell) bool { return c.Tied && !c.Inconclusive }},
-	{"?", "inconclusive", "the runs do not show which is best",
-		func(c scorecard.Cell) bool { return c.Inconclusive }},
-	{"†", "not comparable", "guarantees, transport, session timeouts, lock storage or reserved memory differ, so it is ranked separately",
+	{"★", "best", "clearly better than the other values in its row",
+		func(c scorecard.Cell) bool { return c.Best }},
+	{"†", "not comparable", "guarantees, transport, session timeouts or lock storage differ, so it is ranked separately",
 		func(c scorecard.Cell) bool { return c.Incomparable != "" }},
 	{"!", "invalid", "do not use this number",
 		func(c scorecard.Cell) bool { return c.Invalid }},
@@ -40,29 +36,15 @@ func (s Scorecard) cells() (all []scorecard.Cell) {
 	return all
 }
 
-// singleRuns reports whether every number comes from one run, so that nothing can be ranked.
-func (s Scorecard) singleRuns() bool {
-	most := 0
-	for _, c := range s.cells() {
-		most = max(most, c.Estimate.N)
-	}
-	return most == 1
-}
-
 // Marks returns the marks that occur in the scorecard.
 func (s Scorecard) Marks() CellMarks {
-	cells, single := s.cells(), s.singleRuns()
-	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool {
-		// With single runs, every number is inconclusive, and the lead says so once.
-		return !slices.ContainsFunc(cells, m.applies) || single && m.Name == "inconclusive"
-	})
-	if s.Review != nil && len(marks) > 0 && marks[0].Name == "best" {
-		marks[0].Meaning = "clearly better than the other values in its row"
-	}
+	cells := s.cells()
+	marks := slices.DeleteFunc(slices.Clone(scoreMarks), func(m scoreMark) bool { return !slices.ContainsFunc(cells, m.applies) })
 	var codes []string
 	for _, c := range cells {
 		code := c.Caution
-		if kind := warning.Lookup(code); kind != nil && (s.Cautions || warning.UnlikeWork(code)) && !slices.Contains(codes, code) {
+		kind := warning.Lookup(code)
+		if kind != nil && !slices.Contains(codes, code) {
 			codes = append(codes, code)
 			effect := strings.ToLower(kind.Effect[:1]) + strings.TrimSuffix(kind.Effect[1:], ".")
 			symbol := Superscript.Replace(strconv.Itoa(len(codes)))

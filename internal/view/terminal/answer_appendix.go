@@ -9,7 +9,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
 	"github.com/benchctl/benchctl/internal/model/warning"
 	"github.com/benchctl/benchctl/internal/text/format"
-	"github.com/benchctl/benchctl/internal/view/answer"
 	"github.com/benchctl/benchctl/internal/view/document"
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
@@ -42,17 +41,10 @@ func (b *Builder) otherTables(g *Grid) (doc document.Document) {
 	return append(doc, document.Sentences(without(append([]string{g.Concluded.Basis}, g.Concluded.Notes...), equalTo(""))))
 }
 
-// appendix returns the scorecard, and the targets and warnings that no section has.
+// appendix returns the targets and warnings that no section has.
 func (b *Builder) appendix(grids []*Grid) (doc document.Document) {
 	if b.targets {
 		doc.Add(tables.TargetsBlock(without(b.Targets, func(r comparison.TargetResult) bool { return b.hasResults(r.Workload) })))
-	}
-	if b.asked == nil && len(grids) > 1 {
-		card := b.Scorecard()
-		if card != nil {
-			card.Caveats = nil // the sections have them
-			doc.Add(optional(answer.RankBackground, tables.Scorecard{Scorecard: card}.Document()))
-		}
 	}
 	warnings := b.WarningsOfNoSection()
 	if !b.detailed() || len(grids) == 0 {

@@ -8,7 +8,6 @@ import (
 	"github.com/benchctl/benchctl/internal/analysis/conclusion"
 	"github.com/benchctl/benchctl/internal/analysis/difference"
 	"github.com/benchctl/benchctl/internal/analysis/overtime"
-	"github.com/benchctl/benchctl/internal/analysis/scorecard"
 	"github.com/benchctl/benchctl/internal/analysis/summary"
 	"github.com/benchctl/benchctl/internal/analysis/verdict"
 	"github.com/benchctl/benchctl/internal/model/record"
@@ -55,12 +54,6 @@ type Differences struct {
 // NewDifferences builds the JSON document of a comparison.
 func NewDifferences(all []*difference.Differences, c *conclusion.Comparison) Differences {
 	return Differences{DocumentVersion, c.Selection, all, c, c.Verdict}
-}
-
-// Results is the JSON document of a report.
-type Results struct {
-	*conclusion.Comparison
-	Scorecard *scorecard.Scorecard `json:"scorecard,omitempty"`
 }
 
 // Self is the JSON document of an A/A test.

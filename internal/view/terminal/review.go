@@ -17,66 +17,29 @@ import (
 	"github.com/benchctl/benchctl/internal/view/tables"
 )
 
-// ReviewTable prints a review as the scorecard that it is.
-func ReviewTable(r *conclusion.Review) *tables.Scorecard {
-	printed := r.Scorecard
-	printed.Rows = condition.ReviewRows(r)
-	return &tables.Scorecard{Scorecard: &printed, Review: r}
-}
-
-// reviewCells returns the lines of a review's table as a terminal shows them. The first has the names
-// of the columns. A line with one cell names the group of the next lines.
-func reviewCells(r *conclusion.Review) (lines [][]string) {
-	s := ReviewTable(r)
-	names := []string{""}
-	for _, c := range s.Columns {
-		names = append(names, s.Names().Versioned(c.Name, c.Version))
-	}
-	lines = append(lines, names)
-	marks := s.Marks()
-	for i, row := range s.Rows {
-		if s.Starts(i) {
-			lines = append(lines, []string{row.Group})
-		}
-		cells := []string{row.Name}
-		for _, c := range row.Cells {
-			cells = append(cells, strings.TrimSpace(c.Text+marks.Of(c).Symbols()+" "+c.Lead))
-		}
-		lines = append(lines, cells)
-	}
-	return lines
-}
-
 // ReviewDocument returns the table and its notes.
-func ReviewDocument(s tables.Scorecard) document.Document {
-	lines := reviewCells(s.Review)
-	text := document.Table{Titles: map[int]string{}}
-	markdown := document.GroupedTable{Columns: lines[0][1:]}
-	for _, name := range lines[0] {
-		text.Columns = append(text.Columns, document.Column{Name: name})
+func ReviewDocument(r *conclusion.Review) document.Document {
+	s := tables.ScorecardOf(r)
+	var grouped document.GroupedTable
+	for _, c := range s.Columns {
+		grouped.Columns = append(grouped.Columns, s.Names().Versioned(c.Name, c.Version))
 	}
-	group := ""
-	for _, cells := range lines[1:] {
-		if len(cells) == 1 {
-			group = cells[0]
-			text.Titles[len(text.Rows)] = group
-			continue
+	marks := s.Marks()
+	for _, row := range s.Rows {
+		line := document.GroupedRow{Group: row.Group + format.If(row.Conditions != "", " ("+row.Conditions+")"), Name: row.Name}
+		for _, c := range row.Cells {
+			line.Cells = append(line.Cells, strings.TrimSpace(c.Text+marks.Of(c).Symbols()+" "+c.Lead))
 		}
-		text.Rows = append(text.Rows, slices.Concat([]string{"  " + cells[0]}, cells[1:]))
-		row := document.GroupedRow{Group: group, Name: cells[0]}
-		for _, cell := range cells[1:] {
-			row.Cells = append(row.Cells, document.Cell{Span: document.Span{Text: cell}})
-		}
-		markdown.Rows = append(markdown.Rows, row)
+		grouped.Rows = append(grouped.Rows, line)
 	}
-	table := optionalTable(answer.RankMainTable, document.Alternative{Text: text, Markdown: markdown})
+	table := optionalTable(answer.RankMainTable, grouped)
 	conditions, others := s.ReviewNotes()
 	notes := document.Optional{
 		Rank:  answer.RankFurtherFindings,
 		Full:  document.Paragraph(strings.Join(others, " ")),
 		Short: document.Sentences(s.Marks().Legend()),
 	}
-	doc := document.Document{table, document.Facts(conditions...), notes}
+	doc := document.Document{document.Paragraph(condition.ReviewLoad(r)), table, document.Facts(conditions...), notes}
 	for _, next := range tables.NextSteps(s.Review) {
 		doc.Add(document.Compact{document.Paragraph(next.Text), document.Command(escape.ShellLine(next.Command))})
 	}
@@ -112,8 +75,8 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 	r := c.Review
 	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
-	opening := document.Compact{document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
-	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(*ReviewTable(r)), document.Paragraph(StateLeftOut(r))}
+	opening := document.Compact{document.Paragraph(r.Recommendation), document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
+	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(r), document.Paragraph(StateLeftOut(r))}
 	doc = RenamerOfReview(r).Document(doc...)
 	if t.More == "" {
 		return doc

@@ -1,0 +1,151 @@
+package results
+
+import (
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/benchctl/benchctl/core/driver"
+	"github.com/benchctl/benchctl/internal/analysis/conclusion"
+	"github.com/benchctl/benchctl/internal/analysis/scorecard"
+	"github.com/benchctl/benchctl/internal/model/record"
+	"github.com/benchctl/benchctl/internal/model/warning"
+	"github.com/benchctl/benchctl/internal/testing/comparisontest"
+	"github.com/benchctl/benchctl/internal/workload/selection"
+)
+
+func TestEveryRowMarksTheStoresThatAreNotLikeForLike(t *testing.T) {
+	for name, c := range map[string]struct {
+		durabilities []driver.Durability
+		marked       []bool
+	}{
+		"all alike":     {[]driver.Durability{driver.DurableFsync, driver.DurableFsync}, []bool{false, false}},
+		"no two alike":  {[]driver.Durability{driver.DurableFsync, driver.DurableMemory}, []bool{true, true}},
+		"one set apart": {[]driver.Durability{driver.DurableFsync, driver.DurableFsync, driver.DurableMemory}, []bool{false, false, true}},
+	} {
+		var setups []comparisontest.Record
+		for i, durability := range c.durabilities {
+			for _, nodes := range []int{1, 3} {
+				setups = append(setups, comparisontest.Record{Store: []string{"a", "b", "c"}[i], Nodes: nodes, Threads: 8, Durability: durability})
+			}
+		}
+		_, rows, _ := speedViews(t, pairedRounds(1, setups))
+		if len(rows) == 0 {
+			t.Fatalf("%s: there are no rows", name)
+		}
+		for _, row := range rows {
+			for column, cell := range row.Cells {
+				if (cell.Incomparable != "") != c.marked[column] {
+					t.Errorf("%s, %s: column %d has %+v", name, row.Name, column, cell)
+				}
+			}
+		}
+	}
+}
+
+func TestOnlyTheCellsOfASubstituteHaveItsCaution(t *testing.T) {
+	records := pairedRounds(1, []comparisontest.Record{{Store: "etcd", Nodes: 3, Threads: 8}, {Store: "zookeeper", Nodes: 3, Threads: 8}})
+	for i := range records {
+		if records[i].Op == "put" {
+			records[i].Op = "create-sequential"
+		}
+	}
+	l, rows, _ := speedViews(t, records)
+	var marked []string
+	for _, row := range rows {
+		if row.Cells[0].Caution == warning.BuiltByDriver.Code {
+			marked = append(marked, row.Name)
+		}
+		if row.Cells[1].Caution != "" {
+			t.Errorf("the native side of %s has %+v", row.Name, row.Cells[1])
+		}
+	}
+	if !slices.Equal(marked, []string{"create-sequential/s"}) || unlikeWatches(l, "etcd") != "" {
+		t.Errorf("the marked rows are %q, of %+v", marked, rows)
+	}
+}
+
+func TestRowsOfDifferentStoresMergeOnlyIfTheyWereMeasuredAlike(t *testing.T) {
+	best := scorecard.Cell{State: scorecard.Measured, Text: "2", Best: true, Lead: "2×"}
+	first := scorecard.Row{Group: "q", Name: "set/s", Ref: "w@1", Experiment: 1, Cells: []scorecard.Cell{best, measured("1"), absent}}
+	for name, c := range map[string]struct {
+		change     func(*scorecard.Row)
+		conditions []string // of the remaining rows
+	}{
+		"alike":           {func(*scorecard.Row) {}, []string{""}},
+		"another load":    {func(r *scorecard.Row) { r.Conditions = "4 threads" }, []string{"", "4 threads"}},
+		"another version": {func(r *scorecard.Row) { r.Ref = "w@2" }, []string{"experiment 1", "experiment 2"}},
+		"a store twice":   {func(r *scorecard.Row) { r.Cells[0] = measured("5") }, []string{"experiment 1", "experiment 2"}},
+	} {
+		b := reviewBuilder{Review: &conclusion.Review{}}
+		b.Rows = []scorecard.Row{first, first}
+		b.Rows[0].Cells = slices.Clone(first.Cells)
+		b.Rows[1].Cells = []scorecard.Cell{absent, absent, measured("3")}
+		b.Rows[1].Experiment = 2
+		c.change(&b.Rows[1])
+		b.mergeRows()
+		var conditions []string
+		for _, row := range b.Rows {
+			conditions = append(conditions, row.Conditions)
+		}
+		cells := b.Rows[0].Cells
+		merged := len(c.conditions) == 1
+		if !slices.Equal(conditions, c.conditions) || cells[0].Best == merged || (cells[2].Text == "3") != merged {
+			t.Errorf("%s: got %+v", name, b.Rows)
+		}
+	}
+}
+
+func TestAFaultsOutageIsTheFigureOfAWorkloadThatDeclaresNone(t *testing.T) {
+	var runs comparisontest.ScoredRuns
+	for store, outage := range map[string]time.Duration{"a": time.Second, "b": 4 * time.Second} {
+		runs.Add("w", store, 100, func(r *comparisontest.Record) {
+			lasted := outage + time.Duration(r.Repeat)*time.Millisecond
+			r.Faults = []record.Fault{{Phase: "load", Action: "kill", Target: "leader", Recovery: &record.Recovery{Outage: lasted, FirstAck: &lasted}}}
+		})
+	}
+	_, rows, _ := speedViews(t, runs)
+	if len(rows) != 1 || rows[0].Metric != "outage" || rows[0].Cells[0].Text != "1.00 s" || rows[0].Cells[1].Text != "4.00 s" {
+		t.Errorf("got %+v", rows)
+	}
+}
+
+func TestAnUnlistedTableTakesTheNewestComparisonOfEachQuestion(t *testing.T) {
+	experiment := func(id int64, q question, stores ...string) *reviewedExperiment {
+		e := &reviewedExperiment{questions: map[question]bool{q: true}, versions: map[string]string{}}
+		e.Experiment = id
+		for _, store := range stores {
+			name, version, _ := strings.Cut(store, "@")
+			e.versions[name] = version
+		}
+		return e
+	}
+	c := reviewChoice{all: []*reviewedExperiment{
+		experiment(7, question{workload: "tried"}, "a"),
+		experiment(6, question{workload: "lock"}, "a", "b"),
+		experiment(5, question{workload: "lock", faults: true}, "a", "b", "c"),
+		experiment(4, question{workload: "lock"}, "a", "b"),
+		experiment(3, question{workload: "old"}, "a@0", "b"),
+		experiment(2, question{workload: "foreign"}, "a", "d"),
+		experiment(1, question{workload: "watch"}, "b", "c"),
+	}}
+	idsOf := func(all []*reviewedExperiment) (ids []int64) {
+		for _, e := range all {
+			ids = append(ids, e.Experiment)
+		}
+		return ids
+	}
+	unlisted := idsOf(c.furtherAnswers(nil))
+	if !slices.Equal(unlisted, []int64{1, 5, 6}) {
+		t.Errorf("got %v", unlisted)
+	}
+	typed, err := selection.Parse("experiment:4,7,1")
+	if err != nil {
+		t.Fatal(err)
+	}
+	listed := idsOf(c.inTypedOrder(typed))
+	if !slices.Equal(listed[:3], []int64{4, 7, 1}) {
+		t.Errorf("the listed order is %v", listed)
+	}
+}
