@@ -41,6 +41,7 @@ func isShort(text string) bool {
 // a sentence to say `instead`, they follow with the conditions.
 func (w writer) answer(s scoped, instead string) []string {
 	clause, rest := w.state(s)
+	s.essential = cmp.Or(s.essential, w.Swept)
 	short := w.sentence(join(", ", s.essential, clause))
 	unlike := format.If(w.Incomparable, notLikeForLike)
 	if instead == "" && isShort(short) {

@@ -39,6 +39,7 @@ func (r Results) undecided(s *Summary) bool {
 
 // scoped names the cases if one finding covers them all.
 func (r Results) scoped(w writer, size string) scoped {
+	size = join(", ", size, w.Swept)
 	s := scoped{where: size, cases: r.Cases, all: r.Cases}
 	obvious := len(r.Cases) == 1 && (len(w.Keys) == 0 || w.Metric.Scope != metric.Operation)
 	if !obvious && len(w.findings(r.Cases)) == 1 {

@@ -73,8 +73,11 @@ func (s *Summary) claimRanking(l *comparison.Workload, found *finding.Summary) {
 		found.Opposed = len(setups.Reversals()) > 0
 		stated = setups.MainSetup().Cases()
 		s.RepeatsNeeded = setups.RepeatsNeeded()
+		found.Swept = nameSwept(l, slices.DeleteFunc(slices.Clone(s.Setups), func(r Ranking) bool { return !r.Main }))
 	} else {
-		stated = PlainCases(s.statedCases(l))
+		all = PlainCases(withoutTrend(l, s.Ranking))
+		stated = PlainCases(withoutTrend(l, s.statedCases(l)))
+		found.Swept = nameSwept(l, withoutTrend(l, s.Ranking))
 		found.Opposed = finding.Opposed(stated)
 		s.RepeatsNeeded = finding.RepeatsNeeded(all)
 		claim := s.ranked(l, stated)
