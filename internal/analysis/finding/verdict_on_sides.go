@@ -36,7 +36,7 @@ func (s *Summary) Verdict() string {
 			main.where = format.If(len(claim.All) > 1, main.where)
 		}
 	case Results:
-		main = scoped{cases: claim.Cases, all: claim.Cases}
+		main = scoped{where: s.Swept, cases: claim.Cases, all: claim.Cases}
 		// An anomaly, or an outage that did not end on one side, is a verdict without a ranking.
 		if len(claim.Cases) == 0 && (s.Metric.Aggregation == metric.Worst || s.Metric.Scope == metric.Fault) {
 			return s.Sentences()[0]
