@@ -170,13 +170,15 @@ func TestTheFailoverSlideBlamesNoStoreForATimeThatItsRivalExceeds(t *testing.T) 
 	}
 }
 
-func TestTheFirstSlideWarnsOfItsSpeedsAsTheirOwnSlideDoes(t *testing.T) {
+func TestACaveatOfSeveralSlidesIsOnlyOnTheMethod(t *testing.T) {
 	testenv.Slow(t)
 	t.Parallel()
-	for selection, want := range map[string]string{"6": "Some phases", "9,10": "In the comparison, some phases"} {
+	for _, selection := range []string{"6", "9,10"} {
 		deck := deckOf(t, t.TempDir(), releaseArchive(t, "5cb01816"), selection)
-		expectMentions(t, strings.Join(deck["stores"], " "), "ran for under 1 s")
-		expectMentions(t, strings.Join(deck["review"], " "), want, "ran for under 1 s")
+		expectMentions(t, strings.Join(deck["method"], " "), "Some phases ran for under 1 s")
+		if slidetest.Contains(deck["stores"], "ran for under 1 s") {
+			t.Errorf("%s: the slide repeats the caveat: %q", selection, deck["stores"])
+		}
 	}
 }
 
