@@ -376,7 +376,10 @@ func (s questionRows) nameFigure(m comparison.Metric, name, op string) string {
 		name = cmp.Or(metric.OpPlural(name), name)
 	}
 	afterAck := comparison.IsWatchDelivery(op) && m.Unit == metric.Nanoseconds && s.part.Workload.WatchStart == comparison.FromAcknowledgement
-	return overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: name}) + format.If(afterAck, ", after the ack")
+	answers := s.part.Workload.Answers
+	asksPerThread := m.Unit == metric.PerSecond && answers.Declared && answers.Has(workload.FigurePerThread) && !answers.Has(workload.FigureThroughput)
+	name = overtime.ValueHeading(metric.Of(m.Name), overtime.Operation{Name: name})
+	return name + format.If(afterAck, ", after the ack") + format.If(asksPerThread, " of all threads")
 }
 
 func (s questionRows) addMeasured(detail int, name string, m comparison.Metric, cells map[int]scorecard.Cell) {

@@ -61,7 +61,7 @@ func TestOnlyTheCellsOfASubstituteHaveItsCaution(t *testing.T) {
 			t.Errorf("the native side of %s has %+v", row.Name, row.Cells[1])
 		}
 	}
-	if !slices.Equal(marked, []string{"create-sequential/s"}) || unlikeWatches(l, "etcd") != "" {
+	if !slices.Equal(marked, []string{"sequential keys/s"}) || unlikeWatches(l, "etcd") != "" {
 		t.Errorf("the marked rows are %q, of %+v", marked, rows)
 	}
 }
