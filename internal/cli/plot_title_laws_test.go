@@ -72,7 +72,7 @@ func checkLines(t *testing.T, name string, f chart.Figure) {
 func checkPictures(t *testing.T, archive, selection string, stores []string) {
 	t.Helper()
 	figures := drawnCharts(t, archive, selection, plot.All...)
-	_, ofSizing := figures["target"]
+	_, ofSizing := figures["headroom"]
 	for name, f := range figures {
 		for _, picture := range f.Pictures() {
 			checkTitle(t, name, picture, stores)

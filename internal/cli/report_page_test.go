@@ -237,7 +237,7 @@ func TestReportInABrowser(t *testing.T) {
 		evaluated[bool](ctx, t, `document.querySelectorAll("svg").forEach(s => s.replaceChildren()), true`)
 		expectAccessible(ctx, t)
 	})
-	firstLine := "Create, set and delete requests per second · " + longName + ", 3 nodes"
+	firstLine := "Create requests per second · " + longName + ", 3 nodes"
 	t.Run("keyboard", func(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		// The Tab key must reach every link, button, table and chart, with visible focus.
