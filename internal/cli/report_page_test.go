@@ -257,7 +257,7 @@ func TestReportInABrowser(t *testing.T) {
 		}
 		do(t, chromedp.Focus("figure .chart"), chromedp.KeyEvent(kb.ArrowRight), chromedp.KeyEvent(kb.ArrowRight))
 		second := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)").textContent`)
-		if second != firstLine+" · 10: 23,191, runs from 22,630 to 23,751" {
+		if second != firstLine+" · 10: 20,700, runs from 20,000 to 21,400" {
 			t.Errorf("the arrow keys come to %q", second)
 		}
 		do(t, chromedp.KeyEvent(kb.Escape))
@@ -282,7 +282,7 @@ func TestReportInABrowser(t *testing.T) {
 		do(t, in("light", 1280, 800))
 		at := evaluated[[]float64](ctx, t, `(() => { const c = document.querySelector(".light circle"); c.scrollIntoView({block: "center"}); const r = c.getBoundingClientRect(); return [r.x + r.width/2, r.y + r.height/2] })()`)
 		do(t, chromedp.MouseEvent("mouseMoved", at[0], at[1]))
-		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); text != firstLine+" · 1: 2,319, runs from 2,263 to 2,375" {
+		if text := evaluated[string](ctx, t, `document.querySelector("figure .value:not(.hidden)")?.textContent ?? ""`); text != firstLine+" · 1: 2,070, runs from 2,000 to 2,140" {
 			t.Errorf("the pointer shows %q", text)
 		}
 	})

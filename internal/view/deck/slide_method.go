@@ -78,7 +78,11 @@ func layOut(deck []*deckSlide) {
 		}
 	}
 	if method >= 0 {
-		deck[method].pages[0] = p.methodFigure(deck, deck[method].pages[0].Provenance)
+		pages := p.methodFigure(deck, deck[method].pages[0].Provenance).Pictures()
+		for i := range pages {
+			pages[i].Provenance.InDeck.Number += i
+		}
+		deck[method].pages = pages
 	}
 }
 
@@ -161,7 +165,7 @@ func describeStore(l *conclusion.Workload, stated condition.Statement, store str
 	return texts
 }
 
-// methodFigure builds the last slide. If the notes exceed it, it counts the last ones.
+// methodFigure builds the last slide. If the notes exceed it, it counts the last ones. If the stores alone do, it has several pages.
 func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance) chart.Figure {
 	remarks := slices.DeleteFunc(slices.Clone(p.remarks), func(r remark) bool { return p.slides[r] == nil || r.row == "" || r.text == "" })
 	rank := func(r remark) int {
@@ -178,9 +182,11 @@ func (p *smallPrint) methodFigure(deck []*deckSlide, provenance chart.Provenance
 	slices.SortStableFunc(remarks, func(a, b remark) int { return rank(a) - rank(b) })
 	f := chart.Figure{Title: "How was this measured?", Brief: &chart.Brief{}, Provenance: provenance}
 	f.Subtitle = "A store's row names each setting that is not its server's default."
+	f.Table = p.table(nil)
+	paged := !fitsOneSlide(f)
 	for omitted := 0; ; {
 		f.Table = p.table(remarks)
-		if len(remarks) == 0 || fitsOneSlide(f) {
+		if paged || len(remarks) == 0 || fitsOneSlide(f) {
 			return f
 		}
 		last := remarks[len(remarks)-1]
