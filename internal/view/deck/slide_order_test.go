@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/benchctl/benchctl/internal/analysis/condition"
 	"github.com/benchctl/benchctl/internal/text/usererr"
 	"github.com/benchctl/benchctl/internal/workload/selection"
 )
@@ -48,7 +49,7 @@ func TestExperimentsKeepTheirTypedOrder(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := inTypedOrder([]int64{2, 7, 10}, e)
+		got := condition.InTypedOrder([]int64{2, 7, 10}, e)
 		if !slices.Equal(got, want) {
 			t.Errorf("%s has the order %v, want %v", typed, got, want)
 		}
