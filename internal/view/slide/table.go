@@ -36,10 +36,13 @@ const (
 // tableType holds the sizes of a table's texts, and the heights of their lines.
 type tableType struct{ text, line, load, loadLine, padding float64 }
 
-// A table takes the dense type only if that saves it from a second page.
+// A table takes a dense type only if that saves it from a second page.
 var (
-	usualType = tableType{text: TextSize, line: lineHeight, load: SmallSize, loadLine: 19, padding: 7}
-	denseType = tableType{text: 17, line: 20, load: 14, loadLine: 16, padding: 5}
+	usualType  = tableType{text: TextSize, line: lineHeight, load: SmallSize, loadLine: 19, padding: 7}
+	denseTypes = []tableType{
+		{text: TickSize, line: 21, load: SmallSize, loadLine: 18, padding: 5},
+		{text: SmallSize, line: 18, load: SmallSize, loadLine: 17, padding: 4},
+	}
 )
 
 // tableLayout holds the lines of each cell. The first row has the headings, and the first two columns
@@ -195,8 +198,8 @@ func (y tableLayout) startsGroup(row int) bool {
 // pages divides the columns and then the rows that do not fit.
 func (t Table) pages(on *sheet, area box) (bodies []body) {
 	y, fits := t.layOut(on, area.width(), usualType)
-	if fits && y.height() > area.height() {
-		dense, _ := t.layOut(on, area.width(), denseType)
+	for i := 0; fits && y.height() > area.height() && i < len(denseTypes); i++ {
+		dense, _ := t.layOut(on, area.width(), denseTypes[i])
 		if dense.height() <= area.height() {
 			return []body{dense.draw}
 		}
