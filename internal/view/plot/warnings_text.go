@@ -238,7 +238,7 @@ func describeUnequal(l *conclusion.Workload) string {
 
 // nameSeries names some series of a workload by as few keys as set them apart from the others, or else counts them.
 func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
-	const mostNamed = 4
+	const mostNamed, mostStores = 4, 12
 	if len(some) == 0 {
 		return "a setup that is not drawn"
 	}
@@ -280,13 +280,16 @@ func nameSeries(l *conclusion.Workload, some []*comparison.Series) string {
 			texts = append(texts, text)
 			named += len(setups[store])
 		}
-		if (keys == nil || named <= mostNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
+		if (keys == nil && named <= mostStores || named <= mostNamed) && !slices.ContainsFunc(l.Series, isMistaken) {
 			return finding.List(texts)
 		}
 	}
 	var stores []string
 	for _, s := range some {
 		stores = appendOnce(stores, names.Name(s.Store))
+	}
+	if len(stores) > mostStores { // every part of the chart would repeat the list
+		stores = []string{format.Count(len(stores), "store")}
 	}
 	return format.Count(len(some), "setup") + " of " + finding.List(stores)
 }
