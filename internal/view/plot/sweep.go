@@ -64,6 +64,9 @@ func sweep(b *briefing, f *chart.Figure) error {
 	if len(b.requested) == 0 && slices.Equal(figures, usual) && !b.needsMedian(workload.FigureP99, b.l.Answering()) {
 		figures = []workload.Figure{workload.FigureThroughput, workload.FigureP99}
 	}
+	if b.o.Brief && len(b.requested) == 0 && b.primary.OfLatency() { // a hollow point shows a missed rate
+		figures = slices.DeleteFunc(figures, isThroughput)
+	}
 	if key == declaredAxis(b.l) && slices.Contains(figures, b.about) {
 		b.question = cmp.Or(b.l.Answers.Question, b.question)
 	}
