@@ -130,7 +130,7 @@ var mistakes = map[string]struct{ old, new, want string }{
 	"no operations":       {"fill: true", "ops: 0", "w.yaml:14:10: ops: 0 is not between 1 and 9223372036854775807"},
 	"never ends":          {"    for: $time\n", "", "w.yaml:15:5: phase mix can never end: set `for` (a duration), `ops` (operations per thread) or `fill: true`"},
 	"ends twice":          {"for: $time", "for: $time\n    ops: 5", "w.yaml:15:5: phase mix has for and ops: set only one of these fields"},
-	"unknown operation":   {"set: rest", "steal: 1", `w.yaml:16:24: unknown operation "steal"; the operations are create, set, put, get, delete, list, create-ephemeral, create-sequential, compare-and-set, read-modify-write, transaction, open-session, expire, lock, election, barrier-enter, range, update, conditional-delete, create-leased, multi, register`},
+	"unknown operation":   {"set: rest", "steal: 1", `w.yaml:16:24: unknown operation "steal"; the operations are create, set, put, get, delete, list, create-ephemeral, create-sequential, compare-and-set, read-modify-write, transaction, open-session, expire, lock, election, barrier-enter, range, update, conditional-delete, create-leased, multi, register, crash-takeover, silence-takeover`},
 	"closing sessions":    {"set: rest", "close-session: 1", "w.yaml:16:24: close-session cannot be used in a mix: open-session closes its own sessions"},
 	"unlocking":           {"set: rest", "unlock: 1", "w.yaml:16:24: unlock cannot be used in a mix: lock releases the lock itself"},
 	"leaving":             {"set: rest", "barrier-leave: 1", "w.yaml:16:24: barrier-leave cannot be used in a mix: barrier-enter leaves the barrier once all threads have entered"},
