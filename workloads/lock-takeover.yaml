@@ -30,4 +30,7 @@ phases:
     groups:
       - {name: crash, threads: $holders, mix: {crash-takeover: 1}}
       - {name: silence, threads: $holders, mix: {silence-takeover: 1}}
-answers: {figures: [p50, max]}
+answers:
+  question: How soon does the next waiter get the lock of a holder that has died?
+  chart: bars
+  figures: [p50, max]
