@@ -176,7 +176,7 @@ func (a arrangement) tiled(columns int, form labelForm) arrangement {
 			left = t.right + a.theme.Gap
 			t.ticks = min(t.ticks, 0.6*width)
 			if form < oncePerRow {
-				t.labels = layOutLabels(a.theme, t.ends, form, min(0.42*width, width-t.ticks-narrowestPlot))
+				t.labels = layOutLabels(a.theme, t.ends, form, min(0.36*width, width-t.ticks-narrowestPlot))
 				t.aside = t.labels.width
 			}
 		}
