@@ -50,16 +50,42 @@ func (c *collector) identify(take func(*pendingRun, *importedRun)) error {
 // repeatCounts counts identical runs by a digest of their content.
 type repeatCounts map[[sha256.Size]byte]int
 
-// uidsOf counts a run, and returns its UID followed by those with earlier versions of its workload.
+// uidsOf counts a run, and returns its UID followed by those with the present text and earlier versions of its workload.
 func (c *collector) uidsOf(r importedRun, counts repeatCounts) ([]string, error) {
-	content, err := json.Marshal(&r)
+	contents, err := r.encodings()
 	if err != nil {
 		return nil, err
 	}
-	digest := sha256.Sum256(content)
+	digest := sha256.Sum256(contents[0])
 	counts[digest]++
 	earlier, err := c.earlierUIDs(r, counts[digest])
-	return append([]string{uidOf(content, counts[digest])}, earlier...), err
+	return append(nthUIDs(contents, counts[digest]), earlier...), err
+}
+
+// encodings returns the encoding that determines the run's UID. If the workload's own text gives another one, that follows,
+// because releases up to 0.14.0 hashed it.
+func (r importedRun) encodings() ([][]byte, error) {
+	fixed, err := uidTextOf(r.Load)
+	if err != nil {
+		return nil, err
+	}
+	var contents [][]byte
+	for _, text := range slices.Compact([]string{fixed, r.Load.Source}) {
+		r.Load.Source = text
+		content, err := json.Marshal(&r)
+		if err != nil {
+			return nil, err
+		}
+		contents = append(contents, content)
+	}
+	return contents, nil
+}
+
+func nthUIDs(contents [][]byte, nth int) (uids []string) {
+	for _, content := range contents {
+		uids = append(uids, uidOf(content, nth))
+	}
+	return uids
 }
 
 // withSpelling returns the run with one of the two spellings of its parameters' numbers.
@@ -105,11 +131,11 @@ func (c *collector) earlierUIDs(r importedRun, nth int) (uids []string, err erro
 		r.Load = load
 		r.WorkloadVersion = load.Version
 		r.WorkloadSHA256 = load.SHA256
-		content, err := json.Marshal(&r)
+		contents, err := r.encodings()
 		if err != nil {
 			return nil, err
 		}
-		uids = append(uids, uidOf(content, nth))
+		uids = append(uids, nthUIDs(contents, nth)...)
 	}
 	return uids, nil
 }

@@ -139,3 +139,31 @@ func TestUnversionedFileIsImportedOnce(t *testing.T) {
 		t.Errorf("imported %d runs with an explicit version; want only the first repeat", n)
 	}
 }
+
+func TestTheTextOfAWorkloadDoesNotChangeTheUID(t *testing.T) {
+	read := func(ref, source string) archive.External {
+		loads := func(ref string) (record.Workload, bool) {
+			load, known := shipped(ref)
+			load.Source = source
+			return load, known
+		}
+		text := "store,workload,op,throughput\nother," + ref + ",get,5\n"
+		runs, _, err := importFile("a.csv", strings.NewReader(text), exchange.CSV, fromFile, loads)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return runs[0]
+	}
+	for _, ref := range []string{"ycsb-a", "ycsb-a@1", "lock-takeover"} { // 0.14.0 lacks the last one
+		one, other := read(ref, "# one"), read(ref, "# other")
+		if one.UID != other.UID {
+			t.Errorf("%s has the UIDs %s and %s", ref, one.UID, other.UID)
+		}
+		if slices.Equal(one.Aliases, other.Aliases) {
+			t.Errorf("%s has no alias for its archived text: %q", ref, one.Aliases)
+		}
+	}
+	if read("ycsb-a@1", "").UID == read("ycsb-a@2", "").UID {
+		t.Error("two versions have the same UID")
+	}
+}

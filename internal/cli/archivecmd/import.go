@@ -190,7 +190,11 @@ func readImport(ctx context.Context, a *cmdenv.App, files []string, f importFlag
 		if err != nil {
 			return record.Workload{}, false
 		}
-		return exchange.LoadOf(d), true
+		load := exchange.LoadOf(d)
+		if w := archived[fmt.Sprintf("%s@%d", load.Name, load.Version)]; w.SHA256 == load.SHA256 {
+			load.Source = w.Source // an earlier release may have derived UIDs from this text
+		}
+		return load, true
 	}
 	importer := exchange.NewImporter(loads)
 	if err := f.applyTo(importer); err != nil {
