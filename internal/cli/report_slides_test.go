@@ -66,7 +66,7 @@ func TestLawADeckCanBeShownAsItIs(t *testing.T) {
 			file := releaseArchive(t, "5cb01816")
 			changeArchive(t, file, c.change)
 			first := deckOf(t, t.TempDir(), file, strings.Fields(c.args)...)["review"]
-			if len(first) == 0 || !strings.Contains(first[0], c.title) && !(strings.HasPrefix(first[0], "Recommended: ") && slidetest.Contains(first, c.title)) {
+			if len(first) == 0 || !strings.Contains(first[0], c.title) && (!strings.HasPrefix(first[0], "Recommended: ") || !slidetest.Contains(first, c.title)) {
 				t.Errorf("the first slide is %q, want the title %q", first, c.title)
 			}
 		})

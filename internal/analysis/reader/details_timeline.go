@@ -118,7 +118,15 @@ func timelines(ctx context.Context, l *comparison.Workload, from sizing.Detailed
 				}
 			}
 			hasRow := func(_ record.Phase, p comparison.Part) bool { return rows[part{run.ID, p}] != nil }
-			g := grid{begin: begin, width: c.Width, columns: c.Columns, phases: phases[run.ID], grouped: run.HasGroups, watchStart: l.WatchStart, wanted: hasRow}
+			g := grid{
+				begin:      begin,
+				width:      c.Width,
+				columns:    c.Columns,
+				phases:     phases[run.ID],
+				grouped:    run.HasGroups,
+				watchStart: l.WatchStart,
+				wanted:     hasRow,
+			}
 			parts, err := g.scan(ctx, from, run.ID)
 			if err != nil {
 				return nil, err

@@ -74,7 +74,7 @@ func TestTheAnswerHasTheWorkloadsOwnRequests(t *testing.T) {
 	})
 	s := c.Verdict.Sizing
 	var backs []string
-	for _, row := range tables.Failovers(s, s.Candidates, false)[0].Table.Rows {
+	for _, row := range tables.Failovers(s, s.Candidates, false)[0].Rows {
 		if strings.Contains(row[0], "workload") {
 			backs = append(backs, row[2])
 		}

@@ -175,7 +175,7 @@ func sharedConditions(r *conclusion.Review) (shared condition.Statement) {
 		shared = shared.Without(shared.Without(own))
 		versions = append(versions, own.Only(condition.Version).Without(versions)...)
 	}
-	shared = append(versions, shared.Without(versions)...)
+	shared = slices.Concat(versions, shared.Without(versions))
 	if countAdapters(r) > 0 {
 		return shared.WithAdapters()
 	}

@@ -17,7 +17,8 @@ import (
 
 // reviewConclusion returns what precedes the table.
 func reviewConclusion(r *conclusion.Review) *Conclusion {
-	c := &Conclusion{Findings: []Finding{{Text: strings.TrimSpace(r.Recommendation + " " + r.Finding + " " + condition.StateFailoverOfReview(r))}}, Basis: terminal.StateLeftOut(r)}
+	text := strings.TrimSpace(r.Recommendation + " " + r.Finding + " " + condition.StateFailoverOfReview(r))
+	c := &Conclusion{Findings: []Finding{{Text: text}}, Basis: terminal.StateLeftOut(r)}
 	for _, doubt := range tables.ShortList(condition.ReviewDoubts(r, r.Finding)) {
 		c.Alerts = append(c.Alerts, Alert{Text: doubt})
 	}

@@ -60,7 +60,9 @@ func resourceUsage(l *conclusion.Workload, o Options) (chart.Figure, error) {
 		}
 	} else {
 		for _, m := range metrics {
-			draw(m, format.If(metric.Of(m.Name).Peak, "peak ")+m.Label(), func(p *chart.Panel, rows partRows) { rows.addTargets(p, l, workload.Figure(m.Name)) })
+			draw(m, format.If(metric.Of(m.Name).Peak, "peak ")+m.Label(), func(p *chart.Panel, rows partRows) {
+				rows.addTargets(p, l, workload.Figure(m.Name))
+			})
 		}
 		f.Subtitle = joinSentences(format.If(!slices.Contains(requested, metric.NodeCPU), "totals of all nodes"), f.Subtitle)
 	}

@@ -44,7 +44,8 @@ func againstTarget(l *conclusion.Workload, _ Options) (chart.Figure, error) {
 	drawn := func(c *sizing.Candidate) []sizing.CapacityStep { return []sizing.CapacityStep{c.Stated()} }
 	f.Missing = missingValues(s, drawn)
 	noteUnsteady(&f, s, drawn)
-	useSizingFooter(&f, l, explainPaleBars(s), "Each "+format.If(s.HasNodeLimits(), "target's ")+"bar is "+describeSizingValue(s, measures, stated)+".", describeObserved(stated, "bar"),
+	meaning := "Each " + format.If(s.HasNodeLimits(), "target's ") + "bar is " + describeSizingValue(s, measures, stated) + "."
+	useSizingFooter(&f, l, explainPaleBars(s), meaning, describeObserved(stated, "bar"),
 		"Rare stalls, a slow rise or a bad deployment may have been missed.")
 	return f, nil
 }

@@ -75,7 +75,13 @@ func (t Terminal) review(c *conclusion.Comparison) document.Block {
 	r := c.Review
 	doubts := tables.ShortList(condition.ReviewDoubts(r, r.Finding))
 	failover := document.Paragraph(condition.StateFailoverOfReview(r))
-	opening := document.Compact{document.Paragraph(r.Recommendation), document.Sentences{r.Finding}, failover, document.Paragraph(r.Caveat), document.Warnings(doubts...)}
+	opening := document.Compact{
+		document.Paragraph(r.Recommendation),
+		document.Sentences{r.Finding},
+		failover,
+		document.Paragraph(r.Caveat),
+		document.Warnings(doubts...),
+	}
 	doc := document.Document{document.Headline(r.Title), opening, ReviewDocument(r), document.Paragraph(StateLeftOut(r))}
 	doc = RenamerOfReview(r).Document(doc...)
 	if t.More == "" {
