@@ -271,8 +271,8 @@ var removedMembers = regexp.MustCompile(`\.(over_time\[\]\.moves|matrix\.(findin
 	`^\.scorecard\.|(^|\.review)\.(swept|caveats\[\])|\.cells\[\]\.(tied|inconclusive|runs)\b`)
 
 // omittedMembers matches the optional members that remain in their types, but that some commands of the newest
-// release printed: the interval of a maximum, and the note on the moves of a history.
-var omittedMembers = regexp.MustCompile(`\.(latency\.max_ns\.(geometric|median|low|high)|over_time\[\]\.notes)\b`)
+// release printed: the interval of a maximum, the note on the moves of a history, and the mark of an unprinted row.
+var omittedMembers = regexp.MustCompile(`\.(latency\.max_ns\.(geometric|median|low|high)|over_time\[\]\.notes|review\.rows\[\]\.omitted)\b`)
 
 // expectReleasedMembers compares documents with the newest release's baseline file of that name.
 func expectReleasedMembers(t *testing.T, name string, documents map[string][]byte) {

@@ -61,7 +61,11 @@ func TestLawAReportHasOneVerdictOnATarget(t *testing.T) {
 			}
 			meets = map[string]bool{"etcd": row[1] == "yes", "ZooKeeper": row[2] == "yes"}
 			expectOneVerdict(t, stdout.String(), meets)
-			expectMentions(t, stderr.String(), "in experiment 1 (put-then-get)")
+			cause := "in experiment 1 (put-then-get)"
+			if !meets["etcd"] && !meets["ZooKeeper"] { // the sizing fails too, and is first in the table
+				cause = "in experiment 2 (cache-directory)"
+			}
+			expectMentions(t, stderr.String(), cause)
 		}
 		dir := t.TempDir()
 		deck := deckOf(t, dir, file, "--require", target)

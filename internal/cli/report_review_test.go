@@ -129,11 +129,11 @@ func TestAReviewNeverMixesVersions(t *testing.T) {
 	orFatal(t, os.WriteFile(file, []byte(inventedWeek{"99", 1, 1}.csv(1)), 0o600))
 	archiveOutput(t, archive, "import", file)
 	r := reviewOf(t, archive, "1,2")
-	if len(r.Columns) != 3 || r.Columns[0].Version != "99" || r.Columns[2].Name != "alpha" {
+	if len(r.Columns) != 3 || r.Columns[0].Name != "alpha" || r.Columns[1].Version != "99" {
 		t.Fatalf("the columns are %v", r.Columns)
 	}
 	for _, row := range r.Rows {
-		if row.Group != "Features" && (row.Cells[0].State == scorecard.Measured) == (row.Cells[2].State == scorecard.Measured) {
+		if row.Group != "Features" && (row.Cells[0].State == scorecard.Measured) == (row.Cells[1].State == scorecard.Measured) {
 			t.Errorf("%s has the cells %+v", row.Name, row.Cells)
 		}
 	}

@@ -17,7 +17,7 @@ type Column struct{ Label, Store string }
 // Row is a row of a table. Rows of one group are adjacent.
 type Row struct {
 	Group, Name string
-	Load        string // in small print below the group
+	Load        string // in grey below the group
 	Highlighted bool
 	Cells       []Cell
 }
@@ -33,17 +33,17 @@ const (
 	narrowestCell = 128
 )
 
-// tableType holds the sizes of a table's texts, and the heights of their lines.
-type tableType struct{ text, line, load, loadLine, padding float64 }
+// tableType holds the size of a table's texts, and the height of their lines.
+type tableType struct{ text, line, padding float64 }
 
-// A table takes a dense type only if that saves it from a second page.
+// A table takes the dense type only if that saves it from a second page.
 var (
-	usualType  = tableType{text: TextSize, line: lineHeight, load: SmallSize, loadLine: 19, padding: 7}
-	denseTypes = []tableType{
-		{text: TickSize, line: 21, load: SmallSize, loadLine: 18, padding: 5},
-		{text: SmallSize, line: 18, load: SmallSize, loadLine: 17, padding: 4},
-	}
+	usualType = tableType{text: TextSize, line: lineHeight, padding: 7}
+	denseType = tableType{text: TickSize, line: loadLine, padding: 5}
 )
+
+// loadLine is the height of a line of [Row.Load].
+const loadLine = 20
 
 // tableLayout holds the lines of each cell. The first row has the headings, and the first two columns
 // have the group and the name.
@@ -77,7 +77,7 @@ func (y tableLayout) faceAt(row, column int) face {
 	return face{size: y.text, bold: column == 0, ink: black}
 }
 
-func (y tableLayout) loadFace() face { return face{size: y.load, ink: grey} }
+func (y tableLayout) loadFace() face { return face{size: TickSize, ink: grey} }
 
 // layOut returns the lowest of a few layouts, and reports whether its cells stay legible.
 func (t Table) layOut(on *sheet, room float64, size tableType) (best tableLayout, fits bool) {
@@ -180,7 +180,7 @@ func (y tableLayout) heightOf(row int, endsPage bool) float64 {
 		row--
 		above += y.heightOfCells(row)
 	}
-	return max(height, y.line*float64(len(y.lines[row][0]))+y.loadLine*float64(len(y.loads[row]))+y.padding-above)
+	return max(height, y.line*float64(len(y.lines[row][0]))+loadLine*float64(len(y.loads[row]))+y.padding-above)
 }
 
 func (y tableLayout) heightOfCells(row int) float64 {
@@ -198,8 +198,8 @@ func (y tableLayout) startsGroup(row int) bool {
 // pages divides the columns and then the rows that do not fit.
 func (t Table) pages(on *sheet, area box) (bodies []body) {
 	y, fits := t.layOut(on, area.width(), usualType)
-	for i := 0; fits && y.height() > area.height() && i < len(denseTypes); i++ {
-		dense, _ := t.layOut(on, area.width(), denseTypes[i])
+	if fits && y.height() > area.height() {
+		dense, _ := t.layOut(on, area.width(), denseType)
 		if dense.height() <= area.height() {
 			return []body{dense.draw}
 		}
@@ -252,7 +252,7 @@ func (y tableLayout) draw(on *sheet, area box) {
 		}
 		top := tops[r] + (y.padding+padding)/2
 		for i, line := range y.loads[r] {
-			on.writeAround(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+y.loadLine*(float64(i)+0.5), line)
+			on.writeAround(y.loadFace(), area.left, top+y.line*float64(len(cells[0]))+loadLine*(float64(i)+0.5), line)
 		}
 		x := area.left
 		for c, lines := range cells {
