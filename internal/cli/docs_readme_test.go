@@ -39,7 +39,7 @@ func TestPagesQuoteTheirArchives(t *testing.T) {
 		excerpt          int
 		archive, command string
 	}{
-		{"../../README.md", 1, "archives/before-after.db.gz", "compare 4 5"},
+		{"../../README.md", 0, "archives/before-after.db.gz", "compare 4 5"},
 		{"start.md", 0, manualArchive, "report 1"},
 		{"history.md", 0, "archives/both-suites-4-repeated.db.gz", "history workload:put-then-get"},
 		{"sizing.md", 0, manualArchive, "report 2"},
