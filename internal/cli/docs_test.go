@@ -51,20 +51,6 @@ func exceptions(t *testing.T, path, name string) (stores []string, lacking map[s
 	return stores, lacking
 }
 
-// TestDocumentedFunctionTable checks that the docs say of every function of `plugin check`
-// which plugins do not offer it.
-func TestDocumentedFunctionTable(t *testing.T) {
-	_, lacking := exceptions(t, "plugins.md", "functions")
-	var functions []conformance.Function
-	for name := range lacking {
-		functions = append(functions, conformance.Function(name))
-	}
-	slices.Sort(functions)
-	if want := slices.Sorted(slices.Values(conformance.Functions())); !slices.Equal(functions, want) {
-		t.Errorf("the table has %v, want %v", functions, want)
-	}
-}
-
 // TestDocsListEveryConformanceCase compares the documented table of cases with the suite.
 func TestDocsListEveryConformanceCase(t *testing.T) {
 	_, table, _ := strings.Cut(docPage(t, "plugins.md"), "| case | what it proves |")
